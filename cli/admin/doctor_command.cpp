@@ -419,18 +419,25 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         report.pass(what, u"Not checked, because you may not edit policies"_s);
         return;
     }
-    const auto answer = session.tryGet(contract::pathOf(routes::policiesLint));
-    if (!answer) {
-        report.miss(what, answer.error());
-        return;
-    }
     bool areEnough = true;
-    for (const QJsonValue &each : answer->value.toArray()) {
-        const auto finding = parsed<api::LintFinding>(each.toObject());
-        if (finding.code != api::LintCode::QuorumTooLarge)
-            continue;
-        areEnough = false;
-        report.warn(what, u"Policy %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail));
+    // The notes have the rules that lack approvers only in some environments.
+    for (const bool areNotes : {false, true}) {
+        const QString path = contract::pathOf(routes::policiesLint);
+        const auto answer =
+            areNotes ? session.tryGet(path, {{u"notes"_s, u"true"_s}}) : session.tryGet(path);
+        if (!answer) {
+            report.miss(what, answer.error());
+            return;
+        }
+        for (const QJsonValue &each : answer->value.toArray()) {
+            const auto finding = parsed<api::LintFinding>(each.toObject());
+            if (finding.code != api::LintCode::QuorumTooLarge)
+                continue;
+            areEnough = false;
+            report.warn(what, areNotes ? finding.detail
+                                       : u"Policy %1: %2"_s.arg(core::quoted(finding.policyName),
+                                                                finding.detail));
+        }
     }
     if (areEnough)
         report.good(what, u"Each policy has enough approvers"_s);

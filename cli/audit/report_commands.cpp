@@ -368,9 +368,10 @@ std::vector<Command> reportCommands()
         u"\n\nTimes are in UTC. The report is printed once it is complete, and its export is an audit event."_s;
     return {
         {.words = {u"report"_s, u"access"_s},
-         .options = {{u"--project"_s, u"PROJECT"_s,
-                      u"Only grants that can cover this project, also those without a scope"_s},
-                     form},
+         .options =
+             {{u"--project"_s, u"PROJECT"_s,
+               u"Only grants for this project or its environments, also those without a scope"_s},
+              form},
          .help = u"Report who can do what, with a row for each grant"_s + whole,
          .examples = {u"sbctl report access --project shop -o csv > access.csv"_s},
          .run = reportAccess},

@@ -177,6 +177,7 @@ int applyTogether(Session &session, const ConfigState &state, const std::vector<
     // Somebody else can have changed a rule, or made a request, since the review.
     auto effect = parsed<api::Effect>(answer->value["effect"_L1].toObject());
     effect.paths.clear();
+    effect.decisions.clear();
     warnOfEffect(effect, rules.shownEffect);
     return exit_codes::done;
 }

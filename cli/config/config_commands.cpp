@@ -133,6 +133,10 @@ void showPlannedEffect(const Proposal &proposal)
     }
     if (!proposal.isReviewed)
         return warnOfEffect(*effect, told);
+    for (const api::RuleDecision &decision : effect->decisions) {
+        if (decision.otherPolicyId && !decision.isShadowed)
+            printLine(decision.text);
+    }
     for (const QString &line : effect->lines)
         printLine(line);
 }

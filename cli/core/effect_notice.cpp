@@ -90,6 +90,10 @@ QStringList confirmTrial(const api::DryRun &trial, bool hasWarned)
     QStringList shown;
     for (const api::PathCheck &check : effect.paths)
         shown.append(check.text);
+    for (const api::RuleDecision &decision : effect.decisions) {
+        if (decision.otherPolicyId)
+            shown.append(decision.text);
+    }
     shown += effect.lines;
     for (const QString &line : std::as_const(shown))
         printError(harmless(line));
@@ -112,10 +116,16 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         else if (check.state == api::PathState::Empty)
             say({}, check.text);
     }
+    // The lint's warnings have a rule that never decides.
+    for (const api::RuleDecision &decision : effect.decisions) {
+        if (decision.otherPolicyId && !decision.isShadowed)
+            say({}, decision.text);
+    }
     for (const QString &line : effect.lines) {
         const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::text);
         if (line == effect.keptRules ||
-            std::ranges::find(effect.gains, line, &api::GrantGain::text) != effect.gains.end())
+            std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
+            std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
             say({}, line);
         else if (row == effect.rows.end() ? effect.isWeaker : row->isWeaker)
             say(u"Warning: "_s, line);
@@ -132,6 +142,8 @@ void warnOfChange(const QJsonObject &answer, const QStringList &shown)
     warn(warnings);
     if (const QJsonValue effect = answer.value("effect"_L1); effect.isObject())
         warnOfEffect(parsed<api::Effect>(effect.toObject()), shown);
+    for (const QJsonValue &note : answer.value("notes"_L1).toArray())
+        printError(harmless(note.toString()));
 }
 
 QJsonObject replaceRule(Session &session, const Invocation &given, const QString &path,

@@ -64,6 +64,17 @@ void addAccessWarnings(Outlook &outlook, const QJsonValue &access)
         correction[limit.key()] = limit.value().toString();
 }
 
+void addDecision(Outlook &outlook, const QUuid &policyId)
+{
+    for (const api::RuleDecision &decision : outlook.effect.value_or(api::Effect()).decisions) {
+        if (decision.policyId != policyId)
+            continue;
+        outlook.decision = decision;
+        if (decision.otherPolicyId)
+            outlook.lines.append(oneLine(decision.text));
+    }
+}
+
 Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t calls)
 {
     // Older servers have no dry run.
@@ -82,6 +93,7 @@ Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t call
             return unknownOutlook(oneLine(answer.body.value(u"detail").toString()));
     }
     Outlook outlook = run->effect ? outlookOf(*run->effect) : Outlook();
+    addDecision(outlook, QUuid(run->answers.back().body[u"id"].toString()));
     for (const api::DryRunResponse &answer : run->answers)
         addAccessWarnings(outlook, answer.body.value(u"access"));
     return outlook;

@@ -35,6 +35,8 @@ struct Outlook
     std::optional<api::PathCheck> mistake = {};
     /// What the lines are about.
     std::optional<api::Effect> effect = {};
+    /// For the policy that the last call saves, if that changes a rule in force.
+    std::optional<api::RuleDecision> decision = {};
 };
 
 [[nodiscard]] Outlook outlookOf(const api::Effect &effect);
@@ -74,6 +76,11 @@ public:
     [[nodiscard]] bool lacksEffect() const { return m_outlook.isUnknown && !m_outlook.isRefused; }
 
     [[nodiscard]] bool isWeaker() const { return m_outlook.effect && m_outlook.effect->isWeaker; }
+
+    [[nodiscard]] bool isOutranked() const
+    {
+        return m_outlook.decision && m_outlook.decision->isOutranked();
+    }
 
     /// Asks again for the same input, after somebody else has changed the rules.
     void renew();

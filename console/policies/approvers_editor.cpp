@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 ApproversEditor::ApproversEditor(NameDirectory &names, QWidget *parent)
     : QWidget(parent), m_names(names),
-      m_add(makeLineAdder({u"addGroup"_s, tr("Add group"), [this] { addGroup(); },
+      m_add(makeLineAdder({u"addGroup"_s, tr("Add role"), [this] { addGroup(); },
                            tr("People with another role must approve, too")},
                           parent))
 {
@@ -63,18 +63,18 @@ void ApproversEditor::addLine()
         .widget = row->parentWidget(),
         .number = new QSpinBox(this),
         .role = makeRoles(at == 0 ? tr("all who can approve") : tr("Choose a role"), u"· %1"_s),
-        .remover = makeLineRemover({u"removeGroup%1"_s.arg(at), tr("Remove group %1").arg(at + 1),
+        .remover = makeLineRemover({u"removeGroup%1"_s.arg(at), tr("Remove role %1").arg(at + 1),
                                     [this, at] { removeGroup(at); },
                                     tr("Requests no longer need its approval")},
                                    this)};
     line.number->setObjectName(at == 0 ? u"min_approvers"_s : u"groupNumber%1"_s.arg(at - 1));
-    line.number->setAccessibleName(tr("Approvals from group %1").arg(at + 1));
+    line.number->setAccessibleName(tr("Approvals from role %1").arg(at + 1));
     line.number->setToolTip(tr("Number of different people who must approve"));
     line.number->setRange(at == 0 ? 0 : 1, api::maxApprovers);
     line.number->setFixedWidth(scaled(44));
     line.role->setObjectName(at == 0 ? u"approver_role_id"_s : u"groupRole%1"_s.arg(at - 1));
-    line.role->setAccessibleName(tr("Role of group %1").arg(at + 1));
-    line.role->setToolTip(tr("Only users with this role count. A person counts for one group"));
+    line.role->setAccessibleName(tr("Role %1").arg(at + 1));
+    line.role->setToolTip(tr("Only users with this role count. A person counts for one role"));
     row->addWidget(line.number);
     row->addWidget(makeLabel(TextRole::Muted, tr("of"), this));
     row->addWidget(line.role, 1);
@@ -186,9 +186,9 @@ QString ApproversEditor::problem() const
     const api::ApproverGroups all = groups();
     if (std::any_of(all.begin() + 1, all.end(),
                     [](const auto &group) { return group.roleId.isNull(); }))
-        return tr("Choose a role for each group, or remove the group.");
+        return tr("Choose a role in each line, or remove the line.");
     return all.size() > 1 && all.front().minApprovers == 0
-               ? tr("Each group needs at least 1 approval. Raise the number, or remove the group.")
+               ? tr("Each role needs at least 1 approval. Raise the number, or remove the role.")
                : QString();
 }
 

@@ -69,7 +69,7 @@ RuleDialog::RuleDialog(Session &session, NameDirectory &names, const std::option
       m_policyId(policy ? std::optional(policy->id) : std::nullopt),
       m_mayEditWorkflow(!policy || session.may(model::permissions::workflowEdit)),
       m_workflow{.value = workflow}, m_deed(sendText), m_outcome(new RuleOutcome(this)),
-      m_note(new Banner(this))
+      m_note(new Banner(this)), m_outranked(new Banner(this))
 {
     const bool isNew = m_policyId.value_or(workflow.id).isNull();
     setObjectName(policy ? u"editPolicyDialog"_s : u"editWorkflowDialog"_s);
@@ -376,7 +376,17 @@ void RuleDialog::addOutcome()
                        m_policyId ? std::function(correct) : nullptr);
     m_trial->setPresenter([this](const Outlook &outlook) {
         nameDeed();
+        showDecision(outlook.decision);
         return m_outcome->showOutlook(outlook);
+    });
+    showDecision(std::nullopt);
+    connect(m_trial, &ChangePreview::inputChanged, this, [this] { showDecision(std::nullopt); });
+    m_outranked->setObjectName(u"outranked"_s);
+    connect(m_outranked, &Banner::actionTriggered, this, [this] {
+        RuleDraft draft = typed();
+        m_priority = draft.policy.priority = m_otherPriority + 1;
+        sendButton().setFocus();
+        fillFields(draft);
     });
     tellEffect(std::bind_front(&RuleDialog::follow, this),
                [this](const RuleDraft &each, QWidget *owner) {
@@ -403,6 +413,18 @@ void RuleDialog::addOutcome()
             side.addWidget(note);
     }
     reserveRoom(m_mayEditWorkflow ? 96 : 200);
+}
+
+void RuleDialog::showDecision(const std::optional<api::RuleDecision> &decision)
+{
+    if (!m_policyId)
+        return;
+    m_outcome->showDecision(decision);
+    if (!decision || !decision->otherPriority)
+        return m_outranked->hide();
+    m_otherPriority = *decision->otherPriority;
+    m_outranked->show(decision->isOutranked() ? Tone::Warning : Tone::Info, oneLine(decision->text),
+                      tr("Move above"));
 }
 
 RuleEffect RuleDialog::follow(const RuleDraft &draft)
@@ -466,8 +488,9 @@ void RuleDialog::nameDeed()
     if (m_trial->isWeaker())
         sendButton().setText(m_policyId ? tr("&Save weaker rule") : tr("&Save weaker workflow"));
     else
-        sendButton().setText(roleWithTooFew(needed, m_names).isNull() ? m_deed
-                                                                      : tr("&Save anyway"));
+        sendButton().setText(roleWithTooFew(needed, m_names).isNull() && !m_trial->isOutranked()
+                                 ? m_deed
+                                 : tr("&Save anyway"));
 }
 
 QDialog *editPolicy(Session &session, NameDirectory &names, const Policy &policy, QWidget *parent)

@@ -53,6 +53,7 @@ private:
     /// Hides the last field while the rule has another workflow than that of the form.
     void onlyIfOwn();
     void addOutcome();
+    void showDecision(const std::optional<api::RuleDecision> &decision);
     /// Shows all that follows from the input without a call. Returns the note about it.
     RuleEffect follow(const RuleDraft &draft);
     void sumUp(const RuleDraft &draft);
@@ -126,6 +127,9 @@ private:
     ChangePreview *m_trial = nullptr;
     RuleOutcome *m_outcome;
     Banner *m_note;
+    /// Names the rule that comes first, whose priority is `m_otherPriority`.
+    Banner *m_outranked;
+    int m_otherPriority = 0;
 };
 
 } // namespace sb::console

@@ -81,8 +81,9 @@ Sentence warningsOf(const api::Effect &effect)
 } // namespace
 
 RuleOutcome::RuleOutcome(QWidget *parent)
-    : FormArea(parent), m_rule(new TextBlock(tr("After saving"), this)),
-      m_changes(new SectionView(this)), m_folders(new SectionView(this)),
+    : FormArea(parent), m_caption(makeLabel(TextRole::Small, tr("After saving"), this)),
+      m_rule(new TextBlock(tr("The rule"), this)), m_changes(new SectionView(this)),
+      m_folders(new SectionView(this)), m_decided(new SectionView(this)),
       m_kept(new SectionView(this))
 {
     // It takes what the notes below it leave, so that a long list hides no warning.
@@ -92,8 +93,9 @@ RuleOutcome::RuleOutcome(QWidget *parent)
     large.setWeight(QFont::Normal);
     m_rule->setFont(large);
     m_rule->setIsName(true);
-    column().addWidget(makeLabel(TextRole::Small, m_rule->accessibleName(), this));
-    for (QWidget *part : std::initializer_list<QWidget *>{m_rule, m_changes, m_folders, m_kept})
+    m_caption->setObjectName(u"outcomeCaption"_s);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_caption, m_rule, m_changes, m_folders,
+                                                          m_decided, m_kept})
         column().addWidget(part);
 }
 
@@ -116,6 +118,14 @@ Sentence RuleOutcome::showOutlook(const Outlook &outlook)
     return outlook.effect ? warningsOf(effect) : Sentence(outlook.lines.join(u'\n'));
 }
 
+void RuleOutcome::showDecision(const std::optional<api::RuleDecision> &decision)
+{
+    const bool holds = decision && !decision->otherPolicyId;
+    m_caption->setText(holds ? tr("After saving") : tr("Only where this rule decides"));
+    m_decided->show({.name = u"decided"_s,
+                     .text = holds && decision->secrets > 0 ? oneLine(decision->text) : QString()});
+}
+
 void RuleOutcome::showFolders(const api::Effect &effect)
 {
     Section section{.name = u"folders"_s};
@@ -125,14 +135,8 @@ void RuleOutcome::showFolders(const api::Effect &effect)
             effect.changedSecrets == 0
                 ? tr("For future secrets")
                 : tr("For %1").arg(counted(effect.changedSecrets, tr("secret"), tr("secrets")));
-    QStringList remarks;
-    for (const api::PathCheck &path : effect.paths) {
-        if (path.state == api::PathState::Covers)
-            remarks.append(oneLine(tr("The rule %1").arg(coveredText(path, false))));
-    }
     if (effect.isPartial)
-        remarks.append(tr("Secrets that you may not list are left out."));
-    section.text = remarks.join(u' ');
+        section.text = tr("Secrets that you may not list are left out.");
     m_folders->show(section);
 }
 

@@ -18,13 +18,17 @@ public:
                   const std::vector<Difference> &changes);
     /// Shows the folders of a dry run. Returns its warnings, which need a note.
     [[nodiscard]] Sentence showOutlook(const Outlook &outlook);
+    /// Until a dry run shows that the rule decides, its sentence is no promise.
+    void showDecision(const std::optional<api::RuleDecision> &decision);
 
 private:
     void showFolders(const api::Effect &effect);
 
+    QLabel *m_caption;
     TextBlock *m_rule;
     SectionView *m_changes;
     SectionView *m_folders;
+    SectionView *m_decided;
     SectionView *m_kept;
 };
 

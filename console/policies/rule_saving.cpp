@@ -167,6 +167,9 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                 .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
                             .arg(core::quoted(finding->policyName),
                                  finding->summary.isEmpty() ? finding->detail : finding->summary)});
+        // The form says that already, and its button is “Save anyway”.
+        if (finding && finding->otherPolicyId && m_trial->isOutranked())
+            return done(Found());
         if (!finding || !finding->otherPolicyId)
             return done(Found{.text = finding.value_or(api::LintFinding()).detail});
         offerPlaceAbove(*finding, context, done);

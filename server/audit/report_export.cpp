@@ -3,6 +3,8 @@
 #include "server/identity/roles/access_sentences.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
+#include "server/policies/coverage/coverage_repository.h"
+#include "server/policies/coverage/places.h"
 #include "server/projects/secret_name_repository.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/typed_input.h"
@@ -177,7 +179,10 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
     if (const auto audited = audit(call, event, !page.after); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<AccessReportPage> {
-        auto rows = storage::reports::grants(tx, projectId, m_passwordUsers, page);
+        const auto leftOut =
+            projectId ? domain::scopesOutsideProject(storage::coverage::readRules(tx), *projectId)
+                      : std::vector<api::Scope>();
+        auto rows = storage::reports::grants(tx, leftOut, m_passwordUsers, page);
         for (api::AccessReportRow &grant : rows.items)
             showEffect(grant);
         const QString note =
@@ -186,7 +191,7 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
                                .next = rows.next};
         if (page.after)
             return found;
-        for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, projectId))
+        for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, leftOut))
             found.report.groups.append(domain::groupRoleSentence(
                 given.group, given.role, domain::grantPlaceText(given.scope, given.project)));
         found.report.warnings = accountWarnings(tx, m_passwordUsers);

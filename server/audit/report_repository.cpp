@@ -29,10 +29,18 @@ qsizetype freeTextLength(const api::RequestReportRow &row)
     return length;
 }
 
+QString scopesJson(const std::vector<api::Scope> &scopes)
+{
+    QStringList objects;
+    for (const api::Scope &scope : scopes)
+        objects.append(jsonText(scope));
+    return u'[' + objects.join(u',') + u']';
+}
+
 } // namespace
 
 domain::KeyPage<api::AccessReportRow>
-reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
+reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
                 const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page)
 {
     static const QString listGrants = uR"(
@@ -55,7 +63,7 @@ reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
                      )"_s + passwordKeepsRole +
                                       uR"( AS password_keeps_role
               FROM grant_sources g JOIN users h ON h.id = g.user_id
-              WHERE (:project::text IS NULL OR coalesce(g.scope ->> 'project_id', :project) = :project)
+              WHERE g.scope NOT IN (SELECT jsonb_array_elements(:left_out::jsonb))
                 AND (:email::text IS NULL OR (h.email >= :email AND (h.email, g.id) > (:email, ?::uuid)))
               ORDER BY h.email, g.id
               LIMIT ?) e
@@ -67,7 +75,7 @@ reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
     const auto email = page.after ? std::optional(page.after->at(0)) : std::nullopt;
     const auto id = page.after ? std::optional(page.after->at(1)) : std::nullopt;
     const auto rows = tx.query(listGrants, {{"password_users", jsonText(passwordUsers)},
-                                            {"project", projectId},
+                                            {"left_out", scopesJson(leftOut)},
                                             {"email", email},
                                             id,
                                             page.limit + 1});
@@ -86,16 +94,16 @@ reports::grants(Transaction &tx, const std::optional<QUuid> &projectId,
 }
 
 std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
-                                                   const std::optional<QUuid> &projectId)
+                                                   const std::vector<api::Scope> &leftOut)
 {
     static const QString listGroupRoles = uR"(
         SELECT g.group_name, r.name AS role, g.scope, p.name AS project
         FROM group_roles g JOIN roles r ON r.id = g.role_id LEFT JOIN projects p ON p.id::text = g.scope ->> 'project_id'
-        WHERE :project::text IS NULL OR coalesce(g.scope ->> 'project_id', :project) = :project
+        WHERE g.scope NOT IN (SELECT jsonb_array_elements(:left_out::jsonb))
         ORDER BY g.group_name, r.name, g.scope)"_s;
 
     std::vector<ReportedGroupRole> all;
-    for (const Row &row : tx.query(listGroupRoles, {{"project", projectId}})) {
+    for (const Row &row : tx.query(listGroupRoles, {{"left_out", scopesJson(leftOut)}})) {
         all.push_back({.group = row.text("group_name"_L1),
                        .role = row.text("role"_L1),
                        .project = row.text("project"_L1)});

@@ -48,14 +48,14 @@ struct DoubtfulAccounts
 /// `passwordUsers` is set if only these addresses may log in with a password.
 namespace reports {
 
-/// Lists the grants that hold now, by e-mail address and ID. With a project, leaves out only those
-/// whose scope names another one.
+/// Lists the grants that hold now, by e-mail address and ID. Leaves out those with a scope of
+/// `leftOut`.
 [[nodiscard]] domain::KeyPage<api::AccessReportRow>
-grants(Transaction &tx, const std::optional<QUuid> &projectId,
+grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
        const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page);
 /// By group and role, with the same filter.
 [[nodiscard]] std::vector<ReportedGroupRole> groupRoles(Transaction &tx,
-                                                        const std::optional<QUuid> &projectId);
+                                                        const std::vector<api::Scope> &leftOut);
 [[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx,
                                                 const std::optional<QStringList> &passwordUsers);
 /// Newest first. A page with very long texts has fewer rows than its limit.

@@ -25,10 +25,10 @@ public:
     /// Returns the findings that concern the policy.
     [[nodiscard]] std::vector<api::LintFinding> ofPolicy(storage::Transaction &tx,
                                                          const QUuid &policyId) const;
-    /// Returns the findings that concern the policies of the workflow.
-    [[nodiscard]] std::vector<api::LintFinding> ofWorkflow(storage::Transaction &tx,
-                                                           const QUuid &workflowId) const;
-    /// Returns the findings about too few approvers.
+    /// Returns the workflow with the findings and notes that concern its policies.
+    [[nodiscard]] api::WrittenWorkflow ofWorkflow(storage::Transaction &tx,
+                                                  const api::Workflow &workflow) const;
+    /// Returns the findings and notes about too few approvers.
     [[nodiscard]] static std::vector<api::LintFinding> shortages(storage::Transaction &tx);
 
 private:

@@ -4,10 +4,10 @@
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/word_table.h"
+#include "server/policies/approver_lint.h"
 #include "server/policies/policy_resolution.h"
 #include "server/policies/selector_overlap.h"
 #include "server/policies/ticket_rules.h"
-#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -30,7 +30,16 @@ struct LiveRule
 {
     const Policy *policy = nullptr;
     const Workflow *workflow = nullptr;
+    Bounds bounds = {};
+    std::vector<Area> areas = {};
 };
+
+Selector withoutOwner(Selector selector)
+{
+    for (const QString &key : {projectKey, environmentKey, environmentTypeKey})
+        selector.erase(key);
+    return selector;
+}
 
 /// Seconds after a login in which people may vote.
 std::int64_t oldestLogin(const Workflow &workflow)
@@ -54,42 +63,16 @@ bool lacksGroup(const Workflow &one, const Workflow &other)
     });
 }
 
-QString quorumText(int wanted, int possible)
-{
-    const QString needed = wanted == 1 ? u"1 approval"_s : u"%1 approvals"_s.arg(wanted);
-    const QString voters = possible == 0   ? u"nobody can approve"_s
-                           : possible == 1 ? u"only 1 person can approve"_s
-                                           : u"only %1 people can approve"_s.arg(possible);
-    return u"This rule needs %1, but %2."_s.arg(needed, voters);
-}
-
-/// Names each group in which a single person can approve.
-QStringList lonelyApprovers(const api::ApproverGroups &groups,
-                            const std::vector<GroupMember> &people)
-{
-    QStringList texts;
-    for (std::size_t at = 0; at < groups.size(); ++at) {
-        const auto isIn = [at](const GroupMember &one) { return (one.groups & (1U << at)) != 0; };
-        if (groups[at].minApprovers == 0 || std::ranges::count_if(people, isIn) != 1)
-            continue;
-        const QString role = groups[at].roleId.isNull()
-                                 ? QString()
-                                 : u" for the role "_s + core::quoted(groups[at].roleName);
-        texts.append(
-            u"Only %1 can approve%2, so requests wait when this person is away. Make a "
-            "second person an approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
-    }
-    return texts;
-}
-
 class Lint
 {
 public:
-    explicit Lint(const LintInput &input) : m_input(input)
+    explicit Lint(const LintInput &input)
+        : m_input(input), m_places(input), m_grants(grantsOfVoters(m_places, input.voters))
     {
         for (const Policy &policy : m_input.policies) {
             if (policy.enabled)
-                m_rules.push_back({&policy, workflowOf(policy)});
+                m_rules.push_back({&policy, workflowOf(policy), m_places.boundsOf(policy.selector),
+                                   m_places.areasOf(policy.selector)});
         }
         std::sort(m_rules.begin(), m_rules.end(), [](const LiveRule &left, const LiveRule &right) {
             return ranksBefore(*left.policy, *right.policy);
@@ -106,10 +89,13 @@ public:
                 report(LintCode::NeverMatches, rule, u"This rule matches no request. "_s + dead);
                 continue;
             }
-            if (lookForShadow(at))
+            if (lookForShadow(rule))
                 continue;
             lookForLaxerInProduction(at);
-            countVoters(rule);
+            // Clients know a closed list of codes. This is the nearest one for a single approver,
+            // too.
+            for (const QString &text : lintApprovers(votersOf(rule)))
+                report(LintCode::QuorumTooLarge, rule, text);
             lookForStricter(rule);
             lookForWayOut(at);
             lookForMissingTargets(at);
@@ -120,7 +106,83 @@ public:
         return std::move(m_findings);
     }
 
+    std::vector<LintFinding> localShortages()
+    {
+        for (const LiveRule &rule : m_rules) {
+            if (!rule.workflow)
+                continue;
+            for (const QString &text : localShortagesOf(m_input, votersOf(rule)))
+                report(LintCode::QuorumTooLarge, rule, text);
+        }
+        return std::move(m_findings);
+    }
+
+    std::vector<LintFinding> laxProduction()
+    {
+        const auto forAll = std::ranges::find_if(m_rules, [](const LiveRule &rule) {
+            return rule.workflow && rule.policy->selector.empty();
+        });
+        const PolicyChoice usual = forAll == m_rules.end()
+                                       ? defaultChoice()
+                                       : PolicyChoice{forAll->policy, forAll->workflow};
+        for (const LiveRule &rule : m_rules) {
+            if (rule.workflow && usual.workflow)
+                compareWithDefault(rule, usual);
+        }
+        return std::move(m_findings);
+    }
+
 private:
+    [[nodiscard]] PolicyVoters votersOf(const LiveRule &rule) const
+    {
+        return {m_places, m_grants, *rule.policy, *rule.workflow};
+    }
+
+    /// For requests that no policy matches.
+    [[nodiscard]] PolicyChoice defaultChoice() const
+    {
+        return choosePolicy({}, m_input.workflows, {}, api::RequestType::Read);
+    }
+
+    [[nodiscard]] bool anyPlace(const LiveRule &rule, const Bounds &narrower,
+                                const PlaceTest &isWanted) const
+    {
+        return std::ranges::any_of(
+            rule.areas, [&](const Area &area) { return m_places.any(area, narrower, isWanted); });
+    }
+
+    /// Returns the production environments with a wanted place of the rule.
+    [[nodiscard]] EnvironmentKeys productionOf(const LiveRule &rule, const Bounds &narrower,
+                                               const PlaceTest &isWanted) const
+    {
+        EnvironmentKeys found;
+        const Bounds production{.environmentType = toWord(api::EnvironmentType::Prod)};
+        (void)anyPlace(rule, production.within(narrower), [&](const ScopeTarget &place) {
+            const std::pair key(place.projectId.value(), place.environment.value());
+            if (!found.contains(key) && isWanted(place))
+                found.insert(key);
+            return false;
+        });
+        return found;
+    }
+
+    [[nodiscard]] EnvironmentKeys productionDecidedBy(const LiveRule &rule) const
+    {
+        return productionOf(rule, {}, [&](const ScopeTarget &place) {
+            return m_places.decides(*rule.policy, place);
+        });
+    }
+
+    /// Whether `loser` matches a request for `meant`, and `winner` decides that request for `sent`.
+    [[nodiscard]] bool takes(const Policy *winner, const ScopeTarget &sent, const Policy &loser,
+                             const ScopeTarget &meant) const
+    {
+        return std::ranges::any_of(ruledTypes, [&](api::RequestType type) {
+            return selectorMatches(loser.selector, meant, type) &&
+                   m_places.index().choiceAt(sent, type).policy == winner;
+        });
+    }
+
     [[nodiscard]] const Workflow *workflowOf(const Policy &policy) const
     {
         const auto found = std::find_if(
@@ -155,36 +217,31 @@ private:
     {
         if (!rule.workflow)
             return u"Its workflow is disabled."_s;
-        return validateSelector(rule.policy->selector, m_input.projects, m_input.environments);
+        const Selector &selector = rule.policy->selector;
+        if (QString fault = validateSelector(selector, m_input.projects, m_input.environments);
+            !fault.isEmpty())
+            return fault;
+        const Selector anywhere = withoutOwner(selector);
+        // An environment can still get what no other one claims.
+        if (anyPlace(rule, {}, std::bind_front(matchesPlace, selector)) ||
+            m_places.any({.bounds = m_places.boundsOf(anywhere)}, {},
+                         std::bind_front(matchesPlace, anywhere)))
+            return {};
+        for (const Area &area : m_places.areasOf(anywhere)) {
+            if (area.kind == Area::Kind::Claimed &&
+                m_places.any(area, {}, std::bind_front(matchesPlace, anywhere)))
+                return u"The environment %1 claims all locations that the selector matches."_s.arg(
+                    core::quoted(area.bounds.environment));
+        }
+        return {};
     }
 
-    /// Returns the first rule before `at` that matches everything the selector matches.
-    [[nodiscard]] const Policy *coverOf(const Selector &selector, std::size_t at) const
+    bool lookForShadow(const LiveRule &rule)
     {
-        for (std::size_t before = 0; before < at; ++before) {
-            if (m_rules[before].workflow && covers(m_rules[before].policy->selector, selector))
-                return m_rules[before].policy;
-        }
-        return nullptr;
-    }
-
-    /// Several earlier rules together can also shadow a rule. So each request type and provider
-    /// type is checked separately.
-    bool lookForShadow(std::size_t at)
-    {
-        const Selector selector =
-            withImpliedType(m_rules[at].policy->selector, m_input.environments);
-        const Policy *shadow = coverOf(selector, at);
-        if (!shadow) {
-            for (const Selector &part : partsOf(selector)) {
-                shadow = coverOf(part, at);
-                if (!shadow)
-                    break;
-            }
-        }
+        const Policy *shadow = m_places.shadowOf(*rule.policy);
         if (!shadow)
             return false;
-        report(LintCode::Shadowed, m_rules[at],
+        report(LintCode::Shadowed, rule,
                u"Rules that rank higher, such as %1, already match all requests of this rule. "
                "Raise its priority or delete it."_s.arg(core::quoted(shadow->name)),
                shadow)
@@ -198,29 +255,13 @@ private:
                       withImpliedType(policy.selector, m_input.environments));
     }
 
-    /// Whether the rule at `before` decides requests for the environment that `later` matches, too.
-    /// Their selectors must overlap.
-    [[nodiscard]] bool takesFrom(std::size_t before, const Policy &later,
-                                 const api::Environment &environment) const
-    {
-        const Selector &earlier = m_rules[before].policy->selector;
-        if (!mayBeFor(later.selector, environment) || !mayBeFor(earlier, environment))
-            return false;
-        Selector both = earlier;
-        both.insert(later.selector.begin(), later.selector.end());
-        both.insert({{projectKey, environment.projectId.toString(QUuid::WithoutBraces)},
-                     {environmentKey, environment.name},
-                     {environmentTypeKey, environment.type.text()}});
-        return !coverOf(both, before);
-    }
-
     /// Finds earlier rules that give a part of production less than this one promises.
     void lookForLaxerInProduction(std::size_t at)
     {
         const Policy &strict = *m_rules[at].policy;
         for (std::size_t before = 0; before < at; ++before) {
             const LiveRule &lax = m_rules[before];
-            if (!lax.workflow || !mayOverlap(lax.policy->selector, strict.selector) ||
+            if (!lax.workflow || lax.bounds.excludes(m_rules[at].bounds) ||
                 !isLaxer(*lax.workflow, *m_rules[at].workflow))
                 continue;
             // A higher priority is an exception on purpose, unless only the later rule was written
@@ -228,10 +269,10 @@ private:
             if (lax.policy->priority > strict.priority &&
                 (isOnlyForProduction(*lax.policy) || !isOnlyForProduction(strict)))
                 continue;
-            const QString listed = listEnvironments([&](const api::Environment &environment) {
-                return environment.type == api::EnvironmentType::Prod &&
-                       takesFrom(before, strict, environment);
-            });
+            const QString listed = environmentNames(
+                m_input, productionOf(lax, m_rules[at].bounds, [&](const ScopeTarget &place) {
+                    return takes(lax.policy, place, strict, place);
+                }));
             if (listed.isEmpty())
                 continue;
             LintFinding &finding = report(
@@ -245,71 +286,37 @@ private:
         }
     }
 
-    [[nodiscard]] static std::vector<Selector> partsOf(const Selector &selector)
+    /// A protected folder has a copy of the default workflow, which later edits do not reach.
+    void compareWithDefault(const LiveRule &rule, const PolicyChoice &usual)
     {
-        const auto split = [](const std::vector<Selector> &wholes, const QString &key,
-                              const QStringList &words) {
-            std::vector<Selector> parts;
-            for (const Selector &whole : wholes) {
-                for (const QString &word :
-                     whole.contains(key) ? QStringList{whole.at(key)} : words) {
-                    Selector part = whole;
-                    part.insert_or_assign(key, word);
-                    parts.push_back(std::move(part));
-                }
-            }
-            return parts;
-        };
-        const QStringList types{toWord(api::RequestType::Patch), toWord(api::RequestType::Read)};
-        return split(split({selector}, typeKey, types), providerKey, api::providerTypeNames());
-    }
-
-    void countVoters(const LiveRule &rule)
-    {
-        const api::ApproverGroups groups = api::groupsOf(*rule.workflow);
-        const std::vector<GroupMember> people =
-            findGroupMembers(rule.policy->selector, groups, m_input.voters, m_input.environments);
-        const QString shortage = shortageOf(groups, people);
-        if (!shortage.isEmpty())
-            report(LintCode::QuorumTooLarge, rule,
-                   groups.size() > 1
-                       ? shortage
-                       : quorumText(rule.workflow->minApprovers, static_cast<int>(people.size())));
-        // A finding fails pipelines, so a workflow that version 0.2.0 could have gets none. For
-        // those, sbctl prints a note. Clients know a closed list of codes. This is the nearest one.
-        const bool isNew = groups.size() > 1 || rule.workflow->remindAfterSeconds > 0 ||
-                           rule.workflow->emergencyRoleId;
-        for (const QString &text :
-             isNew &&shortage.isEmpty() ? lonelyApprovers(groups, people) : QStringList())
-            report(LintCode::QuorumTooLarge, rule, text);
-        const QString unheld = validateEmergencyRole(rule.policy->selector, *rule.workflow,
-                                                     m_input.voters, m_input.environments);
-        if (!unheld.isEmpty())
-            report(LintCode::QuorumTooLarge, rule, unheld);
+        QStringList lacking;
+        if (rule.workflow->justificationPattern.isEmpty() &&
+            !usual.workflow->justificationPattern.isEmpty())
+            lacking.append(u"a ticket"_s);
+        if (oldestLogin(*rule.workflow) > oldestLogin(*usual.workflow))
+            lacking.append(rule.workflow->freshLoginSeconds == 0 ? u"a fresh login"_s
+                                                                 : u"a fresher login"_s);
+        const QString listed =
+            lacking.isEmpty() ? QString() : environmentNames(m_input, productionDecidedBy(rule));
+        if (!listed.isEmpty())
+            report(
+                LintCode::LaxByEnvironment, rule,
+                u"The default rule needs %1, but production in %2 does not. Edit the workflow %3, too."_s
+                    .arg(core::enumeration(lacking), listed, core::quoted(rule.workflow->name)),
+                usual.policy);
     }
 
     /// Returns whether a requester can avoid the strict rule by naming another environment or
     /// project.
-    [[nodiscard]] bool isEscapable(const Policy &lax, const Policy &strict) const
+    [[nodiscard]] bool isEscapable(const LiveRule &lax, const Policy &strict) const
     {
-        // An environment that claims locations accepts no others. A project alone accepts any.
-        if ((lax.selector.contains(environmentKey) || lax.selector.contains(environmentTypeKey)) &&
-            claimsLocations(lax.selector, m_input.environments))
-            return false;
-        Selector ownPart = lax.selector;
-        Selector strictPart = strict.selector;
-        for (const QString &key : {projectKey, environmentKey, environmentTypeKey}) {
-            ownPart.erase(key);
-            strictPart.erase(key);
-        }
-        const bool namesEither = namesOwner(strict.selector);
         // A claimed location always belongs to its own environment.
-        if (namesEither && claimsLocations(strict.selector, m_input.environments))
+        if (namesOwner(strict.selector) && claimsLocations(strict.selector, m_input.environments))
             return false;
-        // A strict rule that ranks first and names neither matches such a request anyway.
-        if (!namesEither && ranksBefore(strict, lax))
-            return false;
-        return mayOverlap(ownPart, strictPart);
+        const Policy anywhere{.selector = withoutOwner(strict.selector)};
+        return m_places.any(
+            {.bounds = lax.bounds}, m_places.boundsOf(anywhere.selector),
+            [&](const ScopeTarget &place) { return takes(lax.policy, place, anywhere, place); });
     }
 
     void lookForStricter(const LiveRule &rule)
@@ -319,8 +326,7 @@ private:
             return;
         for (const LiveRule &other : m_rules) {
             if (other.policy == rule.policy || !other.workflow ||
-                !isLaxer(*rule.workflow, *other.workflow) ||
-                !isEscapable(*rule.policy, *other.policy))
+                !isLaxer(*rule.workflow, *other.workflow) || !isEscapable(rule, *other.policy))
                 continue;
             report(
                 LintCode::LaxByEnvironment, rule,
@@ -335,45 +341,31 @@ private:
         }
     }
 
-    /// Finds the rule for requests that would match this one if they did not leave out `keys`.
-    /// Returns the first weaker rule after it that may match, or else a weaker default workflow.
-    [[nodiscard]] std::optional<LiveRule> softerWithout(const QStringList &keys,
-                                                        std::size_t at) const
+    /// Returns the first weaker rule after `at` that a request gets by leaving something out, or
+    /// else a weaker default workflow. `leaveOut` returns nullopt where the server does not allow
+    /// that.
+    [[nodiscard]] std::optional<PolicyChoice>
+    softerWithout(std::size_t at, const std::vector<Area> &areas,
+                  const std::function<std::optional<ScopeTarget>(ScopeTarget)> &leaveOut) const
     {
-        const Workflow &own = *m_rules[at].workflow;
-        Selector left = m_rules[at].policy->selector;
-        if (left.contains(mountKey))
-            left.emplace(providerKey, u"vault"_s);
-        for (const QString &key : keys)
-            left.erase(key);
-        for (std::size_t behind = at + 1; behind < m_rules.size(); ++behind) {
-            const LiveRule &other = m_rules[behind];
-            const Selector &selector = other.policy->selector;
-            const bool asksForThem = std::any_of(keys.begin(), keys.end(), [&](const QString &key) {
-                return selector.contains(key);
-            });
-            if (!other.workflow || asksForThem || !mayOverlap(selector, left))
-                continue;
-            if (isLaxer(*other.workflow, own))
-                return other;
-            if (covers(selector, left))
-                return std::nullopt;
+        const LiveRule &rule = m_rules[at];
+        const auto isSofter = [&](const PolicyChoice &other, const Bounds &bounds) {
+            const auto isTaken = [&](const ScopeTarget &place) {
+                const auto sent = leaveOut(place);
+                return sent && takes(other.policy, *sent, *rule.policy, place);
+            };
+            return other.workflow && !bounds.excludes(rule.bounds) &&
+                   isLaxer(*other.workflow, *rule.workflow) &&
+                   std::ranges::any_of(areas, [&](const Area &area) {
+                       return m_places.any(area, bounds, isTaken);
+                   });
+        };
+        for (const LiveRule &later : std::span(m_rules).subspan(at + 1)) {
+            if (const PolicyChoice choice{later.policy, later.workflow};
+                isSofter(choice, later.bounds))
+                return choice;
         }
-        const auto fallback = std::find_if(
-            m_input.workflows.begin(), m_input.workflows.end(),
-            [](const Workflow &workflow) { return workflow.isDefault && workflow.enabled; });
-        if (fallback == m_input.workflows.end() || !isLaxer(*fallback, own))
-            return std::nullopt;
-        return LiveRule{.workflow = &*fallback};
-    }
-
-    /// Whether the server fills in the mount of each request that the selector may match.
-    [[nodiscard]] bool isMountFilledIn(const Selector &selector) const
-    {
-        const auto store = selector.find(clusterKey);
-        if (store != selector.end() && m_input.storesWithDefault.contains(store->second))
-            return true;
-        return !m_input.storesWithDefault.isEmpty() && m_input.storesWithoutDefault.isEmpty();
+        return isSofter(defaultChoice(), {}) ? std::optional(defaultChoice()) : std::nullopt;
     }
 
     /// Where the server does not know the default mount, agents fill in their own. So a request can
@@ -381,11 +373,20 @@ private:
     void lookForWayOut(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
-        const Selector &selector = rule.policy->selector;
-        if (!selector.contains(mountKey) || isMountFilledIn(selector) ||
-            mustNameMount(selector, m_input.environments))
+        if (rule.bounds.mount.isEmpty())
             return;
-        if (const std::optional<LiveRule> softer = softerWithout({mountKey}, at))
+        const auto withoutMount = [this](ScopeTarget place) -> std::optional<ScopeTarget> {
+            place.location.kvMount.reset();
+            // A store that is not connected yet will tell its default, if another one has.
+            const bool isFilledIn =
+                std::ranges::any_of(m_input.stores, [&](const RuleStore &store) {
+                    return store.defaultMount && place.storeId.value_or(store.id) == store.id;
+                });
+            if (isFilledIn || !completeProjectEnvironment({}, place.location, m_input.claims))
+                return std::nullopt;
+            return place;
+        };
+        if (const auto softer = softerWithout(at, rule.areas, withoutMount))
             report(LintCode::LaxWhenLeftOut, rule,
                    u"Requests that leave out kv_mount get the less strict %1. Let an environment "
                    "claim these locations, or add a rule without kv_mount."_s.arg(core::quoted(
@@ -402,25 +403,14 @@ private:
         return rule.policy->selector.empty() && rule.workflow && rule.workflow->isDefault;
     }
 
-    /// Returns `“shop/live”, “shop/prod”` for the wanted environments of active projects.
     template <typename Wanted> [[nodiscard]] QString listEnvironments(const Wanted &isWanted) const
     {
-        constexpr qsizetype maxNames = 20;
-        QStringList names;
+        EnvironmentKeys keys;
         for (const api::Environment &environment : m_input.environments) {
-            if (!isWanted(environment))
-                continue;
-            const auto project = std::find_if(
-                m_input.projects.begin(), m_input.projects.end(),
-                [&](const api::Project &one) { return one.id == environment.projectId; });
-            if (project != m_input.projects.end() && project->isActive())
-                names.append(core::quoted(QString(project->name + u'/' + environment.name)));
+            if (isWanted(environment))
+                keys.emplace(environment.projectId, environment.name);
         }
-        names.sort();
-        QString listed = names.mid(0, maxNames).join(u", "_s);
-        if (names.size() > maxNames)
-            listed += u" and %1 more"_s.arg(names.size() - maxNames);
-        return listed;
+        return environmentNames(m_input, keys);
     }
 
     /// A rule for a type seems to cover all its environments. But a request belongs to one without
@@ -430,11 +420,17 @@ private:
         const LiveRule &rule = m_rules[at];
         if (!rule.policy->selector.contains(environmentTypeKey))
             return;
-        const auto softer = softerWithout({projectKey, environmentKey, environmentTypeKey}, at);
+        const auto softer = softerWithout(at, {{.bounds = rule.bounds}}, [](ScopeTarget place) {
+            place.projectId.reset();
+            place.environment.reset();
+            place.environmentType.reset();
+            return place;
+        });
         if (!softer)
             return;
         const QString listed = listEnvironments([&](const api::Environment &environment) {
-            return environment.targets.empty() && mayBeFor(rule.policy->selector, environment);
+            return environment.targets.empty() &&
+                   !rule.bounds.excludes(boundsOfEnvironment(environment));
         });
         if (listed.isEmpty())
             return;
@@ -450,10 +446,16 @@ private:
     {
         const auto fallback = std::find_if(m_rules.cbegin(), m_rules.cend(), isDefault);
         const QString listed = listEnvironments([&](const api::Environment &environment) {
+            const Bounds bounds = boundsOfEnvironment(environment);
             return environment.type == api::EnvironmentType::Prod &&
-                   std::none_of(m_rules.cbegin(), fallback, [&](const LiveRule &rule) {
-                       return rule.workflow && mayBeFor(rule.policy->selector, environment);
-                   });
+                   std::none_of(m_rules.cbegin(), fallback,
+                                [&](const LiveRule &rule) {
+                                    return !rule.bounds.excludes(bounds) &&
+                                           anyPlace(rule, bounds, [&](const ScopeTarget &place) {
+                                               return m_places.decides(*rule.policy, place);
+                                           });
+                                }) &&
+                   m_places.isReached(m_places.areasOf(environment), {});
         });
         if (listed.isEmpty())
             return;
@@ -517,6 +519,8 @@ private:
     }
 
     const LintInput &m_input;
+    Places m_places;
+    std::vector<VoterGrant> m_grants;
     std::vector<LiveRule> m_rules;
     std::vector<LintFinding> m_findings;
 };
@@ -526,6 +530,16 @@ private:
 std::vector<LintFinding> lintPolicies(const LintInput &input)
 {
     return Lint(input).run();
+}
+
+std::vector<LintFinding> findLocalShortages(const LintInput &input)
+{
+    return Lint(input).localShortages();
+}
+
+std::vector<LintFinding> findLaxProduction(const LintInput &input)
+{
+    return Lint(input).laxProduction();
 }
 
 } // namespace sb::domain

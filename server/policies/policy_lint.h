@@ -18,23 +18,21 @@ struct GrantedPrefix
     api::NamePrefix prefix = {};
 };
 
-struct LintInput
+struct LintInput : RuleSet
 {
-    /// In any order.
-    std::vector<api::Policy> policies = {};
-    std::vector<api::Workflow> workflows = {};
-    std::vector<api::Project> projects = {};
-    /// Including the locations they claim.
-    std::vector<api::Environment> environments = {};
     std::vector<PossibleVoter> voters = {};
     std::vector<GrantedPrefix> grantedPrefixes = {};
-    /// The names of the Vault stores whose default mount is known, and of the others.
-    QStringList storesWithDefault = {};
-    QStringList storesWithoutDefault = {};
 };
 
 /// Returns the findings for enabled policies, ordered by rank. Then follow production
 /// environments that no policy is for, and targets and grants that match no secret.
 std::vector<api::LintFinding> lintPolicies(const LintInput &input);
+
+/// Returns a note for each rule that has enough approvers only in some of its environments.
+std::vector<api::LintFinding> findLocalShortages(const LintInput &input);
+
+/// Returns a note for each rule that decides in production without the ticket or the fresh login of
+/// the default rule. Its other policy is the default rule.
+std::vector<api::LintFinding> findLaxProduction(const LintInput &input);
 
 } // namespace sb::domain

@@ -1,69 +1,62 @@
 #include "server/policies/policy_voters.h"
 
-#include "server/policies/selector_overlap.h"
-#include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
+#include <map>
 #include <tuple>
 
 namespace sb::domain {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-VoterReach reachOfScope(const Scope &scope, const api::Selector &selector,
-                        const std::vector<api::Environment> &environments)
-{
-    if (!mayMeet(scope, selector, environments))
-        return VoterReach::None;
-    return meetsAll(scope, selector, environments) ? VoterReach::All : VoterReach::Some;
-}
+using ApproversByVoter = std::map<const PossibleVoter *, api::PolicyApprover>;
 
 bool canApprove(const Grant &grant)
 {
     return grant.permissions.contains(model::permissions::secretApprove);
 }
 
-/// Returns the first name of a role that lets the voter approve some of the requests.
-QString approvingRole(const PossibleVoter &voter, const api::Selector &selector,
-                      const std::vector<api::Environment> &environments)
+bool isGrantFor(const VoterGrant &held, const api::ApproverGroup &group)
 {
-    QString first;
-    for (const Grant &grant : voter.grants) {
-        if (canApprove(grant) && mayMeet(grant.scope, selector, environments) &&
-            (first.isEmpty() || grant.roleName < first))
-            first = grant.roleName;
+    return group.roleId.isNull() ? held.canApprove : held.grant->roleId == group.roleId;
+}
+
+bool approvesAt(const ScopeTarget &place, const VoterGrant &held)
+{
+    return scopeCovers(held.grant->scope, place) &&
+           (held.canApprove || std::ranges::any_of(held.voter->grants, [&](const Grant &grant) {
+                return canApprove(grant) && scopeCovers(grant.scope, place);
+            }));
+}
+
+/// Adds the new parts of `whole` in which the holder has the role and can approve.
+void addParts(const Places &places, const Bounds &whole, const VoterGrant &held,
+              std::vector<Bounds> &parts)
+{
+    if (whole.excludes(held.bounds))
+        return;
+    const Bounds withRole = whole.within(held.bounds);
+    const auto add = [&](const Bounds &part) {
+        if (std::ranges::find(parts, part) == parts.end())
+            parts.push_back(part);
+    };
+    if (held.canApprove)
+        return add(withRole);
+    for (const Grant &grant : held.voter->grants) {
+        if (canApprove(grant))
+            add(withRole.within(places.boundsOf(grant.scope)));
     }
-    return first;
 }
 
-/// Returns whether a wanted grant of the voter covers some of the requests. `isWanted` comes first,
-/// because mayMeet may search all environments.
-template <typename IsWanted>
-bool hasGrantForSome(const PossibleVoter &voter, const api::Selector &selector,
-                     const std::vector<api::Environment> &environments, const IsWanted &isWanted)
+std::vector<api::PolicyApprover> sortedByName(const ApproversByVoter &found)
 {
-    return std::ranges::any_of(voter.grants, [&](const Grant &grant) {
-        return isWanted(grant) && mayMeet(grant.scope, selector, environments);
-    });
-}
-
-bool holdsForSome(const PossibleVoter &voter, const QUuid &roleId, const api::Selector &selector,
-                  const std::vector<api::Environment> &environments)
-{
-    return hasGrantForSome(voter, selector, environments,
-                           [&](const Grant &grant) { return grant.roleId == roleId; });
-}
-
-std::optional<QUuid> roleOf(const api::ApproverGroup &group)
-{
-    return group.roleId.isNull() ? std::nullopt : std::optional(group.roleId);
-}
-
-std::vector<api::PolicyApprover> sortedByName(std::vector<api::PolicyApprover> approvers)
-{
+    std::vector<api::PolicyApprover> approvers;
+    for (const auto &[voter, approver] : found) {
+        approvers.push_back(approver);
+        approvers.back().userId = voter->userId;
+        approvers.back().displayName = voter->name;
+    }
     std::sort(approvers.begin(), approvers.end(),
               [](const api::PolicyApprover &left, const api::PolicyApprover &right) {
                   return std::tie(left.displayName, left.userId) <
@@ -74,110 +67,243 @@ std::vector<api::PolicyApprover> sortedByName(std::vector<api::PolicyApprover> a
 
 } // namespace
 
-VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
-                   const std::optional<QUuid> &approverRole,
-                   const std::vector<api::Environment> &environments)
+std::vector<VoterGrant> grantsOfVoters(const Places &places,
+                                       const std::vector<PossibleVoter> &voters)
 {
-    VoterReach approving = VoterReach::None;
-    VoterReach holding = approverRole ? VoterReach::None : VoterReach::All;
-    for (const Grant &grant : voter.grants) {
-        const VoterReach reach = reachOfScope(grant.scope, selector, environments);
-        if (canApprove(grant))
-            approving = std::max(approving, reach);
-        if (approverRole && grant.roleId == *approverRole)
-            holding = std::max(holding, reach);
+    std::vector<VoterGrant> grants;
+    for (const PossibleVoter &voter : voters) {
+        for (const Grant &grant : voter.grants)
+            grants.push_back({.voter = &voter,
+                              .grant = &grant,
+                              .bounds = places.boundsOf(grant.scope),
+                              .canApprove = canApprove(grant)});
     }
-    return std::min(approving, holding);
+    return grants;
 }
 
-std::vector<GroupMember> findGroupMembers(const api::Selector &selector,
-                                          const api::ApproverGroups &groups,
-                                          const std::vector<PossibleVoter> &voters,
-                                          const std::vector<api::Environment> &environments)
+PolicyVoters::PolicyVoters(const Places &places, const std::vector<VoterGrant> &grants,
+                           const api::Policy &policy, const api::Workflow &workflow)
+    : m_places(places), m_policy(policy), m_workflow(workflow), m_groups(api::groupsOf(workflow)),
+      m_areas(places.areasOf(policy.selector))
 {
-    int needed = 0;
-    for (const api::ApproverGroup &group : groups)
-        needed += group.minApprovers;
-    std::vector<int> counts(groups.size());
-    std::vector<GroupMember> members;
-    for (const PossibleVoter &voter : voters) {
-        GroupSet reached = 0;
-        for (std::size_t at = 0; at < groups.size(); ++at) {
-            const QUuid &role = groups[at].roleId;
-            if (counts[at] <= needed &&
-                (role.isNull() || holdsForSome(voter, role, selector, environments)) &&
-                hasGrantForSome(voter, selector, environments, canApprove)) {
-                reached |= 1U << at;
-                ++counts[at];
-            }
-        }
-        if (reached != 0)
-            members.push_back({.name = voter.name, .groups = reached});
+    const PlaceTest isDecided = [&](const ScopeTarget &place) {
+        return place.location.kvMount != anyOtherMount && places.decides(policy, place);
+    };
+    m_decides = std::ranges::any_of(
+        m_areas, [&](const Area &area) { return places.any(area, {}, isDecided); });
+    dropEmptyAreas();
+    const Bounds bounds = places.boundsOf(policy.selector);
+    if (m_areas.empty()) {
+        m_areas = {{.kind = Area::Kind::Later, .bounds = bounds}};
+        dropEmptyAreas();
     }
+    for (const VoterGrant &held : grants) {
+        const bool hasRole = held.grant->roleId == workflow.emergencyRoleId ||
+                             std::ranges::any_of(m_groups, [&](const api::ApproverGroup &group) {
+                                 return isGrantFor(held, group);
+                             });
+        if (hasRole && !held.bounds.excludes(bounds))
+            m_grants.push_back(&held);
+    }
+}
+
+bool PolicyVoters::counts(const ScopeTarget &place) const
+{
+    if (m_isUsualOnly && (!m_decides || place.location.kvMount == anyOtherMount ||
+                          (place.projectId && !place.isOwned && !namesOwner(m_policy.selector))))
+        return false;
+    return !m_places.index().isArchived(place) &&
+           (m_decides ? m_places.decides(m_policy, place) : matchesPlace(m_policy.selector, place));
+}
+
+void PolicyVoters::dropEmptyAreas()
+{
+    std::erase_if(m_areas, [this](const Area &area) { return !reaches({&area, 1}, {}, {}, {}); });
+}
+
+void PolicyVoters::keepUsualRequests()
+{
+    m_isUsualOnly = true;
+    if (m_decides && namesOwner(m_policy.selector)) {
+        std::erase_if(m_areas, [](const Area &area) { return area.kind == Area::Kind::Unclaimed; });
+        const Bounds bounds = m_places.boundsOf(m_policy.selector);
+        for (const Bounds &environment : m_places.openEnvironments()) {
+            if (!environment.excludes(bounds))
+                m_areas.push_back({.bounds = environment.within(bounds)});
+        }
+    }
+    dropEmptyAreas();
+}
+
+/// Whether both scopes cover one of the requests. `bounds` are those of both.
+bool PolicyVoters::reaches(std::span<const Area> areas, const Bounds &bounds, const Scope &one,
+                           const Scope &other) const
+{
+    const auto isCovered = [&](const ScopeTarget &place) {
+        return scopeCovers(one, place) && scopeCovers(other, place) && counts(place);
+    };
+    return std::ranges::any_of(
+        areas, [&](const Area &area) { return m_places.any(area, bounds, std::cref(isCovered)); });
+}
+
+/// Returns a grant that lets the holder approve a request that `held` covers, or null.
+const Grant *PolicyVoters::approvingGrant(const VoterGrant &held, std::span<const Area> areas) const
+{
+    if (!reaches(areas, held.bounds, held.grant->scope, {}))
+        return nullptr;
+    if (held.canApprove)
+        return held.grant;
+    const auto found = std::ranges::find_if(held.voter->grants, [&](const Grant &grant) {
+        return canApprove(grant) &&
+               reaches(areas, held.bounds.within(m_places.boundsOf(grant.scope)), held.grant->scope,
+                       grant.scope);
+    });
+    return found == held.voter->grants.end() ? nullptr : &*found;
+}
+
+/// Whether the voter has one of the roles for each request. A null ID is any role that can approve.
+bool PolicyVoters::holdsEverywhere(const PossibleVoter &voter, const QList<QUuid> &roles) const
+{
+    std::vector<Scope> scopes;
+    for (const Grant &grant : voter.grants) {
+        if (roles.contains(grant.roleId) || (roles.contains(QUuid()) && canApprove(grant)))
+            scopes.push_back(grant.scope);
+    }
+    if (std::ranges::count(scopes, Scope()) > 0)
+        return true;
+    const PlaceTest isMissed = [&](const ScopeTarget &place) {
+        return std::ranges::none_of(
+                   scopes, [&](const Scope &scope) { return scopeCovers(scope, place); }) &&
+               counts(place);
+    };
+    return std::ranges::none_of(m_areas,
+                                [&](const Area &area) { return m_places.any(area, {}, isMissed); });
+}
+
+std::vector<GroupMember> PolicyVoters::membersIn(std::span<const Area> areas) const
+{
+    return membersAmong(
+        m_grants, [&](const VoterGrant &held) { return approvingGrant(held, areas) != nullptr; });
+}
+
+/// People with grants for different folders or projects do not add up. So this tries the area as a
+/// whole, and then the parts that grants cut out of it.
+std::optional<std::vector<GroupMember>> PolicyVoters::tooFewIn(const Area &area) const
+{
+    // Hundreds of grants in one area cut too many parts. Then all who approve in any part count.
+    constexpr std::size_t maxSteps = 50'000;
+    std::vector<const VoterGrant *> grants;
+    std::ranges::copy_if(m_grants, std::back_inserter(grants), [&](const VoterGrant *held) {
+        return !held->bounds.excludes(area.bounds);
+    });
+    std::size_t steps = 0;
+    std::vector<GroupMember> most;
+    const PlaceTest endsSearch = [&](const ScopeTarget &place) {
+        if (!counts(place))
+            return false;
+        auto people = membersAmong(grants, std::bind_front(approvesAt, std::cref(place)));
+        const bool areEnough = shortageOf(m_groups, people).isEmpty();
+        if (areEnough || people.size() > most.size())
+            most = std::move(people);
+        steps += grants.size();
+        return areEnough || steps > maxSteps;
+    };
+    std::vector<Bounds> parts{area.bounds};
+    for (std::size_t at = 0;
+         at < parts.size() && steps <= maxSteps && !m_places.any(area, parts[at], endsSearch);
+         ++at) {
+        const Bounds whole = parts[at];
+        for (const VoterGrant *held : grants) {
+            addParts(m_places, whole, *held, parts);
+            steps += parts.size();
+            if (steps > maxSteps)
+                break;
+        }
+    }
+    if (steps > maxSteps)
+        most = membersIn({&area, 1});
+    return shortageOf(m_groups, most).isEmpty() ? std::nullopt : std::optional(most);
+}
+
+std::vector<GroupMember>
+PolicyVoters::membersAmong(const std::vector<const VoterGrant *> &grants,
+                           const std::function<bool(const VoterGrant &)> &approves) const
+{
+    const int needed = api::approvalsNeeded(m_workflow);
+    std::map<const PossibleVoter *, GroupSet> found;
+    for (std::size_t at = 0; at < m_groups.size(); ++at) {
+        int count = 0;
+        const PossibleVoter *last = nullptr;
+        for (const VoterGrant *held : grants) {
+            if (held->voter == last || !isGrantFor(*held, m_groups[at]) || !approves(*held))
+                continue;
+            last = held->voter;
+            found[last] |= 1U << at;
+            if (++count > needed)
+                break;
+        }
+    }
+    std::vector<GroupMember> members;
+    members.reserve(found.size());
+    for (const auto &[voter, groups] : found)
+        members.push_back({.name = voter->name, .groups = groups});
     return members;
 }
 
-QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
-                              const std::vector<PossibleVoter> &voters,
-                              const std::vector<api::Environment> &environments)
+bool PolicyVoters::lacksEmergencyRoleIn(std::span<const Area> areas) const
 {
-    const auto holdsIt = [&](const PossibleVoter &voter) {
-        return holdsForSome(voter, workflow.emergencyRoleId.value(), selector, environments);
-    };
-    if (!workflow.emergencyRoleId || workflow.minApprovers == 0 ||
-        std::ranges::any_of(voters, holdsIt))
-        return {};
-    return u"Nobody can approve in an emergency, because nobody has the role %1 for these "
-           u"requests. "
-           "Grant it to a person, or remove it from the workflow %2."_s.arg(
-               core::quoted(workflow.emergencyRoleName), core::quoted(workflow.name));
+    return m_workflow.emergencyRoleId && m_workflow.minApprovers > 0 &&
+           std::ranges::none_of(m_grants, [&](const VoterGrant *held) {
+               return held->grant->roleId == m_workflow.emergencyRoleId &&
+                      reaches(areas, held->bounds, held->grant->scope, {});
+           });
 }
 
-std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
-                                             const api::Workflow &workflow,
-                                             const std::vector<PossibleVoter> &voters,
-                                             const std::vector<api::Environment> &environments)
+std::vector<api::PolicyApprover> PolicyVoters::approvers() const
 {
-    const api::ApproverGroups groups = api::groupsOf(workflow);
-    std::vector<api::PolicyApprover> approvers;
-    for (const PossibleVoter &voter : voters) {
-        VoterReach widest = VoterReach::None;
-        QStringList roles;
-        for (const api::ApproverGroup &group : groups) {
-            const VoterReach reach = reachOf(voter, selector, roleOf(group), environments);
-            widest = std::max(widest, reach);
-            if (reach != VoterReach::None && groups.size() > 1 && !group.roleId.isNull())
-                roles.append(group.roleName);
+    ApproversByVoter found;
+    QList<QUuid> roles;
+    for (const api::ApproverGroup &group : m_groups) {
+        roles.append(group.roleId);
+        for (const VoterGrant *held : m_grants) {
+            const Grant *via = isGrantFor(*held, group) ? approvingGrant(*held, m_areas) : nullptr;
+            if (!via)
+                continue;
+            api::PolicyApprover &approver = found[held->voter];
+            if (approver.viaRole.isEmpty() || via->roleName < approver.viaRole)
+                approver.viaRole = via->roleName;
+            if (m_groups.size() > 1 && !group.roleId.isNull() &&
+                !approver.groupRoles.contains(group.roleName))
+                approver.groupRoles.append(group.roleName);
         }
-        if (widest != VoterReach::None)
-            approvers.push_back({.userId = voter.userId,
-                                 .displayName = voter.name,
-                                 .viaRole = approvingRole(voter, selector, environments),
-                                 .approvesAll = widest == VoterReach::All,
-                                 .groupRoles = roles});
     }
-    return sortedByName(std::move(approvers));
+    for (auto &[voter, approver] : found)
+        approver.approvesAll = holdsEverywhere(*voter, roles) && holdsEverywhere(*voter, {QUuid()});
+    return sortedByName(found);
 }
 
-std::vector<api::PolicyApprover>
-emergencyApproversOf(const api::Selector &selector, const api::Workflow &workflow,
-                     const std::vector<PossibleVoter> &voters,
-                     const std::vector<api::Environment> &environments)
+std::vector<api::PolicyApprover> PolicyVoters::emergencyApprovers() const
 {
-    std::vector<api::PolicyApprover> approvers;
-    for (const PossibleVoter &voter : voters) {
-        VoterReach widest = VoterReach::None;
-        for (const Grant &grant : voter.grants) {
-            if (grant.roleId == workflow.emergencyRoleId)
-                widest = std::max(widest, reachOfScope(grant.scope, selector, environments));
-        }
-        if (widest != VoterReach::None)
-            approvers.push_back({.userId = voter.userId,
-                                 .displayName = voter.name,
-                                 .viaRole = workflow.emergencyRoleName,
-                                 .approvesAll = widest == VoterReach::All});
+    ApproversByVoter found;
+    for (const VoterGrant *held : m_grants) {
+        if (held->grant->roleId == m_workflow.emergencyRoleId &&
+            reaches(m_areas, held->bounds, held->grant->scope, {}))
+            found[held->voter] = {.viaRole = m_workflow.emergencyRoleName,
+                                  .approvesAll =
+                                      holdsEverywhere(*held->voter, {held->grant->roleId})};
     }
-    return sortedByName(std::move(approvers));
+    return sortedByName(found);
+}
+
+std::vector<api::PolicyApprover> approversOf(const RuleSet &rules,
+                                             const std::vector<PossibleVoter> &people,
+                                             const api::Policy &policy,
+                                             const api::Workflow &workflow, bool inEmergency)
+{
+    const Places places(rules);
+    const std::vector<VoterGrant> grants = grantsOfVoters(places, people);
+    const PolicyVoters voters(places, grants, policy, workflow);
+    return inEmergency ? voters.emergencyApprovers() : voters.approvers();
 }
 
 } // namespace sb::domain

@@ -1,14 +1,11 @@
 // Finds the people who can approve the requests of a policy.
 #pragma once
 
-#include "server/platform/common/caller.h"
+#include "server/policies/coverage/places.h"
 #include "server/policies/group_rules.h"
-#include "shared/api/policy.h"
 #include "shared/api/policy_approver.h"
-#include "shared/api/project.h"
-#include "shared/api/workflow.h"
 
-#include <optional>
+#include <span>
 #include <vector>
 
 namespace sb::domain {
@@ -24,41 +21,79 @@ struct PossibleVoter
     std::vector<Grant> grants = {};
 };
 
-/// The share of a policy's requests that somebody can approve.
-enum class VoterReach { None, Some, All };
+struct VoterGrant
+{
+    const PossibleVoter *voter = nullptr;
+    const Grant *grant = nullptr;
+    Bounds bounds = {};
+    bool canApprove = false;
+};
 
-/// `approverRole` is the role that the workflow wants approvers to have. nullopt: any.
-///
-/// Grants are compared one by one. Several grants that cover all requests only together count as
-/// Some. `environments` are all that exist.
-VoterReach reachOf(const PossibleVoter &voter, const api::Selector &selector,
-                   const std::optional<QUuid> &approverRole,
-                   const std::vector<api::Environment> &environments);
+[[nodiscard]] std::vector<VoterGrant> grantsOfVoters(const Places &places,
+                                                     const std::vector<PossibleVoter> &voters);
 
-/// Returns people who can approve at least some of the requests, each with the groups for which.
-///
-/// A group with more members than all groups need together cannot be short of people. So the search
-/// for its members ends there, which spares most of the thousands of grants of a large company.
-std::vector<GroupMember> findGroupMembers(const api::Selector &selector,
-                                          const api::ApproverGroups &groups,
-                                          const std::vector<PossibleVoter> &voters,
-                                          const std::vector<api::Environment> &environments);
+/// Counts the requests that the policy decides. If other policies decide in its place, it counts
+/// those that the policy matches, and so tells who would approve.
+class PolicyVoters
+{
+public:
+    /// All arguments must outlive this.
+    PolicyVoters(const Places &places, const std::vector<VoterGrant> &grants,
+                 const api::Policy &policy, const api::Workflow &workflow);
 
-/// Returns a warning if the workflow has an emergency role that nobody holds for these requests.
-/// Otherwise it is empty.
-QString validateEmergencyRole(const api::Selector &selector, const api::Workflow &workflow,
-                              const std::vector<PossibleVoter> &voters,
-                              const std::vector<api::Environment> &environments);
+    [[nodiscard]] const api::Policy &policy() const { return m_policy; }
 
-/// Returns everyone who can approve at least some of the requests, ordered by name.
-std::vector<api::PolicyApprover> approversOf(const api::Selector &selector,
-                                             const api::Workflow &workflow,
-                                             const std::vector<PossibleVoter> &voters,
-                                             const std::vector<api::Environment> &environments);
-/// The same for those who have the emergency role of the workflow.
-std::vector<api::PolicyApprover>
-emergencyApproversOf(const api::Selector &selector, const api::Workflow &workflow,
-                     const std::vector<PossibleVoter> &voters,
-                     const std::vector<api::Environment> &environments);
+    [[nodiscard]] const api::Workflow &workflow() const { return m_workflow; }
+
+    /// The areas that have such requests.
+    [[nodiscard]] const std::vector<Area> &areas() const { return m_areas; }
+
+    /// From now on, leaves out mounts that no rule knows, and requests that name a project without
+    /// need. Each area then has one environment, or none.
+    void keepUsualRequests();
+
+    /// Returns people who can approve some requests in the areas, each with the groups for which.
+    ///
+    /// A group with more members than all groups need together cannot be short of people. So the
+    /// search for its members ends there.
+    [[nodiscard]] std::vector<GroupMember> membersIn(std::span<const Area> areas) const;
+    /// If no single request in the area can be approved, returns the most people that one has.
+    [[nodiscard]] std::optional<std::vector<GroupMember>> tooFewIn(const Area &area) const;
+    /// Whether the workflow has an emergency role that nobody holds in the areas.
+    [[nodiscard]] bool lacksEmergencyRoleIn(std::span<const Area> areas) const;
+
+    /// Returns everyone who can approve at least some of the requests, ordered by name.
+    [[nodiscard]] std::vector<api::PolicyApprover> approvers() const;
+    /// The same for those who have the emergency role of the workflow.
+    [[nodiscard]] std::vector<api::PolicyApprover> emergencyApprovers() const;
+
+private:
+    [[nodiscard]] bool counts(const ScopeTarget &place) const;
+    void dropEmptyAreas();
+    [[nodiscard]] std::vector<GroupMember>
+    membersAmong(const std::vector<const VoterGrant *> &grants,
+                 const std::function<bool(const VoterGrant &)> &approves) const;
+    [[nodiscard]] bool reaches(std::span<const Area> areas, const Bounds &bounds, const Scope &one,
+                               const Scope &other) const;
+    [[nodiscard]] const Grant *approvingGrant(const VoterGrant &held,
+                                              std::span<const Area> areas) const;
+    [[nodiscard]] bool holdsEverywhere(const PossibleVoter &voter, const QList<QUuid> &roles) const;
+
+    const Places &m_places;
+    const api::Policy &m_policy;
+    const api::Workflow &m_workflow;
+    api::ApproverGroups m_groups;
+    std::vector<Area> m_areas;
+    /// Those that can matter to the policy.
+    std::vector<const VoterGrant *> m_grants;
+    bool m_decides = false;
+    bool m_isUsualOnly = false;
+};
+
+/// For a single policy. One that is not among `rules` decides nothing, so all that it matches
+/// counts.
+[[nodiscard]] std::vector<api::PolicyApprover>
+approversOf(const RuleSet &rules, const std::vector<PossibleVoter> &people,
+            const api::Policy &policy, const api::Workflow &workflow, bool inEmergency = false);
 
 } // namespace sb::domain

@@ -138,8 +138,7 @@ Result<void> WorkflowAdmin::checkReferences(Transaction &tx, const Workflow &wor
 /// Saving a workflow enables its channels again, including those whose receiver was gone.
 WrittenWorkflow WorkflowAdmin::written(Transaction &tx, const QUuid &id) const
 {
-    WrittenWorkflow written{storage::workflows::find(tx, id).value(),
-                            m_findings.ofWorkflow(tx, id)};
+    WrittenWorkflow written = m_findings.ofWorkflow(tx, storage::workflows::find(tx, id).value());
     for (const QString &fault : domain::validateChannels(written.notificationChannels, m_means))
         written.warnings.push_back({.code = api::LintCode::ChannelNotServed, .detail = fault});
     for (const QString &fault : validateMails(written, m_means))

@@ -6,6 +6,7 @@
 #include "server/platform/transactions/audit_log.h"
 #include "shared/api/policy.h"
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 #include <vector>
@@ -27,7 +28,8 @@ template <typename Answer> void setEffect(Answer &answer, api::Effect effect)
                     {.code = api::LintCode::NeverMatches, .detail = path.text});
         }
     }
-    if (!effect.lines.isEmpty() || !effect.paths.empty())
+    if (!effect.lines.isEmpty() || !effect.paths.empty() ||
+        std::ranges::any_of(effect.decisions, &api::RuleDecision::isOutranked))
         answer.effect = std::move(effect);
 }
 

@@ -5,7 +5,7 @@
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
-#include "server/policies/coverage/rule_index.h"
+#include "server/policies/coverage/places.h"
 #include "server/policies/selector_overlap.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -25,6 +25,12 @@ bool hasAllSourcesOf(const NamedHolding &now, const NamedHolding &was)
     return now.scope == was.scope && (now.isByHand || !was.isByHand) &&
            std::ranges::all_of(was.viaGroups,
                                [&](const QString &group) { return now.viaGroups.contains(group); });
+}
+
+bool appliesIn(const Places &places, const Scope &scope, const api::Environment &environment)
+{
+    return !places.boundsOf(scope).excludes(boundsOfEnvironment(environment)) &&
+           places.isReached(places.areasOf(environment), scope);
 }
 
 /// `verb` is in the plural. `rest` follows it, and has placeholders.
@@ -48,7 +54,8 @@ class LossFinder
 {
 public:
     LossFinder(const AccessSnapshot &before, const AccessSnapshot &after, const Caller &caller)
-        : m_before(before), m_after(after), m_namesHolders(maySeePeople(caller))
+        : m_before(before), m_after(after), m_placesBefore(before), m_placesAfter(after),
+          m_namesHolders(maySeePeople(caller))
     {
         for (const NamedHolding &held : after.holdings)
             m_remaining[{held.isGroup, held.holder, held.role}].push_back(&held);
@@ -175,7 +182,7 @@ private:
             return places;
         for (const QUuid &id : std::as_const(m_archived)) {
             const auto hasApplied = [&](const api::Environment &environment) {
-                return environment.projectId == id && mayBeFor(scope, environment);
+                return environment.projectId == id && appliesIn(m_placesBefore, scope, environment);
             };
             if (QUuid::fromString(ruleIn(scope, projectKey)) == id ||
                 std::ranges::any_of(m_before.environments, hasApplied))
@@ -183,7 +190,8 @@ private:
                     u"the project %1, which gets archived"_s.arg(core::quoted(projectName(id))));
         }
         for (const api::Environment *environment : m_deleted) {
-            if (!m_archived.contains(environment->projectId) && mayBeFor(scope, *environment) &&
+            if (!m_archived.contains(environment->projectId) &&
+                appliesIn(m_placesBefore, scope, *environment) &&
                 !hasSuccessor(scope, *environment))
                 places.append(
                     u"the environment %1, which gets deleted"_s.arg(nameOf(*environment)));
@@ -199,7 +207,8 @@ private:
                    const auto hasIt = [&](const api::EnvironmentTarget &target) {
                        return std::ranges::count(other.targets, target) > 0;
                    };
-                   return std::ranges::all_of(deleted.targets, hasIt) && mayBeFor(scope, other);
+                   return std::ranges::all_of(deleted.targets, hasIt) &&
+                          appliesIn(m_placesAfter, scope, other);
                });
     }
 
@@ -228,6 +237,8 @@ private:
 
     const AccessSnapshot &m_before;
     const AccessSnapshot &m_after;
+    Places m_placesBefore;
+    Places m_placesAfter;
     bool m_namesHolders;
     /// By `isGroup`, holder and role.
     std::map<std::tuple<bool, QString, QString>, std::vector<const NamedHolding *>> m_remaining;

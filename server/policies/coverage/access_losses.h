@@ -3,8 +3,8 @@
 #pragma once
 
 #include "server/platform/common/caller.h"
+#include "server/policies/coverage/rule_set.h"
 #include "shared/api/access_loss.h"
-#include "shared/api/project.h"
 
 #include <map>
 #include <vector>
@@ -32,12 +32,10 @@ struct OwnedMapping
     Scope selector = {};
 };
 
-struct AccessSnapshot
+struct AccessSnapshot : RuleSet
 {
     std::vector<NamedHolding> holdings = {};
     std::vector<OwnedMapping> mappings = {};
-    std::vector<api::Project> projects = {};
-    std::vector<api::Environment> environments = {};
     QList<QUuid> watchedEnvironments = {};
     /// By the name of the role.
     std::map<QString, QStringList> permissions = {};

@@ -103,6 +103,26 @@ private Q_SLOTS:
             u"Needs 2 approvers instead of 1 approver for reads., stricter"_s));
     }
 
+    void aRuleBelowAnOlderOnePromisesNothing()
+    {
+        open(u"newPolicy"_s);
+        test::setCondition(m_form, u"secret_ref_prefix"_s, u"shop/prod/"_s);
+        part<QSpinBox>(u"min_approvers"_s)->setValue(2);
+        QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
+        const auto *note = part<console::Banner>(u"outranked"_s);
+        QVERIFY2(note->isVisible() && note->text().contains(u"The rule “production” comes first"),
+                 qPrintable(note->text()));
+        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule decides"_s);
+        QCOMPARE(test::sectionIn(m_form, u"decided"_s), QString());
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save anyway"_s);
+
+        note->findChild<QPushButton *>()->click();
+        QVERIFY(ConsoleFixture::awaitPreview(m_form).startsWith(u"Weaker: "));
+        QVERIFY(note->isHidden());
+        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"After saving"_s);
+        QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"decides for 2 secrets."));
+    }
+
     void thePageShowsOnlyTheHostOfAWebhook()
     {
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);

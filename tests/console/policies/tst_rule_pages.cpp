@@ -347,11 +347,10 @@ private Q_SLOTS:
         workflow->setCurrentIndex(workflow->findText(careful));
         test::setCondition(dialog, u"secret_ref_prefix"_s, u"billing/"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"“broad”"_s));
+        const auto *note = ConsoleFixture::child<console::Banner>(dialog, u"outranked"_s);
+        QTRY_VERIFY(note->isVisible() && note->text().contains(u"“broad”"_s));
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 0);
-        ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
-            ->findChild<QPushButton *>()
-            ->click();
+        note->findChild<QPushButton *>()->click();
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing' AND priority = 151"), 1);

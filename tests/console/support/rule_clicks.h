@@ -28,7 +28,7 @@ inline void setCondition(QWidget *form, const QString &key, const QString &text)
 
 [[nodiscard]] inline QString ruleIn(QWidget *form)
 {
-    return factIn(form, QStringLiteral("After saving"));
+    return factIn(form, QStringLiteral("The rule"));
 }
 
 } // namespace sb::test

@@ -7,6 +7,7 @@
 #include <memory>
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -40,6 +41,13 @@ QByteArray freePolicy(const QByteArray &selector)
 QJsonObject objectOfText(const QByteArray &json)
 {
     return QJsonDocument::fromJson(json).object();
+}
+
+/// A new policy has another ID in each dry run.
+QByteArray withoutPolicyIds(const QJsonValue &effect)
+{
+    static const QRegularExpression id(uR"("policy_id":"[-0-9a-f]+")"_s);
+    return QString::fromUtf8(test::jsonText(effect.toObject())).remove(id).toUtf8();
 }
 
 /// Returns `eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads` for each row.
@@ -316,7 +324,7 @@ void TestCoverageRoutes::eachWeakeningIsTold()
 
     const Reply made = change(method, path, members);
     QVERIFY2(made.status / 100 == 2, made.body.constData());
-    QCOMPARE(made.json()[u"effect"], tried);
+    QCOMPARE(withoutPolicyIds(made.json()[u"effect"]), withoutPolicyIds(tried));
     const QByteArray count = "->> 'weaker_secrets' = '" + QByteArray::number(weaker) + "'";
     QCOMPARE(m_fixture->count("audit_events WHERE action = '" + action +
                               "' AND metadata -> 'effect' " + count),
@@ -518,7 +526,7 @@ void TestCoverageRoutes::aNarrowGrantLearnsNothingBeyondIt()
                  {tryPolicy(rule, editor),
                   dryRun("PUT", "/environments/{environments:prod}/targets",
                          R"({"targets":[)" + rule + "]}", editor)})
-                all += test::jsonText(tried[u"effect"].toObject()) +
+                all += withoutPolicyIds(tried[u"effect"]) +
                        eachOf(tried[u"findings"], u"detail"_s).join(u' ').toUtf8() + '\n';
         }
         return all + m_fixture->get(u"/api/v1/policies/lint?notes=true"_s, editor).body;

@@ -93,10 +93,9 @@ private Q_SLOTS:
         QFETCH(std::vector<PossibleVoter>, people);
         QFETCH(QString, told);
         const api::Workflow workflow = workflowWith({security, legal});
-        const auto findings =
-            lintPolicies({.policies = {{.name = u"p"_s, .workflowId = workflow.id}},
-                          .workflows = {workflow},
-                          .voters = people});
+        const auto findings = lintPolicies(
+            {{.policies = {{.name = u"p"_s, .workflowId = workflow.id}}, .workflows = {workflow}},
+             people});
         QCOMPARE(findings.size(), told.isEmpty() ? 0 : 1);
         QVERIFY2(told.isEmpty() || findings[0].detail.contains(told),
                  told.isEmpty() ? "" : qPrintable(findings[0].detail));
@@ -107,12 +106,12 @@ private Q_SLOTS:
         const api::Workflow strict = workflowWith({security});
         api::Workflow fallback = workflowWith({}, 2);
         fallback.isDefault = true;
-        const auto findings = lintPolicies({.policies = {{.name = u"p"_s,
-                                                          .selector = {{u"kv_mount"_s, u"kv"_s}},
-                                                          .workflowId = strict.id}},
-                                            .workflows = {strict, fallback},
-                                            .voters = {memberOf(u"Tom"_s, {team, security}),
-                                                       memberOf(u"Sam"_s, {team, security})}});
+        const auto findings = lintPolicies(
+            {{.policies = {{.name = u"p"_s,
+                            .selector = {{u"kv_mount"_s, u"kv"_s}},
+                            .workflowId = strict.id}},
+              .workflows = {strict, fallback}},
+             {memberOf(u"Tom"_s, {team, security}), memberOf(u"Sam"_s, {team, security})}});
         QCOMPARE(findings.size(), 1);
         QVERIFY(findings[0].code == api::LintCode::LaxWhenLeftOut);
     }
@@ -120,10 +119,10 @@ private Q_SLOTS:
     void approversOfAPolicyComeFromAllGroups()
     {
         const auto found =
-            approversOf({}, workflowWith({security}),
+            approversOf({},
                         {memberOf(u"Al"_s, {team, security}), memberOf(u"Lea"_s, {legal}),
                          memberOf(u"Sam"_s, {security})},
-                        {});
+                        {}, workflowWith({security}));
         QCOMPARE(found.size(), 2);
         QCOMPARE(found[0].groupRoles, (QStringList{u"team"_s, u"security"_s}));
         QCOMPARE(found[1].displayName, u"Sam"_s);

@@ -1,5 +1,5 @@
 #include "server/policies/policy_lint.h"
-#include "server/policies/rule_names.h"
+#include "tests/server/policies/rule_sets.h"
 
 #include <QTest>
 
@@ -44,18 +44,18 @@ PossibleVoter voter(int number, const Scope &scope = {}, const QUuid &role = idO
 
 LintInput world(std::vector<Policy> policies)
 {
-    return {.policies = std::move(policies),
-            .workflows = {{.id = strict, .minApprovers = 2},
-                          {.id = lax, .minApprovers = 1},
-                          {.id = off, .enabled = false},
-                          {.id = many, .minApprovers = 4},
-                          {.id = ofRole, .minApprovers = 1, .approverRoleId = leadRole},
-                          {.id = fresh, .freshLoginSeconds = 900},
-                          {.id = lessFresh, .freshLoginSeconds = 86400}},
-            .projects = {{.id = project, .name = u"shop"_s}},
-            .environments = {{.projectId = project, .name = u"dev"_s},
-                             {.projectId = project, .name = u"prod"_s}},
-            .voters = {voter(1), voter(2), voter(3)}};
+    return {{.policies = std::move(policies),
+             .workflows = {{.id = strict, .minApprovers = 2},
+                           {.id = lax, .minApprovers = 1},
+                           {.id = off, .enabled = false},
+                           {.id = many, .minApprovers = 4},
+                           {.id = ofRole, .minApprovers = 1, .approverRoleId = leadRole},
+                           {.id = fresh, .freshLoginSeconds = 900},
+                           {.id = lessFresh, .freshLoginSeconds = 86400}},
+             .projects = {{.id = project, .name = u"shop"_s}},
+             .environments = {{.projectId = project, .name = u"dev"_s},
+                              {.projectId = project, .name = u"prod"_s}}},
+            {voter(1), voter(2), voter(3)}};
 }
 
 /// Its environments have types, production has a target, and `lax` is the default workflow.
@@ -73,7 +73,7 @@ LintInput typedWorld(std::vector<Policy> policies)
 QStringList found(const LintInput &input)
 {
     QStringList words;
-    for (const LintFinding &finding : lintPolicies(input)) {
+    for (const LintFinding &finding : lintPolicies(sb::test::withClaims(input))) {
         QString word = finding.code.text() + u':' + finding.policyName.mid(5);
         if (finding.otherPolicyId) {
             for (const Policy &policy : input.policies) {
@@ -138,14 +138,14 @@ private Q_SLOTS:
         row("shadowed by several",
             world({rule(1, reads, strict), rule(2, patches, strict), rule(3, app, strict)}),
             {u"shadowed:3>1"_s});
-        row("shadowed by one per provider",
+        row("the rule for all waits for later stores",
             world({rule(1, {{u"provider_type"_s, u"vault"_s}}, strict),
                    rule(2, {{u"provider_type"_s, u"file"_s}}, strict),
                    rule(3, {{u"provider_type"_s, u"aws-sm"_s}}, strict),
                    rule(4, {{u"provider_type"_s, u"kubernetes"_s}}, strict),
                    rule(5, {{u"provider_type"_s, u"azure-kv"_s}}, strict),
                    rule(6, {{u"provider_type"_s, u"gcp-sm"_s}}, strict), rule(7, {}, strict)}),
-            {u"shadowed:7>6"_s});
+            {});
         row("half shadowed", world({rule(1, reads, strict), rule(2, app, strict)}), {});
         row("not by what is off", world({rule(1, {}, off, 200), rule(2, app, strict)}),
             {u"never_matches:1"_s});
@@ -157,6 +157,14 @@ private Q_SLOTS:
         row("voters elsewhere", elsewhere, {u"quorum_too_large:1"_s});
         elsewhere.voters = {voter(1), voter(2, {{u"secret_ref_prefix"_s, u"app/db/"_s}})};
         row("voters for a part", elsewhere, {});
+        elsewhere.voters[0] = voter(1, {{u"secret_ref_prefix"_s, u"app/web/"_s}});
+        row("voters for different parts", elsewhere, {u"quorum_too_large:1"_s});
+        elsewhere.voters[0] = voter(1, dev);
+        row("voters whose parts cross", elsewhere, {});
+        for (int number = 3; number < 1000; ++number)
+            elsewhere.voters.push_back(
+                voter(number, {{u"secret_ref_prefix"_s, u"app/%1/"_s.arg(number)}}));
+        row("a thousand parts", elsewhere, {});
         LintInput roles = world({rule(1, app, ofRole)});
         row("nobody has the role", roles, {u"quorum_too_large:1"_s});
         roles.voters.push_back(voter(4, {}, leadRole, {u"agent.list"_s}));
@@ -205,6 +213,8 @@ private Q_SLOTS:
         row("lax by project", world({rule(1, ofShop, lax), rule(2, {}, strict, 0)}),
             {u"lax_by_environment:1>2"_s});
         LintInput allClaimed = world({rule(1, ofShop, strict, 200), rule(2, dev, lax)});
+        row("the project comes first", allClaimed, {});
+        allClaimed.policies[0].priority = 50;
         row("strict by project", allClaimed, {u"lax_by_environment:2>1"_s});
         for (Environment &environment : allClaimed.environments)
             environment.targets = {
@@ -296,15 +306,51 @@ private Q_SLOTS:
         LintInput input =
             world({rule(1, {{u"cluster_name"_s, u"eu"_s}}, lax, 200), rule(2, former, strict)});
         input.voters = {voter(1, former), voter(2, former)};
-        input.environments[1].targets = {{.providerType = u"vault"_s, .clusterName = u"prod"_s}};
-        std::vector<NameOfStore> names{{u"vault"_s, u"prod"_s, u"eu"_s}};
-        const LintInput renamed = withTodaysStoreNames(input, names);
-        QCOMPARE(renamed.environments[1].targets[0].clusterName, u"eu"_s);
-        QCOMPARE(renamed.voters[1].grants[0].scope.at(u"cluster_name"_s), u"eu"_s);
-        QVERIFY(found(renamed).contains(u"shadowed:2>1"_s));
+        input.stores = {sb::test::storeNamed({u"eu"_s, u"prod"_s})};
+        QCOMPARE(found(input), QStringList{u"shadowed:2>1"_s});
+        input.stores.push_back(sb::test::storeNamed({u"prod"_s}, u"file"_s));
+        QCOMPARE(found(input), QStringList());
+    }
 
-        names.push_back({u"file"_s, u"prod"_s, u"prod"_s});
-        QVERIFY(!found(withTodaysStoreNames(input, names)).contains(u"shadowed:2>1"_s));
+    void theStoresAndTargetsOfTodayCount()
+    {
+        const Selector folder{{u"secret_ref_prefix"_s, u"prod/"_s}};
+        const Selector production{{u"environment_type"_s, u"prod"_s}};
+        const auto inEu = [](std::vector<Policy> policies) {
+            LintInput input = typedWorld(std::move(policies));
+            input.stores = {sb::test::storeNamed({u"eu"_s})};
+            return input;
+        };
+        LintInput input = inEu({rule(1, production, strict), rule(2, folder, strict)});
+        QCOMPARE(found(input), QStringList{u"shadowed:2>1"_s});
+        input.stores.push_back(sb::test::storeNamed({u"eu"_s}, u"file"_s));
+        QCOMPARE(found(input), QStringList());
+        input = inEu({rule(1, prod, strict), rule(2, production, strict)});
+        input.environments[1].targets[0].secretRefPrefix.clear();
+        QCOMPARE(found(input), QStringList());
+        // These two wait for a later environment and a later store.
+        QCOMPARE(found(inEu({rule(1, folder, strict), rule(2, production, strict)})),
+                 QStringList());
+        QCOMPARE(found(inEu({rule(1, vault, strict), rule(2, {}, lax)})), QStringList());
+    }
+
+    void anEnvironmentWithoutTargetsCanLackApprovers()
+    {
+        LintInput input = world({rule(1, {{u"environment_type"_s, u"other"_s}}, lax)});
+        input.voters = {voter(1, dev)};
+        QVERIFY(findLocalShortages(input).at(0).detail.contains(u"in “shop/prod”."));
+    }
+
+    void approversOfDifferentEnvironmentsDoNotAddUp()
+    {
+        LintInput input = typedWorld({rule(1, {}, strict)});
+        input.voters = {voter(1, dev), voter(2, prod)};
+        QCOMPARE(found(input), QStringList{u"quorum_too_large:1"_s});
+        input.voters.push_back(voter(3, prod));
+        QCOMPARE(found(input), QStringList());
+        QVERIFY(findLocalShortages(sb::test::withClaims(input))
+                    .at(0)
+                    .detail.contains(u"for secrets without an environment"));
     }
 
     void types_data()
@@ -389,7 +435,7 @@ private Q_SLOTS:
             input.environments.push_back({.projectId = project,
                                           .name = u"live%1"_s.arg(number),
                                           .type = EnvironmentType::Prod});
-        const QString detail = lintPolicies(input).at(0).detail;
+        const QString detail = lintPolicies(sb::test::withClaims(input)).at(0).detail;
         QVERIFY2(detail.contains(u"in “shop/live10”, “shop/live11”, "_s), qPrintable(detail));
         QVERIFY2(detail.contains(u"“shop/live29” and 2 more,"_s), qPrintable(detail));
     }
@@ -399,7 +445,7 @@ private Q_SLOTS:
         LintInput input = typedWorld({rule(1, {{u"environment_type"_s, u"prod"_s}}, strict)});
         input.environments.push_back(
             {.projectId = project, .name = u"eu"_s, .type = EnvironmentType::Prod});
-        const QString detail = lintPolicies(input).at(0).detail;
+        const QString detail = lintPolicies(sb::test::withClaims(input)).at(0).detail;
         QVERIFY2(detail.contains(u"secrets of “shop/eu” get"_s), qPrintable(detail));
     }
 
@@ -407,7 +453,7 @@ private Q_SLOTS:
     {
         const LintInput input = typedWorld(
             {rule(1, reads, lax), rule(2, {{u"environment_type"_s, u"prod"_s}}, strict)});
-        const std::vector<LintFinding> findings = lintPolicies(input);
+        const std::vector<LintFinding> findings = lintPolicies(sb::test::withClaims(input));
         QCOMPARE(findings.size(), 1U);
         const QString detail = findings.front().detail;
         QVERIFY2(detail.contains(u"“shop/prod”"_s) && detail.contains(u"above 100"_s),
@@ -421,7 +467,7 @@ private Q_SLOTS:
         QFETCH(const LintInput, input);
         QFETCH(const QStringList, expected);
         QCOMPARE(found(input), expected);
-        for (const LintFinding &finding : lintPolicies(input))
+        for (const LintFinding &finding : lintPolicies(sb::test::withClaims(input)))
             QVERIFY(!finding.detail.isEmpty());
     }
 

@@ -32,6 +32,10 @@ QStringList codesOf(const QJsonArray &findings)
     return codes;
 }
 
+const QByteArray environmentProd =
+    "INSERT INTO projects (name) VALUES ('shop'); INSERT INTO environments (project_id, name) "
+    "SELECT id, 'prod' FROM projects";
+
 } // namespace
 
 class TestPolicyRoutes : public QObject
@@ -348,7 +352,11 @@ void TestPolicyRoutes::namesApprovers()
     const QJsonObject dev =
         m_policies->create(policy(u"dev"_s, with(files, u"environment"_s, u"dev"_s)));
     QCOMPARE(approversOf(prod), (QStringList{u"admin"_s, u"approver"_s, u"prod-only"_s}));
-    QCOMPARE(approversOf(every), (QStringList{u"admin"_s, u"approver"_s, u"prod-only (some)"_s}));
+    // The older rule decides all that the grant covers in files, but not in other stores.
+    m_fixture->sql(environmentProd);
+    QCOMPARE(approversOf(every), (QStringList{u"admin"_s, u"approver"_s}));
+    QCOMPARE(approversOf({{u"id"_s, matchAllId}}),
+             (QStringList{u"admin"_s, u"approver"_s, u"prod-only (some)"_s}));
     QCOMPARE(approversOf(dev), (QStringList{u"admin"_s, u"approver"_s}));
     // Requests that need no approval have no approvers.
     m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 0");
@@ -364,6 +372,8 @@ void TestPolicyRoutes::namesEmergencyApprovers()
                    "workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE name "
                    "= 'on-call')");
     m_fixture->grant(m_fixture->addUser(u"emil"_s), u"on-call"_s, R"({"environment":"prod"})");
+    QCOMPARE(m_fixture->get(path, u"admin"_s).body, "[]"_ba);
+    m_fixture->sql(environmentProd);
     const QJsonArray people = m_fixture->get(path, u"admin"_s).json().toArray();
     QCOMPARE(people.size(), 1);
     QCOMPARE(people.at(0)[u"display_name"], u"emil"_s);

@@ -1,4 +1,5 @@
 #include "server/policies/policy_voters.h"
+#include "tests/server/policies/rule_sets.h"
 
 #include <QTest>
 
@@ -8,7 +9,6 @@ using namespace sb::domain;
 
 Q_DECLARE_METATYPE(std::vector<Grant>)
 Q_DECLARE_METATYPE(std::optional<QUuid>)
-Q_DECLARE_METATYPE(VoterReach)
 
 namespace {
 
@@ -22,6 +22,28 @@ Grant approver(const Scope &scope = {})
 Grant lead(const Scope &scope = {})
 {
     return {.roleId = leadRole, .roleName = u"lead"_s, .scope = scope};
+}
+
+enum class VoterReach { None, Some, All };
+
+VoterReach reachOf(const PossibleVoter &voter, const Selector &selector,
+                   const std::optional<QUuid> &role, const std::vector<Environment> &environments)
+{
+    const auto found = approversOf(sb::test::withClaims({{.environments = environments}}), {voter},
+                                   {.selector = selector}, {.approverRoleId = role});
+    if (found.empty())
+        return VoterReach::None;
+    return found.front().approvesAll ? VoterReach::All : VoterReach::Some;
+}
+
+std::vector<GroupMember> membersOf(const Policy &policy, const Workflow &workflow,
+                                   const std::vector<PossibleVoter> &people)
+{
+    const RuleSet rules;
+    const Places places(rules);
+    const auto grants = grantsOfVoters(places, people);
+    const PolicyVoters voters(places, grants, policy, workflow);
+    return voters.membersIn(voters.areas());
 }
 
 } // namespace
@@ -57,6 +79,8 @@ private Q_SLOTS:
         row("without the role", {approver()}, None, leadRole);
         row("with the role", {approver(), lead()}, All, leadRole);
         row("the role for some secrets", {approver(), lead(shop)}, Some, leadRole);
+        row("role and permission for different secrets",
+            {approver({{u"secret_ref_prefix"_s, u"crm/"_s}}), lead(shop)}, None, leadRole);
         row("the role elsewhere", {approver(), lead(dev)}, None, leadRole);
     }
 
@@ -67,8 +91,8 @@ private Q_SLOTS:
         QFETCH(const VoterReach, reach);
         const Selector selector{{u"provider_type"_s, u"file"_s}, {u"environment"_s, u"prod"_s}};
         QCOMPARE(reachOf({.grants = grants}, selector, role, {}), reach);
-        const ApproverGroups groups{{.roleId = role.value_or(QUuid())}};
-        QCOMPARE(findGroupMembers(selector, groups, {{.grants = grants}}, {}).empty(),
+        QCOMPARE(membersOf({.selector = selector}, {.approverRoleId = role}, {{.grants = grants}})
+                     .empty(),
                  reach == VoterReach::None);
     }
 
@@ -78,7 +102,8 @@ private Q_SLOTS:
         voters.push_back({.name = u"Zoe"_s, .grants = {approver(), lead()}});
         const ApproverGroups groups{{.minApprovers = 1},
                                     {.roleId = leadRole, .roleName = u"lead"_s, .minApprovers = 2}};
-        const std::vector<GroupMember> members = findGroupMembers({}, groups, voters, {});
+        const std::vector<GroupMember> members =
+            membersOf({}, {.furtherGroups = {groups[1]}}, voters);
         QCOMPARE(members.size(), std::size_t{5});
         QVERIFY(shortageOf(groups, members).contains(u"2 of “lead”, but only Zoe can approve"));
     }
@@ -106,7 +131,8 @@ private Q_SLOTS:
             {.userId = QUuid::createUuid(),
              .name = u"Abe"_s,
              .grants = {approver({{u"environment"_s, u"prod"_s}})}}};
-        const std::vector<PolicyApprover> found = approversOf({}, {}, voters, {});
+        const std::vector<PolicyApprover> found =
+            approversOf({.environments = {{.name = u"prod"_s}}}, voters, {}, {});
         QCOMPARE(found.size(), std::size_t{2});
         QCOMPARE(found[0], (PolicyApprover{voters[2].userId, u"Abe"_s, u"approver"_s, false}));
         QCOMPARE(found[1], (PolicyApprover{voters[0].userId, u"Zoe"_s, u"approver"_s, true}));

@@ -57,7 +57,8 @@ QStringList notesOf(BrokerFixture &fixture, const QString &name = u"admin"_s)
 {
     QStringList notes = detailsAt(fixture, lintPath + u"?notes=true"_s, name);
     notes.removeIf([](const QString &note) {
-        return note.contains(u"tells nobody"_s) || note.startsWith(u"Covers "_s);
+        return note.contains(u"tells nobody"_s) || note.startsWith(u"Covers "_s) ||
+               note.contains(u" decides for "_s);
     });
     return notes;
 }

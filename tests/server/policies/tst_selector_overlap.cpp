@@ -1,4 +1,5 @@
 #include "server/policies/selector_overlap.h"
+#include "tests/server/policies/rule_sets.h"
 
 #include <QTest>
 
@@ -119,7 +120,10 @@ private Q_SLOTS:
         QFETCH(const Selector, scope);
         QFETCH(const Selector, selector);
         QFETCH(const bool, meets);
-        QCOMPARE(mayMeet(scope, selector, environments()), meets);
+        const LintInput rules =
+            sb::test::withClaims({{.projects = projects(), .environments = environments()}});
+        const Places places(rules);
+        QCOMPARE(places.isReached(places.areasOf(selector), scope), meets);
     }
 
     void reach_data()
@@ -205,7 +209,15 @@ private Q_SLOTS:
         QFETCH(const Selector, selector);
         QFETCH(const std::vector<Environment>, environments);
         QFETCH(const bool, reaches);
-        QCOMPARE(validateSelector(selector, projects(), environments).isEmpty(), reaches);
+        const auto findings =
+            lintPolicies(sb::test::withClaims({{.policies = {{.selector = selector}},
+                                                .workflows = {Workflow()},
+                                                .projects = projects(),
+                                                .environments = environments}}));
+        QCOMPARE(std::ranges::none_of(
+                     findings,
+                     [](const LintFinding &one) { return one.code == LintCode::NeverMatches; }),
+                 reaches);
     }
 
     void reach()

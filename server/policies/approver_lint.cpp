@@ -1,0 +1,130 @@
+#include "server/policies/approver_lint.h"
+
+#include "shared/api/rule_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString quorumText(int wanted, int possible)
+{
+    const QString needed = wanted == 1 ? u"1 approval"_s : u"%1 approvals"_s.arg(wanted);
+    const QString voters = possible == 0   ? u"nobody can approve"_s
+                           : possible == 1 ? u"only 1 person can approve"_s
+                                           : u"only %1 people can approve"_s.arg(possible);
+    return u"This rule needs %1, but %2."_s.arg(needed, voters);
+}
+
+/// Names each group in which a single person can approve.
+QStringList lonelyApprovers(const api::ApproverGroups &groups,
+                            const std::vector<GroupMember> &people)
+{
+    QStringList texts;
+    for (std::size_t at = 0; at < groups.size(); ++at) {
+        const auto isIn = [at](const GroupMember &one) { return (one.groups & (1U << at)) != 0; };
+        if (groups[at].minApprovers == 0 || std::ranges::count_if(people, isIn) != 1)
+            continue;
+        const QString role = groups[at].roleId.isNull()
+                                 ? QString()
+                                 : u" for the role "_s + core::quoted(groups[at].roleName);
+        texts.append(
+            u"Only %1 can approve%2, so requests wait when this person is away. Make a "
+            "second person an approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
+    }
+    return texts;
+}
+
+/// Returns the people of the best-staffed area, if no area has enough.
+std::optional<std::vector<GroupMember>> tooFewEverywhere(const PolicyVoters &voters)
+{
+    std::optional<std::vector<GroupMember>> most;
+    for (const Area &area : voters.areas()) {
+        auto people = voters.tooFewIn(area);
+        if (!people)
+            return std::nullopt;
+        if (!most || people->size() > most->size())
+            most = std::move(people);
+    }
+    return most;
+}
+
+/// Returns `in “shop/prod” and for secrets without an environment`, or a part of it.
+QString listAreas(const RuleSet &rules, const std::vector<Area> &areas,
+                  const std::function<bool(const Area &)> &isWanted)
+{
+    EnvironmentKeys keys;
+    QStringList parts;
+    for (const Area &area : areas) {
+        if (!isWanted(area))
+            continue;
+        if (!area.bounds.environment.isEmpty())
+            keys.emplace(area.bounds.projectId, area.bounds.environment);
+        else
+            parts.append(u"for secrets without an environment"_s);
+    }
+    if (!keys.empty())
+        parts.prepend(u"in "_s + environmentNames(rules, keys));
+    return core::enumeration(parts);
+}
+
+} // namespace
+
+QStringList lintApprovers(const PolicyVoters &voters)
+{
+    if (voters.areas().empty())
+        return {};
+    const api::Workflow &workflow = voters.workflow();
+    const api::ApproverGroups groups = api::groupsOf(workflow);
+    // A finding fails pipelines, so a single approver is none for a workflow that version 0.2.0
+    // could have. For those, sbctl prints a note.
+    const bool isNew =
+        groups.size() > 1 || workflow.remindAfterSeconds > 0 || workflow.emergencyRoleId;
+    QStringList texts;
+    if (const auto few = tooFewEverywhere(voters))
+        texts.append(groups.size() > 1
+                         ? shortageOf(groups, *few)
+                         : quorumText(workflow.minApprovers, static_cast<int>(few->size())));
+    else if (isNew)
+        texts = lonelyApprovers(groups, voters.membersIn(voters.areas()));
+    if (voters.lacksEmergencyRoleIn(voters.areas()))
+        texts.append(noEmergencyRoleText(workflow));
+    return texts;
+}
+
+QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
+{
+    const api::Workflow &workflow = voters.workflow();
+    const bool isAllShort = tooFewEverywhere(voters).has_value();
+    const bool isAllUnheld = voters.lacksEmergencyRoleIn(voters.areas());
+    voters.keepUsualRequests();
+    const QString tooFew = listAreas(rules, voters.areas(), [&](const Area &area) {
+        return !isAllShort && voters.tooFewIn(area);
+    });
+    const QString unheld = listAreas(rules, voters.areas(), [&](const Area &area) {
+        return !isAllUnheld && voters.lacksEmergencyRoleIn({&area, 1});
+    });
+    const QString name = core::quoted(voters.policy().name);
+    QStringList texts;
+    if (!tooFew.isEmpty())
+        texts.append(u"Too few people can approve %1. There, the rule %2 needs %3."_s.arg(
+            tooFew, name, api::needsText(workflow)));
+    if (!unheld.isEmpty())
+        texts.append(
+            u"Nobody can approve in an emergency %1. There, the rule %2 needs the role %3."_s.arg(
+                unheld, name, core::quoted(workflow.emergencyRoleName)));
+    return texts;
+}
+
+QString noEmergencyRoleText(const api::Workflow &workflow)
+{
+    return u"Nobody can approve in an emergency, because nobody has the role %1 for these "
+           "requests. Grant it to a person, or remove it from the workflow %2."_s.arg(
+               core::quoted(workflow.emergencyRoleName), core::quoted(workflow.name));
+}
+
+} // namespace sb::domain

@@ -1,0 +1,299 @@
+#include "server/policies/coverage/places.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/policies/selector_overlap.h"
+#include "shared/api/name_prefix.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using api::Policy;
+using api::RequestType;
+
+namespace {
+
+constexpr std::array boundWords{&Bounds::environmentType, &Bounds::store, &Bounds::environment,
+                                &Bounds::providerType, &Bounds::mount};
+
+std::optional<QString> ifNamed(const QString &word)
+{
+    return word.isEmpty() ? std::nullopt : std::optional(word);
+}
+
+bool isStoreWithin(const RuleStore &store, const Bounds &bounds)
+{
+    return (bounds.store.isEmpty() || bounds.store == store.name) &&
+           (bounds.providerType.isEmpty() || bounds.providerType == store.providerType);
+}
+
+ScopeTarget placeOfOwner(ScopeTarget place, const Bounds &owner)
+{
+    if (!owner.projectId.isNull())
+        place.projectId = owner.projectId;
+    place.environment = ifNamed(owner.environment);
+    if (const auto type = api::fromWord<api::EnvironmentType>(owner.environmentType))
+        place.environmentType = *type;
+    return place;
+}
+
+/// `root` is a store's default mount.
+std::vector<ScopeTarget> barePlacesIn(ScopeTarget root, const Bounds &bounds)
+{
+    const QString type = root.location.providerType;
+    if (!api::validateNamePrefix({.providerType = type, .text = bounds.prefix}).isEmpty())
+        return {};
+    root.location.effectiveRef = api::foldedName(type, bounds.prefix);
+    if (!api::hasMounts(type) || root.location.kvMount == bounds.mount)
+        return {root};
+    ScopeTarget other = root;
+    other.location.kvMount = ifNamed(bounds.mount).value_or(anyOtherMount);
+    other.isDefaultMount = false;
+    return bounds.mount.isEmpty() ? std::vector{root, other} : std::vector{other};
+}
+
+} // namespace
+
+QString environmentNames(const RuleSet &rules, const EnvironmentKeys &keys)
+{
+    constexpr qsizetype maxNames = 20;
+    QStringList names;
+    for (const auto &[projectId, name] : keys) {
+        const auto project = std::ranges::find(rules.projects, projectId, &api::Project::id);
+        if (project != rules.projects.end() && project->isActive())
+            names.append(core::quoted(QString(project->name + u'/' + name)));
+    }
+    names.sort();
+    QString listed = names.mid(0, maxNames).join(u", "_s);
+    if (names.size() > maxNames)
+        listed += u" and %1 more"_s.arg(names.size() - maxNames);
+    return listed;
+}
+
+bool matchesPlace(const api::Selector &selector, const ScopeTarget &place)
+{
+    return std::ranges::any_of(
+        ruledTypes, [&](RequestType type) { return selectorMatches(selector, place, type); });
+}
+
+Bounds boundsOfEnvironment(const api::Environment &environment)
+{
+    return {.projectId = environment.projectId,
+            .environment = environment.name,
+            .environmentType = environment.type.text()};
+}
+
+bool Bounds::excludes(const Bounds &other) const
+{
+    if (projectId != other.projectId && !projectId.isNull() && !other.projectId.isNull())
+        return true;
+    const qsizetype common = std::min(lowerPrefix.size(), other.lowerPrefix.size());
+    return QStringView(lowerPrefix).first(common) != QStringView(other.lowerPrefix).first(common) ||
+           std::ranges::any_of(boundWords, [&](const auto word) {
+               return !(this->*word).isEmpty() && !(other.*word).isEmpty() &&
+                      this->*word != other.*word;
+           });
+}
+
+Bounds Bounds::within(const Bounds &other) const
+{
+    Bounds both = *this;
+    if (projectId.isNull())
+        both.projectId = other.projectId;
+    for (const auto word : boundWords) {
+        if ((both.*word).isEmpty())
+            both.*word = other.*word;
+    }
+    if (other.prefix.size() > prefix.size()) {
+        both.prefix = other.prefix;
+        both.lowerPrefix = other.lowerPrefix;
+    }
+    return both;
+}
+
+Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Caller())
+{
+    for (const RuleStore &store : rules.stores) {
+        for (const QString &name : store.names)
+            m_todaysNames.insert(
+                name, m_todaysNames.value(name, store.name) == store.name ? store.name : QString());
+    }
+    for (const EnvironmentClaim &claim : rules.claims) {
+        const api::EnvironmentTarget &target = claim.target;
+        m_targets.push_back({.projectId = claim.projectId,
+                             .environment = claim.environment,
+                             .environmentType = toWord(claim.environmentType),
+                             .providerType = target.providerType,
+                             .store = target.clusterName.value_or(QString()),
+                             .mount = target.kvMount.value_or(QString()),
+                             .prefix = target.secretRefPrefix,
+                             .lowerPrefix = target.secretRefPrefix.toLower()});
+        m_claimedTypes.append(target.providerType);
+    }
+    m_claimedTypes.removeDuplicates();
+    for (const api::Environment &environment : rules.environments) {
+        if (environment.targets.empty() &&
+            !m_index.isArchived({.projectId = environment.projectId}))
+            m_openEnvironments.push_back(boundsOfEnvironment(environment));
+    }
+}
+
+Bounds Places::boundsOf(const Scope &scope) const
+{
+    const QString store = ruleIn(scope, clusterKey);
+    const QString prefix = ruleIn(scope, refPrefixKey);
+    return {.projectId = QUuid::fromString(ruleIn(scope, projectKey)),
+            .environment = ruleIn(scope, environmentKey),
+            .environmentType = ruleIn(scope, environmentTypeKey),
+            .providerType = scope.contains(mountKey) ? u"vault"_s : ruleIn(scope, providerKey),
+            .store = m_todaysNames.value(store, store),
+            .mount = ruleIn(scope, mountKey),
+            .prefix = prefix,
+            .lowerPrefix = prefix.toLower()};
+}
+
+std::vector<Area> Places::areasOf(const api::Selector &selector) const
+{
+    const Bounds bounds = boundsOf(selector);
+    std::vector<Area> areas;
+    for (const Bounds &target : m_targets) {
+        if (!target.excludes(bounds))
+            areas.push_back({.kind = Area::Kind::Claimed, .bounds = target.within(bounds)});
+    }
+    areas.push_back({.bounds = bounds});
+    return areas;
+}
+
+std::vector<Area> Places::areasOf(const api::Environment &environment) const
+{
+    return areasOf(api::Selector{{projectKey, core::toText(environment.projectId)},
+                                 {environmentKey, environment.name}});
+}
+
+/// Returns the default mount of each store. People write rules before they connect a store, so an
+/// area without a store has those that it could get.
+std::vector<ScopeTarget> Places::rootsOf(const Area &area, const Bounds &bounds) const
+{
+    std::vector<ScopeTarget> roots;
+    bool hasStore = false;
+    for (const RuleStore &store : m_rules.stores) {
+        if (!isStoreWithin(store, area.bounds))
+            continue;
+        hasStore = true;
+        if (isStoreWithin(store, bounds))
+            roots.push_back(barePlaceOf(store, std::nullopt));
+    }
+    if (hasStore)
+        return roots;
+    QStringList types = m_claimedTypes.isEmpty() ? api::providerTypeNames() : m_claimedTypes;
+    if (!bounds.providerType.isEmpty())
+        types = QStringList{bounds.providerType};
+    for (const QString &type : std::as_const(types))
+        roots.push_back({.location = {.providerType = type, .clusterName = ifNamed(bounds.store)}});
+    return roots;
+}
+
+std::vector<const Bounds *> Places::ownersOf(const Area &area, const Bounds &bounds) const
+{
+    if (area.kind != Area::Kind::Unclaimed ||
+        (bounds.environment.isEmpty() && bounds.environmentType.isEmpty()))
+        return {&bounds};
+    std::vector<const Bounds *> owners;
+    for (const Bounds &environment : m_openEnvironments) {
+        if (!environment.excludes(bounds))
+            owners.push_back(&environment);
+    }
+    return owners;
+}
+
+bool Places::any(const Area &area, const Bounds &narrower, const PlaceTest &isWanted) const
+{
+    if (area.bounds.excludes(narrower))
+        return false;
+    const Bounds bounds = area.bounds.within(narrower);
+    const std::vector<const Bounds *> owners = ownersOf(area, bounds);
+    const auto isFound = [&](const ScopeTarget &bare) {
+        const ScopeTarget place = area.kind == Area::Kind::Later ? bare : m_index.withOwner(bare);
+        if (area.kind == Area::Kind::Claimed)
+            return place.projectId == bounds.projectId && place.environment == bounds.environment &&
+                   isWanted(place);
+        return !place.isOwned && std::ranges::any_of(owners, [&](const Bounds *owner) {
+            return isWanted(placeOfOwner(place, *owner));
+        });
+    };
+    return !owners.empty() &&
+           std::ranges::any_of(rootsOf(area, bounds), [&](const ScopeTarget &root) {
+               return std::ranges::any_of(barePlacesIn(root, bounds), isFound);
+           });
+}
+
+bool Places::isReached(const std::vector<Area> &areas, const Scope &scope) const
+{
+    const Bounds bounds = boundsOf(scope);
+    const PlaceTest isCovered = [&](const ScopeTarget &place) { return scopeCovers(scope, place); };
+    return std::ranges::any_of(areas,
+                               [&](const Area &area) { return any(area, bounds, isCovered); });
+}
+
+bool Places::decides(const Policy &policy, const ScopeTarget &place) const
+{
+    return std::ranges::any_of(ruledTypes, [&](RequestType type) {
+        return selectorMatches(policy.selector, place, type) &&
+               m_index.choiceAt(place, type).policy == &policy;
+    });
+}
+
+const Policy *Places::shadowOf(const Policy &policy) const
+{
+    const api::Selector &selector = policy.selector;
+    const Policy *shadow = nullptr;
+    const PlaceTest isDecided = [&](const ScopeTarget &place) {
+        return std::ranges::any_of(ruledTypes, [&](RequestType type) {
+            if (!selectorMatches(selector, place, type))
+                return false;
+            const Policy *winner = m_index.choiceAt(place, type).policy;
+            if (winner && (!shadow || ranksBefore(*winner, *shadow)))
+                shadow = winner;
+            return winner == &policy;
+        });
+    };
+    if (std::ranges::any_of(areasOf(selector),
+                            [&](const Area &area) { return any(area, {}, isDecided); }))
+        return nullptr;
+    // A rule for all requests waits for later stores.
+    if (selector.empty() && isDecided({}))
+        return nullptr;
+    const bool isForOneEnvironment =
+        selector.contains(projectKey) && selector.contains(environmentKey);
+    const Area later{.kind = Area::Kind::Later,
+                     .bounds = boundsOf(withImpliedType(selector, m_rules.environments))};
+    return namesOwner(selector) && (!shadow || !isForOneEnvironment) && any(later, {}, isDecided)
+               ? nullptr
+               : shadow;
+}
+
+std::vector<Scope> scopesOutsideProject(const RuleSet &rules, const QUuid &projectId)
+{
+    const Places places(rules);
+    const QString project = core::toText(projectId);
+    std::vector<Area> areas;
+    for (const api::Environment &environment : rules.environments) {
+        if (environment.projectId == projectId)
+            std::ranges::move(places.areasOf(environment), std::back_inserter(areas));
+    }
+    if (areas.empty())
+        areas = places.areasOf(api::Selector{{projectKey, project}});
+    std::vector<Scope> scopes;
+    for (const GrantGroup &grants : rules.grants) {
+        if (ruleIn(grants.scope, projectKey) != project && !places.isReached(areas, grants.scope))
+            scopes.push_back(grants.scope);
+    }
+    return scopes;
+}
+
+} // namespace sb::domain

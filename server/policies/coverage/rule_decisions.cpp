@@ -1,0 +1,201 @@
+#include "server/policies/coverage/rule_decisions.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/platform/common/sentence_text.h"
+#include "server/policies/coverage/places.h"
+#include "server/policies/coverage/secret_paths.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using api::Policy;
+using api::RequestType;
+
+namespace {
+
+struct DecisionCount
+{
+    int decided = 0;
+    /// It decides for an unclaimed secret if a request names its project.
+    bool isChoosable = false;
+    /// Secrets that the policy matches, but whose reads or changes another one decides.
+    int taken = 0;
+    std::set<const Policy *> takers = {};
+    std::set<RequestType> takenTypes = {};
+    /// Decides instead if a request names a project or environment for an unclaimed secret.
+    const Policy *takerByName = nullptr;
+
+    /// Returns whether another policy decides such a request.
+    bool noteWinner(const Policy &own, const ScopeTarget &place, RequestType type,
+                    const Policy *winner)
+    {
+        // A rule for all requests is meant for what the others leave.
+        if (!winner || winner == &own || own.selector.empty() ||
+            !selectorMatches(own.selector, place, type))
+            return false;
+        takers.insert(winner);
+        takenTypes.insert(type);
+        return true;
+    }
+
+    void add(const Policy &own, const PlaceWays &ways, int secrets)
+    {
+        // Any project can be named for any unclaimed secret, which makes it no secret of that one.
+        const auto isOwn = [&](const RequestWay &way) {
+            return way.choice.policy == &own && (!way.named || way.named->environment);
+        };
+        if (std::ranges::any_of(ways.change, isOwn) || std::ranges::any_of(ways.read, isOwn))
+            decided += secrets;
+        const bool losesChanges =
+            noteWinner(own, ways.place, RequestType::Patch, ways.change.front().choice.policy);
+        if (noteWinner(own, ways.place, RequestType::Read, ways.read.front().choice.policy) ||
+            losesChanges)
+            taken += secrets;
+        noteNamedWays(own, ways.change);
+        noteNamedWays(own, ways.read);
+    }
+
+    void noteNamedWays(const Policy &own, const std::vector<RequestWay> &ways)
+    {
+        isChoosable = isChoosable || std::ranges::any_of(ways, [&](const RequestWay &way) {
+                          return way.choice.policy == &own;
+                      });
+        if (own.selector.empty() || ways.front().choice.policy != &own)
+            return;
+        for (const RequestWay &way : ways) {
+            if (way.choice.policy &&
+                ranksBefore(*way.choice.policy, takerByName ? *takerByName : own))
+                takerByName = way.choice.policy;
+        }
+    }
+};
+
+using DecisionCounts = std::map<const Policy *, DecisionCount>;
+
+DecisionCounts writtenPolicies(const RuleSet &before, const RuleSet &after)
+{
+    DecisionCounts counts;
+    for (const Policy &policy : after.policies) {
+        const auto workflow =
+            std::ranges::find(after.workflows, policy.workflowId, &api::Workflow::id);
+        if (policy.enabled && workflow != after.workflows.end() && workflow->enabled &&
+            (std::ranges::count(before.policies, policy) == 0 ||
+             std::ranges::count(before.workflows, *workflow) == 0))
+            counts.try_emplace(&policy);
+    }
+    return counts;
+}
+
+void countDecisions(const RuleIndex &index, const RuleStore &store, const SecretArea &area,
+                    DecisionCounts &counts)
+{
+    std::vector<const Policy *> nearby;
+    for (const auto &[policy, count] : counts) {
+        if (!pathsBelow(area.paths,
+                        api::foldedName(store.providerType, ruleIn(policy->selector, refPrefixKey)))
+                 .empty())
+            nearby.push_back(policy);
+    }
+    if (nearby.empty())
+        return;
+    for (const PathClass &one :
+         classesOf(index.prefixesIn(barePlaceOf(store, area.mount)), area.paths)) {
+        if (one.paths.empty())
+            continue;
+        const PlaceWays ways = index.waysAt(store, barePlaceOf(store, area.mount, one.prefix));
+        for (const Policy *policy : nearby)
+            counts[policy].add(*policy, ways, static_cast<int>(one.paths.size()));
+    }
+}
+
+/// For a policy that matches no known secret. A rule below an empty protected folder would decide
+/// only in other mounts or stores, which is not what its author expects.
+void findTakersOfNewSecrets(const Places &places, const Policy &policy, DecisionCount &count)
+{
+    for (const Area &area : places.areasOf(policy.selector)) {
+        (void)places.any(area, {}, [&](const ScopeTarget &place) {
+            for (const RequestType type : ruledTypes)
+                count.noteWinner(policy, place, type, places.index().choiceAt(place, type).policy);
+            return false;
+        });
+    }
+}
+
+QString takersSentence(const Policy &first, const DecisionCount &count)
+{
+    const auto more = std::ssize(count.takers) - 1;
+    const QString who = more == 0 ? u"The rule %1 comes"_s.arg(core::quoted(first.name))
+                                  : u"The rule %1 and %2 come"_s.arg(core::quoted(first.name),
+                                                                     countText(more, u"other"_s));
+    QString what = count.taken == 0 ? u"new secrets"_s : countText(count.taken, u"secret"_s);
+    if (count.takenTypes.size() == 1)
+        what.prepend(count.takenTypes.contains(RequestType::Read) ? u"reads of "_s
+                                                                  : u"changes of "_s);
+    return u"%1 first for %2."_s.arg(who, what);
+}
+
+api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, DecisionCount count,
+                                  bool isPartial)
+{
+    api::RuleDecision decision{.policyId = policy.id, .secrets = count.decided};
+    const QString name = core::quoted(policy.name);
+    const Policy *first = count.decided == 0 ? places.shadowOf(policy) : nullptr;
+    decision.isShadowed = first != nullptr;
+    if (first) {
+        decision.text = u"The rule %1 never decides. The rule %2 comes first."_s.arg(
+            name, core::quoted(first->name));
+    } else {
+        decision.text = u"The rule %1 decides for %2%3%4."_s.arg(
+            name, count.decided == 0 ? u"no known secret"_s : countText(count.decided, u"secret"_s),
+            isPartial ? u" that you may list"_s : QString(),
+            count.decided == 0 && count.isChoosable
+                ? u", unless a request names its project for a secret without an environment"_s
+                : QString());
+        if (count.decided == 0 && count.taken == 0)
+            findTakersOfNewSecrets(places, policy, count);
+        if (!count.takers.empty()) {
+            first = *std::ranges::min_element(
+                count.takers,
+                [](const Policy *left, const Policy *right) { return ranksBefore(*left, *right); });
+            decision.text += u' ' + takersSentence(*first, count);
+        } else if (count.takerByName) {
+            first = count.takerByName;
+            decision.text +=
+                u" The rule %1 comes first if a request names its project or environment."_s.arg(
+                    core::quoted(first->name));
+        } else {
+            return decision;
+        }
+    }
+    decision.otherPolicyId = first->id;
+    decision.otherPriority = first->priority;
+    return decision;
+}
+
+} // namespace
+
+std::vector<api::RuleDecision> decisionsOf(const RuleSet &before, const RuleSet &after,
+                                           const std::vector<SecretArea> &secrets, bool isPartial)
+{
+    DecisionCounts counts = writtenPolicies(before, after);
+    if (counts.empty())
+        return {};
+    const Places places(after);
+    for (const SecretArea &area : secrets) {
+        if (const auto store = std::ranges::find(after.stores, area.storeId, &RuleStore::id);
+            store != after.stores.end())
+            countDecisions(places.index(), *store, area, counts);
+    }
+    std::vector<api::RuleDecision> decisions;
+    decisions.reserve(counts.size());
+    for (const auto &[policy, count] : counts)
+        decisions.push_back(decisionOfCount(places, *policy, count, isPartial));
+    return decisions;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,141 @@
+// What sbctl says about rules and grants holds for the places that exist.
+#include "tests/cli/sbctl_fixture.h"
+#include "tests/support/path_mistakes.h"
+#include "tests/support/services/postgres_fixture.h"
+
+#include <memory>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+
+class TestSbctlReach : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::SbctlFixture>();
+        m_fixture->login(u"admin"_s);
+        sql(test::secretsForMistakes);
+        sql(R"(INSERT INTO roles (name, permissions) VALUES ('security', '["secret.approve"]');
+               INSERT INTO users (email, display_name) VALUES ('cem@example.org', 'Cem'), ('sue@example.org', 'Sue');
+               INSERT INTO projects (name) VALUES ('crm'), ('shop');
+               INSERT INTO environments (project_id, name, type) SELECT id, 'prod', 'prod' FROM projects)");
+        expect(u"workflow create careful --min-approvers 1 --approver-role security"_s);
+    }
+
+    void init()
+    {
+        sql(R"(DELETE FROM policy_rules WHERE NOT is_system; DELETE FROM environment_targets; DELETE FROM user_roles WHERE scope <> '{}';
+               INSERT INTO environment_targets (environment_id, provider_type, secret_ref_prefix)
+               SELECT e.id, 'vault', p.name || '/prod/' FROM environments e JOIN projects p ON p.id = e.project_id)");
+        expect(u"grant add sue@example.org security --scope project=shop"_s);
+        expect(
+            u"policy create production --workflow careful --priority 200 --match environment_type=prod"_s);
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void aRuleBelowThatForProductionNeverDecides()
+    {
+        expect(createForCrm(u"late"_s), "Rules that rank higher, such as “production”");
+        expect(u"policy lint"_s, "shadowed", 1);
+    }
+
+    void aRuleThatCouldDecideInAnotherMountGetsANote()
+    {
+        sql("UPDATE environment_targets SET kv_mount = 'secret'");
+        const QByteArray note = "The rule “late” decides for no known secret. The rule "
+                                "“production” comes first for 4 secrets.";
+        expect(createForCrm(u"late"_s, u"standard"_s), note);
+        expect(u"policy lint"_s, note);
+    }
+
+    void aRuleThatRequestersCanLeaveSaysSo()
+    {
+        sql("DELETE FROM environment_targets");
+        expect(createForCrm(u"late"_s),
+               "decides for 4 secrets. The rule “production” comes first if a request names");
+    }
+
+    void anApproverOfAnotherProjectDoesNotCount()
+    {
+        expect(createForCrm(u"crm --priority 300"_s), "nobody can approve");
+        expect(u"policy lint"_s, "nobody can approve", 1);
+        QVERIFY(!said(u"policy approvers crm"_s).contains("Sue"));
+        expect(u"policy approvers production"_s, "Sue");
+    }
+
+    void aRuleForSeveralProjectsNamesThoseWithoutApprovers()
+    {
+        const QByteArray note = "Too few people can approve in “crm/prod”. There, the rule "
+                                "“production” needs 1 of security.";
+        expect(u"policy lint"_s, note);
+        QVERIFY(said(u"doctor"_s).contains(note));
+        expect(u"grant add cem@example.org security --scope project=crm"_s);
+        QVERIFY(said(u"doctor"_s).contains("has enough approvers"));
+        expect(u"grant remove cem@example.org security"_s, note);
+    }
+
+    void aProjectsReportLeavesOutOtherFolders()
+    {
+        expect(u"grant add cem@example.org developer --scope secret_ref_prefix=crm/"_s);
+        const QByteArray shop = said(u"report access --project shop"_s);
+        QVERIFY2(shop.contains("sue@") && shop.contains("admin") && !shop.contains("cem@"),
+                 shop.constData());
+        expect(u"report access --project crm"_s, "cem@");
+    }
+
+    void aMovedFolderNamesWhoLoses()
+    {
+        expect(u"grant add cem@example.org security --scope project=crm"_s);
+        expect(
+            u"environment set-targets shop/prod --target provider_type=vault,kv_mount=secret,secret_ref_prefix=crm/prod/"_s,
+            "The grant of “security” to cem@example.org (project=crm) loses 4 secrets.");
+    }
+
+    void productionWithoutTheUsualTicketIsNamed()
+    {
+        const QByteArray note =
+            "The default rule needs a ticket and a fresh login, but production in “crm/prod”, "
+            "“shop/prod” does not. Edit the workflow “careful”, too.";
+        const QString stricter = u" --justification-pattern OPS --fresh-login 15m"_s;
+        expect(u"workflow update standard"_s + stricter, note);
+        expect(u"policy lint"_s, note);
+        expect(u"workflow update careful"_s + stricter);
+        QVERIFY(!said(u"policy lint"_s).contains("The default rule needs"));
+    }
+
+private:
+    static QString createForCrm(const QString &name, const QString &workflow = u"careful"_s)
+    {
+        return u"policy create %1 --workflow %2 --match provider_type=vault --match secret_ref_prefix=crm/prod/"_s
+            .arg(name, workflow);
+    }
+
+    QByteArray said(const QString &line)
+    {
+        const test::SbctlRun run = m_fixture->runLine(u"admin"_s, line);
+        m_exitCode = run.exitCode;
+        return run.out + run.error;
+    }
+
+    void expect(const QString &line, const QByteArray &text = {}, int exitCode = 0)
+    {
+        const QByteArray all = said(line);
+        QVERIFY2(all.contains(text) && m_exitCode == exitCode,
+                 QByteArray(line.toUtf8() + '\n' + all).constData());
+    }
+
+    void sql(const QByteArray &text) { test::runSql(m_fixture->programs.databaseUrl(), text); }
+
+    std::unique_ptr<test::SbctlFixture> m_fixture;
+    int m_exitCode = 0;
+};
+
+QTEST_GUILESS_MAIN(TestSbctlReach)
+#include "tst_sbctl_reach.moc"
