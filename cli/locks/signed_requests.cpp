@@ -6,7 +6,7 @@
 #include "cli/locks/signing_key.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
-#include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
 #include "shared/lock/distrust.h"
@@ -151,9 +151,8 @@ void announceLocks(RequestDraft draft, const QStringList &secrets,
 
 void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
 {
-    if (const qsizetype at = preview.warnings.indexOf("not_in_lock"_L1); at >= 0 && !lockOf(draft))
-        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + u" (not_in_lock)"_s,
-             exit_codes::forbidden);
+    if (const auto text = api::findWarning(preview, u"not_in_lock"); text && !lockOf(draft))
+        stop(harmless(*text) + u" (not_in_lock)"_s, exit_codes::forbidden);
     if (preview.isLocked && !lockOf(draft))
         stop(u"The server says that this secret is locked. Get its lock file from the agent's "
              "operator, and add it: sbctl lock add FILE"_s,

@@ -14,7 +14,7 @@
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/inventory_api.h"
 #include "shared/codec/json_reader.h"
@@ -341,12 +341,10 @@ Invocation askingAgainForReason(Invocation given)
 
 void stopAtOutdatedRead(const api::AccessRequest &request)
 {
-    if (const qsizetype at = request.warnings.indexOf("read_before_change"_L1); at >= 0)
-        stop(harmless(api::warningLines(request).at(at)) + u" Copy the values after that change."_s,
-             exit_codes::conflict);
-    if (const qsizetype at = request.warnings.indexOf("changed_after_read"_L1); at >= 0)
-        stop(harmless(api::warningLines(request).at(at)) + u" Copy them with a new read."_s,
-             exit_codes::conflict);
+    if (const auto text = api::findWarning(request, u"read_before_change"))
+        stop(harmless(*text) + u" Copy the values after that change."_s, exit_codes::conflict);
+    if (const auto text = api::findWarning(request, u"changed_after_read"))
+        stop(harmless(*text) + u" Copy them with a new read."_s, exit_codes::conflict);
 }
 
 /// The approval of the read may have taken hours, so the destination is checked again.

@@ -12,6 +12,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/wording.h"
 
 namespace sb::cli {
@@ -47,9 +48,8 @@ int requestDelete(Session &session, const Invocation &given)
     const bool isMissing = target.state == api::SecretState::Missing;
     const QString others = isMissing ? harmless(nearSecretsText(session, target.name)) : QString();
     stopAtRefusedPath(preview);
-    if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
-        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + others,
-             isMissing ? exit_codes::notFound : exit_codes::conflict);
+    if (const auto text = api::findWarning(preview, u"cannot_delete"))
+        stop(harmless(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
     const bool asks = asksAboutDelete(given);
     QStringList lines = secretWarnings(preview);

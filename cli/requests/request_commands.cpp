@@ -14,7 +14,7 @@
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/client/backoff.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
@@ -117,18 +117,17 @@ int listRequests(Session &session, const Invocation &given)
 /// The server looks for enough approvers only when it explains a request.
 void useWarningsOf(const api::Explanation &explanation, api::AccessRequest &request)
 {
-    QStringList texts;
     for (const QString &code : explanation.warnings) {
-        QString own = model::warningText(code, request.quorum.value_or(api::Quorum()).warning);
+        if (request.warnings.contains(code))
+            continue;
+        QString text = model::warningText(code, request.quorum.value_or(api::Quorum()).warning);
         // In these texts, a single brace begins a placeholder.
-        texts.append(
-            request.warningTexts.value(request.warnings.indexOf(code), own.replace(u'{', "{{"_L1)));
+        text.replace(u'{', "{{"_L1);
+        api::addWarning(request, {.code = code, .level = model::warningLevel(code), .text = text});
+        request.source[u"warnings"] = QJsonArray::fromStringList(request.warnings);
+        request.source[u"warning_levels"] = QJsonArray::fromStringList(request.warningLevels);
+        request.source[u"warning_texts"] = QJsonArray::fromStringList(request.warningTexts);
     }
-    request.warnings = explanation.warnings;
-    request.warningTexts = texts;
-    request.source[u"warnings"] = QJsonArray::fromStringList(request.warnings);
-    if (request.source.contains(u"warning_texts"))
-        request.source[u"warning_texts"] = QJsonArray::fromStringList(texts);
 }
 
 int showOneRequest(Session &session, const Invocation &given)

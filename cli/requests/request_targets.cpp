@@ -10,6 +10,7 @@
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/client/inventory_api.h"
 #include "shared/core/wording.h"
 
@@ -68,13 +69,8 @@ QStringList changeWarnings(const RequestTarget &target, const api::RequestPrevie
 client::ApiResult<api::AccessRequest> sendTarget(const SendDraft &send, const RequestTarget &target)
 {
     auto made = send(target.draft);
-    if (!made || !target.isAcceptedAsNew)
-        return made;
-    const qsizetype at = made->warnings.indexOf("unseen_secret"_L1);
-    for (QStringList *list : {&made->warnings, &made->warningTexts, &made->warningLevels}) {
-        if (at >= 0 && at < list->size())
-            list->removeAt(at);
-    }
+    if (made && target.isAcceptedAsNew)
+        api::removeWarning(*made, u"unseen_secret");
     return made;
 }
 
@@ -106,9 +102,8 @@ QStringList secretWarnings(const api::RequestPreview &preview)
 
 void stopAtRefusedPath(const api::RequestPreview &preview)
 {
-    if (const qsizetype at = preview.warnings.indexOf("invalid_target"_L1); at >= 0)
-        stop(harmless(api::withLocalTimes(preview.warningTexts.value(at))) + u" (invalid_target)"_s,
-             exit_codes::refused);
+    if (const auto text = api::findWarning(preview, u"invalid_target"))
+        stop(harmless(*text) + u" (invalid_target)"_s, exit_codes::refused);
 }
 
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,

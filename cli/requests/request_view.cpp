@@ -17,6 +17,7 @@
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/lock/order_request.h"
@@ -394,9 +395,9 @@ QString undoneText(const api::Undo &undo)
 
 void warnOfValues(const AccessRequest &request)
 {
-    for (const QLatin1StringView code : {"read_before_change"_L1, "changed_after_read"_L1}) {
-        if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
-            printError(u"Warning: "_s + harmless(api::warningLines(request).at(at)));
+    for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
+        if (const auto text = api::findWarning(request, code))
+            printError(u"Warning: "_s + harmless(*text));
     }
 }
 
@@ -412,9 +413,9 @@ void warnOfKeys(const AccessRequest &request)
     for (const QString &doubt : keyDoubts(request.keyChanges.value_or(api::KeyChanges())))
         printError(doubt);
     // A change has had its warnings about the secret before its values.
-    for (const auto code : {"unseen_secret"_L1, "deleted_secret"_L1}) {
-        if (const qsizetype at = request.warnings.indexOf(code); at >= 0 && !request.isPatch())
-            printError(u"Warning: "_s + harmless(api::warningLines(request).value(at)));
+    for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
+        if (const auto text = api::findWarning(request, code); text && !request.isPatch())
+            printError(u"Warning: "_s + harmless(*text));
     }
 }
 

@@ -6,7 +6,7 @@
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
 #include "shared/api/access_text.h"
-#include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/lock/lock_file.h"
 #include "shared/lock/order_request.h"
 
@@ -38,9 +38,9 @@ Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
     banner->setObjectName(u"warnings"_s);
     // The details may still have the warnings from the time when the request waited.
     QStringList lines;
-    for (const QLatin1StringView code : {"read_before_change"_L1, "changed_after_read"_L1}) {
-        if (const qsizetype at = request.warnings.indexOf(code); at >= 0)
-            lines.append(api::warningLines(request).at(at));
+    for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
+        if (const auto text = api::findWarning(request, code))
+            lines.append(*text);
     }
     if (!lines.isEmpty())
         banner->show(Tone::Warning, lines.join(u' '));

@@ -3,6 +3,7 @@
 #include "console/requests/submit/draft_preview.h"
 #include "console/style/text_style.h"
 #include "shared/api/request_text.h"
+#include "shared/api/request_warnings.h"
 
 namespace sb::console {
 
@@ -45,8 +46,8 @@ void DeleteSecretDialog::showPreview(const api::RequestPreview &preview)
     m_isLockedOnServer = preview.isLocked;
     if (refusesLocked())
         return;
-    if (const qsizetype at = preview.warnings.indexOf("cannot_delete"_L1); at >= 0)
-        return refuse(api::withLocalTimes(preview.warningTexts.value(at)));
+    if (const auto text = api::findWarning(preview, u"cannot_delete"))
+        return refuse(*text);
     showPreviewWarnings(*m_warnings, preview);
     showReasonHint(preview.justificationHint);
     showEffectIn(*m_effect, preview.isProduction, tr("Deletes the secret."),

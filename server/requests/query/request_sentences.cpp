@@ -8,6 +8,7 @@
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/person_text.h"
 #include "shared/core/wording.h"
@@ -285,16 +286,22 @@ QString adviceForPath(const api::AccessRequest &request)
     return advice;
 }
 
+void addWarningText(api::AccessRequest &request, const QString &code, const QString &text)
+{
+    api::addWarning(
+        request,
+        {.code = code, .level = model::warningLevel(code), .text = withDoubledBraces(text)});
+}
+
 void warnOfUnseenSecret(api::AccessRequest &request)
 {
     // Whoever has approved the request has accepted the name.
     if ((!request.isPending() && request.requiredApprovals > 0) || request.deletesOrRestores())
         return;
     const QString advice = adviceForPath(request);
+    const QString code = u"unseen_secret"_s;
     if (request.isPatch() || !advice.isEmpty())
-        addWarning(request, u"unseen_secret"_s);
-    if (!advice.isEmpty())
-        request.warningTexts.last() = withDoubledBraces(advice);
+        addWarningText(request, code, advice.isEmpty() ? model::warningText(code) : advice);
 }
 
 /// Forms show this warning of a preview before they send the request.
@@ -302,9 +309,8 @@ void warnOfValueInKey(api::AccessRequest &request, const QStringList &known)
 {
     for (const QString &key : std::as_const(request.targetKeys)) {
         if (const QString fault = api::validateTypedKey(key, known); !fault.isEmpty()) {
-            request.warnings.append(u"value_in_key"_s);
-            request.warningLevels.append(u"danger"_s);
-            request.warningTexts.append(fault);
+            api::addWarning(request,
+                            {.code = u"value_in_key"_s, .level = u"danger"_s, .text = fault});
             return;
         }
     }
@@ -338,10 +344,9 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
 
 void addWarning(api::AccessRequest &request, const QString &code)
 {
-    request.warnings.append(code);
-    request.warningLevels.append(model::warningLevel(code));
-    request.warningTexts.append(withDoubledBraces(
-        warningTextFor(request, code, request.quorum ? request.quorum->warning : QString())));
+    addWarningText(
+        request, code,
+        warningTextFor(request, code, request.quorum ? request.quorum->warning : QString()));
 }
 
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,

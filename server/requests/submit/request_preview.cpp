@@ -17,11 +17,11 @@
 #include "server/requests/submit/request_delete.h"
 #include "server/requests/submit/secret_place.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
 #include "shared/api/word_list.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
-#include "shared/model/request_warning.h"
 
 namespace sb::services {
 
@@ -92,11 +92,10 @@ QString refusalOfDelete(Transaction &tx, const SecretPlace &found, const api::Re
 
 void warnOfRefusal(const QString &code, const QString &refusal, api::RequestPreview &preview)
 {
-    if (refusal.isEmpty())
-        return;
-    preview.warnings.prepend(code);
-    preview.warningLevels.prepend(u"danger"_s);
-    preview.warningTexts.prepend(domain::withDoubledBraces(refusal));
+    if (!refusal.isEmpty())
+        api::addWarning(
+            preview,
+            {.code = code, .level = u"danger"_s, .text = domain::withDoubledBraces(refusal)}, 0);
 }
 
 /// Warns if the lock files allow no such request. Otherwise the requester would learn that only
@@ -104,11 +103,8 @@ void warnOfRefusal(const QString &code, const QString &refusal, api::RequestPrev
 void warnOfLocks(const SecretPlace &found, api::RequestType type, api::RequestPreview &preview)
 {
     const auto allowed = domain::checkIsInLocks(found.locks, found.place.location, type);
-    if (allowed)
-        return;
-    preview.warnings.prepend(u"not_in_lock"_s);
-    preview.warningLevels.prepend(model::warningLevel(preview.warnings.first()));
-    preview.warningTexts.prepend(domain::withDoubledBraces(allowed.error().message));
+    if (!allowed)
+        warnOfRefusal(u"not_in_lock"_s, allowed.error().message, preview);
 }
 
 void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestType type,

@@ -480,6 +480,19 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(arrived.open(QIODevice::ReadOnly));
         QCOMPARE(QJsonDocument::fromJson(arrived.readAll())[u"K"], u"one\ntwo\n"_s);
     }
+
+    void eachWarningHasItsLevelAfterAChangeOfRules()
+    {
+        const QString id = submit(u"patch file test/moved/a --remove OLD"_s);
+        piped(u"admin"_s, u"workflow create moved --min-approvers 2"_s);
+        piped(u"admin"_s,
+              u"policy create moved --workflow moved --selector secret_ref_prefix=test/moved/"_s);
+        const QJsonValue shown = tried(u"approver"_s, u"request show -o json "_s + id).json();
+        const QJsonArray codes = shown[u"warnings"].toArray();
+        QVERIFY(codes.contains(u"removes_keys"_s) && codes.contains(u"rules_changed"_s));
+        QCOMPARE(shown[u"warning_levels"].toArray().size(), codes.size());
+        QCOMPARE(shown[u"warning_texts"].toArray().size(), codes.size());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSbctlRequestView)

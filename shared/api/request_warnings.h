@@ -1,0 +1,49 @@
+// The warnings of a request or a preview. JSON has three parallel lists of codes, levels and texts,
+// which these functions keep in step.
+#pragma once
+
+#include "shared/api/request_text.h"
+
+namespace sb::api {
+
+struct Warning
+{
+    QString code = {};
+    QString level = {};
+    /// With placeholders, see `withLocalTimes`.
+    QString text = {};
+};
+
+/// Without a `position`, the warning comes last.
+template <typename Warned>
+void addWarning(Warned &warned, const Warning &warning, std::optional<qsizetype> position = {})
+{
+    const qsizetype at = position.value_or(warned.warnings.size());
+    warned.warnings.insert(at, warning.code);
+    // Some answers have only the codes.
+    if (at <= warned.warningLevels.size())
+        warned.warningLevels.insert(at, warning.level);
+    if (at <= warned.warningTexts.size())
+        warned.warningTexts.insert(at, warning.text);
+}
+
+inline void removeWarning(AccessRequest &request, QStringView code)
+{
+    const qsizetype at = request.warnings.indexOf(code);
+    for (QStringList *list : {&request.warnings, &request.warningLevels, &request.warningTexts}) {
+        if (at >= 0 && at < list->size())
+            list->removeAt(at);
+    }
+}
+
+/// Returns the text of the warning, with times in the reader's clock.
+template <typename Warned>
+[[nodiscard]] std::optional<QString> findWarning(const Warned &warned, QStringView code)
+{
+    const qsizetype at = warned.warnings.indexOf(code);
+    if (at < 0)
+        return std::nullopt;
+    return warningLines({.warnings = warned.warnings, .warningTexts = warned.warningTexts}).at(at);
+}
+
+} // namespace sb::api
