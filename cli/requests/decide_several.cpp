@@ -182,9 +182,7 @@ Option withoutQuestionOption()
 
 void confirmDespiteWarnings(const Invocation &given, const AccessRequest &request)
 {
-    QStringList warnings = api::warningLines(request);
-    if (const qsizetype at = request.warnings.indexOf("allows_repeated_reveals"_L1); at >= 0)
-        warnings[at].prepend(api::accessText(request, core::SystemClock().now()) + u' ');
+    const QStringList warnings = api::warningLines(request);
     QStringList texts = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     const bool namesKeys = !texts.isEmpty();
     bool needsLook = namesKeys;

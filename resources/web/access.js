@@ -33,6 +33,8 @@ export function accessTag(request) {
 /** @param {AccessRequest} request */
 export function accessText(request) {
   if (!request.access_seconds && !request.access_request_id) return '';
+  // That warning has the duration.
+  if (request.warnings.includes('allows_repeated_reveals')) return '';
   const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal within an access';
   if (accessLeft(request)) return `${what}. It ends in ${accessLeft(request)}.`;
   if (request.access_ends_at || request.access_request_id) return `${what}. It has ended.`;

@@ -45,7 +45,7 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
     return [missing(`${given} of ${counted(needed, 'approval')}`, names && whoCan(names.slice(0, 8), names.length > 8))];
   }
   return quorum.groups.filter((group) => group.is_open).map((group) =>
-    missing(`Needs ${group.min_approvers} from ${group.role_name ? `“${nameText(group.role_name)}”` : 'any approver'}`,
+    missing(`Needs ${group.role_name ? `${group.min_approvers} of “${nameText(group.role_name)}”` : counted(group.min_approvers, 'approver')}`,
       whoCan(group.approvers, group.has_more_approvers)));
 }
 

@@ -198,7 +198,7 @@ QString openOneStatement(RequestExtras extras)
                               : votesColumn + u", "_s + voteGroupsColumn;
     // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
     return u"SELECT * FROM ("_s +
-           openStatement(extras, {quorumColumn, u"r.key_results"_s, votes, projectNameOfRequest,
+           openStatement(extras, {quorumColumn, u"r.key_results"_s, votes,
                                   secret_names::columnOfOneRow(u"r.store_id"_s)}) +
            u"WHERE r.id = ?) AS opened"_s;
 }
@@ -314,7 +314,6 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     addQuorum(*row, request);
     readColumn(*row, "key_results"_L1, request.keyChanges);
     addGroupedVotes(*row, request);
-    opened.projectName = row->text("project_name"_L1);
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;

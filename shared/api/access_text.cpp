@@ -33,6 +33,9 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
 {
     if (!request.accessSeconds && !request.accessRequestId)
         return {};
+    // That warning has the duration.
+    if (request.isPending() && request.warnings.contains("allows_repeated_reveals"_L1))
+        return {};
     const QString what = request.accessSeconds
                              ? u"Access for "_s + accessLengthText(*request.accessSeconds)
                              : u"Repeat reveal within an access"_s;

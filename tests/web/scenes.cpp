@@ -45,7 +45,7 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
                  .toLongLong(),
              QDateTime(QDate::currentDate().addDays(1), {22, 0}).toSecsSinceEpoch());
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
-    person.see(u"An agent writes 1 value to “shop/prod” on "_s);
+    person.see(u"An agent writes 1 value on "_s);
     person.expect(
         u"/“shop.prod” on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
     person.look(u"later"_s);

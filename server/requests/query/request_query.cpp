@@ -249,7 +249,7 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
     domain::addSentences(
-        request, caller.id, now, opened.projectName,
+        request, caller.id, now,
         {.isUntaken = opened.warnings.isUntaken, .isAbandoned = opened.warnings.isAbandoned});
     request.summary = domain::summaryOf(request, now);
     return std::move(request);
@@ -327,9 +327,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     warn(found.newerChange && !found.isDeletedSince, u"newer_change"_s);
     warn(found.rival.has_value(), u"other_request_waits"_s);
     warn(request.quorum && !request.quorum->warning.isEmpty(), u"quorum_unreachable"_s);
-    // Older clients do not show the duration, but they show this.
     warn(request.accessSeconds && request.mayDecide, u"allows_repeated_reveals"_s);
-    // The same holds for these three.
+    // Older clients show these three facts only as warnings.
     warn(!request.removedKeys.isEmpty() && request.mayDecide, u"removes_keys"_s);
     warn(request.undoesId && !request.restoresSecret && request.mayDecide, u"undoes_a_change"_s);
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,

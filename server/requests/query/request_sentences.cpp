@@ -26,7 +26,6 @@ struct SentenceReader
 {
     bool isRequester = false;
     core::Timestamp now = {};
-    QStringView projectName = {};
     JobDelay delay = {};
 };
 
@@ -43,25 +42,14 @@ QString valueCountText(const api::AccessRequest &request)
     return QString::number(count) + (count == 1 ? u" value"_s : u" values"_s);
 }
 
-/// Returns e.g. `writes 2 values to “shop/prod”`.
+/// Returns e.g. `writes 2 values`.
 QString workText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.isPatch())
         return u"reads %1 for %2"_s.arg(valueCountText(request),
                                         reader.isRequester ? u"you"_s : requesterText(request));
     const QString change = api::changeText(request, api::Tense::Present);
-    QString text = change.isEmpty() ? u"writes "_s + valueCountText(request) : change;
-    if (request.environment && !request.environment->isEmpty())
-        text += (change.isEmpty() ? u" to "_s : u" in "_s) +
-                withDoubledBraces(core::quoted(environmentText(request, reader.projectName)));
-    return text;
-}
-
-QString accessSentence(const api::AccessRequest &request)
-{
-    if (!request.accessSeconds)
-        return {};
-    return u" The access lasts %1."_s.arg(api::accessLengthText(*request.accessSeconds));
+    return change.isEmpty() ? u"writes "_s + valueCountText(request) : change;
 }
 
 QString missingApprovalsText(const api::AccessRequest &request)
@@ -117,7 +105,7 @@ QString pendingText(const api::AccessRequest &request, SentenceReader reader)
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
     QString text = missingApprovalsText(request);
     if (request.mayDecide || request.mayUseEmergency.value_or(false))
-        text += u" Then an agent "_s + workText(request, reader) + u'.' + accessSentence(request);
+        text += u" Then an agent "_s + workText(request, reader) + u'.';
     if (const auto time = api::waitsUntil(request, reader.now))
         text += u" Nothing is written before "_s + timePlaceholder(*time) + u'.';
     if (request.warnings.contains("no_agent_for_store"_L1))
@@ -251,16 +239,12 @@ QString participleOf(const api::AccessRequest &request)
 QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
 {
     const int number = request.approveCount + 1;
-    QString text;
     if (!api::needsCaller(request.quorum))
-        text = u"Your group has approved already. "_s + missingApprovalsText(request);
-    else if (number >= request.requiredApprovals)
-        text = u"This is the last approval. "_s + executionText(request, reader);
-    else
-        text = u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(
-            QString::number(number), QString::number(request.requiredApprovals),
-            participleOf(request));
-    return text + accessSentence(request);
+        return u"Your group has approved already. "_s + missingApprovalsText(request);
+    if (number >= request.requiredApprovals)
+        return u"This is the last approval. "_s + executionText(request, reader);
+    return u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(
+        QString::number(number), QString::number(request.requiredApprovals), participleOf(request));
 }
 
 /// Returns what the path is without a habit of typing, or an empty text if it has none.
@@ -322,6 +306,9 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups)
 {
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
+    if (code == "allows_repeated_reveals"_L1)
+        return u"Access for %1, from the first reveal. %2"_s.arg(
+            api::accessLengthText(request.accessSeconds.value()), model::warningText(code));
     if (code == "deletes_secret"_L1)
         return model::warningText(code) + u' ' + store.afterDelete.toString();
     if (code == "other_version_deleted"_L1)
@@ -370,12 +357,10 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
 }
 
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
-                  QStringView projectName, JobDelay delay)
+                  JobDelay delay)
 {
-    const SentenceReader reader{.isRequester = request.requesterId == readerId,
-                                .now = now,
-                                .projectName = projectName,
-                                .delay = delay};
+    const SentenceReader reader{
+        .isRequester = request.requesterId == readerId, .now = now, .delay = delay};
     request.progressText = progressText(request, reader);
     request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
 }

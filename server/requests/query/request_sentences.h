@@ -8,7 +8,7 @@
 
 namespace sb::domain {
 
-/// The same as model::warningText, with what a delete or a store changes in that text.
+/// The same as model::warningText, with what the request or its store changes in that text.
 QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups);
 /// Adds a code to `warnings`, with its text and its level.
@@ -26,6 +26,6 @@ struct JobDelay
 
 /// Sets `progressText` and `approvalEffect` from the other members, so these must be complete.
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
-                  QStringView projectName = {}, JobDelay delay = {});
+                  JobDelay delay = {});
 
 } // namespace sb::domain

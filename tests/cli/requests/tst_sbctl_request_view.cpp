@@ -101,10 +101,9 @@ private Q_SLOTS:
         QVERIFY2(first.contains("shop/live (production)"), first.constData());
         QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("[Production]"));
-        QVERIFY2(
-            first.contains("1 approval is needed.") &&
-                first.contains("This is the last approval. An agent writes 1 value to “shop/live”"),
-            first.constData());
+        QVERIFY2(first.contains("1 approval is needed.") &&
+                     first.contains("This is the last approval. An agent writes 1 value now."),
+                 first.constData());
         QVERIFY(!piped(u"approver"_s, show).contains("last approval"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
@@ -373,6 +372,8 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
 
         const auto read = [&] { return submit(u"read file test/hours/a --for 90m"_s); };
         const QByteArray duration = "Access for 1 hour 30 minutes";
+        // The tag and the warning.
+        QCOMPARE(seen(approver, u"request show "_s + read()).count("1 hour 30 minutes"), 2);
         const QByteArray several =
             tried(approver, u"request approve %1 %2"_s.arg(
                                 read(), submit(u"patch file test/hours/a --remove OLD"_s)))

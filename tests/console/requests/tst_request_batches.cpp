@@ -304,7 +304,7 @@ private Q_SLOTS:
         };
         for (const QString &button : {u"approve"_s, u"emergency"_s}) {
             test::chooseRow(inbox, u"staging/read"_s);
-            expect(button, ofRead + QStringList{u"The access lasts 4 hours."_s});
+            expect(button, ofRead);
             test::chooseRow(inbox, u"staging/change"_s);
             expect(button,
                    ofChange + QStringList{u"OLD"_s, u"writes 2 values and removes 1 key"_s});

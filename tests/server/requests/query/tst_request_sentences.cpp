@@ -73,7 +73,7 @@ void addPendingRows()
             r.accessSeconds = 3600;
             r.mayUseEmergency = true;
         },
-        u"2 approvals are needed. Then an agent reads 2 values for Dora. The access lasts 1 hour."_s);
+        u"2 approvals are needed. Then an agent reads 2 values for Dora."_s);
     row(
         "not before", status, [](Request &r) { r.notBefore = evening; },
         u"2 approvals are needed. Nothing is written before %1."_s.arg(eveningText));
@@ -87,14 +87,14 @@ void addApprovedRows()
     const Status status = Status::Approved;
     row(
         "write", status, [](Request &r) { r.environment = u"prod"_s; },
-        u"An agent writes 2 values to “shop/prod” now."_s);
+        u"An agent writes 2 values now."_s);
     row(
         "remove", status,
         [](Request &r) {
             r.environment = u"prod"_s;
             r.removedKeys = QStringList{u"A"_s};
         },
-        u"An agent writes 1 value and removes 1 key in “shop/prod” now."_s);
+        u"An agent writes 1 value and removes 1 key now."_s);
     row("read", status, asRead, u"An agent reads 2 values for Dora now."_s);
     row(
         "own read of all", status,
@@ -235,7 +235,7 @@ private Q_SLOTS:
     {
         QFETCH(Request, request);
         QFETCH(const bool, isOwn);
-        domain::addSentences(request, isOwn ? dora : QUuid(), noon, u"shop");
+        domain::addSentences(request, isOwn ? dora : QUuid(), noon);
         QTEST(request.progressText, "text");
         QCOMPARE(request.approvalEffect.isEmpty(), !request.mayDecide);
     }
@@ -259,7 +259,7 @@ private Q_SLOTS:
                 asRead(r);
                 r.accessSeconds = 14'400;
             },
-            u"This is approval 1 of 2. Nothing is read before the last one. The access lasts 4 hours."_s);
+            u"This is approval 1 of 2. Nothing is read before the last one."_s);
         row(
             "own group is complete", status,
             [](Request &r) {
