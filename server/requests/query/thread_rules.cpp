@@ -7,6 +7,7 @@
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
+#include "shared/model/audit_action.h"
 
 #include <algorithm>
 #include <span>
@@ -87,6 +88,16 @@ ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
     return {};
 }
 
+ThreadLine rolloutLine(const AuditEvent &event)
+{
+    const QString application = core::quoted(textIn(event, "application_name"_L1));
+    if (event.status != api::AuditStatus::Success)
+        return {.text = u"The rollout of %1 has failed."_s.arg(application)};
+    if (textIn(event, "polling_state"_L1) == "applied"_L1)
+        return {.text = u"Argo CD has rolled out %1."_s.arg(application)};
+    return {.text = u"The rollout of %1 is not confirmed."_s.arg(application)};
+}
+
 /// Returns what a person has done, to follow their name.
 ThreadLine deedOf(const AuditEvent &event, const AccessRequest &request)
 {
@@ -126,6 +137,12 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
     const QString &action = event.action;
     if (action == "job.fail"_L1 || event.metadata.contains("job_status"_L1))
         return resultLine(event, request);
+    if (action == "request.gitops_observation_finished"_L1)
+        return rolloutLine(event);
+    // Clients hide an event without a sentence.
+    if (event.status == api::AuditStatus::Failure)
+        return {.text =
+                    u"The step %1 has failed."_s.arg(core::quoted(model::auditActionName(action)))};
     if (event.status != api::AuditStatus::Success || action.startsWith("wrap."_L1))
         return {};
     if (action == "request.approve"_L1)

@@ -59,14 +59,14 @@ private:
         return m_fixture->executedPatch();
     }
 
-    QStringList timeline(const QString &request)
+    QStringList timeline(const QString &request, QLatin1StringView member = "type"_L1)
     {
         QStringList types;
         for (const QJsonValue &event :
              m_fixture->get(u"/api/v1/requests/"_s + request + u"/timeline"_s, u"developer"_s)
                  .json()
                  .toArray())
-            types.append(event.toObject().value("type"_L1).toString());
+            types.append(event.toObject().value(member).toString());
         return types;
     }
 
@@ -145,6 +145,7 @@ void TestGitopsRollout::settledAllAlongTakesAMinuteAndThree()
     const QJsonObject seen = m_fixture->inState(id, u"applied"_s);
     QCOMPARE(seen.value("evidence"_L1).toString(), u"stable_polls"_s);
     QVERIFY(seen.value("polls_count"_L1).toInt() >= 8);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"Argo CD has rolled out “shop”."_s);
 }
 
 void TestGitopsRollout::failed()
@@ -161,6 +162,7 @@ void TestGitopsRollout::failed()
                               "AND status = 'failure' AND correlation_id = '" +
                               id.toUtf8() + "'"),
              1);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” has failed."_s);
     // The request itself was executed.
     QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
 }

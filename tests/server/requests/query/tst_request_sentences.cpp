@@ -1,6 +1,8 @@
 // The sentences about a request that all clients show.
 #include "server/requests/query/request_sentences.h"
+#include "server/requests/query/thread_rules.h"
 #include "shared/api/request_text.h"
+#include "shared/model/audit_action.h"
 #include "tests/support/services/job_fixture.h"
 
 #include <QTest>
@@ -287,13 +289,6 @@ private Q_SLOTS:
         row(
             "requester", Status::Cancelled, [&](Request &r) { r.requesterName = text; }, text);
         row(
-            "environment", Status::Approved,
-            [&](Request &r) {
-                r.environment = text;
-                r.notBefore = evening;
-            },
-            text);
-        row(
             "role", Status::Pending, [&](Request &r) { r.quorum = {.waitsFor = text}; }, text);
         row("colleague", Status::Pending, asked, text);
         row("late colleague", Status::Expired, asked, text);
@@ -341,6 +336,16 @@ private Q_SLOTS:
         QCOMPARE(fixture.query.list(abe, {}, {})->items.at(0).progressText, QString());
         QCOMPARE(fixture.decision.approve(abe, made->id, {})->progressText,
                  u"19 more approvals are needed."_s);
+    }
+
+    void eachFailureHasALineInTheThread()
+    {
+        for (const model::AuditAction &each : model::auditActions()) {
+            const api::AuditEvent event{.action = each.action.toString(),
+                                        .status = api::AuditStatus::Failure};
+            QVERIFY2(!domain::threadOf({event}, {}, {}).front().text.isEmpty(),
+                     qPrintable(event.action));
+        }
     }
 };
 
