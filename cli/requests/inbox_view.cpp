@@ -105,6 +105,22 @@ QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
                                       isFiltered ? u" in this part of your inbox."_s : u"."_s);
 }
 
+void sayOwnTasks(Session &session)
+{
+    // Older servers do not have these lists.
+    const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
+    if (wanted && !wanted->value.toArray().isEmpty())
+        print(u"Somebody asks you for a value: sbctl value list"_s);
+    const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
+                                    {{contract::query_names::awaitsMe, u"true"_s}});
+    for (const QJsonValue row : own ? own->value.toArray() : QJsonArray()) {
+        const auto request = parsed<api::AccessRequest>(row.toObject());
+        print((request.isPending() ? u"Your request for %1 has a comment: sbctl show %2"_s
+                                   : u"Your values of %1 are ready: sbctl reveal %2"_s)
+                  .arg(harmless(request.shownName()), shortenedId(core::toText(request.id))));
+    }
+}
+
 } // namespace
 
 void saySummary(const api::AccessRequest &request)
@@ -168,10 +184,7 @@ int showInbox(Session &session, const client::JsonResponse &page, bool isFiltere
     print(inboxCountText(requests.size(), !page.nextCursor.isEmpty(), isFiltered));
     if (!requests.empty())
         print(u"Next: sbctl show ID, sbctl approve ID, or sbctl reject ID"_s);
-    // Older servers do not have this list.
-    const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
-    if (wanted && !wanted->value.toArray().isEmpty())
-        print(u"Somebody asks you for a value: sbctl value list"_s);
+    sayOwnTasks(session);
     printHowToContinue(page);
     return exit_codes::done;
 }

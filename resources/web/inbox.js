@@ -1,14 +1,13 @@
 // The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
 import {actionOfSet, alikePath, setsOf, withSets} from './alike_requests.js';
-import {get, getFirst} from './api.js';
 import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, say, tag, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
-import {findOpen, getOpen, mayHave, unlessEmpty} from './open_lists.js';
+import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty} from './open_lists.js';
 import {projectName} from './project_names.js';
-import {maxListSize, row, rowLink, section, withSummary} from './request_rows.js';
-import {isOpen, isOwn, isReadyToReveal} from './request_text.js';
+import {maxListSize, row, rowLink, section} from './request_rows.js';
+import {isOwn} from './request_text.js';
 import {addressOf, currentLayout, currentPath, navigate, reloadData, setTitle} from './router.js';
 import {holds, me} from './session.js';
 import {counted, visible} from './words.js';
@@ -30,6 +29,8 @@ let chosenView;
 /** @type {AccessRequest[]} All of them, whatever the search. */
 let allWaiting = [];
 let counts = {waiting: 0, emergency: 0};
+/** @type {Set<string>} IDs of the person's own requests with values to reveal or a comment to answer. */
+let awaited = new Set();
 /** @type {AccessRequest[] | undefined} All in “Waiting” and “Emergency”. Nothing during a load. */
 let queued;
 /** The last load was for a page without the list. */
@@ -61,37 +62,20 @@ const currentLink = () => links().find((link) => link.hasAttribute('aria-current
 const isListAlone = () => currentLayout() === 'list';
 
 /**
- * @param {boolean} isMine Otherwise those on which the person has voted.
- * @param {Record<string, string>} filter
- */
-async function findPast(isMine, filter) {
-  const whose = {...filter, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
-  /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} Values that wait are shown even if many requests are newer. */
-  const [newest, reads, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
-    isMine ? get('requests', {...whose, type: 'read', status: 'executed'}) : [],
-    get('requests', {...filter, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
-  const all = [...new Map([...newest.items, ...reads.filter(isReadyToReveal)].map((each) => [each.id, each])).values()];
-  const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(isReadyToReveal(request)) + Number(isOpen(request)) : 0;
-  // Whoever cannot approve has no tab “Decided” for the accesses of others.
-  const runs = accesses.filter((each) => isOwn(each) === isMine || !holds('secret.approve'));
-  return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
-    running: runs, hasOlder: newest.hasMore};
-}
-
-/**
  * @param {Record<'waiting' | 'emergency', ReturnType<typeof findOpen>>} all
  * @returns {Promise<typeof shown>}
  */
 async function findShown(all) {
   const name = view();
   const words = search.value.trim();
-  if (name === 'mine' || name === 'decided') return findPast(name === 'mine', words ? {search: words} : {});
+  if (name === 'mine' || name === 'decided') return findPast(name === 'mine', limit, words ? {search: words} : {});
   return words ? findOpen(name, limit, {search: words}) : all[name];
 }
 
 /** A page without the list shows only the numbers on the tabs. Summaries are most of the server's work for a list. */
 async function refreshCounts() {
-  const [{items: waiting}, {items: emergency}] = await Promise.all([getOpen('waiting', limit), getOpen('emergency', limit)]);
+  const [{items: waiting}, {items: emergency}, own] = await Promise.all([getOpen('waiting', limit), getOpen('emergency', limit), findAwaited()]);
+  awaited = own;
   counts = {waiting: waiting.length, emergency: emergency.length};
   queued = [...waiting, ...emergency];
   drawTabs();
@@ -103,8 +87,9 @@ export const isListBehind = () => hasOnlyCounted && Boolean(currentLayout());
 /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the inbox must be refreshed. */
 export function noteForInbox(event) {
   if (!event || mayAddEmergency(event)) mayHave.emergency = true;
-  if (!event) {
-    mayHave.wanted = true;
+  if (!event) mayHave.wanted = true;
+  if (!event || event.requester_id === me().id && !isStep(event)) {
+    mayHave.mine = true;
     return true;
   }
   const showsOnlyQueues = !currentLayout() || view() === 'waiting' || view() === 'emergency';
@@ -122,12 +107,12 @@ export async function refreshInbox() {
 async function refreshList() {
   const load = ++lastLoad;
   const all = {waiting: findOpen('waiting', limit), emergency: findOpen('emergency', limit)};
-  const [{requests: waiting}, {requests: emergency}, found] = await Promise.all([all.waiting, all.emergency, findShown(all),
+  const [{requests: waiting}, {requests: emergency}, found, own] = await Promise.all([all.waiting, all.emergency, findShown(all), findAwaited(),
     unlessEmpty('wanted', async () => ({items: await wanted.load(), hasMore: false}))]);
   const ids = [...new Set([...setsOf(waiting).values()].map(([first]) => first.target_scope.project_id))];
   const names = await Promise.all(ids.map(projectName));
   if (load !== lastLoad) return;
-  [allWaiting, shown, projects] = [waiting, found, new Map(ids.map((id, at) => [id, names[at]]))];
+  [allWaiting, shown, awaited, projects] = [waiting, found, own, new Map(ids.map((id, at) => [id, names[at]]))];
   counts = {waiting: waiting.length, emergency: emergency.length};
   queued = [...waiting, ...emergency];
   drawInbox();
@@ -164,7 +149,7 @@ function drawTabs() {
   const ofView = (/** @type {View} */ name, count = 0) => tab(`?view=${name}`, views[name].title, Boolean(currentLayout()) && view() === name, count);
   const all = [(holds('secret.approve') || counts.waiting > 0) && ofView('waiting', counts.waiting),
     (counts.emergency > 0 || view() === 'emergency') && ofView('emergency', counts.emergency),
-    ofView('mine'), holds('secret.approve') && ofView('decided'),
+    ofView('mine', awaited.size), holds('secret.approve') && ofView('decided'),
     holds('secret.list') && tab('secrets', 'Secrets', currentPath().startsWith('secrets'))];
   update(tabs, ...all.filter(Boolean).map((each, at) => each && h('a',
     {'href': addressOf(each.path), 'data-key': each.label, 'aria-current': each.isCurrent && 'page', 'aria-keyshortcuts': at + 1},
@@ -189,7 +174,8 @@ export function drawInbox() {
   const count = shown ? shown.requests.length + shown.running.length : -1;
   running.element.hidden = !shown?.running.length;
   update(running.list, ...(shown?.running ?? []).map((each) => row(each, isOnPage([each]))));
-  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members))));
+  const commentTag = (/** @type {AccessRequest} */ {id, status}) => status === 'pending' && awaited.has(id) && tag('comment to answer', 'accent');
+  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), commentTag(members[0]))));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('There are older requests. sbctl lists all of them.')));
   if (shown) say(told, `${views[view()].title}: ${counted(count, 'request')}`);

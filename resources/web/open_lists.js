@@ -1,9 +1,11 @@
-// Loads the lists of what waits for the person.
-import {getFirst} from './api.js';
+// Loads the lists of the inbox.
+import {get, getFirst} from './api.js';
 import {maxListSize, withSummary} from './request_rows.js';
+import {isOpen, isOwn} from './request_text.js';
+import {holds, me} from './session.js';
 
-/** Emergencies and wanted values are rare. False while the last load was empty, and no event can have added a row. */
-export const mayHave = {emergency: true, wanted: true};
+/** These lists are mostly empty. False while the last load was empty, and no event can have added a row. */
+export const mayHave = {emergency: true, wanted: true, mine: true};
 
 /** @param {AccessRequest[]} requests Among equal ones the oldest come first, so a new request moves no row away from under a finger. */
 const byUrgency = (requests) => requests.reverse().sort((one, other) => other.summary.urgency - one.summary.urgency);
@@ -45,4 +47,29 @@ export function getOpen(name, limit, more) {
 export async function findOpen(name, limit, filter) {
   const {items, hasMore} = await getOpen(name, limit, {...filter, ...withSummary});
   return {requests: byUrgency(items), running: [], hasOlder: hasMore};
+}
+
+/**
+ * @param {boolean} isMine Otherwise those on which the person has voted.
+ * @param {number} limit
+ * @param {Record<string, string>} filter
+ */
+export async function findPast(isMine, limit, filter) {
+  const whose = {...filter, ...withSummary, ...isMine ? {requester_id: me().id} : {decided_by_me: 'true'}};
+  /** @type {[{items: AccessRequest[], hasMore: boolean}, AccessRequest[], AccessRequest[]]} What awaits the person is shown even if many requests are newer. */
+  const [newest, tasks, accesses] = await Promise.all([getFirst('requests', whose, {limit, maxPages: limit / 10}),
+    isMine ? get('requests', {...whose, awaits_me: 'true'}) : [],
+    get('requests', {...filter, ...withSummary, running_access: 'true', limit: String(maxListSize)})]);
+  const all = [...new Map([...newest.items, ...tasks].map((each) => [each.id, each])).values()];
+  const rank = (/** @type {AccessRequest} */ request) => isMine ? Number(tasks.some(({id}) => id === request.id)) + Number(isOpen(request)) : 0;
+  // Whoever cannot approve has no tab “Decided” for the accesses of others.
+  const runs = accesses.filter((each) => isOwn(each) === isMine || !holds('secret.approve'));
+  return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
+    running: runs, hasOlder: newest.hasMore};
+}
+
+export async function findAwaited() {
+  if (!holds('secret.request')) return new Set();
+  const {items} = await unlessEmpty('mine', () => getFirst('requests', {awaits_me: 'true'}, {limit: maxListSize, maxPages: 1}));
+  return new Set(items.map(({id}) => id));
 }

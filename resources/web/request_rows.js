@@ -38,10 +38,11 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 /**
  * @param {AccessRequest} request
  * @param {boolean} [isCurrent]
+ * @param {Child} [firstTag]
  */
-export function row(request, isCurrent) {
+export function row(request, isCurrent, firstTag) {
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
-    tags: [...summaryTags(request), statusTag(request)]}));
+    tags: [firstTag, ...summaryTags(request), statusTag(request)]}));
 }
 
 /** @param {string} title */

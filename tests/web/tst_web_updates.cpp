@@ -176,6 +176,22 @@ private Q_SLOTS:
         person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
     }
 
+    void mineCountsACommentUntilItsAnswer()
+    {
+        broker().grant(broker().idOf(u"approver"_s), u"developer"_s,
+                       R"({"secret_ref_prefix":"shop/"})");
+        broker().addUser(u"carla"_s, {u"approver"_s});
+        test::Visitor &person = openRequest(u"approver"_s);
+        const QString path = u"/api/v1/requests/%1/comments"_s.arg(std::exchange(m_id, {}));
+        const QString count = u"document.querySelector('[data-key=Mine] .count')"_s;
+        QCOMPARE(broker().post(path, u"carla"_s, R"({"text":"Why?"})").status, 201);
+        person.expect(count + u"?.innerText === '1'"_s);
+        person.see(u"comment to answer"_s);
+        person.look(u"comment-to-answer"_s);
+        QCOMPARE(broker().post(path, u"approver"_s, R"({"text":"It has leaked."})").status, 201);
+        person.expect(u'!' + count);
+    }
+
     /// init() cannot withdraw the request of this test, so the test is the last.
     void nobodyApprovesWhatThePageHasMissed()
     {

@@ -37,6 +37,7 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .secretId = orRefuse(uuidQuery(request, names::secretId)),
             .isOpen = orRefuse(flagQuery(request, names::open)),
             .decidedByMe = orRefuse(flagQuery(request, names::decidedByMe)),
+            .awaitsMe = orRefuse(flagQuery(request, names::awaitsMe)),
             .mayUseEmergency = orRefuse(flagQuery(request, names::mayUseEmergency)),
             .words = search.simplified().split(u' ', Qt::SkipEmptyParts)};
 }
@@ -54,7 +55,8 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
               names::projectId, names::environment,   names::since,       names::until,
               names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
               names::secretId,  names::open,          names::decidedByMe, names::mayUseEmergency,
-              names::search,    names::withSummary,   names::limit,       names::cursor}},
+              names::awaitsMe,  names::search,        names::withSummary, names::limit,
+              names::cursor}},
         [&](const Request &request) {
             const auto filter = requestFilterFrom(request);
             const auto page = orRefuse(pageRequestOf(request));

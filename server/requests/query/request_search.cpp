@@ -4,6 +4,7 @@
 #include "server/platform/database/conditions.h"
 #include "server/platform/database/json_text.h"
 #include "server/platform/database/search_patterns.h"
+#include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/timestamp_text.h"
 
 #include <algorithm>
@@ -104,7 +105,7 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
     const bool coversAll =
         std::any_of(viewer.approveScopes.begin(), viewer.approveScopes.end(),
                     [](const QJsonValue &scope) { return scope.toObject().isEmpty(); });
-    if (coversAll || (viewer.readAll && !filter.mayDecide))
+    if (coversAll || ((viewer.readAll || filter.awaitsMe) && !filter.mayDecide))
         return {{.filter = filter}};
     if (filter.decidedByMe)
         return {{.filter = filter, .checksEachRow = true}};
@@ -198,6 +199,15 @@ const QString mayWaitForViewer = uR"(
 
 const QString hasRunningAccess = u"r.id = ANY (ARRAY(SELECT request_id FROM running_accesses))"_s;
 
+const QString awaitsRequester = uR"(r.id = ANY (ARRAY(
+    SELECT n.id FROM access_requests n
+    WHERE n.requester_id = ? AND n.status = 'pending' AND n.comment_count > 0
+      AND n.requester_id <> (SELECT c.author_id FROM request_comments c WHERE c.request_id = n.id ORDER BY c.created_at DESC LIMIT 1)
+    UNION ALL
+    SELECT n.id FROM access_requests n JOIN secret_wraps w ON w.request_id = n.id
+    WHERE n.requester_id = ? AND n.status = 'executed' AND n.type = 'read' AND )"_s +
+                                isRevealable + u"))"_s;
+
 const QString viewerMayUseEmergency = uR"(
     CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
         SELECT FROM held_roles g WHERE g.user_id = ? AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r))
@@ -222,6 +232,8 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
         all.add(u"r.effective_ref ~>=~ ? AND r.effective_ref ~<~ ?"_s, {*reach.refPrefix, end});
     }
     all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
+    if (filter.awaitsMe)
+        all.add(awaitsRequester, {viewer.userId, viewer.userId});
     if (filter.isOpen)
         all.add(u"r.status IN ('pending', 'approved') OR "_s + hasRunningAccess);
     if (filter.runningAccess)

@@ -132,7 +132,11 @@ private Q_SLOTS:
             QVERIFY(!piped(u"developer"_s, command).contains("ready to reveal"));
             QVERIFY(!seen(u"developer"_s, command + u" -o json"_s).contains("ready to reveal"));
         }
+        const QByteArray task = "Your values of db are ready: sbctl reveal " + id.left(8).toUtf8();
+        QVERIFY(seen(u"developer"_s, u"inbox"_s).contains(task));
+        QVERIFY(!seen(u"approver"_s, u"inbox"_s).contains(task));
         piped(u"developer"_s, u"reveal "_s + id);
+        QVERIFY(!seen(u"developer"_s, u"inbox"_s).contains(task));
         QVERIFY(seen(u"developer"_s, show).contains("executed"));
     }
 

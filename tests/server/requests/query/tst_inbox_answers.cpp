@@ -422,6 +422,20 @@ private Q_SLOTS:
             QVERIFY(!refused.contains(u"approval_text"));
         }
     }
+
+    void aCommentAwaitsOnlyTheRequesterUntilTheAnswer()
+    {
+        const QString id = patch();
+        const QString query = u"awaits_me=true"_s;
+        const QJsonObject comment{{u"text"_s, u"Why?"_s}};
+        QCOMPARE(idsOf(query, m_developer), QStringList());
+        QCOMPARE(step(id, u"comments"_s, m_approver, comment).status, 201);
+        QCOMPARE(idsOf(query, m_developer), QStringList{id});
+        m_fixture->addUser(m_olli, {m_developer});
+        QCOMPARE(idsOf(query, m_approver) + idsOf(query, m_olli), QStringList());
+        QCOMPARE(step(id, u"comments"_s, m_developer, comment).status, 201);
+        QCOMPARE(idsOf(query, m_developer), QStringList());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestInboxAnswers)
