@@ -1,6 +1,7 @@
 #include "cli/requests/named_targets.h"
 
 #include "cli/locks/own_orders.h"
+#include "cli/requests/request_prompt.h"
 #include "cli/requests/secret_choice.h"
 #include "cli/requests/submit_commands.h"
 #include "shared/api/secret_name.h"
@@ -50,6 +51,7 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
                             const QStringList &secretNames)
 {
     session.requireLogin();
+    checkMayRequest(session);
     const client::InventoryApi inventory(session.api());
     Invocation others = given;
     for (const QString &option : optionsInNames)

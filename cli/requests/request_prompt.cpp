@@ -29,6 +29,15 @@ using core::SecretBytes;
 
 namespace {
 
+void checkHoldsRequest(const QJsonValue &me)
+{
+    if (!me[u"permissions"].toArray().contains(model::permissions::secretRequest))
+        stop(u"None of your roles lets you %1. An administrator can give you a role with the "
+             u"permission %2."_s.arg(model::abilityOf(model::permissions::secretRequest),
+                                     model::permissions::secretRequest),
+             exit_codes::forbidden);
+}
+
 class RequestForm
 {
 public:
@@ -38,11 +47,7 @@ public:
     {
         const auto me = m_session.get(contract::pathOf(contract::routes::me));
         m_userId = me.value[u"id"].toString();
-        if (!me.value[u"permissions"].toArray().contains(model::permissions::secretRequest))
-            stop(u"None of your roles lets you %1. An administrator can give you a role with the "
-                 u"permission %2."_s.arg(model::abilityOf(model::permissions::secretRequest),
-                                         model::permissions::secretRequest),
-                 exit_codes::forbidden);
+        checkHoldsRequest(me.value);
     }
 
     /// Returns false if the user has ended the input with Ctrl+D.
@@ -246,6 +251,12 @@ private:
 };
 
 } // namespace
+
+void checkMayRequest(Session &session)
+{
+    if (canAsk() && !isForPrograms(session))
+        checkHoldsRequest(session.get(contract::pathOf(contract::routes::me)).value);
+}
 
 int askForRequest(Session &session)
 {

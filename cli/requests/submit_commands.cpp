@@ -8,6 +8,7 @@
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/request_prompt.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
 #include "cli/requests/typed_keys.h"
@@ -239,7 +240,9 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
 
 int submitPatch(Session &session, const Invocation &given)
 {
-    return submitChanges(session, given, literalTargets(session, given));
+    const RequestTargets targets = literalTargets(session, given);
+    checkMayRequest(session);
+    return submitChanges(session, given, targets);
 }
 
 int submitRead(Session &session, const Invocation &given)

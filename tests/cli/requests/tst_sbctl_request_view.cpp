@@ -491,12 +491,24 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         const QString id = submit(u"patch file test/moved/a --remove OLD"_s);
         piped(u"admin"_s, u"workflow create moved --min-approvers 2"_s);
         piped(u"admin"_s,
-              u"policy create moved --workflow moved --selector secret_ref_prefix=test/moved/"_s);
+              u"policy create moved --workflow moved --match secret_ref_prefix=test/moved/"_s);
         const QJsonValue shown = tried(u"approver"_s, u"request show -o json "_s + id).json();
         const QJsonArray codes = shown[u"warnings"].toArray();
         QVERIFY(codes.contains(u"removes_keys"_s) && codes.contains(u"rules_changed"_s));
         QCOMPARE(shown[u"warning_levels"].toArray().size(), codes.size());
         QCOMPARE(shown[u"warning_texts"].toArray().size(), codes.size());
+    }
+
+    void nobodyTypesForARequestThatTheyMayNotMake()
+    {
+        for (const QString &command : {u"change db --key A"_s, u"change db"_s, u"read db"_s,
+                                       u"delete db"_s, u"request patch file db --key A"_s}) {
+            Terminal terminal(programPath(u"sbctl"_s), command.split(u' '),
+                              m_fixture->environmentOf(u"approver"_s), 160);
+            QVERIFY2(terminal.has("None of your roles"), terminal.shown());
+            QCOMPARE(terminal.exitCode(),
+                     tried(u"approver"_s, u"request read file db --reason x"_s).exitCode);
+        }
     }
 };
 
