@@ -164,6 +164,7 @@ void SecretInventory::describe(Transaction &tx, std::vector<storage::ListedSecre
         domain::setDates(secret, secret.dates, due);
         secret.tags = domain::secretTags({.due = due,
                                           .isMissing = secret.status == api::SecretStatus::Missing,
+                                          .isDeleted = secret.isDeleted,
                                           .changeWaits = secret.changeWaits.has_value(),
                                           .isChangedOutside = secret.changedOutsideAt.has_value()},
                                          now);

@@ -122,8 +122,11 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
     details.dueText = domain::dueText(due, secret->maxAgeSeconds, now);
     if (details.mayBeOlder.has_value())
         details.changedText = domain::leastAgeText(details.changedAt.value(), now);
+    const auto deletion =
+        facts.isDeleted ? storage::secret_pages::findDeletion(tx, details.id) : std::nullopt;
     details.tags = domain::secretTags({.due = due,
                                        .isMissing = details.state == api::SecretState::Missing,
+                                       .isDeleted = deletion && deletion->isCertain,
                                        .changeWaits = secret->changeWaits,
                                        .isChangedOutside = details.changedOutsideAt.has_value()},
                                       now);
@@ -148,8 +151,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
             u"Another name. No request can name this secret. "_s + rule;
         details.mayRequest = false;
     }
-    if (const auto deletion =
-            facts.isDeleted ? storage::secret_pages::findDeletion(tx, details.id) : std::nullopt) {
+    if (deletion) {
         details.keysText += u' ' + domain::deletionText(*deletion, details.mayRequest);
         details.deletedText = domain::deletedByText(*deletion, details.mayRequest);
         if (details.mayRequest)

@@ -54,16 +54,26 @@ const QString liesThere = uR"((
                           isInDefaultMount + uR"()))
               AND starts_with(s.secret_ref, p.prefix)))"_s;
 
+/// SQL column. As in secret_pages::findDeletion, a delete explains no later loss.
+const QString deletedColumn = uR"(
+    CASE WHEN s.status = 'missing' THEN (
+        SELECT sb_ends_with_delete(same) AND EXISTS (
+            SELECT FROM access_requests n WHERE n.secret_id = ANY (same) AND n.deletes_secret AND n.status = 'executed'
+                                            AND n.finished_at >= least(s.last_seen_at, s.missing_at))
+        FROM sb_same_secrets(s.id) AS same) END AS is_deleted,)"_s;
+
 /// Without the SELECT, PostgreSQL may read all open requests to answer for a page of secrets.
 const QString secretColumns = u' ' + columnsOf<api::DiscoveredSecret>(u"s"_s) + u',' +
                               secretDateColumns + u", (SELECT"_s + hasWaitingChange +
-                              u") AS change_waits,"_s + secret_names::column(u"s.store_id"_s);
+                              u") AS change_waits,"_s + deletedColumn +
+                              secret_names::column(u"s.store_id"_s);
 
 ListedSecret secretFrom(const Row &row, const api::SecretNames &names)
 {
     auto secret = objectFrom<ListedSecret>(row);
     secret.secretName = names.nameOf(domain::placeOf(secret, {}).location);
     secret.dates = secretDatesFrom(row);
+    secret.isDeleted = row.flag("is_deleted"_L1);
     if (row.flag("change_waits"_L1))
         secret.changeWaits = true;
     return secret;

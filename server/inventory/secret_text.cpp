@@ -37,7 +37,9 @@ std::vector<api::RequestTag> secretTags(const SecretAlarms &alarms, core::Timest
     // From then on, the messages of a watch list a secret, too.
     constexpr std::int64_t soonSeconds = 30LL * 24 * 3600;
     std::vector<api::RequestTag> tags;
-    if (alarms.isMissing)
+    if (alarms.isDeleted)
+        tags.push_back({.text = u"deleted"_s, .level = u"info"_s});
+    else if (alarms.isMissing)
         tags.push_back({.text = u"missing"_s, .level = u"warning"_s});
     if (alarms.due.at && *alarms.due.at <= now.plusSeconds(soonSeconds))
         tags.push_back(dueTag(alarms.due, now));

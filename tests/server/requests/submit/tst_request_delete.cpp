@@ -418,6 +418,24 @@ private Q_SLOTS:
             QVERIFY(test::eachOf(thread, u"text"_s).join(u' ').contains(line));
         }
     }
+
+    void aDeletedSecretIsNoAlarm()
+    {
+        DeletingBroker broker;
+        broker.executedDelete();
+        const auto expectTag = [&](const QString &text, const QString &level) {
+            const QJsonArray tags{QJsonObject{{u"text"_s, text}, {u"level"_s, level}}};
+            QCOMPARE(broker.page()[u"tags"].toArray(), tags);
+            QCOMPARE(broker.read(u"/secrets?status=missing"_s, developer)[u"items"][0][u"tags"]
+                         .toArray(),
+                     tags);
+        };
+        expectTag(u"deleted"_s, u"info"_s);
+        // It has come back, and was lost again.
+        broker.sql(
+            "UPDATE secrets SET last_seen_at = now(), missing_at = now() WHERE status = 'missing'");
+        expectTag(u"missing"_s, u"warning"_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestRequestDelete)
