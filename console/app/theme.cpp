@@ -13,6 +13,7 @@
 #include <QPixmapCache>
 #include <QProxyStyle>
 #include <QRegularExpression>
+#include <QSpinBox>
 
 namespace sb::console {
 
@@ -26,7 +27,8 @@ bool takesWheelAsInput(const QObject *object)
 }
 
 /// Gives message boxes, also those of Qt itself, the icons of the console. Underlines access keys
-/// only in menus, and while Alt is held. Keeps the wheel from editing a field.
+/// only in menus, and while Alt is held. Keeps the wheel from editing a field. Selects a number
+/// that gets the focus, so that typing replaces it.
 class ConsoleStyle final : public QProxyStyle
 {
 public:
@@ -56,6 +58,13 @@ public:
             // Passes it on to the form, which scrolls.
             event->ignore();
             return true;
+        }
+        if (auto *number = type == QEvent::FocusIn ? qobject_cast<QSpinBox *>(watched) : nullptr) {
+            // A click places the cursor after this event.
+            const bool isClick =
+                static_cast<QFocusEvent *>(event)->reason() == Qt::MouseFocusReason;
+            QMetaObject::invokeMethod(number, &QSpinBox::selectAll,
+                                      isClick ? Qt::QueuedConnection : Qt::DirectConnection);
         }
         const bool isAlt = (type == QEvent::KeyPress || type == QEvent::KeyRelease) &&
                            static_cast<QKeyEvent *>(event)->key() == Qt::Key_Alt;

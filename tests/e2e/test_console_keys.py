@@ -71,7 +71,7 @@ class ConsoleKeys(programs.ProgramTest):
             self.find_and_approve()
             request = self.ask_for_a_known_secret()
             self.sbctl("approver", "request", "approve", request)
-            self.see_the_value()
+            self.copy_the_value()
             self.see_who_may_approve_for_production()
             self.add_an_agent()
         except BaseException:
@@ -141,18 +141,19 @@ class ConsoleKeys(programs.ProgramTest):
                          ("read", "file", "shop/prod/payment", "prod"))
         return request["id"]
 
-    def see_the_value(self):
+    def copy_the_value(self):
         keys = self.keys
         self.screen.find("Reveal values", desktop.BUTTONS)
-        with keys.task("See a value", "Return Return"):
+        with keys.task("Copy a value", "Return Return"):
             keys.press("Return")
-            keys.wait_at("Show")
+            keys.wait_at("Copy")
             self.screen.check_place("Reveal values")
             keys.press("Return")
-            keys.wait_at("PASSWORD, shown")
-        # The value itself is only drawn. A copy shows it to the test.
-        # The first Esc hides it.
-        keys.press("ctrl+c", "Escape", "Escape")
+            self.screen.find("copied", ("label",))
+        keys.press("shift+Tab", "shift+Tab", "Return")
+        keys.wait_at("Hide")
+        # The first Esc hides the value.
+        keys.press("Escape", "Escape")
         keys.wait_at("Inbox")
         keys.press("ctrl+f", "ctrl+v")
         desktop.wait_for(lambda: self.screen.text("Quick filter of Inbox") == "rose",

@@ -330,7 +330,8 @@ class Windows(programs.ProgramTest):
         console, = processes_of(self.wine)
         xdotool("key", "Return")
         self.wine.wait_at("Reveal values")
-        xdotool("key", "Return")
+        # From “Copy” to “Show”.
+        xdotool("key", "shift+Tab", "shift+Tab", "Return")
         wait_for(lambda: has_in_memory(console, VALUE), "the console has the value")
         xdotool("sleep", "1")
         return console

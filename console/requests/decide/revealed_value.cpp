@@ -29,8 +29,8 @@ RevealedValue::RevealedValue(Session &session, const QUuid &requestId, const api
       m_wrap(wrap), m_order(std::move(order))
 {
     setObjectName(u"secret-"_s + keyOfWrap(wrap));
-    setFocusProxy(findChild<QPushButton *>(u"toggle"_s));
-    focusProxy()->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
+    setFocusProxy(findChild<QPushButton *>(u"copy"_s));
+    findChild<QPushButton *>(u"toggle"_s)->setObjectName(u"reveal-"_s + keyOfWrap(wrap));
     connect(this, &SecretReveal::valueWanted, this, &RevealedValue::fetch);
     connect(&m_call, &client::CallSlot::runningChanged, this, &RevealedValue::showAbsence);
     // One long timer would not count the time in which the computer sleeps.

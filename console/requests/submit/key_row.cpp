@@ -11,6 +11,8 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QScreen>
+#include <QScrollArea>
+#include <QTimer>
 
 namespace sb::console {
 
@@ -67,6 +69,11 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     connect(m_key, &QLineEdit::textChanged, this, &KeyRow::followValue);
     connect(m_key, &QLineEdit::editingFinished, this, &KeyRow::named, Qt::QueuedConnection);
     connect(m_kinds, &QComboBox::currentIndexChanged, this, &KeyRow::followKind);
+    // In the list, the letters of a value would choose another kind.
+    connect(m_kinds, &QComboBox::activated, this, [this] {
+        if (is(Kind::Value))
+            m_typed->setFocus();
+    });
     connect(m_typed, &QLineEdit::textEdited, this, &KeyRow::followValue);
     // Queued, because the field is still processing the rejected input.
     connect(m_typed, &QLineEdit::inputRejected, this, &KeyRow::takeLongText, Qt::QueuedConnection);
@@ -187,6 +194,23 @@ bool KeyRow::lacksValue() const
 {
     // A pasted value or a file may be empty too.
     return is(Kind::Value) && !name().isEmpty() && !usesRequested() && bytes().isEmpty();
+}
+
+bool KeyRow::isRefused() const
+{
+    return lacksValue() && !m_held && !m_problem.isEmpty();
+}
+
+void KeyRow::focusValue()
+{
+    m_typed->setFocus();
+    // After the layout has placed the row and its error.
+    QTimer::singleShot(0, this, [this] {
+        for (QWidget *above = parentWidget(); above; above = above->parentWidget()) {
+            if (auto *area = qobject_cast<QScrollArea *>(above))
+                return area->ensureWidgetVisible(this, 0, 0);
+        }
+    });
 }
 
 core::SecretBytes KeyRow::bytes() const
@@ -347,7 +371,7 @@ void KeyRow::showValueState()
     const core::SecretBytes entered = bytes();
     const bool isUntouched = entered.isEmpty() && !usesHeld();
     const QStringList hints = isUntouched ? QStringList() : codec::valueHints(entered);
-    const bool isMarked = isUntouched && is(Kind::Value) && !m_problem.isEmpty();
+    const bool isMarked = isRefused();
     if (isMarked)
         m_hints->setText(m_problem);
     else

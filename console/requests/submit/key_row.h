@@ -38,6 +38,8 @@ public:
     [[nodiscard]] bool isBlank() const;
     /// True if the row would write an empty value.
     [[nodiscard]] bool lacksValue() const;
+    /// True while nothing has replaced a pasted line that gave no value.
+    [[nodiscard]] bool isRefused() const;
     /// Returns a copy of the value, or what the row asks for instead.
     [[nodiscard]] client::PatchValue value() const;
 
@@ -52,8 +54,8 @@ public:
     /// For a correction: the server keeps what it has, unless the user enters something else.
     void keepRequested();
 
-    void focusValue() { m_typed->setFocus(); }
-
+    /// Also scrolls to the row.
+    void focusValue();
     void wipe();
     /// Also says that a lock has wiped the value.
     void forget();

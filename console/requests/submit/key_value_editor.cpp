@@ -274,7 +274,7 @@ void KeyValueEditor::takeEnv(std::string_view text, EnvSource source)
     if (!read.refused.empty()) {
         dropRows(&KeyRow::isBlank);
         completeRows();
-        focusMissingValue();
+        focusRefusedValue();
     }
     if (!read.problems.isEmpty())
         Q_EMIT noticeRaised(tr("These lines were left out:\n%1").arg(read.problems.join(u'\n')));
@@ -305,6 +305,14 @@ bool KeyValueEditor::focusMissingValue()
     return missing != m_rows.end();
 }
 
+bool KeyValueEditor::focusRefusedValue()
+{
+    const auto refused = std::ranges::find_if(m_rows, &KeyRow::isRefused);
+    if (refused != m_rows.end())
+        (*refused)->focusValue();
+    return refused != m_rows.end();
+}
+
 QStringList KeyValueEditor::keys() const
 {
     QStringList names;
@@ -329,6 +337,11 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         if (!names.insert(name).second)
             return core::failure(core::ErrorCode::InvalidValue,
                                  tr("The key %1 is listed twice.").arg(name));
+        if (row->isRefused())
+            return core::failure(
+                core::ErrorCode::InvalidValue,
+                tr("The line of %1 could not be read. Enter its value, or leave the key out.")
+                    .arg(name));
         all.push_back(row->value());
     }
     if (all.empty())

@@ -52,6 +52,8 @@ public:
     void take(std::vector<client::PatchValue> values, const QString &origin = tr("pasted"));
     /// Sets the focus to the first key without a value. Returns false if there is none.
     bool focusMissingValue();
+    /// The same for a key whose pasted line was refused.
+    bool focusRefusedValue();
     /// Returns the keys that the request changes.
     [[nodiscard]] QStringList keys() const;
     /// Returns copies of the values. Skips blank rows and kept keys. An error names the row.

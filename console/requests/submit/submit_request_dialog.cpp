@@ -490,7 +490,10 @@ void SubmitRequestDialog::send()
     if (asked.targetSecretRef.isEmpty() && m_several->isEmpty())
         refuse(u"/target_secret_ref"_s, tr("Enter the path of the secret."));
     if (m_patch->isChecked()) {
-        if (const auto values = m_values->values(); !values)
+        const auto values = m_values->values();
+        if (!values && m_values->focusRefusedValue())
+            return showProblem(values.error().message);
+        if (!values)
             refuse(u"/key_values"_s, values.error().message);
         if (!m_later->time())
             refuse(u"/not_before"_s, m_later->time().error().message);

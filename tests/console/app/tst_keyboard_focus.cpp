@@ -1,6 +1,7 @@
 // Where the keys go: Ctrl+F from every part of the window, and after a button that hides itself.
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
+#include "console/requests/submit/key_value_editor.h"
 #include "tests/console/support/admin_clicks.h"
 
 #include <QPushButton>
@@ -69,6 +70,54 @@ private Q_SLOTS:
         inbox->panel().quickFilter().setText(u"nowhere"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !approve->isVisible(); }));
         QVERIFY(inbox->isAncestorOf(fixture.window().focusWidget()));
+    }
+
+    void typingReplacesANumber()
+    {
+        const ConsoleFixture fixture;
+        QWidget form;
+        auto *column = new QVBoxLayout(&form);
+        const std::array numbers{new QSpinBox, new QSpinBox, new QSpinBox};
+        for (QSpinBox *number : numbers) {
+            number->setValue(1);
+            column->addWidget(number);
+        }
+        numbers[0]->setFocus();
+        form.show();
+        QTRY_VERIFY(numbers[0]->hasFocus());
+        QTest::keyClick(form.focusWidget(), Qt::Key_2);
+        numbers[1]->setFocus();
+        QTest::keyClick(form.focusWidget(), Qt::Key_2);
+        QTest::mouseClick(form.windowHandle(), Qt::LeftButton, {}, numbers[2]->geometry().center());
+        QCoreApplication::processEvents();
+        QTest::keyClick(form.focusWidget(), Qt::Key_2);
+        for (const QSpinBox *number : numbers)
+            QCOMPARE(number->value(), 2);
+    }
+
+    void theValueFollowsTheChoiceOfEnter()
+    {
+        console::KeyValueEditor keys;
+        keys.offerKeys({{.name = u"K"_s}});
+        keys.show();
+        auto *kinds = keys.rowOf(u"K"_s).findChild<QComboBox *>(u"kind"_s);
+        kinds->setFocus();
+        QTest::keyClick(kinds, Qt::Key_Down);
+        QTest::keyClicks(keys.focusWidget(), u"river"_s);
+        const client::PatchValue entered = keys.rowOf(u"K"_s).value();
+        QCOMPARE(entered.value.view(), "river");
+    }
+
+    void enterOpensTheDetailsOfANote()
+    {
+        console::Banner note;
+        note.show(console::Tone::Info, u"Effect."_s, {}, u"More."_s);
+        auto *shown = note.findChild<console::TextBlock *>();
+        QCOMPARE(shown->text(), u"Effect. Details"_s);
+        shown->setFocus();
+        QTRY_VERIFY(shown->hasFocus());
+        QTest::keyClick(shown, Qt::Key_Return);
+        QCOMPARE(shown->text(), u"Effect. Hide details\nMore."_s);
     }
 };
 

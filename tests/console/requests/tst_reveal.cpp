@@ -449,7 +449,10 @@ private Q_SLOTS:
         QTest::keyClick(&page->panel().view(), Qt::Key_Return);
         auto *dialog = fixture.dialog<RevealDialog>();
         const QPushButton *first = buttonOf(dialog, u"A"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return dialog->focusWidget() == first; }));
+        QTRY_COMPARE(dialog->focusWidget(), first->parent()->findChild<QWidget *>(u"copy"_s));
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Backtab);
+        QTest::keyClick(dialog->focusWidget(), Qt::Key_Backtab);
+        QCOMPARE(dialog->focusWidget(), first);
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);
         // A second press must not reveal the next value.
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Return);

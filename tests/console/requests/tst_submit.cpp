@@ -447,24 +447,28 @@ private Q_SLOTS:
         QCOMPARE(kind->currentText(), u"Enter"_s);
     }
 
-    void aLineWithoutAClearValueGetsAnEmptyRow()
+    void aLineWithoutAClearValueStopsTheForm()
     {
         ConsoleFixture fixture;
         SubmitRequestDialog *dialog = openDialog(fixture);
-        QGuiApplication::clipboard()->setText(u"USER=shop\nURL=db://${USER}\n"_s);
+        QGuiApplication::clipboard()->setText(u"USER=\nURL=db://${USER}\n"_s);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"pasteEnv"_s));
         QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"URL"_s}));
         QWidget *value = dialog->focusWidget();
         const auto *hint = ConsoleFixture::child<QLabel>(value->parentWidget(), u"hints"_s);
         QVERIFY(hint->isVisible() && hint->text().startsWith(u"Line 2: The value refers"_s));
+        value->clearFocus();
         send(dialog);
-        auto *question = fixture.dialog<QMessageBox>();
-        QVERIFY(question->text().startsWith(u"URL has no value."_s));
-        question->reject();
+        const auto *problem = ConsoleFixture::child<console::Banner>(dialog, u"problem"_s);
+        QTRY_VERIFY(problem->text().startsWith(u"The line of URL could not be read."_s));
+        QVERIFY(!dialog->findChild<QMessageBox *>());
+        QCOMPARE(dialog->focusWidget(), value);
         QTest::keyClicks(value, u"db://shop"_s);
         QVERIFY(!hint->text().startsWith(u"Line"_s));
+        dialog->keys().rowOf(u"USER"_s).become(console::KeyRow::Kind::Random);
         send(dialog);
-        QVERIFY(ConsoleFixture::waitFor([&] { return fixture.broker.count("secret_wraps") == 2; }));
+        QVERIFY(
+            ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
 
     void noClickLosesAValue()
