@@ -68,6 +68,24 @@ ChipChoice actorChoice(const api::AuditActor &actor)
             .icon = isUser ? u"user"_s : u"agents"_s};
 }
 
+/// The filter finds what somebody has done, not what was done to them.
+ChipChoice asAuditChip(ChipChoice choice)
+{
+    if (fieldOfChip(choice) == AuditFilterBar::Field::Actor)
+        choice.text = tr("By %1").arg(choice.text);
+    return choice;
+}
+
+/// True if the first choice is only one of several actions that the text may mean.
+bool guessesAction(const ChipChoices &found, const QString &typed)
+{
+    constexpr auto action = AuditFilterBar::Field::Action;
+    return std::ranges::count(found, action, fieldOfChip) > 1 &&
+           fieldOfChip(found.front()) == action &&
+           !QStringList{found.front().text, found.front().value}.contains(typed,
+                                                                          Qt::CaseInsensitive);
+}
+
 ChipChoice actionChoice(const QString &action)
 {
     const bool isRead = action == "wrap.retrieve"_L1;
@@ -169,6 +187,7 @@ void AuditFilterBar::addActor(const api::AuditActor &actor, const QString &name)
     ChipChoice choice = actorChoice(actor);
     choice.name = name.isEmpty() ? m_actors.value(actor.actor).name : name;
     m_actors.insert(actor.actor, choice);
+    choice = asAuditChip(choice);
     // A saved search has only the ID.
     ChipChoices chips = m_field->chips();
     for (ChipChoice &chip : chips) {
@@ -280,7 +299,7 @@ ChipChoices AuditFilterBar::offer(const QString &typed) const
     if (isResource(typed))
         found.append(choiceOf(Field::Resource, typed));
     if (!typed.isEmpty())
-        found.append(choiceOf(Field::Words, typed));
+        found.insert(guessesAction(found, typed) ? 0 : found.size(), choiceOf(Field::Words, typed));
     return found;
 }
 
@@ -290,7 +309,7 @@ void AuditFilterBar::choose(const ChipChoice &choice)
     ChipChoices chips = m_field->chips();
     chips.removeIf(
         [&](const ChipChoice &chip) { return fieldOfChip(chip) == fieldOfChip(choice); });
-    m_field->setChips(chips << choice);
+    m_field->setChips(chips << asAuditChip(choice));
     Q_EMIT changed();
 }
 
@@ -343,10 +362,10 @@ void AuditFilterBar::narrow(Field field, const QString &value)
 
 void AuditFilterBar::setFilter(const client::AuditFilter &filter)
 {
-    ChipChoices chips{choiceOf(Field::Secret, filter.secretId),
-                      choiceOf(Field::Actor, filter.actor), choiceOf(Field::Action, filter.action),
-                      choiceOf(Field::Resource, filter.resource),
-                      choiceOf(Field::Correlation, filter.correlationId)};
+    ChipChoices chips{
+        choiceOf(Field::Secret, filter.secretId), asAuditChip(choiceOf(Field::Actor, filter.actor)),
+        choiceOf(Field::Action, filter.action), choiceOf(Field::Resource, filter.resource),
+        choiceOf(Field::Correlation, filter.correlationId)};
     chips.front().text = filter.secretName;
     chips.removeIf([](const ChipChoice &chip) { return chip.value.isEmpty(); });
     m_field->setChips(chips);

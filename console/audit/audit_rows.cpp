@@ -25,6 +25,23 @@ int rankAsLead(const AuditEvent &event)
     return purposes.contains(event.action) ? 0 : isRoutineStep(event) ? 2 : 1;
 }
 
+/// The form of a rule saves its policy and workflow as a configuration. Returns the event that
+/// names the rule, or null if anything else has changed.
+const AuditEvent *onlyRuleIn(const std::vector<AuditEvent> &events)
+{
+    const AuditEvent *policy = nullptr;
+    const AuditEvent *workflow = nullptr;
+    for (const AuditEvent &event : events) {
+        if (!policy && event.action.startsWith("policy."_L1))
+            policy = &event;
+        else if (!workflow && event.action.startsWith("workflow."_L1))
+            workflow = &event;
+        else if (event.action != "protection.apply"_L1)
+            return nullptr;
+    }
+    return policy ? policy : workflow;
+}
+
 bool areOfOneCall(const AuditRow &newer, const AuditRow &older)
 {
     const AuditEvent &one = newer.events.back();
@@ -72,6 +89,8 @@ core::Timestamp timeOfCursor(const QString &cursor)
 
 const AuditEvent &AuditRow::lead() const
 {
+    if (const AuditEvent *rule = onlyRuleIn(events))
+        return *rule;
     return *std::ranges::min_element(events.rbegin(), events.rend(), {}, rankAsLead);
 }
 

@@ -99,33 +99,44 @@ QString pathThatFits(const QString &path, int width)
            metrics.elidedText(name, Qt::ElideMiddle, width - metrics.horizontalAdvance(kept));
 }
 
-/// Draws the ranges one after the other. The first one without room is cut.
+/// Draws the ranges one after the other. Grey ones, such as addresses, give way first. Then the
+/// first one without room is cut.
 void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole role)
 {
     const Colours &colours = currentColours();
     if (title.marks.empty())
         return drawLine(painter, room, title.text, role, colours.text, Qt::ElideMiddle);
-    qsizetype at = 0;
-    const auto drawUntil = [&](qsizetype end, Stress stress) {
-        const QString part = title.text.mid(at, end - at);
-        at = end;
-        if (part.isEmpty() || room.width() <= 0)
-            return;
-        const bool isBold = stress == Stress::Bold || stress == Stress::Alarm;
-        const QColor colour = stress == Stress::Alarm ? colours.bad : colours.text;
-        const TextRole plain = stress == Stress::Muted ? TextRole::Body : role;
-        drawLine(painter, room, part,
-                 stress == Stress::Mono ? TextRole::Mono
-                 : isBold               ? TextRole::Strong
-                                        : plain,
-                 stress == Stress::Muted ? colours.muted : colour, Qt::ElideRight);
-        room.setLeft(room.left() + painter.fontMetrics().horizontalAdvance(part));
+    const auto roleOf = [role](Stress stress) {
+        if (stress == Stress::Bold || stress == Stress::Alarm)
+            return TextRole::Strong;
+        return stress == Stress::Mono    ? TextRole::Mono
+               : stress == Stress::Muted ? TextRole::Body
+                                         : role;
     };
+    std::vector<std::pair<QString, Stress>> parts;
+    qsizetype at = 0;
     for (const Sentence::Mark &mark : title.marks) {
-        drawUntil(mark.from, Stress::None);
-        drawUntil(mark.from + mark.size, mark.stress);
+        parts.emplace_back(title.text.mid(at, mark.from - at), Stress::None);
+        parts.emplace_back(title.text.mid(mark.from, mark.size), mark.stress);
+        at = mark.from + mark.size;
     }
-    drawUntil(title.text.size(), Stress::None);
+    parts.emplace_back(title.text.mid(at), Stress::None);
+    int rest = 0;
+    for (const auto &[text, stress] : parts)
+        rest += QFontMetrics(fontOf(roleOf(stress))).horizontalAdvance(text);
+    for (auto &[text, stress] : parts) {
+        if (text.isEmpty() || room.width() <= 0)
+            continue;
+        const QFontMetrics metrics(fontOf(roleOf(stress)));
+        rest -= metrics.horizontalAdvance(text);
+        if (stress == Stress::Muted && rest > 0)
+            text =
+                metrics.elidedText(text, Qt::ElideRight, std::max(scaled(44), room.width() - rest));
+        const QColor colour = stress == Stress::Alarm ? colours.bad : colours.text;
+        drawLine(painter, room, text, roleOf(stress),
+                 stress == Stress::Muted ? colours.muted : colour, Qt::ElideRight);
+        room.setLeft(room.left() + metrics.horizontalAdvance(text));
+    }
 }
 
 /// Draws the text at the right of `room`, and takes its width from it.

@@ -220,7 +220,11 @@ void TableView::showAsRows(const std::function<ListRow(int row)> &rowAt)
     verticalHeader()->setMinimumSectionSize(0);
     const auto fit = [this] { fitRowsAround(this->rowAt(0)); };
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, fit);
-    connect(m_table, &TableFilterModel::rowsChanged, this, fit);
+    // `rowsChanged` comes before the header has moved the heights along with their rows.
+    for (const auto signal : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved})
+        connect(m_table, signal, this, fit);
+    connect(m_table, &QAbstractItemModel::layoutChanged, this, fit);
+    connect(m_table, &QAbstractItemModel::modelReset, this, fit);
     connect(m_table, &QAbstractItemModel::dataChanged, this, fit);
 }
 

@@ -5,6 +5,7 @@
 #include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
@@ -127,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return shown.rowCount() == 1; }));
         // The name of the API works too.
         test::addChip(page, u"agent.mint"_s);
-        QCOMPARE(test::chipsIn(page), u"developer@example.org|Create agent"_s);
+        QCOMPARE(test::chipsIn(page), u"By developer@example.org|Create agent"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"empty"_s; }));
         auto *message = page->panel().findChild<console::EmptyState *>();
         QVERIFY(message->findChild<QPushButton *>()->isVisible());
@@ -139,6 +140,8 @@ private Q_SLOTS:
             QCOMPARE(test::chipsIn(page), u"Read a value"_s);
             page->findChildren<QToolButton *>(u"removeChip"_s).back()->click();
         }
+        test::addChip(page, u"change"_s);
+        QCOMPARE(test::chipsIn(page), u"Contains “change”"_s);
         // A match in the visible text comes before one in the name of the API.
         test::addChip(page, u"database"_s);
         QVERIFY(test::chipsIn(page).contains(u"database"_s));
@@ -480,6 +483,32 @@ private Q_SLOTS:
         test::typeInto(form, u"name"_s, u"again"_s);
         test::clickOn(form, u"send"_s);
         QVERIFY(optionOf(page, u"again"_s)->isChecked());
+    }
+
+    void addressesGiveWayToTheRestOfARow()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql(
+            R"(UPDATE users SET display_name = 'Ann', email = repeat('a', 60) || email WHERE email ~ '^(admin|developer)@';
+            INSERT INTO audit_events (actor, action, resource, status, correlation_id)
+            SELECT 'user:' || id, 'user.disable', 'user:' || id, 'success', gen_random_uuid() FROM users WHERE display_name = 'Ann')");
+        QString painted;
+        for (const auto &each : test::textsPaintedBy(*openPage(fixture)->panel().view().viewport()))
+            painted += each.text;
+        QVERIFY2(painted.contains(QRegularExpression(u"… ?disabled"_s)), qPrintable(painted));
+    }
+
+    void aNewEventStandsBelowTheHeadingOfItsDay()
+    {
+        ConsoleFixture fixture;
+        console::AuditPage *page = openPage(fixture);
+        const console::TableView &view = page->panel().view();
+        const int withHeading = view.rowHeight(0);
+        addEvents(fixture, 1);
+        page->refresh();
+        QTRY_VERIFY(actionsIn(page).contains(u"test.many"_s));
+        QCOMPARE(view.rowHeight(0), withHeading);
+        QVERIFY(view.rowHeight(1) < withHeading);
     }
 };
 

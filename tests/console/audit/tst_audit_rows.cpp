@@ -88,6 +88,10 @@ private Q_SLOTS:
         row("nothing", "", "");
         row("protect", "a protection.set 1, a policy.create 1, a project.create 1",
             "protection.set 3");
+        row("one rule", "a protection.apply 1, a policy.create 1, a workflow.create 1",
+            "policy.create 3");
+        row("two rules", "a protection.apply 1, a policy.create 1, a policy.update 1",
+            "protection.apply 3");
         row("vote", "a job.enqueue 1, a request.approve 1, a wrap.create 1", "request.approve 3");
         row("two calls", "a x 1, a y 2", "x 1, y 1");
         row("no call", "a x 0, a y 0", "x 1, y 1");
