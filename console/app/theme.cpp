@@ -39,6 +39,9 @@ public:
     {
         if (hint == SH_UnderlineShortcut)
             return m_isAltHeld || qobject_cast<const QMenu *>(widget) ? 1 : 0;
+        // A list in the style of a menu would get a second frame.
+        if (hint == SH_ComboBox_Popup)
+            return 0;
         return QProxyStyle::styleHint(hint, option, widget, more);
     }
 
