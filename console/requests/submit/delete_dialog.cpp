@@ -51,8 +51,8 @@ void DeleteSecretDialog::showPreview(const api::RequestPreview &preview)
     showPreviewWarnings(*m_warnings, preview);
     showReasonHint(preview.justificationHint);
     showEffectIn(*m_effect, preview.isProduction, tr("Deletes the secret."),
-                 {oneLine(api::withLocalTimes(preview.approvalText)),
-                  tr("An undo can bring the secret back.")});
+                 {oneLine(api::withLocalTimes(preview.approvalText))},
+                 tr("An undo can bring the secret back."));
     sendButton().setAccessibleDescription(m_warnings->text() + u'\n' + m_effect->text());
     m_hasShownPreview = true;
     makeRoom();

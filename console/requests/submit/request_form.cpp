@@ -66,7 +66,7 @@ Banner *RequestForm::addNote(const QString &name)
 }
 
 void RequestForm::showEffectIn(Banner &note, bool isProduction, const QString &deed,
-                               const QStringList &sentences)
+                               const QStringList &sentences, const QString &details)
 {
     Sentence effect;
     effect.add(deed, Stress::Bold);
@@ -76,7 +76,7 @@ void RequestForm::showEffectIn(Banner &note, bool isProduction, const QString &d
     }
     if (effect.text.isEmpty())
         return note.hide();
-    note.show(isProduction ? Tone::Production : Tone::Info, effect);
+    note.show(isProduction ? Tone::Production : Tone::Info, effect, {}, details);
 }
 
 void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,

@@ -32,7 +32,7 @@ protected:
     [[nodiscard]] Banner *addNote(const QString &name);
     /// Shows the deed in bold, and the sentences after it. Any of them may be empty.
     static void showEffectIn(Banner &note, bool isProduction, const QString &deed,
-                             const QStringList &sentences);
+                             const QStringList &sentences, const QString &details = {});
     /// Says whether the secret is locked, before a value is typed. `ifLocked` is a further
     /// sentence.
     void showLockIn(Banner &note, const client::RequestDraft &secret,
