@@ -50,6 +50,7 @@ def texts_and_corrections(stage):
     scene.submit(None)
     comment = scene.act(None, scene.developer, "comments", text="A password.")
     scene.get(None, scene.approver, "/comments")
+    stage.api("GET requests?awaits_me=true", who=scene.developer.headers)
     for text in ({"comment_id": comment["id"]}, {"part": "justification"}):
         stage.api(f"POST requests/{scene.request}/redact", text)
     scene.request = stage.api("POST requests", change | {"corrects_id": scene.request}, scene.developer.headers)["id"]
