@@ -235,7 +235,56 @@ private Q_SLOTS:
              {ScriptedProvider::clientSecret, "code-1"_ba, "code_verifier"_ba, "eyJ"_ba})
             QVERIFY2(!log.contains(secret), secret.constData());
     }
+
+    void doctorNamesWhoReturnsWithoutAClaimForGroups()
+    {
+        runSql(m_programs->databaseUrl(), "INSERT INTO group_roles (group_name, role_id) SELECT "
+                                          "'leads', id FROM roles WHERE name = 'approver'");
+        const Reply made =
+            m_programs->call("POST", u"/api/v1/scim-tokens"_s, u"admin"_s, R"({"name":"Okta"})");
+        const auto scim = [&](const QByteArray &method, const QString &path,
+                              const QByteArray &body) {
+            return m_programs
+                ->call(method, u"/api/v1/scim/v2/"_s + path, {}, body,
+                       bearer(made.json()[u"token"].toString().toLatin1()))
+                .json()[u"id"]
+                .toString();
+        };
+        const QString cem =
+            scim("POST", u"Users"_s, R"({"externalId":"cem","userName":"cem@corp.example"})");
+        scim("POST", u"Groups"_s,
+             R"({"displayName":"leads","members":[{"value":")" + cem.toLatin1() + R"("}]})");
+        for (const QByteArray &active : {"false"_ba, "true"_ba})
+            scim("PATCH", u"Users/"_s + cem,
+                 R"({"Operations":[{"op":"replace","value":{"active":)" + active + "}}]}");
+        m_provider.behave({.changeClaims = [](QJsonObject &claims) {
+            claims.insert(u"sub"_s, u"cem"_s);
+            claims.insert(u"email"_s, u"cem@corp.example"_s);
+        }});
+        const auto login = startLogin();
+        browse(openedAddress());
+        QVERIFY(hasEnded(*login));
+
+        QProcessEnvironment settings = environment();
+        const auto outputOf = [&](const QString &command) {
+            QProcess sbctl;
+            sbctl.setProcessEnvironment(settings);
+            sbctl.start(programPath(u"sbctl"_s), {command, u"-o"_s, u"json"_s});
+            return hasEnded(sbctl) ? sbctl.readAllStandardOutput() : QByteArray();
+        };
+        const QByteArray me = outputOf(u"whoami"_s);
+        QVERIFY2(me.contains("cem@corp.example") && !me.contains("secret.approve"), me.constData());
+        QFile token(m_dir.filePath(u"admin"_s));
+        QVERIFY(token.open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner));
+        token.write(m_programs->bearerOf(u"admin"_s));
+        token.close();
+        settings.insert(u"SB_TOKEN_FILE"_s, token.fileName());
+        const QByteArray said = outputOf(u"doctor"_s);
+        QVERIFY2(said.contains("“cem@corp.example”") && said.contains("push the groups again"),
+                 said.constData());
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSbctlSso)
+#include "tests/support/services/postgres_fixture.h"
 #include "tst_sbctl_sso.moc"

@@ -126,6 +126,14 @@ private:
         QVERIFY2(made.status < 300, made.body.constData());
     }
 
+    /// Lets each read of the policies divide by zero while the condition holds.
+    void failReadsOfRules(const QByteArray &condition) const
+    {
+        broker().sql("ALTER TABLE policy_rules RENAME TO stored_rules; CREATE VIEW policy_rules AS "
+                     "SELECT * FROM stored_rules WHERE 1 / (NOT " +
+                     condition + ")::int = 1; GRANT SELECT ON policy_rules TO PUBLIC");
+    }
+
     QJsonValue report() const { return call("GET", "/reports/access", {}, u"auditor"_s).json(); }
 
 private Q_SLOTS:
@@ -344,6 +352,156 @@ private Q_SLOTS:
         QCOMPARE(grantsOfKim(), 1);
     }
 
+    void whoReturnsHasOnlyConfirmedGroups_data()
+    {
+        QTest::addColumn<bool>("isDisabled");
+        QTest::newRow("enabled") << false;
+        QTest::newRow("disabled by hand") << true;
+    }
+
+    void whoReturnsHasOnlyConfirmedGroups()
+    {
+        QFETCH(const bool, isDisabled);
+        const QByteArray id = provisionKim();
+        const QString user = u"/Users/"_s + QString::fromLatin1(id);
+        const QString leads = pushLeads();
+        patchMember(leads, "add", id);
+        give("g-1", "approver");
+        give("only in logins", "auditor");
+        logIn(QStringList{u"only in logins"_s});
+        QCOMPARE(grantsOfKim(), 2);
+        const auto leaveAndReturn = [&] {
+            if (isDisabled)
+                call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})");
+            patch(user, "replace", "active", "false");
+            patch(user, "replace", "active", "true");
+            call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":true})");
+            return grantsOfKim();
+        };
+        const auto isNamed = [&] {
+            return linesOf(report()[u"warnings"]).contains(u"“kim@corp.example”");
+        };
+        QCOMPARE(leaveAndReturn(), 0);
+        QCOMPARE(broker().count("audit_events WHERE metadata ->> 'membership' = 'suspended'"), 1);
+        logIn(QStringList{u"developers"_s});
+        QVERIFY(grantsOfKim() == 0 && !isNamed());
+        logIn(QStringList{u"g-1"_s});
+        QCOMPARE(grantsOfKim(), 1);
+
+        QCOMPARE(leaveAndReturn(), 0);
+        logIn();
+        QVERIFY(grantsOfKim() == 0 && isNamed());
+        patchMember(leads, "add", id);
+        QVERIFY(grantsOfKim() == 1 && !isNamed());
+        QCOMPARE(leaveAndReturn(), 0);
+        patchMember(leads, "remove", id);
+        QVERIFY(!isNamed());
+    }
+
+    void aTokenThatCanOutlastAGroupIsNamed()
+    {
+        give("leads", "approver");
+        logInAsLead();
+        broker().sql("INSERT INTO api_tokens (user_id, name, token_hash, expires_at) VALUES ('" +
+                     kim() + "', 't', sha256('t'), now() + interval '1 day')");
+        QVERIFY(linesOf(report()[u"warnings"]).contains(u"API token and roles from groups: “kim@"));
+        provisionKim();
+        QCOMPARE(linesOf(report()[u"warnings"]), QString());
+    }
+
+    void aGroupTellsItsKnownMembers()
+    {
+        logInAsLead();
+        const Reply real = give("leads", "approver");
+        QVERIFY(sentenceIn(real).contains(u"(1 known member)") && warningsIn(real).isEmpty());
+        QVERIFY(linesOf(report()[u"groups"]).contains(u"(1 known member)"));
+        QVERIFY(warningsIn(give("Leads", "approver")).endsWith(u"Did you mean “leads”?"));
+        call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})");
+        QVERIFY(warningsIn(give("leads", "auditor")).startsWith(u"Nobody is known"));
+    }
+
+    void aStoresNewNameStaysInTheFolder()
+    {
+        logIn();
+        protectShop();
+        const QByteArray store = broker().value("SELECT id FROM stores").toLatin1();
+        QVERIFY(call("PUT", "/stores/" + store + "/name", R"({"name":"west"})").status < 300);
+        const auto isWider = [&](const QByteArray &name) {
+            return warningsIn(
+                       grant(
+                           "shop approvers",
+                           R"(,"scope":{"provider_type":"file","secret_ref_prefix":"shop/","cluster_name":")" +
+                               name + R"("})"))
+                .contains(u"can cover more");
+        };
+        QVERIFY(!isWider("west") && !isWider("eu") && isWider("us"));
+    }
+
+    void aTypeOfEnvironmentLimitsProjectEdit()
+    {
+        logIn();
+        call("POST", "/roles", R"({"name":"owner","permissions":["project.edit"]})");
+        QVERIFY(warningsIn(grant("owner", R"(,"scope":{"environment_type":"prod"})"))
+                    .contains(u"but no projects or environments"));
+    }
+
+    void eachRemovalNamesTheTimedAccessThatGoesOn()
+    {
+        logInAsLead();
+        const QString id = broker().submitRead();
+        broker().sql("UPDATE access_requests SET access_seconds = 3600, requester_id = '" + kim() +
+                     "'");
+        broker().sql("INSERT INTO request_accesses SELECT id, now(), now() + interval '1 hour' "
+                     "FROM access_requests");
+        const auto namesIt = [&](const Reply &reply) {
+            return warningsIn(reply).contains(
+                u"“kim@corp.example” keeps the timed access of request "_s + id.first(8));
+        };
+        const QByteArray role =
+            "/roles/" + idIn(call("POST", "/roles", R"({"name":"on-call","permissions":[]})"));
+        QVERIFY(namesIt(call("DELETE", "/user-roles/" + idIn(grant("on-call")))));
+        QVERIFY(namesIt(call("DELETE", "/group-roles/" + idIn(give("leads", "on-call")))));
+        QVERIFY(!namesIt(call("DELETE", "/group-roles/" + idIn(give("others", "on-call")))));
+        give("leads", "on-call");
+        QVERIFY(namesIt(call("DELETE", "/users/" + kim() + "/identity")));
+        grant("on-call");
+        QVERIFY(!namesIt(call("PUT", role, R"({"permissions":["secret.list"]})")));
+        QVERIFY(namesIt(call("PUT", role, R"({"permissions":[]})")));
+        QVERIFY(namesIt(call("DELETE", role)));
+        QVERIFY(!namesIt(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})")));
+    }
+
+    void noRemovalReadsTheRulesUnderTheLockOfGrants()
+    {
+        logInAsLead();
+        protectShop();
+        const QByteArray byHand = idIn(grant("approver", inShop));
+        const QByteArray ofGroup = idIn(give("leads", "approver"));
+        const QByteArray role = "/roles/" + roleId("shop approvers");
+        failReadsOfRules(
+            "EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid())");
+        for (const Reply &reply :
+             {call("DELETE", "/user-roles/" + byHand), call("DELETE", "/group-roles/" + ofGroup),
+              call("DELETE", "/users/" + kim() + "/identity"),
+              call("PUT", role, R"({"permissions":["secret.approve"]})")})
+            QVERIFY2(reply.status == 200 && !reply.body.contains("could not check"),
+                     reply.body.constData());
+        QVERIFY(warningsIn(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})"))
+                    .contains(u"nobody can approve"));
+    }
+
+    void aRemovalSurvivesAFailedCheck()
+    {
+        logIn();
+        grant("approver");
+        failReadsOfRules("EXISTS (SELECT FROM users WHERE NOT enabled)");
+        // First the read after the change fails, and then also the one before it.
+        for (int round = 0; round < 2; ++round)
+            QVERIFY(warningsIn(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})"))
+                        .contains(u"could not check"));
+        QCOMPARE(broker().count("users WHERE NOT enabled"), 1);
+    }
+
     void scimOverrulesAnEarlierLogin()
     {
         const QByteArray user = provisionKim();
@@ -402,8 +560,9 @@ private Q_SLOTS:
     {
         give("leads", "approver");
         QCOMPARE(call("GET", "/group-roles", {}, u"auditor"_s).json().toArray().size(), 1);
-        QCOMPARE(linesOf(report()[u"groups"]),
-                 u"Everybody in the group “leads” gets the role “approver” everywhere."_s);
+        QCOMPARE(
+            linesOf(report()[u"groups"]),
+            u"Everybody in the group “leads” (0 known members) gets the role “approver” everywhere."_s);
         logInAsLead();
         QCOMPARE(linesOf(report()[u"warnings"]), QString());
         broker().sql("UPDATE users SET password_hash = (SELECT max(password_hash) FROM users) "

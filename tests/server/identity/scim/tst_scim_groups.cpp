@@ -383,6 +383,30 @@ private Q_SLOTS:
         broker().addUser(u"granter"_s, {u"granter"_s});
         QCOMPARE(make(u"granter"_s, "mine").error(), u"escalation"_s);
     }
+
+    void aSubgroupIsSkippedAndTheRestApplies()
+    {
+        const QByteArray leaver = user("kira").toLatin1();
+        const QByteArray inner =
+            created(u"/Groups"_s,
+                    R"({"displayName":"inner","members":[{"value":")" + leaver + R"("}]})")
+                .toLatin1();
+        const QString outer =
+            u"/Groups/"_s +
+            created(u"/Groups"_s,
+                    R"({"displayName":"outer","members":[{"value":")" + leaver + R"("}]})");
+        giveToGroup("outer", "approver");
+        const QByteArray members = R"("path":"members","value":[{"value":")" + inner +
+                                   R"("},{"value":")" + user("leon").toLatin1() + R"("}]})";
+        const QByteArray change = R"({"op":"add",)" + members +
+                                  R"(,{"op":"remove","path":"members","value":[{"value":")" +
+                                  leaver + R"("}]})";
+        QCOMPARE(broker().asScim("PATCH", outer, patchOf(change)).status, 204);
+        QCOMPARE(rolesOf("kira"), QString());
+        QCOMPARE(broker().asScim("PATCH", outer, patchOf(R"({"op":"replace",)" + members)).status,
+                 204);
+        QCOMPARE(rolesOf("leon"), u"approver"_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestScimGroups)

@@ -287,6 +287,15 @@ private Q_SLOTS:
         QVERIFY(warns(u"colleague_disabled"_s));
     }
 
+    void theValueOfADisabledColleagueWarns()
+    {
+        m_fixture->addUser(u"sam"_s);
+        QCOMPARE(submit(R"("K":)" + of("sam") + R"(,"L":)" + byLink).status, 201);
+        QVERIFY(enter(u"sam"_s).status < 300 && !warns(u"colleague_disabled"_s));
+        m_fixture->sql("UPDATE users SET enabled = false WHERE email = 'sam@example.org'");
+        QVERIFY(m_fixture->get(path(), u"approver"_s).body.contains("colleague_disabled"));
+    }
+
     void anApprovedAccessToTheKeyIsTold()
     {
         const QString read = m_fixture->submitRead();

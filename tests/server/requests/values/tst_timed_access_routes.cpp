@@ -106,6 +106,19 @@ private Q_SLOTS:
         QCOMPARE(runningFor(u"approver"_s), 0);
     }
 
+    void whoMayDisableTheAccountEndsIt()
+    {
+        m_fixture->sql(R"(UPDATE workflow_definitions SET max_access_seconds = 3600;
+            INSERT INTO roles (name, permissions) VALUES ('helpdesk', '["user.edit"]'))");
+        m_fixture->addUser(u"hal"_s, {u"helpdesk"_s, u"auditor"_s});
+        const QString id = ask(3600).object()[u"id"].toString();
+        m_fixture->approve(id);
+        m_fixture->sql("INSERT INTO request_accesses VALUES ('" + id.toUtf8() +
+                       "', now(), now() + interval '1 hour')");
+        QCOMPARE(act(id, u"end-access"_s, u"hal"_s).status, 200);
+        QCOMPARE(runningFor(u"developer"_s), 0);
+    }
+
     /// Comes last, because it spoils the rules of the server.
     void aFurtherLookIsRefusedLikeAnyRead()
     {
