@@ -329,8 +329,8 @@ CREATE FUNCTION sb_folded_name(provider_type text, name text) RETURNS text
 -- Facts for warnings about values that the requester does not supply, because a colleague enters them or an agent generates them.
 -- Returns a JSON object:
 -- - requester_has_access: the requester could see such a value through a timed access.
--- - colleague_disabled: a colleague who still has to enter a value is disabled.
--- Last changed in 0083_fewer_statements.sql.
+-- - colleague_disabled: a colleague who was asked for a value is disabled, whether or not the value has been entered.
+-- Last changed in 0127_people_who_leave.sql.
 CREATE FUNCTION sb_foreign_values(request access_requests) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     AS $$
@@ -339,8 +339,8 @@ BEGIN
         'requester_has_access', sb_requester_has_access(request, ARRAY(
             SELECT asked ->> 'key_name' FROM jsonb_array_elements(request.asked_values) AS asked
             UNION ALL SELECT jsonb_object_keys(request.generated_values))),
-        'colleague_disabled', EXISTS (SELECT FROM open_asks a JOIN users u ON u.id = a.user_id
-                                      WHERE a.request_id = request.id AND NOT u.enabled));
+        'colleague_disabled', EXISTS (SELECT FROM users u WHERE NOT u.enabled AND u.id = ANY (ARRAY(
+            SELECT (asked ->> 'user_id')::uuid FROM jsonb_array_elements(request.asked_values) AS asked))));
 END $$;
 
 -- The role IDs of a request's groups of approvers, for the index that finds an approver's inbox. An empty text stands for a first

@@ -45,6 +45,15 @@ bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
     return true;
 }
 
+AuditEvent membershipEvent(const QUuid &userId, const QString &group, bool isSuspended)
+{
+    return {.action = u"user.update"_s,
+            .resource = userResource(userId),
+            .metadata = {{u"group_name"_s, group},
+                         {u"membership"_s, isSuspended ? u"suspended"_s : u"restored"_s}},
+            .actor = u"system"_s};
+}
+
 bool GroupRoles::keepsLastAdmin(storage::Transaction &tx, const api::UserRole &lapsed,
                                 const LastAdmin &lastAdmin) const
 {

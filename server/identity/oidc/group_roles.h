@@ -19,6 +19,9 @@ enum class GroupSource { Login, Scim };
 [[nodiscard]] bool removeDirectGrant(storage::Transaction &tx, const api::UserRole &grant,
                                      std::vector<AuditEvent> &events);
 
+[[nodiscard]] AuditEvent membershipEvent(const QUuid &userId, const QString &group,
+                                         bool isSuspended);
+
 class GroupRoles
 {
 public:

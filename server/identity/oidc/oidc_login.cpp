@@ -376,12 +376,7 @@ std::vector<AuditEvent> OidcLogin::followGroups(Transaction &tx, const storage::
         const auto changed = storage::scim_groups::followLogin(tx, login.userId, *login.groups,
                                                                !storage::scim_tokens::hasAny(tx));
         for (const auto &[group, isSuspended] : changed)
-            events.push_back(
-                {.action = u"user.update"_s,
-                 .resource = userResource(login.userId),
-                 .metadata = {{u"group_name"_s, group},
-                              {u"membership"_s, isSuspended ? u"suspended"_s : u"restored"_s}},
-                 .actor = u"system"_s});
+            events.push_back(membershipEvent(login.userId, group, isSuspended));
     }
     if (!lastAdmin || !m_groupRoles.areUsed(tx))
         return events;

@@ -22,6 +22,10 @@ const QString scimGroupNames = uR"(
            CASE WHEN NOT EXISTS (SELECT FROM scim_groups o WHERE o.external_id = g.display_name) THEN g.display_name END AS name
     FROM scim_groups g WHERE g.id = :group)"_s;
 
+const QString forgetLoginGroups = uR"(
+    UPDATE user_identities i SET groups = NULL
+    FROM scim_users u WHERE u.id = :user_id AND i.user_id = u.user_id AND i.groups IS NOT NULL)"_s;
+
 /// Takes the group from SCIM's users who are `IN` or `NOT IN` a list. Forgets what the last login
 /// has said about them: SCIM is newer.
 QString removalOf(const QString &comparison)
@@ -151,6 +155,7 @@ std::optional<QString> scim_groups::findUnknown(Transaction &tx, const QStringLi
     static const QString findUnknownMember = uR"(
         SELECT wanted.id FROM jsonb_array_elements_text(?::jsonb) AS wanted (id)
         WHERE NOT EXISTS (SELECT FROM scim_users u WHERE u.id = wanted.id::uuid AND NOT u.is_deleted)
+          AND NOT EXISTS (SELECT FROM scim_groups g WHERE g.id = wanted.id::uuid)
         LIMIT 1)"_s;
 
     const auto row = tx.queryRow(findUnknownMember, {jsonText(ids)});
@@ -162,6 +167,7 @@ int scim_groups::addMembers(Transaction &tx, const QUuid &groupId, const QString
     static const QString addScimMembers = uR"(
         INSERT INTO scim_members (group_id, scim_user_id)
         SELECT DISTINCT ?::uuid, wanted.id::uuid FROM jsonb_array_elements_text(?::jsonb) AS wanted (id)
+        WHERE NOT EXISTS (SELECT FROM scim_groups g WHERE g.id = wanted.id::uuid)
         ON CONFLICT (group_id, scim_user_id) DO UPDATE SET is_suspended = false WHERE scim_members.is_suspended)"_s;
 
     return tx.execute(addScimMembers, {groupId, jsonText(ids)});
@@ -213,12 +219,25 @@ std::vector<std::pair<QString, bool>> scim_groups::followLogin(Transaction &tx,
     return changed;
 }
 
+QStringList scim_groups::suspendAll(Transaction &tx, const QUuid &userId)
+{
+    static const QString suspendMemberships = uR"(
+        WITH forgotten AS (%1)
+        UPDATE scim_members m SET is_suspended = true FROM scim_groups g
+        WHERE m.scim_user_id = :user_id AND g.id = m.group_id AND NOT m.is_suspended
+        RETURNING g.display_name)"_s.arg(forgetLoginGroups);
+
+    QStringList names;
+    for (const Row &row : tx.query(suspendMemberships, {{"user_id", userId}}))
+        names.append(row.text("display_name"_L1));
+    return names;
+}
+
 void scim_groups::removeFromAll(Transaction &tx, const QUuid &userId)
 {
-    static const QString removeMembership = uR"(
-        WITH gone AS (DELETE FROM scim_members WHERE scim_user_id = :user_id)
-        UPDATE user_identities i SET groups = NULL
-        FROM scim_users u WHERE u.id = :user_id AND i.user_id = u.user_id AND i.groups IS NOT NULL)"_s;
+    static const QString removeMembership =
+        u"WITH gone AS (DELETE FROM scim_members WHERE scim_user_id = :user_id)"_s +
+        forgetLoginGroups;
 
     tx.execute(removeMembership, {{"user_id", userId}});
 }

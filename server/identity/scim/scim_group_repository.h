@@ -22,9 +22,10 @@ void remove(Transaction &tx, const QUuid &id);
 /// Returns the IDs of the members. Suspended ones are left out, so that the provider adds those
 /// again who are still in the group.
 [[nodiscard]] QStringList membersOf(Transaction &tx, const QUuid &groupId);
-/// Returns an ID in the list that no user has.
+/// Returns an ID in the list that no user and no group has.
 [[nodiscard]] std::optional<QString> findUnknown(Transaction &tx, const QStringList &ids);
-/// Also ends their suspensions. Returns the number of members that did not count before.
+/// Also ends their suspensions. Skips groups, because subgroups do not count. Returns the number of
+/// members that did not count before.
 int addMembers(Transaction &tx, const QUuid &groupId, const QStringList &ids);
 /// Removes these members, or all others. The users also lose the group if only their last login
 /// has named it. Returns the number of removed members.
@@ -37,6 +38,9 @@ void forgetFormerNames(Transaction &tx, const domain::ScimGroup &group);
 /// Returns the name of each group whose membership has changed, and whether it is now suspended.
 [[nodiscard]] std::vector<std::pair<QString, bool>>
 followLogin(Transaction &tx, const QUuid &accountId, const QStringList &named, bool suspendsOthers);
+/// Also forgets the groups that the user's last login has named. Returns the name of each group
+/// whose membership has counted so far.
+[[nodiscard]] QStringList suspendAll(Transaction &tx, const QUuid &userId);
 /// Also forgets the groups that the user's last login has named.
 void removeFromAll(Transaction &tx, const QUuid &userId);
 

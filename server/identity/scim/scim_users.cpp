@@ -175,12 +175,22 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     }
     const bool isToEnable = after.active && !user.enabled && before.hasDisabled;
     const bool isToDisable = !after.active && user.enabled;
-    if (!isToEnable && !isToDisable)
+    if (isToEnable || isToDisable) {
+        const auto switched = m_switch.turn(tx, user, isToEnable, lastAdmin, SwitchedBy::Scim);
+        if (!switched)
+            return failure(switched);
+        events.insert(events.end(), switched->begin(), switched->end());
+    }
+    if (before.isDeleted || (after.active == before.scim.active && !isToDisable))
         return events;
-    const auto switched = m_switch.turn(tx, user, isToEnable, lastAdmin, SwitchedBy::Scim);
-    if (!switched)
-        return failure(switched);
-    events.insert(events.end(), switched->begin(), switched->end());
+    // Okta does not report which groups an inactive user leaves.
+    if (!after.active) {
+        for (const QString &group : storage::scim_groups::suspendAll(tx, after.id))
+            events.push_back(membershipEvent(user.id, group, true));
+    }
+    // Also at a return, for a role that the person has kept as the last administrator.
+    const Events roles = m_groupRoles.apply(tx, user.id, lastAdmin, GroupSource::Scim);
+    events.insert(events.end(), roles.begin(), roles.end());
     return events;
 }
 
