@@ -72,6 +72,14 @@ QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &p
         warnings.append(
             u"These accounts will get a role back from a group, although it was removed or given an end: %1. That happens by their next login, unless they leave the group."_s
                 .arg(domain::someNamesText(accounts.regaining)));
+    if (!accounts.withToken.isEmpty())
+        warnings.append(
+            u"These accounts have both an API token and roles from groups: %1. Without SCIM, a token keeps the roles of a former group until the person's next login. Use SCIM, or revoke the tokens of somebody who leaves a group."_s
+                .arg(domain::someNamesText(accounts.withToken)));
+    if (!accounts.unconfirmed.isEmpty())
+        warnings.append(
+            u"These accounts get no roles from their former groups, because the identity provider has not confirmed the memberships: %1. A login that names the groups restores the roles. Otherwise push the groups again, or remove each person from them and add those who still belong."_s
+                .arg(domain::someNamesText(accounts.unconfirmed)));
     return warnings;
 }
 

@@ -123,14 +123,26 @@ DoubtfulAccounts reports::doubtfulAccounts(Transaction &tx,
                (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email)
                 FROM user_groups i JOIN group_roles r USING (group_name) JOIN users h ON h.id = i.user_id
                 WHERE h.enabled AND NOT EXISTS (SELECT FROM grant_sources g WHERE g.user_id = h.id AND g.role_id = r.role_id
-                                                AND g.scope = r.scope AND g.ends_at IS NULL)) AS regaining)"_s
+                                                AND g.scope = r.scope AND g.ends_at IS NULL)) AS regaining,
+               (SELECT jsonb_agg(h.email ORDER BY h.email) FROM users h
+                WHERE h.enabled AND h.id IN (SELECT user_id FROM api_tokens WHERE revoked_at IS NULL AND expires_at > now())
+                  AND EXISTS (SELECT FROM user_roles g WHERE g.user_id = h.id AND g.from_group)
+                  AND NOT EXISTS (SELECT FROM scim_users s, scim_tokens t WHERE s.user_id = h.id AND t.revoked_at IS NULL)) AS with_token,
+               (SELECT jsonb_agg(DISTINCT h.email ORDER BY h.email)
+                FROM scim_members m JOIN scim_users s ON s.id = m.scim_user_id JOIN users h ON h.id = s.user_id
+                JOIN scim_groups g ON g.id = m.group_id
+                WHERE m.is_suspended AND s.active AND h.enabled AND EXISTS (SELECT FROM scim_tokens WHERE revoked_at IS NULL)
+                  AND coalesce(g.external_id, g.display_name) IN (SELECT group_name FROM group_roles)
+                  AND NOT EXISTS (SELECT FROM user_identities i WHERE i.user_id = h.id AND i.groups <> '[]')) AS unconfirmed)"_s
                                             .arg(passwordKeepsRole);
 
     const Row row =
         tx.queryRow(findAccounts, {{"password_users", jsonText(passwordUsers)}}).value();
     return {.withPassword = row.textList("with_password"_L1),
             .deactivated = row.textList("deactivated"_L1),
-            .regaining = row.textList("regaining"_L1)};
+            .regaining = row.textList("regaining"_L1),
+            .withToken = row.textList("with_token"_L1),
+            .unconfirmed = row.textList("unconfirmed"_L1)};
 }
 
 domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const ReportFilter &filter,

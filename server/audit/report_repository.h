@@ -43,6 +43,10 @@ struct DoubtfulAccounts
     /// A group gives them a role that they lack. Servers up to version 0.6.0 left that behind when
     /// a direct grant was removed.
     QStringList regaining = {};
+    /// They have an API token and a role only through a group, and SCIM does not manage them.
+    QStringList withToken = {};
+    /// A suspended membership would give them a role, and no login has named their groups since.
+    QStringList unconfirmed = {};
 };
 
 /// `passwordUsers` is set if only these addresses may log in with a password.
