@@ -57,15 +57,15 @@ void addIdentityRoutes(handlers::Routes &routes, const ServiceSet &set)
     addSecurityKeyRoutes(routes, set.securityKeys);
     addOidcLoginRoutes(routes, set.oidcLogin, set.oidcSessions, set.loginOffer);
     addOidcLogoutRoutes(routes, set.oidcLogin, set.oidcLogout, set.loginOffer);
-    addUserRoutes(routes, set.userAdmin, set.userDetailsAdmin);
+    addUserRoutes(routes, set.userAdmin, set.userDetailsAdmin, set.removalAdvice);
     addInvitationRoutes(routes, set.invitationAdmin, set.invitationLinks);
-    addUserIdentityRoutes(routes, set.identities);
+    addUserIdentityRoutes(routes, set.identities, set.removalAdvice);
     addTokenRoutes(routes, set.tokenAdmin);
     addTrustRoutes(routes, set.trustAdmin, set.trustLogin);
     addSessionRoutes(routes, set.sessionAdmin);
-    addRoleRoutes(routes, set.roleAdmin);
-    addGrantRoutes(routes, set.grantAdmin);
-    addGroupRoleRoutes(routes, set.groupRoles);
+    addRoleRoutes(routes, set.roleAdmin, set.removalAdvice);
+    addGrantRoutes(routes, set.grantAdmin, set.removalAdvice);
+    addGroupRoleRoutes(routes, set.groupRoles, set.removalAdvice);
     addScimTokenRoutes(routes, set.scimTokens);
     addScimRoutes(routes, set.scimUsers, set.scimGroups, set.config.publicUrl);
 }

@@ -36,6 +36,7 @@
 #include "server/identity/oidc/oidc_logout.h"
 #include "server/identity/oidc/oidc_renewal.h"
 #include "server/identity/roles/grant_admin.h"
+#include "server/identity/roles/removal_advice.h"
 #include "server/identity/roles/role_admin.h"
 #include "server/identity/routes.h"
 #include "server/identity/scim/scim_groups.h"
@@ -157,9 +158,8 @@ struct ServiceSet
                                       config.providerLogin.sessionCheck};
     services::SessionService oidcSessions{
         unitOfWork, jwt, clock, std::min(config.tokenLifetime, config.providerLogin.maxSessionAge)};
-    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer,
-                                       services::PolicyFindings::shortages};
-    services::GroupRoleAdmin groupRoles{unitOfWork, services::PolicyFindings::shortages};
+    services::IdentityAdmin identities{unitOfWork, provider.settings().issuer};
+    services::GroupRoleAdmin groupRoles{unitOfWork};
     services::ScimTokens scimTokens{unitOfWork, random, failedAttempts};
     services::ScimUsers scimUsers;
     services::ScimGroups scimGroups{unitOfWork};
@@ -179,8 +179,9 @@ struct ServiceSet
                                      .networks = {.allowed = config.outboundAllow}}};
     services::SessionAdmin sessionAdmin{unitOfWork};
     services::SessionUses sessionUses{unitOfWork};
-    services::RoleAdmin roleAdmin{unitOfWork, services::PolicyFindings::shortages};
-    services::GrantAdmin grantAdmin{unitOfWork, services::PolicyFindings::shortages};
+    services::RoleAdmin roleAdmin{unitOfWork};
+    services::GrantAdmin grantAdmin{unitOfWork};
+    services::RemovalAdvice removalAdvice{unitOfWork, services::PolicyFindings::shortages};
 
     services::ProjectAdmin projectAdmin{unitOfWork};
     services::EnvironmentAdmin environmentAdmin;

@@ -13,6 +13,7 @@ class InvitationLinks;
 class OidcLogin;
 class OidcLogout;
 class PasswordService;
+class RemovalAdvice;
 class RoleAdmin;
 class ScimGroups;
 class ScimTokens;
@@ -56,14 +57,19 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
                         const services::SessionService &sessions, const LoginOffer &offer);
 void addOidcLogoutRoutes(Routes &routes, const services::OidcLogin &logins,
                          const services::OidcLogout &logouts, const LoginOffer &offer);
-void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities);
-void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles);
+void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities,
+                           const services::RemovalAdvice &advice);
+void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
+                        const services::RemovalAdvice &advice);
 void addUserRoutes(Routes &routes, const services::UserAdmin &users,
-                   const services::UserDetailsAdmin &details);
+                   const services::UserDetailsAdmin &details,
+                   const services::RemovalAdvice &advice);
 void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invitations,
                          const services::InvitationLinks &links);
-void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles);
-void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants);
+void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles,
+                   const services::RemovalAdvice &advice);
+void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants,
+                    const services::RemovalAdvice &advice);
 void addScimTokenRoutes(Routes &routes, const services::ScimTokens &tokens);
 /// `server` is SB_PUBLIC_URL, or empty.
 void addScimRoutes(Routes &routes, const services::ScimUsers &users,

@@ -103,11 +103,10 @@ Result<api::AccessAnswer> GroupRoleAdmin::remove(const domain::CallContext &call
         const auto role = storage::group_roles::find(tx, id);
         if (!role || !storage::group_roles::remove(tx, id))
             return notFound(u"group role");
-        const AccessRemoval removal(tx, call, m_findShortages);
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.delete"_s, *role));
         return Audited<api::AccessAnswer>(
-            removal.answer([&](const AccessResults &now) { return now.revoked(*role); }),
+            answerToRemoval(tx, call, [&](const AccessResults &now) { return now.revoked(*role); }),
             std::move(events));
     });
 }

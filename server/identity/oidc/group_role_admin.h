@@ -10,9 +10,7 @@ namespace sb::services {
 class GroupRoleAdmin
 {
 public:
-    GroupRoleAdmin(const UnitOfWork &unitOfWork, FindShortages findShortages)
-        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
-    {}
+    explicit GroupRoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
     /// Gives everybody in the group the role, at once. Returns the existing one if the group
     /// already has this role with this scope. Returns InvalidValue and Escalation like
@@ -29,7 +27,6 @@ public:
 
 private:
     const UnitOfWork &m_unitOfWork;
-    FindShortages m_findShortages;
     GroupRoles m_effects;
 };
 

@@ -67,10 +67,10 @@ Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, c
             if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
                 return failure(may);
             const auto before = storage::user_identities::find(tx, m_issuer, userId);
-            const AccessRemoval removal(tx, call, m_findShortages, userId);
             const auto describe = [&](const AccessResults &now) { return now.ofUser(userId); };
             if (before && before->subject == subject)
-                return MaybeAudited<api::AccessAnswer>{.value = removal.answer(describe)};
+                return MaybeAudited<api::AccessAnswer>{.value =
+                                                           answerToRemoval(tx, call, describe)};
             int ended = 0;
             std::vector<AuditEvent> events;
             if (before && storage::user_identities::remove(tx, m_issuer, userId)) {
@@ -87,7 +87,7 @@ Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, c
                                        ended + event->metadata.value(u"sessions_ended"_s).toInt());
             }
             events.insert(events.begin(), std::move(*event));
-            return MaybeAudited<api::AccessAnswer>{.value = removal.answer(describe),
+            return MaybeAudited<api::AccessAnswer>{.value = answerToRemoval(tx, call, describe),
                                                    .events = std::move(events)};
         });
 }
@@ -109,7 +109,6 @@ Result<api::AccessAnswer> IdentityAdmin::unlink(const domain::CallContext &call,
         const auto identity = storage::user_identities::find(tx, m_issuer, userId);
         if (!identity || !storage::user_identities::remove(tx, m_issuer, userId))
             return notLinked();
-        const AccessRemoval removal(tx, call, m_findShortages, userId);
         const int ended = storage::sessions::revokeAllOf(tx, userId);
         std::vector<AuditEvent> events = m_groupRoles.apply(tx, userId, lastAdmin);
         events.insert(events.begin(), {.action = u"user.unlink"_s,
@@ -124,7 +123,7 @@ Result<api::AccessAnswer> IdentityAdmin::unlink(const domain::CallContext &call,
                     u"This account is known from SCIM. It keeps the roles of SCIM's groups, and the next login links it again. To keep the person out, disable the account."_s);
             return result;
         };
-        return Audited<api::AccessAnswer>(removal.answer(describe), std::move(events));
+        return Audited<api::AccessAnswer>(answerToRemoval(tx, call, describe), std::move(events));
     });
 }
 

@@ -13,9 +13,8 @@ class IdentityAdmin
 {
 public:
     /// `unitOfWork` must outlive this object. `issuer` is empty without an identity provider.
-    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer, FindShortages findShortages)
-        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{}),
-          m_findShortages(findShortages)
+    IdentityAdmin(const UnitOfWork &unitOfWork, QString issuer)
+        : m_unitOfWork(unitOfWork), m_issuer(std::move(issuer)), m_accounts(AccountRules{})
     {}
 
     /// Returns NotFound for an unknown user and for one without a link.
@@ -37,7 +36,6 @@ private:
     QString m_issuer;
     ExternalAccounts m_accounts;
     GroupRoles m_groupRoles;
-    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

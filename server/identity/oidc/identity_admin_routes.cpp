@@ -7,7 +7,8 @@
 
 namespace sb::handlers {
 
-void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities)
+void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identities,
+                           const services::RemovalAdvice &advice)
 {
     const Route userEdit{.permission = permissions::userEdit};
 
@@ -22,16 +23,20 @@ void addUserIdentityRoutes(Routes &routes, const services::IdentityAdmin &identi
                [&](const Request &request) {
                    const QUuid id = idOf(request);
                    const auto wanted = newObjectFrom<api::UserIdentity>(request);
-                   return respondWithAccess(
-                       request, orRefuse(identities.link(request.call, id, wanted.subject)));
+                   return respondToRemoval(request, advice, {.userId = id}, [&] {
+                       return orRefuse(identities.link(request.call, id, wanted.subject));
+                   });
                });
 
     routes.remove(paths::userIdentity, userEdit, [&](const Request &request) {
-        return respondWithAccess(request, orRefuse(identities.unlink(request.call, idOf(request))));
+        return respondToRemoval(request, advice, {.userId = idOf(request)}, [&] {
+            return orRefuse(identities.unlink(request.call, idOf(request)));
+        });
     });
 }
 
-void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles)
+void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
+                        const services::RemovalAdvice &advice)
 {
     routes.post(
         paths::groupRoles,
@@ -50,10 +55,12 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles)
             request, orRefuse(roles.list(request.call, orRefuse(pageRequestOf(request)))));
     });
 
-    routes.remove(
-        paths::groupRole, {.permission = permissions::userRoleEdit}, [&](const Request &request) {
-            return respondWithAccess(request, orRefuse(roles.remove(request.call, idOf(request))));
-        });
+    routes.remove(paths::groupRole, {.permission = permissions::userRoleEdit},
+                  [&](const Request &request) {
+                      return respondToRemoval(request, advice, {}, [&] {
+                          return orRefuse(roles.remove(request.call, idOf(request)));
+                      });
+                  });
 }
 
 } // namespace sb::handlers

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "server/identity/roles/removal_advice.h"
 #include "server/platform/rest/object_response.h"
 #include "shared/api/access_result.h"
 
@@ -15,6 +16,18 @@ inline http::Response respondWithAccess(const http::Request &request,
     http::Response response = respondWith(answer);
     response.headers.emplace_back("Preference-Applied", "return=representation");
     return response;
+}
+
+/// The same for a change that can take access away. Only a caller who reads the result waits for
+/// the advice.
+inline http::Response respondToRemoval(const http::Request &request,
+                                       const services::RemovalAdvice &advice,
+                                       const services::RemovalTarget &target,
+                                       const services::RemovalAdvice::Removal &remove)
+{
+    const bool wantsAdvice = wantsRepresentation(request) && !request.call.isPartOfSeries;
+    return respondWithAccess(
+        request, wantsAdvice ? advice.around(request.call.actor, target, remove) : remove());
 }
 
 } // namespace sb::handlers

@@ -12,7 +12,6 @@
 #include "server/projects/project_repository.h"
 #include "server/projects/project_rules.h"
 #include "shared/core/wording.h"
-#include "shared/model/permission.h"
 
 #include <algorithm>
 #include <map>
@@ -260,35 +259,13 @@ api::AccessResult AccessResults::ofRole(const QUuid &roleId) const
                 holders.isEmpty() ? u"no user so far"_s : namesOf(holders)))};
 }
 
-AccessRemoval::AccessRemoval(Transaction &tx, const domain::CallContext &call,
-                             FindShortages findShortages, const std::optional<QUuid> &userId)
-    : m_tx(tx), m_call(call), m_findShortages(findShortages)
-{
-    if (!call.isPartOfSeries &&
-        (!userId ||
-         storage::user_roles::powersOf(tx, *userId).contains(model::permissions::secretApprove)))
-        m_before = findShortages(tx);
-}
-
 api::AccessAnswer
-AccessRemoval::answer(const std::function<api::AccessResult(const AccessResults &)> &describe) const
+answerToRemoval(Transaction &tx, const domain::CallContext &call,
+                const std::function<api::AccessResult(const AccessResults &)> &describe)
 {
-    if (m_call.isPartOfSeries)
+    if (call.isPartOfSeries)
         return {};
-    api::AccessResult result = describe(AccessResults(m_tx, m_call));
-    if (!m_before)
-        return {.access = result};
-    for (const api::LintFinding &finding : m_findShortages(m_tx)) {
-        if (std::ranges::count(*m_before, finding) > 0)
-            continue;
-        // The lint needs this permission.
-        result.warnings.append(
-            m_call.actor.holdsGlobally(model::permissions::policyEdit)
-                ? u"Rule %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
-                : u"A rule now has too few approvers. Tell somebody who may edit rules."_s);
-    }
-    result.warnings.removeDuplicates();
-    return {.access = result};
+    return {.access = describe(AccessResults(tx, call))};
 }
 
 } // namespace sb::services

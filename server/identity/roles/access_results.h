@@ -63,29 +63,9 @@ private:
     const domain::CallContext &m_call;
 };
 
-/// Returns the lint's findings about too few approvers. server/policies works them out, but stands
-/// above the services that need them.
-using FindShortages = std::vector<api::LintFinding> (*)(storage::Transaction &);
-
-/// A change that can take access away. Create it before the change, under the lock of LastAdmin.
-class AccessRemoval
-{
-public:
-    /// `userId` is set if the change is about one user.
-    AccessRemoval(storage::Transaction &tx, const domain::CallContext &call,
-                  FindShortages findShortages, const std::optional<QUuid> &userId = {});
-
-    /// Returns what `describe` says, with a warning for each policy that the change has left with
-    /// too few approvers. Returns nothing within a series, which is judged as a whole.
-    [[nodiscard]] api::AccessAnswer
-    answer(const std::function<api::AccessResult(const AccessResults &)> &describe) const;
-
-private:
-    storage::Transaction &m_tx;
-    const domain::CallContext &m_call;
-    FindShortages m_findShortages;
-    /// Unset if no approver can be lost.
-    std::optional<std::vector<api::LintFinding>> m_before;
-};
+/// Returns what `describe` says, or nothing within a series, which is judged as a whole.
+[[nodiscard]] api::AccessAnswer
+answerToRemoval(storage::Transaction &tx, const domain::CallContext &call,
+                const std::function<api::AccessResult(const AccessResults &)> &describe);
 
 } // namespace sb::services

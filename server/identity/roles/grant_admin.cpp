@@ -208,7 +208,6 @@ Result<api::AccessAnswer> GrantAdmin::remove(const domain::CallContext &call, co
             return failure(ErrorCode::WrongState,
                            u"A group of the identity provider gives this role. Remove the role "
                            "from the group, or the user from the group."_s);
-        const AccessRemoval removal(tx, call, m_findShortages, grant->userId);
         std::vector<AuditEvent> events{
             revokeEvent(*grant, storage::roles::find(tx, grant->roleId).value().name)};
         if (!removeDirectGrant(tx, *grant, events))
@@ -216,7 +215,8 @@ Result<api::AccessAnswer> GrantAdmin::remove(const domain::CallContext &call, co
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
         return Audited<api::AccessAnswer>(
-            removal.answer([&](const AccessResults &now) { return now.revoked(*grant); }),
+            answerToRemoval(tx, call,
+                            [&](const AccessResults &now) { return now.revoked(*grant); }),
             std::move(events));
     });
 }

@@ -12,9 +12,7 @@ namespace sb::services {
 class GrantAdmin
 {
 public:
-    GrantAdmin(const UnitOfWork &unitOfWork, FindShortages findShortages)
-        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
-    {}
+    explicit GrantAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
     /// Assigns a role. An assignment with the same user, role and scope is returned instead of
     /// created again. Returns InvalidValue for an unknown user, role or project, or an invalid
@@ -47,7 +45,6 @@ private:
                                                   const Same &same) const;
 
     const UnitOfWork &m_unitOfWork;
-    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

@@ -29,7 +29,8 @@ Response grantPage(const services::GrantAdmin &grants, const Request &request,
 
 } // namespace
 
-void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
+void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants,
+                    const services::RemovalAdvice &advice)
 {
     const Route byRole{.query = {names::roleId, names::limit, names::cursor}};
 
@@ -45,10 +46,12 @@ void addGrantRoutes(Routes &routes, const services::GrantAdmin &grants)
     routes.get(paths::userRoles, byRole,
                [&](const Request &request) { return grantPage(grants, request, std::nullopt); });
 
-    routes.remove(
-        paths::userRole, {.permission = permissions::userRoleEdit}, [&](const Request &request) {
-            return respondWithAccess(request, orRefuse(grants.remove(request.call, idOf(request))));
-        });
+    routes.remove(paths::userRole, {.permission = permissions::userRoleEdit},
+                  [&](const Request &request) {
+                      return respondToRemoval(request, advice, {.grantId = idOf(request)}, [&] {
+                          return orRefuse(grants.remove(request.call, idOf(request)));
+                      });
+                  });
 
     routes.get(paths::userRolesOf, byRole,
                [&](const Request &request) { return grantPage(grants, request, idOf(request)); });

@@ -90,6 +90,27 @@ QStringList holdings::addressesWith(Transaction &tx, const QUuid &roleId,
     return tx.queryRow(listAddresses, {roleId, {"group", group}}).value().textList("emails"_L1);
 }
 
+AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<QUuid> &userId)
+{
+    // Begins with the running accesses, which are few.
+    static const QString listAccessHolders = uR"(
+        SELECT a.request_id, (SELECT email FROM users WHERE id = a.user_id) AS email,
+               (SELECT jsonb_agg(held || g.scope::text) FROM held_roles g JOIN roles r ON r.id = g.role_id
+                CROSS JOIN LATERAL jsonb_array_elements_text(r.permissions || to_jsonb(r.id)) AS held
+                WHERE g.user_id = a.user_id) AS rights
+        FROM (SELECT request_id, (SELECT requester_id FROM access_requests WHERE id = request_id) AS user_id
+              FROM running_accesses) a
+        WHERE :user_id::uuid IS NULL OR a.user_id = :user_id)"_s;
+
+    AccessHolders holders;
+    for (const Row &row : tx.query(listAccessHolders, {{"user_id", userId}})) {
+        const QStringList rights = row.textList("rights"_L1);
+        holders[row.uuid("request_id"_L1)] = {.email = row.text("email"_L1),
+                                              .rights = {rights.begin(), rights.end()}};
+    }
+    return holders;
+}
+
 api::Scope holdings::folderOf(Transaction &tx, const QUuid &roleId)
 {
     // A grant holds for both types of request. A protection that came in a file is known by its

@@ -6,9 +6,22 @@
 #include "server/platform/common/page.h"
 #include "server/platform/database/transaction.h"
 
+#include <map>
 #include <optional>
 
+#include <QSet>
+
 namespace sb::storage {
+
+struct AccessHolder
+{
+    QString email = {};
+    /// One key for each role and each permission in each scope. They only serve to find a loss.
+    QSet<QString> rights = {};
+};
+
+/// By the request that has asked for the timed access.
+using AccessHolders = std::map<QUuid, AccessHolder>;
 
 namespace holdings {
 
@@ -27,6 +40,8 @@ namespace holdings {
 /// Returns the addresses of all who hold the role in any scope, or of those in `group`.
 [[nodiscard]] QStringList addressesWith(Transaction &tx, const QUuid &roleId,
                                         const std::optional<QString> &group = {});
+/// Of one user or of all.
+[[nodiscard]] AccessHolders ofRunningAccesses(Transaction &tx, const std::optional<QUuid> &userId);
 /// Returns the scope of the protected folder for which the role was made. Empty for other roles.
 [[nodiscard]] api::Scope folderOf(Transaction &tx, const QUuid &roleId);
 

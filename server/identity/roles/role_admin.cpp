@@ -207,7 +207,6 @@ Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &
         std::vector<AuditEvent> events;
         api::AccessAnswer answer;
         if (edit.permissions && *edit.permissions != role->permissions) {
-            const AccessRemoval removal(tx, call, m_findShortages);
             if (const auto set = setPermissions(tx, *actor, *role, *edit.permissions); !set)
                 return failure(set);
             if (const auto left = lastAdmin.checkGranting(); !left)
@@ -215,7 +214,8 @@ Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &
             events.push_back(changeEvent(u"role.set_permissions"_s, roleResource(id),
                                          recordOf(role->name, role->permissions),
                                          recordOf(role->name, *edit.permissions)));
-            answer = removal.answer([&](const AccessResults &now) { return now.ofRole(id); });
+            answer =
+                answerToRemoval(tx, call, [&](const AccessResults &now) { return now.ofRole(id); });
         }
         if (edit.description && *description != role->description) {
             storage::roles::setDescription(tx, id, *description);
@@ -244,7 +244,6 @@ Result<api::AccessAnswer> RoleAdmin::remove(const domain::CallContext &call, con
             return failure(unused);
         if (const auto held = checkTaking(tx, *actor, id, role->permissions); !held)
             return failure(held);
-        const AccessRemoval removal(tx, call, m_findShortages);
         const api::AccessResult affected = AccessResults(tx, call).ofRole(id);
         // In this order, no grant can end unseen between the two statements.
         const auto grants = storage::user_roles::listOfRole(tx, id);
@@ -268,7 +267,8 @@ Result<api::AccessAnswer> RoleAdmin::remove(const domain::CallContext &call, con
                           {u"assignments"_s, static_cast<qint64>(grants.size())},
                           {u"group_roles"_s, groups}}});
         return Audited<api::AccessAnswer>(
-            removal.answer([&](const AccessResults &) { return affected; }), std::move(events));
+            answerToRemoval(tx, call, [&](const AccessResults &) { return affected; }),
+            std::move(events));
     });
 }
 

@@ -20,9 +20,7 @@ struct RoleEdit
 class RoleAdmin
 {
 public:
-    RoleAdmin(const UnitOfWork &unitOfWork, FindShortages findShortages)
-        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
-    {}
+    explicit RoleAdmin(const UnitOfWork &unitOfWork) : m_unitOfWork(unitOfWork) {}
 
     /// Returns InvalidValue for an invalid name, description or permission, Escalation for a
     /// permission that the caller does not hold globally, and Conflict for a name that is taken.
@@ -66,7 +64,6 @@ private:
                                                       const domain::RevisionMatch &match) const;
 
     const UnitOfWork &m_unitOfWork;
-    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

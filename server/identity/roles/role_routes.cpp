@@ -8,16 +8,22 @@ namespace sb::handlers {
 
 namespace {
 
-Response respondToRoleEdit(const Request &request, const api::WithAccess<api::Role> &role)
+Response respondToRoleEdit(const Request &request, const services::RemovalAdvice &advice,
+                           const std::function<core::Result<api::WithAccess<api::Role>>()> &edit)
 {
-    Response response = respondWithAccess(request, {.access = role.access});
+    api::WithAccess<api::Role> role;
+    Response response = respondToRemoval(request, advice, {}, [&] {
+        role = orRefuse(edit());
+        return api::AccessAnswer{.access = role.access};
+    });
     addEntityTag(response, role.revision);
     return response;
 }
 
 } // namespace
 
-void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
+void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles,
+                   const services::RemovalAdvice &advice)
 {
     const Route roleEdit{.permission = permissions::roleEdit};
 
@@ -63,21 +69,24 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles)
         const services::RoleEdit edit{.description = reader.text(u"description"),
                                       .permissions = reader.textList(u"permissions")};
         orRefuse(reader.finish());
-        return respondToRoleEdit(request, orRefuse(roles.change(request.call, id, edit, match)));
+        return respondToRoleEdit(request, advice,
+                                 [&] { return roles.change(request.call, id, edit, match); });
     });
 
     routes.put(paths::rolePermissions, roleEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
         const auto match = orRefuse(ifMatchOf(request));
         const auto wanted = changeFrom<api::Role>(request).permissions;
-        const auto role = orRefuse(roles.change(request.call, id, {.permissions = wanted}, match));
-        return respondToRoleEdit(request, role);
+        return respondToRoleEdit(request, advice, [&] {
+            return roles.change(request.call, id, {.permissions = wanted}, match);
+        });
     });
 
     routes.remove(paths::role, roleEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
         const auto match = orRefuse(ifMatchOf(request));
-        return respondWithAccess(request, orRefuse(roles.remove(request.call, id, match)));
+        return respondToRemoval(request, advice, {},
+                                [&] { return orRefuse(roles.remove(request.call, id, match)); });
     });
 }
 

@@ -47,15 +47,6 @@ api::AccessResult resultOfDisabling(Transaction &tx, const QUuid &userId)
     return result;
 }
 
-/// `removal` is set if the user was disabled.
-api::AccessAnswer answerToSwitch(Transaction &tx, const domain::CallContext &call,
-                                 const QUuid &userId, const std::optional<AccessRemoval> &removal)
-{
-    if (!removal)
-        return {.access = AccessResults(tx, call).ofUser(userId)};
-    return removal->answer([&](const AccessResults &) { return resultOfDisabling(tx, userId); });
-}
-
 template <typename T> Result<void> done(const Result<T> &outcome)
 {
     return outcome ? Result<void>() : Result<void>(failure(outcome));
@@ -153,10 +144,10 @@ Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call,
             return failure(
                 ErrorCode::WrongState,
                 u"The identity provider has deactivated this user. Activate the user there first. If you no longer use SCIM, revoke its tokens."_s);
-        std::optional<AccessRemoval> removal;
-        if (!enabled)
-            removal.emplace(tx, call, m_findShortages, id);
-        const auto answer = [&] { return answerToSwitch(tx, call, id, removal); };
+        const auto answer = [&] {
+            return api::AccessAnswer{.access = enabled ? AccessResults(tx, call).ofUser(id)
+                                                       : resultOfDisabling(tx, id)};
+        };
         if (user->user.enabled == enabled && !enabled &&
             storage::scim_users::setDisabling(tx, id, false))
             return Switched{

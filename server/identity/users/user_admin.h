@@ -22,10 +22,9 @@ class UserAdmin
 public:
     /// All arguments must outlive this object.
     UserAdmin(const UnitOfWork &unitOfWork, crypto::RandomSource &random,
-              const FingerprintKey &fingerprints, RequestEnder endRequests,
-              FindShortages findShortages)
+              const FingerprintKey &fingerprints, RequestEnder endRequests)
         : m_unitOfWork(unitOfWork), m_random(random), m_fingerprints(fingerprints),
-          m_making(unitOfWork), m_switch(std::move(endRequests)), m_findShortages(findShortages)
+          m_making(unitOfWork), m_switch(std::move(endRequests))
     {}
 
     /// Adds a user without any role. `password` is only for persons, not for service accounts. A
@@ -68,7 +67,6 @@ private:
     const FingerprintKey &m_fingerprints;
     UserService m_making;
     AccountSwitch m_switch;
-    FindShortages m_findShortages;
 };
 
 } // namespace sb::services

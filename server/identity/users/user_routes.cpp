@@ -44,7 +44,7 @@ Response signedInUser(const Request &request)
 } // namespace
 
 void addUserRoutes(Routes &routes, const services::UserAdmin &users,
-                   const services::UserDetailsAdmin &details)
+                   const services::UserDetailsAdmin &details, const services::RemovalAdvice &advice)
 {
     const Route userEdit{.permission = permissions::userEdit};
 
@@ -89,7 +89,9 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
     routes.put(paths::userEnabled, userEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
         const bool enabled = changeFrom<api::User>(request).enabled;
-        return respondWithAccess(request, orRefuse(users.setEnabled(request.call, id, enabled)));
+        const auto turn = [&] { return orRefuse(users.setEnabled(request.call, id, enabled)); };
+        return enabled ? respondWithAccess(request, turn())
+                       : respondToRemoval(request, advice, {.userId = id}, turn);
     });
 
     // API tokens may not change passwords, so this route requires a login session.

@@ -5,7 +5,6 @@
 #include "server/maintenance/metrics_repository.h"
 #include "server/notifications/notification_outbox.h"
 #include "server/notifications/notification_text.h"
-#include "server/policies/policy_findings.h"
 #include "tests/support/broker/notified_workflows.h"
 
 #include <thread>
@@ -171,9 +170,7 @@ private Q_SLOTS:
             !m_fixture->get(requestAt(waiting, u"/explain"_s), m_admin).body.contains("\"ana\""));
         QVERIFY(!m_fixture->get(u"/api/v1/user-roles"_s, m_admin).body.contains("ends_at"));
         const services::UnitOfWork unitOfWork(m_fixture->db.database, m_auditLog);
-        QCOMPARE(services::GrantAdmin(unitOfWork, services::PolicyFindings::shortages)
-                     .removeEnded(m_system, 10),
-                 1);
+        QCOMPARE(services::GrantAdmin(unitOfWork).removeEnded(m_system, 10), 1);
         QCOMPARE(
             m_fixture->count("audit_events WHERE metadata ->> 'cause' = 'the grant has ended'"), 1);
     }

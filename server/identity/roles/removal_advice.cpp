@@ -1,0 +1,108 @@
+#include "server/identity/roles/removal_advice.h"
+
+#include "server/identity/roles/holding_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/platform/common/permission_rules.h"
+#include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+
+#include <QLoggingCategory>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using storage::Transaction;
+
+namespace {
+
+Q_LOGGING_CATEGORY(removalLog, "sb.storage")
+
+struct RemovalFacts
+{
+    std::vector<api::LintFinding> shortages = {};
+    storage::AccessHolders accesses = {};
+};
+
+QStringList shortageWarnings(const domain::Caller &caller, const RemovalFacts &before,
+                             const RemovalFacts &after)
+{
+    QStringList warnings;
+    for (const api::LintFinding &finding : after.shortages) {
+        if (std::ranges::count(before.shortages, finding) > 0)
+            continue;
+        // The lint needs this permission.
+        warnings.append(
+            caller.holdsGlobally(model::permissions::policyEdit)
+                ? u"Rule %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
+                : u"A rule now has too few approvers. Tell somebody who may edit rules."_s);
+    }
+    return warnings;
+}
+
+QStringList runningAccessWarnings(const domain::Caller &caller, const RemovalFacts &before,
+                                  const RemovalFacts &after)
+{
+    QStringList warnings;
+    for (const auto &[id, holder] : after.accesses) {
+        const auto former = before.accesses.find(id);
+        if (former == before.accesses.end() || holder.rights.contains(former->second.rights))
+            continue;
+        warnings.append(
+            domain::maySeePeople(caller)
+                ? u"%1 keeps the timed access of request %2. End that access if it is no longer wanted."_s
+                      .arg(core::quoted(holder.email), core::toText(id).first(8))
+                : u"A user who is affected keeps a timed access. Tell somebody who may manage users."_s);
+    }
+    return warnings;
+}
+
+template <typename Look>
+std::optional<RemovalFacts> tryToRead(const UnitOfWork &unitOfWork, const Look &look)
+{
+    try {
+        return unitOfWork.read(look);
+    } catch (const storage::StorageError &error) {
+        qCWarning(removalLog, "A removal of access was not checked: %s", error.what());
+        return std::nullopt;
+    }
+}
+
+} // namespace
+
+api::AccessAnswer RemovalAdvice::around(const domain::Caller &caller, const RemovalTarget &target,
+                                        const Removal &remove) const
+{
+    std::optional<QUuid> userId = target.userId;
+    bool canLoseApprover = true;
+    const auto look = [&](Transaction &tx) {
+        return RemovalFacts{.shortages = canLoseApprover ? m_findShortages(tx)
+                                                         : std::vector<api::LintFinding>(),
+                            .accesses = storage::holdings::ofRunningAccesses(tx, userId)};
+    };
+    const auto before = tryToRead(m_unitOfWork, [&](Transaction &tx) {
+        if (target.grantId)
+            userId =
+                storage::user_roles::find(tx, *target.grantId).value_or(api::UserRole()).userId;
+        canLoseApprover =
+            !userId ||
+            storage::user_roles::powersOf(tx, *userId).contains(model::permissions::secretApprove);
+        return look(tx);
+    });
+    api::AccessAnswer answer = remove();
+    if (!answer.access)
+        return answer;
+    QStringList &warnings = answer.access->warnings;
+    if (const auto after = before ? tryToRead(m_unitOfWork, look) : std::nullopt)
+        warnings += shortageWarnings(caller, *before, *after) +
+                    runningAccessWarnings(caller, *before, *after);
+    else
+        warnings.append(
+            u"The change is saved, but the server could not check for rules with too few approvers, or for timed accesses that go on."_s);
+    warnings.removeDuplicates();
+    return answer;
+}
+
+} // namespace sb::services

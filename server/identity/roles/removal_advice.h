@@ -1,0 +1,42 @@
+// Warns of what a removal of access leaves behind: rules with too few approvers, and timed accesses
+// that go on. It reads outside the change's transaction, whose lock logins need. So a warning can
+// also be about a colleague's change of the same moment.
+#pragma once
+
+#include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/access_result.h"
+
+namespace sb::services {
+
+/// Returns the lint's findings about too few approvers. server/policies works them out, but stands
+/// above this folder.
+using FindShortages = std::vector<api::LintFinding> (*)(storage::Transaction &);
+
+/// Who can lose access: a user, the holder of a grant, or else anybody.
+struct RemovalTarget
+{
+    std::optional<QUuid> userId = {};
+    std::optional<QUuid> grantId = {};
+};
+
+class RemovalAdvice
+{
+public:
+    using Removal = std::function<api::AccessAnswer()>;
+
+    /// `unitOfWork` must outlive this object.
+    RemovalAdvice(const UnitOfWork &unitOfWork, FindShortages findShortages)
+        : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
+    {}
+
+    /// Runs `remove`, and adds the warnings to its answer. A read that fails becomes a warning too,
+    /// because it must neither prevent the removal nor deny that it is saved.
+    [[nodiscard]] api::AccessAnswer
+    around(const domain::Caller &caller, const RemovalTarget &target, const Removal &remove) const;
+
+private:
+    const UnitOfWork &m_unitOfWork;
+    FindShortages m_findShortages;
+};
+
+} // namespace sb::services
