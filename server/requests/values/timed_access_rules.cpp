@@ -7,6 +7,7 @@
 #include "shared/api/access_text.h"
 #include "shared/api/workflow.h"
 #include "shared/core/wording.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 #include <tuple>
@@ -96,11 +97,13 @@ core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Calle
 
 core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller &actor)
 {
+    // Disabling the account would end the access, too.
     if ((actor.id == request.requesterId && checkActsAsRequester(actor)) ||
-        checkIsVoter(actor, request))
+        checkIsVoter(actor, request) || actor.holdsGlobally(model::permissions::userEdit))
         return {};
-    return core::failure(core::ErrorCode::Forbidden,
-                         u"Only the requester and those who may vote can end an access."_s);
+    return core::failure(
+        core::ErrorCode::Forbidden,
+        u"Only the requester and those who may vote or manage users can end an access."_s);
 }
 
 } // namespace sb::domain
