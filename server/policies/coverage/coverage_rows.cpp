@@ -6,6 +6,7 @@
 #include "server/policies/coverage/path_spelling.h"
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/coverage/secret_paths.h"
+#include "shared/api/access_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/rule_text.h"
 #include "shared/core/wording.h"
@@ -71,10 +72,18 @@ QStringList shortcutNotes(const PlaceWays &ways)
             notes += shortcutsOf(way, requests);
         return notes;
     };
-    const QStringList forBoth = notesOf(ways.change, u"requests"_s);
-    return forBoth == notesOf(ways.read, u"requests"_s)
-               ? forBoth
-               : notesOf(ways.change, u"changes"_s) + notesOf(ways.read, u"reads"_s);
+    QStringList notes = notesOf(ways.change, u"requests"_s);
+    if (notes != notesOf(ways.read, u"requests"_s))
+        notes = notesOf(ways.change, u"changes"_s) + notesOf(ways.read, u"reads"_s);
+    std::int64_t longest = 0;
+    for (const RequestWay &way : ways.read) {
+        if (way.obstacle == Obstacle::None && api::approvalsNeeded(*way.choice.workflow) > 0)
+            longest = std::max(longest, way.choice.workflow->maxAccessSeconds);
+    }
+    if (longest > 0)
+        notes.append(u"An approved read can give access for up to %1."_s.arg(
+            api::accessLengthText(longest)));
+    return notes;
 }
 
 QString obstacleText(Obstacle obstacle)

@@ -54,6 +54,14 @@ private Q_SLOTS:
         VERIFY_MATCH(said(u"coverage"_s), u"no approval *\n"_s);
     }
 
+    void theCoverageNamesTimedAccess()
+    {
+        addRule("max_access_seconds: 28800", "crm/prod/");
+        VERIFY_MATCH(said(u"coverage"_s), u"An approved read can give access for up to 8 hours"_s);
+        addRule("max_access_seconds: 28800", "crm/prod/, type: patch");
+        QVERIFY(!said(u"coverage"_s).contains(u"8 hours"));
+    }
+
     void protectSaysWhatAKeptPartNeeds()
     {
         addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
