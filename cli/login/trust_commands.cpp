@@ -1,5 +1,6 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/named_objects.h"
+#include "cli/core/own_permissions.h"
 #include "cli/core/report.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
@@ -57,10 +58,31 @@ int addTrust(Session &session, const Invocation &given)
     return code;
 }
 
+/// An auditor may not list users, but finds their addresses in the grants of each role.
+QString accountToList(Session &session, const Invocation &given)
+{
+    namespace routes = contract::routes;
+    session.requireLogin();
+    const QString address = given.argument(u"user"_s).trimmed();
+    const auto me = [&] { return session.get(contract::pathOf(routes::me)).value; };
+    if (!address.contains(u'@') || mayList(routes::users, me) || !mayList(routes::auditActors, me))
+        return accountOfTrusts(session, given);
+    for (const QJsonValue &role : fetchAll(session, contract::pathOf(routes::roles))) {
+        for (const QJsonValue &grant : fetchAll(session, contract::pathOf(routes::userRoles),
+                                                {{u"role_id"_s, role[u"id"].toString()}})) {
+            if (address.compare(grant[u"user_email"].toString(), Qt::CaseInsensitive) == 0)
+                return grant[u"user_id"].toString();
+        }
+    }
+    stop(u"No user with a role has the address “%1”. For an account without a role, use its ID."_s
+             .arg(harmless(address)),
+         exit_codes::notFound);
+}
+
 int listTrusts(Session &session, const Invocation &given)
 {
     QJsonArray trusts = fetchAll(
-        session, contract::pathOf(contract::routes::userTrusts, {accountOfTrusts(session, given)}));
+        session, contract::pathOf(contract::routes::userTrusts, {accountToList(session, given)}));
     if (session.form() == OutputForm::Table) {
         for (QJsonValueRef each : trusts) {
             QJsonObject trust = each.toObject();

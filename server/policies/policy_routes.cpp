@@ -53,12 +53,13 @@ void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
                                                           : policies.lint(request.call)));
                });
 
-    routes.get(paths::policyApprovers,
-               {.permission = permissions::policyEdit, .query = {emergencyQuery}},
-               [&](const Request &request) {
-                   const bool inEmergency = orRefuse(flagQuery(request, emergencyQuery));
-                   return respondWith(orRefuse(policies.approvers(idOf(request), inEmergency)));
-               });
+    routes.get(
+        paths::policyApprovers,
+        {.permission = permissions::policyEdit, .query = {emergencyQuery}, .admitsAuditors = true},
+        [&](const Request &request) {
+            const bool inEmergency = orRefuse(flagQuery(request, emergencyQuery));
+            return respondWith(orRefuse(policies.approvers(idOf(request), inEmergency)));
+        });
 }
 
 } // namespace sb::handlers

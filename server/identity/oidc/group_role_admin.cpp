@@ -82,15 +82,9 @@ Result<api::GroupRoleAnswer> GroupRoleAdmin::add(const domain::CallContext &call
                                           : m_unitOfWork.write(call, added);
 }
 
-Result<domain::Page<api::GroupRole>> GroupRoleAdmin::list(const domain::CallContext &call,
-                                                          const domain::PageRequest &page) const
+domain::Page<api::GroupRole> GroupRoleAdmin::list(const domain::PageRequest &page) const
 {
-    return m_unitOfWork.read(call, [&](Transaction &tx) -> Result<domain::Page<api::GroupRole>> {
-        if (!domain::maySeePeople(call.actor))
-            return failure(ErrorCode::MissingPermission,
-                           u"You need the permission user.edit or audit.read, without a scope."_s);
-        return storage::group_roles::list(tx, page);
-    });
+    return m_unitOfWork.read([&](Transaction &tx) { return storage::group_roles::list(tx, page); });
 }
 
 Result<api::AccessAnswer> GroupRoleAdmin::remove(const domain::CallContext &call,

@@ -17,9 +17,8 @@ public:
     /// GrantAdmin::add.
     [[nodiscard]] core::Result<api::GroupRoleAnswer> add(const domain::CallContext &call,
                                                          const api::GroupRole &role) const;
-    /// Oldest first. Returns MissingPermission without `user.edit` or `audit.read`.
-    [[nodiscard]] core::Result<domain::Page<api::GroupRole>>
-    list(const domain::CallContext &call, const domain::PageRequest &page) const;
+    /// Oldest first.
+    [[nodiscard]] domain::Page<api::GroupRole> list(const domain::PageRequest &page) const;
     /// Takes the role from everybody who has it only through this group. Returns NotFound, or
     /// LastAdmin when no administrator would be left.
     [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,

@@ -49,11 +49,13 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
                 201);
         });
 
-    // One of two permissions will do, so the service checks them.
-    routes.get(paths::groupRoles, paged, [&](const Request &request) {
-        return respondWithPage(
-            request, orRefuse(roles.list(request.call, orRefuse(pageRequestOf(request)))));
-    });
+    routes.get(paths::groupRoles,
+               {.permission = permissions::userEdit,
+                .query = {names::limit, names::cursor},
+                .admitsAuditors = true},
+               [&](const Request &request) {
+                   return respondWithPage(request, roles.list(orRefuse(pageRequestOf(request))));
+               });
 
     routes.remove(paths::groupRole, {.permission = permissions::userRoleEdit},
                   [&](const Request &request) {

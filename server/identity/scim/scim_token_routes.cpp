@@ -17,7 +17,9 @@ void addScimTokenRoutes(Routes &routes, const services::ScimTokens &tokens)
                 });
 
     routes.get(paths::scimTokens,
-               {.permission = permissions::userRoleEdit, .query = {names::limit, names::cursor}},
+               {.permission = permissions::userRoleEdit,
+                .query = {names::limit, names::cursor},
+                .admitsAuditors = true},
                [&](const Request &request) {
                    return respondWithPage(request,
                                           orRefuse(tokens.list(orRefuse(pageRequestOf(request)))));

@@ -10,7 +10,9 @@ void addTrustRoutes(Routes &routes, const services::TrustAdmin &trusts,
                     const services::TrustLogin &logins)
 {
     routes.get(paths::userTrusts,
-               {.permission = permissions::userEdit, .query = {names::limit, names::cursor}},
+               {.permission = permissions::userEdit,
+                .query = {names::limit, names::cursor},
+                .admitsAuditors = true},
                [&](const Request &request) {
                    const QUuid userId = idOf(request);
                    const auto page = orRefuse(pageRequestOf(request));

@@ -100,6 +100,25 @@ private Q_SLOTS:
         QCOMPARE(grants[0][u"scope"][u"secret_ref_prefix"].toString(), u"shop/"_s);
     }
 
+    void auditorsListTrustsTokensAndApprovers()
+    {
+        sql("INSERT INTO users (email, kind) VALUES ('ci@example.org', 'service')");
+        for (
+            const QString &line :
+            {u"grant add ci@example.org developer"_s,
+             u"grant add developer@secret-broker.dev auditor"_s, u"scim-token create directory"_s,
+             u"trust add ci@example.org deploy --issuer https://ci.example.org --claim \"sub = job\""_s})
+            VERIFY_MATCH(admin(line).ending(), u"^0"_s);
+        m_fixture->login(u"developer"_s);
+        const auto auditor = [&](const QString &line) {
+            return m_fixture->runLine(u"developer"_s, line);
+        };
+        QVERIFY(auditor(u"trust list CI@example.org"_s).out.contains("sub=job"));
+        VERIFY_MATCH(auditor(u"trust list cd@example.org"_s).ending(), u"No user with a role"_s);
+        QVERIFY(auditor(u"scim-token list"_s).out.contains("directory"));
+        VERIFY_MATCH(auditor(u"policy approvers shop"_s).ending(), u"^0"_s);
+    }
+
     void theRoleOfAGroupIsToldEverywhere()
     {
         QCOMPARE(admin(u"grant add ada@example.org approver"_s).ending(), u"0 "_s);

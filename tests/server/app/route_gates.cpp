@@ -73,7 +73,7 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/user-roles", u"bearer"_s},
         {"DELETE /api/v1/user-roles/{id}", u"user_role.edit"_s},
         {"POST /api/v1/group-roles", u"user_role.edit"_s},
-        {"GET /api/v1/group-roles", u"bearer"_s},
+        {"GET /api/v1/group-roles", u"user.edit"_s},
         {"DELETE /api/v1/group-roles/{id}", u"user_role.edit"_s},
         {"POST /api/v1/scim-tokens", u"user_role.edit"_s},
         {"GET /api/v1/scim-tokens", u"user_role.edit"_s},

@@ -157,9 +157,7 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
             continue;
         const bool isSessionOnly = sessionsOnly().contains(titleOf(route));
         QVERIFY2(isSessionOnly == (route.auth == AuthClass::Session), titleOf(route).constData());
-        // Its service asks for one of two permissions.
-        const bool isGated =
-            !route.permission.isEmpty() || titleOf(route) == "GET /api/v1/group-roles";
+        const bool isGated = !route.permission.isEmpty();
         for (const auto &[token, isWhole] : tokens) {
             const Reply reply = callWith(fixture, route, token);
             const bool isBehind = reply.status == 200 || reply.status == 400 || reply.status == 404;
