@@ -72,10 +72,7 @@ QString abilitiesText(const QStringList &keys)
 
 bool hasEffectIn(const api::Scope &scope, const QString &key)
 {
-    const model::Permission *known = model::findPermission(key);
-    const bool isVoid =
-        key == model::permissions::projectEdit && scope.contains(u"environment_type"_s);
-    return scope.empty() || (known && known->scopable && !isVoid);
+    return scope.empty() || model::hasEffectInScope(key);
 }
 
 QString grantSentence(const api::Role &role, const api::Scope &scope, const QString &place)

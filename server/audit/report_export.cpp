@@ -1,6 +1,7 @@
 #include "server/audit/report_export.h"
 
 #include "server/identity/roles/access_sentences.h"
+#include "server/identity/roles/holding_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/policies/coverage/coverage_repository.h"
@@ -50,10 +51,7 @@ void showEffect(api::AccessReportRow &grant)
         grant.scope = u"everywhere"_s;
         return;
     }
-    grant.permissions.removeIf([](const QString &key) {
-        const model::Permission *known = model::findPermission(key);
-        return known && !known->scopable;
-    });
+    grant.permissions.removeIf([](const QString &key) { return !model::hasEffectInScope(key); });
 }
 
 QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &passwordUsers)
@@ -199,9 +197,11 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
                                .next = rows.next};
         if (page.after)
             return found;
+        const auto sizes = storage::holdings::groupSizes(tx);
         for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, leftOut))
-            found.report.groups.append(domain::groupRoleSentence(
-                given.group, given.role, domain::grantPlaceText(given.scope, given.project)));
+            found.report.groups.append(
+                domain::groupRoleSentence(given.group, sizes.value(given.group), given.role,
+                                          domain::grantPlaceText(given.scope, given.project)));
         found.report.warnings = accountWarnings(tx, m_passwordUsers);
         return found;
     });

@@ -34,7 +34,7 @@ struct AccessResult
     QString summary = {};
     /// Where the result may differ from what the caller wanted. They have no placeholders.
     QStringList warnings = {};
-    /// Those of the warnings that tell of less access than the caller may have wanted.
+    /// Where it gives less than the caller may have wanted. `warnings` can repeat them.
     QStringList shortfalls = {};
     /// For a new grant without a scope: the scope that was probably meant.
     Scope probableScope = {};

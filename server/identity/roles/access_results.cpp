@@ -9,6 +9,7 @@
 #include "server/platform/common/prefix_lint.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
+#include "server/projects/environment_repository.h"
 #include "server/projects/project_repository.h"
 #include "server/projects/project_rules.h"
 #include "shared/core/wording.h"
@@ -49,6 +50,18 @@ QUuid projectOf(const api::Scope &scope)
 {
     const auto named = scope.find(domain::projectKey);
     return named == scope.end() ? QUuid() : QUuid(named->second);
+}
+
+/// A scope may name its store by an alias.
+api::Scope withTodaysStore(Transaction &tx, api::Scope scope)
+{
+    const auto type = scope.find(domain::providerKey);
+    const auto store = scope.find(domain::clusterKey);
+    if (type != scope.end() && store != scope.end())
+        store->second = storage::environments::withTodaysName(
+                            tx, {.providerType = type->second, .clusterName = store->second})
+                            .clusterName.value();
+    return scope;
 }
 
 } // namespace
@@ -130,14 +143,17 @@ api::AccessResult AccessResults::review(GivenRole given,
         {.roleName = role.name, .permissions = role.permissions, .scope = given.scope});
     api::AccessResult result;
     const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);
-    if (!domain::staysInFolder(given.scope, folder))
+    if (!folder.empty() &&
+        !domain::staysInFolder(withTodaysStore(m_tx, given.scope), withTodaysStore(m_tx, folder)))
         result.warnings.append(
             u"The role %1 is meant for approvals %2, but this grant holds %3."_s.arg(
                 core::quoted(role.name), placeOf(folder),
                 given.scope.empty() ? u"everywhere"_s
                                     : u"%1, which can cover more"_s.arg(placeOf(given.scope))));
-    if (const QString idle = domain::validateScopedRole(role, given.scope); !idle.isEmpty())
+    if (const QString idle = domain::validateScopedRole(role, given.scope); !idle.isEmpty()) {
         result.warnings.append(idle);
+        result.shortfalls.append(idle);
+    }
     for (const QString &warning : std::as_const(result.warnings))
         findings.push_back(findingAboutAccess(warning));
 
@@ -164,12 +180,15 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
     static_cast<api::UserRole &>(answer) = grant;
     GivenRole given{.role = role, .scope = grant.scope, .isNew = isNew, .holder = nameOf(user)};
     bool isEndless = false;
+    const domain::PlacedGrant *own = nullptr;
     for (const domain::PlacedGrant &each : holdings) {
         given.scopes.insert(each.grant.scope);
         isEndless = isEndless || (each.grant.scope == grant.scope && !each.grant.endsAt);
-        if (each.grant.id == grant.id && domain::maySeePeople(m_call.actor))
-            answer.fromGroups = each.grant.fromGroups;
+        if (each.grant.id == grant.id)
+            own = &each;
     }
+    if (own && domain::maySeePeople(m_call.actor))
+        answer.fromGroups = own->grant.fromGroups;
     api::AccessResult result = review(std::move(given), answer.warnings);
     // A direct grant in the scope of a group would outlast the membership.
     if (std::ranges::any_of(holdings, [&](const domain::PlacedGrant &each) {
@@ -184,6 +203,8 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
             u"The end has no effect while a group gives the role %1. Remove the user from the group, too."_s
                 .arg(core::quoted(role.name)));
         answer.warnings.push_back(findingAboutAccess(result.warnings.last()));
+    } else if (own && user.enabled && domain::maySeePeople(m_call.actor)) {
+        result.summary = domain::grantSummary(user.name(), role, *own);
     }
     answer.access = std::move(result);
     return answer;
@@ -201,8 +222,13 @@ api::GroupRoleAnswer AccessResults::granted(const api::GroupRole &grant, const a
                                        .holder = u"The group %1"_s.arg(core::quoted(grant.group)),
                                        .scopes = scopes},
                                       answer.warnings);
-    result.text = domain::withDoubledBraces(
-        domain::groupRoleSentence(grant.group, role.name, placesOf(scopes)));
+    const auto sizes = storage::holdings::groupSizes(m_tx);
+    // Not among the warnings, because `sbctl user invite` tries its role on an invented group.
+    if (!sizes.contains(grant.group))
+        result.shortfalls.append(domain::emptyGroupWarning(
+            grant.group, domain::maySeePeople(m_call.actor) ? sizes.keys() : QStringList()));
+    result.text = domain::withDoubledBraces(domain::groupRoleSentence(
+        grant.group, sizes.value(grant.group), role.name, placesOf(scopes)));
     answer.access = std::move(result);
     return answer;
 }

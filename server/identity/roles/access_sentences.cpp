@@ -59,10 +59,38 @@ QString heldRoleText(const std::vector<PlacedGrant> &holdings, bool namesGroups)
                                    parts.join(u", and "_s));
 }
 
-QString groupRoleSentence(const QString &group, const QString &roleName, const QString &place)
+QString groupRoleSentence(const QString &group, int knownMembers, const QString &roleName,
+                          const QString &place)
 {
-    return u"Everybody in the group %1 gets the role %2 %3."_s.arg(core::quoted(group),
-                                                                   core::quoted(roleName), place);
+    return u"Everybody in the group %1 (%2) gets the role %3 %4."_s.arg(
+        core::quoted(group), countText(knownMembers, u"known member"_s), core::quoted(roleName),
+        place);
+}
+
+QString emptyGroupWarning(const QString &group, const QStringList &known)
+{
+    const auto alike = std::ranges::find_if(
+        known, [&](const QString &name) { return name.compare(group, Qt::CaseInsensitive) == 0; });
+    return u"Nobody is known to be in the group %1. %2"_s.arg(
+        core::quoted(group), alike == known.end()
+                                 ? u"Check its name at the identity provider."_s
+                                 : u"Did you mean %1?"_s.arg(core::quoted(*alike)));
+}
+
+QString grantSummary(const QString &person, const api::Role &role, const PlacedGrant &held)
+{
+    constexpr qsizetype mostAbilities = 3;
+    QStringList keys = role.permissions;
+    keys.removeIf([&](const QString &key) {
+        return !held.grant.scope.empty() && !model::hasEffectInScope(key);
+    });
+    const QString power = keys.isEmpty() || keys.size() > mostAbilities
+                              ? u"holds the role %1"_s.arg(core::quoted(role.name))
+                              : u"can %1"_s.arg(core::enumeration(model::abilitiesOf(keys)));
+    QString text = withDoubledBraces(u"%1 %2 %3"_s.arg(person, power, held.place));
+    if (held.grant.endsAt)
+        text += u" until "_s + timePlaceholder(*held.grant.endsAt);
+    return text + u'.';
 }
 
 bool staysInFolder(const api::Scope &scope, const api::Scope &folder)
@@ -79,14 +107,19 @@ QString validateScopedRole(const api::Role &role, const api::Scope &scope)
 {
     QStringList idle = role.permissions;
     idle.removeIf([](const QString &key) {
-        const model::Permission *known = model::findPermission(key);
         // The roles “developer” and “approver” have agent.list, and do their job without it.
-        return !known || known->scopable || key == model::permissions::agentList;
+        return model::hasEffectInScope(key) || key == model::permissions::agentList;
     });
-    if (scope.empty() || idle.isEmpty())
-        return {};
-    return u"This grant of %1 does not give %2. That takes a grant without a scope."_s.arg(
-        core::quoted(role.name), core::alternatives(idle));
+    QStringList sentences;
+    if (!scope.empty() && !idle.isEmpty())
+        sentences.append(
+            u"This grant of %1 does not give %2. That takes a grant without a scope."_s.arg(
+                core::quoted(role.name), core::alternatives(idle)));
+    if (scope.contains(environmentTypeKey) &&
+        role.permissions.contains(model::permissions::projectEdit))
+        sentences.append(
+            u"In this scope, project.edit reaches the due dates and changes outside of secrets, but no projects or environments."_s);
+    return sentences.join(u' ');
 }
 
 } // namespace sb::domain

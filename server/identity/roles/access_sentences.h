@@ -27,8 +27,15 @@ struct PlacedGrant
 [[nodiscard]] QString heldRoleText(const std::vector<PlacedGrant> &holdings, bool namesGroups);
 
 /// Has no placeholders.
-[[nodiscard]] QString groupRoleSentence(const QString &group, const QString &roleName,
-                                        const QString &place);
+[[nodiscard]] QString groupRoleSentence(const QString &group, int knownMembers,
+                                        const QString &roleName, const QString &place);
+
+/// Returns the warning for a group without known members. `known` are the groups that have some.
+[[nodiscard]] QString emptyGroupWarning(const QString &group, const QStringList &known);
+
+/// Returns `Ada King can approve requests in folder shop/.`
+[[nodiscard]] QString grantSummary(const QString &person, const api::Role &role,
+                                   const PlacedGrant &held);
 
 /// Returns whether the scope has each limit of the folder, so that it can cover nothing else,
 /// whichever stores and environments are added later.

@@ -90,6 +90,18 @@ QStringList holdings::addressesWith(Transaction &tx, const QUuid &roleId,
     return tx.queryRow(listAddresses, {roleId, {"group", group}}).value().textList("emails"_L1);
 }
 
+QMap<QString, int> holdings::groupSizes(Transaction &tx)
+{
+    static const QString countMembers = uR"(
+        SELECT group_name, count(*) AS group_size FROM user_groups
+        WHERE user_id NOT IN (SELECT id FROM users WHERE NOT enabled) GROUP BY group_name)"_s;
+
+    QMap<QString, int> sizes;
+    for (const Row &row : tx.query(countMembers))
+        sizes.insert(row.text("group_name"_L1), static_cast<int>(row.integer("group_size"_L1)));
+    return sizes;
+}
+
 AccessHolders holdings::ofRunningAccesses(Transaction &tx, const std::optional<QUuid> &userId)
 {
     // Begins with the running accesses, which are few.

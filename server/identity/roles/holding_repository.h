@@ -9,6 +9,7 @@
 #include <map>
 #include <optional>
 
+#include <QMap>
 #include <QSet>
 
 namespace sb::storage {
@@ -40,6 +41,8 @@ namespace holdings {
 /// Returns the addresses of all who hold the role in any scope, or of those in `group`.
 [[nodiscard]] QStringList addressesWith(Transaction &tx, const QUuid &roleId,
                                         const std::optional<QString> &group = {});
+/// Returns the number of enabled members of each group that has any.
+[[nodiscard]] QMap<QString, int> groupSizes(Transaction &tx);
 /// Of one user or of all.
 [[nodiscard]] AccessHolders ofRunningAccesses(Transaction &tx, const std::optional<QUuid> &userId);
 /// Returns the scope of the protected folder for which the role was made. Empty for other roles.

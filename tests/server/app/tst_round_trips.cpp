@@ -105,7 +105,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/secret-names?secret_name=aws-sm/eu:a", "", 5},
         {"/api/v1/audit-events", "", 7},
         {"/api/v1/audit-events/actors", "", 5},
-        {"/api/v1/reports/access", "", 11},
+        {"/api/v1/reports/access", "", 12},
         {"/api/v1/reports/known-values", "", 11},
         {"/api/v1/reports/requests", "", 10},
         {"/api/v1/overview", "", 8},

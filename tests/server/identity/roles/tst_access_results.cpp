@@ -412,12 +412,15 @@ private Q_SLOTS:
     void aGroupTellsItsKnownMembers()
     {
         logInAsLead();
+        const auto doubtsIn = [](const Reply &reply) {
+            return linesOf(reply.json()[u"access"][u"shortfalls"]);
+        };
         const Reply real = give("leads", "approver");
-        QVERIFY(sentenceIn(real).contains(u"(1 known member)") && warningsIn(real).isEmpty());
+        QVERIFY(sentenceIn(real).contains(u"(1 known member)") && doubtsIn(real).isEmpty());
         QVERIFY(linesOf(report()[u"groups"]).contains(u"(1 known member)"));
-        QVERIFY(warningsIn(give("Leads", "approver")).endsWith(u"Did you mean “leads”?"));
+        QVERIFY(doubtsIn(give("Leads", "approver")).endsWith(u"Did you mean “leads”?"));
         call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})");
-        QVERIFY(warningsIn(give("leads", "auditor")).startsWith(u"Nobody is known"));
+        QVERIFY(doubtsIn(give("leads", "auditor")).startsWith(u"Nobody is known"));
     }
 
     void aStoresNewNameStaysInTheFolder()
