@@ -45,23 +45,50 @@ Outlook unknownOutlook(const QString &why)
             .isUnknown = true};
 }
 
-void addAccessWarnings(Outlook &outlook, const QJsonValue &access)
+/// False for a mistake, and for a prefix that also takes longer names.
+bool coversPlainly(const api::PathCheck &path)
 {
-    // These lines come first, because a long note must be scrolled.
-    qsizetype at = 0;
-    if (const QString result = access[u"text"].toString(); !result.isEmpty())
-        outlook.lines.insert(at++, tr("After saving: %1").arg(oneLine(api::withGrantEnds(result))));
-    for (const QJsonValue &warning : access[u"warnings"].toArray()) {
-        outlook.lines.insert(at++, oneLine(warning.toString()));
-        if (outlook.tone == Tone::Info)
-            outlook.tone = Tone::Warning;
+    const auto prefix = path.place.find(u"secret_ref_prefix"_s);
+    return path.state == api::PathState::Covers &&
+           (prefix == path.place.end() || prefix->second.endsWith(u'/'));
+}
+
+/// One sentence and one warning, and all further warnings of more access. The rest are details.
+Outlook outlookOfGrant(const QJsonValue &access, api::Effect effect)
+{
+    const QString whole = oneLine(api::withGrantEnds(access[u"text"].toString()));
+    const QString summary = oneLine(api::withGrantEnds(access[u"summary"].toString()));
+    QStringList details;
+    if (!summary.isEmpty())
+        details.append(whole);
+    for (const api::PathCheck &path : effect.paths) {
+        if (coversPlainly(path))
+            details.append(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
     }
+    std::erase_if(effect.paths, coversPlainly);
+    Outlook outlook = outlookOf(effect);
+    QStringList shortfalls = access[u"shortfalls"].toVariant().toStringList();
+    QStringList warnings = access[u"warnings"].toVariant().toStringList();
+    warnings.removeIf([&](const QString &warning) { return shortfalls.contains(warning); });
+    outlook.widensAccess = !warnings.isEmpty();
+    if (outlook.tone == Tone::Info && warnings.isEmpty() && !shortfalls.isEmpty())
+        warnings.append(shortfalls.takeFirst());
+    if (outlook.tone == Tone::Info && !warnings.isEmpty())
+        outlook.tone = Tone::Warning;
+    QStringList lines{tr("After saving: %1").arg(summary.isEmpty() ? whole : summary)};
+    for (const QString &warning : std::as_const(warnings))
+        lines.append(oneLine(warning));
+    for (const QString &shortfall : std::as_const(shortfalls))
+        details.append(oneLine(shortfall));
+    outlook.lines = lines + outlook.lines;
+    outlook.details += details;
     const QJsonObject meant = access[u"probable_scope"].toObject();
     if (meant.isEmpty())
-        return;
+        return outlook;
     api::Scope &correction = outlook.mistake.emplace().correction;
     for (auto limit = meant.begin(); limit != meant.end(); ++limit)
         correction[limit.key()] = limit.value().toString();
+    return outlook;
 }
 
 void addDecision(Outlook &outlook, const QUuid &policyId)
@@ -92,10 +119,11 @@ Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t call
         if (answer.status >= 400)
             return unknownOutlook(oneLine(answer.body.value(u"detail").toString()));
     }
+    if (calls == 1 && run->answers.front().body.contains(u"access"))
+        return outlookOfGrant(run->answers.front().body.value(u"access"),
+                              run->effect.value_or(api::Effect()));
     Outlook outlook = run->effect ? outlookOf(*run->effect) : Outlook();
     addDecision(outlook, QUuid(run->answers.back().body[u"id"].toString()));
-    for (const api::DryRunResponse &answer : run->answers)
-        addAccessWarnings(outlook, answer.body.value(u"access"));
     return outlook;
 }
 

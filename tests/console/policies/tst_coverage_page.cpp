@@ -196,7 +196,10 @@ private Q_SLOTS:
         form->show();
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Did you mean"_s));
         acceptCorrection(form.get());
-        QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Covers 2 secrets"_s));
+        ConsoleFixture::awaitPreview(form.get());
+        QVERIFY(ConsoleFixture::child<console::Banner>(form.get(), u"preview"_s)
+                    ->details()
+                    .contains(u"Covers 2 secrets"_s));
     }
 
     void eachWeakeningIsSaidFirst()
@@ -360,7 +363,10 @@ private Q_SLOTS:
         test::boundIn(form.get(), u"secret_ref_prefix"_s)->setEditText(u"crm/prid/"_s);
         QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Did you mean"_s));
         acceptCorrection(form.get());
-        QVERIFY(ConsoleFixture::awaitPreview(form.get()).contains(u"Covers 2 secrets"_s));
+        ConsoleFixture::awaitPreview(form.get());
+        QVERIFY(ConsoleFixture::child<console::Banner>(form.get(), u"preview"_s)
+                    ->details()
+                    .contains(u"Covers 2 secrets"_s));
     }
 
     void everythingInTheListIsTheWholeStore()
