@@ -249,7 +249,8 @@ private:
     {
         RuleEffect effect = effectOf(grant);
         const auto scopes = m_holders.scopes();
-        if (scopes.empty() ||
+        // The server's warning is the more exact one.
+        if (scopes.empty() || m_outlook->widensAccess() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
         const QString wider = tr("This is wider than for everybody who has the role so far.");

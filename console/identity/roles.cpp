@@ -3,6 +3,7 @@
 #include "console/pages/access_notice.h"
 #include "console/tables/columns.h"
 #include "console/texts/permission_text.h"
+#include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
 namespace sb::console {
@@ -121,15 +122,42 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
          .place = ActionPlace::Main}};
 }
 
+/// Offers no group on a server without an identity provider.
+class RolesPage final : public RecordPage<Role>
+{
+public:
+    RolesPage(const PageInfo &info, const PageContext &context, QWidget *parent)
+        : RecordPage(info, context, parent)
+    {
+        Record<Role> record = roles(session(), names());
+        auto &isShown =
+            std::ranges::find(record.actions, u"grantGroupRole"_s, &RecordAction<Role>::name)
+                ->isShown;
+        isShown = [this, mayGrant = isShown](const Role &role) {
+            return m_offersGroups && mayGrant(role);
+        };
+        start(std::move(record));
+        session().people().get(
+            contract::pathOf(contract::routes::authMethods), {}, this,
+            [this](const client::ApiResult<client::JsonResponse> &methods) {
+                // In doubt it is offered, because its form warns of a group without members.
+                m_offersGroups = !methods || !methods->value[u"identity_provider"].isUndefined();
+                showCurrentRow();
+            });
+    }
+
+private:
+    bool m_offersGroups = false;
+};
+
 } // namespace
 
 PageEntry rolesPage()
 {
-    return pageOf({.id = u"roles"_s,
-                   .title = tr("Roles"),
-                   .icon = u"roles"_s,
-                   .permission = model::permissions::roleEdit},
-                  roles);
+    return pageOf<RolesPage>({.id = u"roles"_s,
+                              .title = tr("Roles"),
+                              .icon = u"roles"_s,
+                              .permission = model::permissions::roleEdit});
 }
 
 Record<Role> roles(Session &session, NameDirectory &names)

@@ -89,27 +89,18 @@ ListRow userRow(const User &user, const NameDirectory &names)
             .note = note.text};
 }
 
-/// A new user with the first role.
-struct NewAccount : User
-{
-    QUuid roleId = {};
-    api::Scope scope = {};
-};
-
 /// The server generates the password of a person, which is shown once.
-class NewUserDialog final : public FormFields<NewAccount, OnceDialog>
+class NewUserDialog final : public FormFields<User, OnceDialog>
 {
 public:
-    NewUserDialog(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
-                  QWidget *parent)
-        : FormFields(session, tr("Create user"), tr("&Create user"), parent), m_names(names),
-          m_told(std::move(told))
+    NewUserDialog(Session &session, std::function<void(const User &)> created, QWidget *parent)
+        : FormFields(session, tr("Create user"), tr("&Create user"), parent),
+          m_created(std::move(created))
     {
         setObjectName(u"newUserDialog"_s);
         const Choices kinds{{tr("Person"), u"person"_s}, {tr("Service account"), u"service"_s}};
-        api::Word<api::UserKind> NewAccount::*kind = &User::kind;
         choice(
-            u"kind"_s, tr("&Type"), kind, always(kinds),
+            u"kind"_s, tr("&Type"), &User::kind, always(kinds),
             {.hint = tr("A service account signs in with trusts or API tokens, and cannot approve "
                         "requests.")});
         QLineEdit *email =
@@ -119,11 +110,10 @@ public:
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.tip = tr("Shown in requests and lists"),
               .placeholder = tr("Same as the e-mail address")});
-        if (mayGrant())
-            addRole();
-        else
-            tellEffect(always(
-                RuleEffect{tr("The user can do nothing until an administrator grants a role.")}));
+        tellEffect(always(
+            RuleEffect{session.may(model::permissions::userRoleEdit)
+                           ? tr("The user can do nothing until you grant a role in the next step.")
+                           : tr("The user can do nothing until an administrator grants a role.")}));
         fillFields({});
         email->setFocus();
     }
@@ -133,85 +123,31 @@ protected:
     {
         if (!isValid())
             return;
-        const NewAccount wanted = typed();
-        session().apis().users.create(wanted, key().text(), call(), [this, wanted](auto answer) {
+        session().apis().users.create(typed(), key().text(), call(), [this](auto answer) {
             if (!answer)
                 return fail(answer.error());
-            m_user = answer->user;
-            Q_EMIT made(m_user.id);
-            showPassword(std::move(answer->password));
-            if (!wanted.roleId.isNull())
-                return grant(wanted);
-            finish(mayGrant() ? tr("Grant a role next.")
-                              : tr("Ask an administrator to grant a role next."));
+            Q_EMIT made(answer->user.id);
+            m_created(answer->user);
+            if (!answer->password.isEmpty())
+                showPassword(answer->user, std::move(answer->password));
+            if (!isShowing())
+                accept();
         });
     }
 
 private:
-    bool mayGrant() { return session().may(model::permissions::userRoleEdit); }
-
-    void addRole()
+    void showPassword(const User &user, core::SecretBytes password)
     {
-        reference(u"role_id"_s, tr("&Role"), &NewAccount::roleId, m_names, Kind::Roles,
-                  {.tip = tr("The text below the form says what it allows")}, tr("No role"));
-        bounds(u"scope"_s, tr("Sc&ope"), &NewAccount::scope, {u"project_id"_s, u"environment"_s},
-               m_names);
-        onlyIf([](const NewAccount &account) { return !account.roleId.isNull(); });
-        // For the effect, and for the scope that a role brings.
-        reserveRoom(150);
-        tellEffect([this](const NewAccount &account) -> RuleEffect {
-            if (isShowing())
-                return {};
-            if (account.roleId.isNull())
-                return {tr("Without a role, the user can sign in, but do nothing else.")};
-            return grantEffect(account.name().isEmpty() ? tr("The user") : oneLine(account.name()),
-                               m_names.role(account.roleId), account.scope, std::cref(m_names));
-        });
-    }
-
-    /// It is shown before the role is granted, so that no error there can lose it.
-    void showPassword(core::SecretBytes password)
-    {
-        if (password.isEmpty())
-            return;
         showResult({.heading = tr("User created"),
                     .subheading = tr("Give this password to %1 over a safe channel. It must be "
                                      "changed at the first sign-in. You cannot see it again.")
-                                      .arg(oneLine(m_user.email)),
+                                      .arg(oneLine(user.email)),
                     .afterLock = tr(
                         "The password was wiped. If you have not passed it on, set a new one.")});
         addItem({.name = tr("First password")}, std::move(password));
     }
 
-    void grant(const NewAccount &wanted)
-    {
-        const QString role = oneLine(m_names.nameOf(wanted.roleId));
-        session().apis().roles.grant(
-            {.userId = m_user.id, .roleId = wanted.roleId, .scope = wanted.scope},
-            client::IdempotencyKey().text(), call(), [this, role](const auto &answer) {
-                m_names.reload(Kind::Grants);
-                if (answer)
-                    return finish(tr("The role “%1” was granted.").arg(role));
-                const QString problem = tr("Granting the role “%1” has failed. %2")
-                                            .arg(role, problemText(answer.error()));
-                showProblem(problem);
-                finish(problem, Tone::Bad);
-            });
-    }
-
-    void finish(const QString &aboutRole, Tone tone = Tone::Good)
-    {
-        QString text = tr("%1 was created. %2").arg(oneLine(m_user.email), aboutRole);
-        if (m_user.isService() && tone == Tone::Good)
-            text += u' ' + tr("Programs need a trust or an API token.");
-        m_told({.text = text, .tone = tone});
-        if (!isShowing())
-            accept();
-    }
-
-    NameDirectory &m_names;
-    std::function<void(const Notice &)> m_told;
-    User m_user;
+    std::function<void(const User &)> m_created;
 };
 
 class EditUserDialog final : public FormFields<User, FormDialog>
@@ -280,15 +216,29 @@ public:
 private:
     void create()
     {
-        auto notice = std::make_shared<Notice>();
+        const auto user = std::make_shared<User>();
         QDialog *dialog = newUser(
-            session(), names(), [notice](const Notice &told) { *notice = told; }, window());
-        // The dialog shows the password first.
-        connect(dialog, &QDialog::finished, this, [this, notice] {
-            if (!notice->text.isEmpty())
-                tell(*notice);
-        });
+            session(), [user](const User &made) { *user = made; }, window());
+        // The dialog shows the password first. Queued, because a sign-out also closes it.
+        connect(
+            dialog, &QDialog::finished, this, [this, user] { offerRole(*user); },
+            Qt::QueuedConnection);
         openDialog(dialog);
+    }
+
+    void offerRole(const User &user)
+    {
+        if (user.id.isNull())
+            return;
+        const bool mayGrant = session().may(model::permissions::userRoleEdit);
+        QString notice = tr("%1 was created.").arg(oneLine(user.email));
+        if (!mayGrant)
+            notice += u' ' + tr("Ask an administrator to grant a role next.");
+        if (user.isService())
+            notice += u' ' + tr("Programs need a trust or an API token.");
+        tell({.text = notice});
+        if (mayGrant && session().isSignedIn())
+            openDialog(grantRole(session(), names(), {user.id, user.email}, {}, window()), notice);
     }
 };
 
@@ -378,10 +328,9 @@ std::vector<RecordAction<User>> signInActions(Session &session)
 
 } // namespace
 
-QDialog *newUser(Session &session, NameDirectory &names, std::function<void(const Notice &)> told,
-                 QWidget *parent)
+QDialog *newUser(Session &session, std::function<void(const User &)> created, QWidget *parent)
 {
-    return new NewUserDialog(session, names, std::move(told), parent);
+    return new NewUserDialog(session, std::move(created), parent);
 }
 
 QDialog *editUser(Session &session, const User &user, QWidget *parent)

@@ -90,9 +90,9 @@ namespace sb::console {
                                   const api::GitopsAppMapping &mapping, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *newProject(Session &session, QWidget *parent = nullptr);
 [[nodiscard]] QDialog *newToken(Session &session, const api::User &user, QWidget *parent = nullptr);
-/// `told` gets the result, while the dialog may still show the password.
-[[nodiscard]] QDialog *newUser(Session &session, NameDirectory &names,
-                               std::function<void(const Notice &)> told, QWidget *parent = nullptr);
+/// `created` gets the user, while the dialog may still show the password.
+[[nodiscard]] QDialog *newUser(Session &session, std::function<void(const api::User &)> created,
+                               QWidget *parent = nullptr);
 /// Lists and ends the sessions of the signed-in user.
 [[nodiscard]] QDialog *showOwnSessions(Session &session, QWidget *parent = nullptr);
 

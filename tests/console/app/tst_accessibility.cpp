@@ -281,9 +281,8 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
-        console::NameDirectory names(fixture.session());
         const std::unique_ptr<QDialog> dialog(
-            console::newUser(fixture.session(), names, [](const console::Notice &) {}));
+            console::newUser(fixture.session(), [](const api::User &) {}));
         dialog->show();
         auto *email = ConsoleFixture::child<QLineEdit>(dialog.get(), u"email"_s);
         const QString hint = email->accessibleDescription();

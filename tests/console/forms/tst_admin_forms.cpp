@@ -1,7 +1,6 @@
 // Jobs of administrators that one form does from beginning to end.
 #include "console/forms/confirm_dialog.h"
 #include "console/forms/name_field.h"
-#include "console/forms/once_dialog.h"
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
 #include "console/requests/submit/change_several_dialog.h"
@@ -11,7 +10,6 @@
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
 
 #include <QCompleter>
@@ -274,7 +272,7 @@ private Q_SLOTS:
             ->offer({{fixture.broker.idOf(u"joann"_s), u"joann@example.org"_s}});
         QVERIFY(fault->isVisible());
         typePart(user, u"joann@example.org"_s, u"jo"_s);
-        QVERIFY(ConsoleFixture::awaitPreview(dialog).contains(u"joann@example.org"_s));
+        QVERIFY(ConsoleFixture::awaitPreview(dialog).contains(u"joann can"_s));
         QVERIFY(!fault->isVisible());
         // The Enter that has completed the name has granted nothing.
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 0);
@@ -282,48 +280,6 @@ private Q_SLOTS:
         QTest::keyClick(user, Qt::Key_Return);
         waitUntilClosed(dialog.data());
         QCOMPARE(fixture.broker.count("user_roles WHERE scope <> '{}'"), 1);
-    }
-
-    void aNewColleagueGetsARoleInTheSameForm()
-    {
-        ConsoleFixture fixture;
-        fixture.broker.sql("INSERT INTO projects (name) VALUES ('shop')");
-        fixture.signIn(u"admin"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
-        clickOn(page, u"newUser"_s);
-        auto *dialog = fixture.dialog<console::OnceDialog>();
-        typeInto(dialog, u"email"_s, u"nina@example.org"_s);
-        QVERIFY(!test::boundIn(dialog, u"project_id"_s)->isVisible());
-        chooseEntry(dialog, u"role_id"_s, u"developer"_s);
-        typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
-        clickOn(dialog, u"send"_s);
-        // The list has the roles, and the new user is selected.
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return selectedRow(page).contains(u"developer (project: shop)"_s); }));
-        QVERIFY(test::storyIn(page).startsWith(u"nina@example.org"_s));
-        QVERIFY(!test::shownOnce(dialog).isEmpty());
-        QVERIFY(!ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->isVisible());
-    }
-
-    void aRefusedRoleLosesNoPassword()
-    {
-        ConsoleFixture fixture;
-        fixture.addRole(u"helpdesk"_s, R"(["user.edit","user_role.edit"])");
-        fixture.broker.addUser(u"hal"_s, {u"helpdesk"_s});
-        fixture.signIn(u"hal"_s);
-        auto *page = fixture.page<console::ObjectPage>(u"users"_s);
-        clickOn(page, u"newUser"_s);
-        auto *dialog = fixture.dialog<console::OnceDialog>();
-        typeInto(dialog, u"email"_s, u"nina@example.org"_s);
-        chooseEntry(dialog, u"role_id"_s, u"admin"_s);
-        clickOn(dialog, u"send"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
-        QVERIFY(dialog->problem().startsWith(u"Granting the role “admin” has failed."_s));
-        QVERIFY(!test::shownOnce(dialog).isEmpty());
-        test::copyShown(dialog);
-        dialog->close();
-        QVERIFY2(page->notice().contains(u"has failed"_s), qPrintable(page->notice()));
-        QTRY_VERIFY(test::sectionIn(page, u"userRoles"_s).contains(u"Without a role"_s));
     }
 
     void theSupplierKnowsAValueAndTheRequesterDoesNot()

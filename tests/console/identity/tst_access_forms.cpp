@@ -94,9 +94,12 @@ private Q_SLOTS:
         QCOMPARE(person->currentText(), u"dora@example.org"_s);
         test::typeInto(form, u"ends_at"_s, u"two weeks"_s);
         const QString said = ConsoleFixture::awaitPreview(form);
-        QVERIFY2(said.contains(u"After saving: “dora@example.org”") && said.contains(u" until ") &&
-                     !said.contains(u'{'),
+        QVERIFY2(said.startsWith(u"After saving: Dora Novak can approve requests") &&
+                     !said.contains(u'\n') && said.contains(u" until ") && !said.contains(u'{'),
                  qPrintable(said));
+        QVERIFY(ConsoleFixture::child<console::Banner>(form, u"preview"_s)
+                    ->details()
+                    .contains(u"Covers"));
         QCOMPARE(form->size(), size);
         save(form);
         QCOMPARE(granted("dora", "scope"), granted("ben", "scope"));
@@ -106,8 +109,19 @@ private Q_SLOTS:
 
     void aGroupGetsTheSameScope()
     {
-        auto *form = open(u"roles"_s, m_role, u"grantGroupRole"_s);
+        m_fixture->broker.sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
+            SELECT id, 'i', email, '["CRM Leads"]' FROM users LIMIT 2)");
+        const QUuid role(
+            m_fixture->broker.value("SELECT id FROM roles WHERE name = 'crm/prod approvers'"));
+        console::grantGroupRole(m_fixture->session(),
+                                m_fixture->page<console::ObjectPage>(u"roles"_s)->names(), role,
+                                &m_fixture->window())
+            ->open();
+        auto *form = settled();
+        test::typeInto(form, u"group_name"_s, u"CRM Leads"_s);
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"2 known members"));
         test::typeInto(form, u"group_name"_s, u"crm leads"_s);
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"Did you mean “CRM Leads”?"));
         save(form);
         QCOMPARE(m_fixture->broker.value(
                      "SELECT scope::text FROM group_roles WHERE group_name = 'crm leads'"),
@@ -130,8 +144,53 @@ private Q_SLOTS:
         QVERIFY(path->isVisible());
         path->setEditText(u"crm/"_s);
         QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"is meant for approvals"));
-        QVERIFY(test::effectIn(form).contains(u"wider"));
+        QVERIFY(!ConsoleFixture::child<console::Banner>(form, u"effect"_s)->isVisible());
         QCOMPARE(pathFor(u"auditor"_s), u"crm/"_s);
+    }
+
+    void noWarningOfMoreAccessIsFolded()
+    {
+        auto *form = open(u"users"_s, u"ben@"_s, u"grantRole"_s);
+        listOf(form, u"role_id"_s)->setEditText(m_role);
+        test::settle(m_fixture->session());
+        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm"_s);
+        const QString said = ConsoleFixture::awaitPreview(form);
+        for (const QString &part : {u"is meant for"_s, u"Grants add up"_s, u"Covers"_s})
+            QVERIFY2(said.contains(part), qPrintable(said));
+    }
+
+    void aScopeBeyondAllHoldersWarns()
+    {
+        m_fixture->addRole(u"readers"_s, R"(["secret.list"])");
+        m_fixture->broker.grant(m_fixture->broker.addUser(u"rita"_s), u"readers"_s,
+                                R"({"secret_ref_prefix":"crm/prod/"})");
+        auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
+        m_fixture->page<console::ObjectPage>(u"users"_s)
+            ->names()
+            .reload(console::NameDirectory::Kind::Roles);
+        QTRY_VERIFY(listOf(form, u"role_id"_s)->findText(u"readers"_s) >= 0);
+        listOf(form, u"role_id"_s)->setEditText(u"readers"_s);
+        test::settle(m_fixture->session());
+        test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/"_s);
+        ConsoleFixture::awaitPreview(form);
+        QVERIFY(test::effectIn(form).contains(u"wider"));
+    }
+
+    void aNewUserGetsAFoldersRoleOnlyThere()
+    {
+        clickOn(m_fixture->page<console::ObjectPage>(u"users"_s), u"newUser"_s);
+        auto *account = m_fixture->dialog<console::OnceDialog>();
+        QVERIFY(!account->findChild<QComboBox *>(u"role_id"_s));
+        test::typeInto(account, u"email"_s, u"nina@example.org"_s);
+        clickOn(account, u"send"_s);
+        QVERIFY(!test::shownOnce(account).isEmpty());
+        test::copyShown(account);
+        account->close();
+        auto *form = m_fixture->dialog<console::FormDialog>(u"grantRoleDialog"_s);
+        listOf(form, u"role_id"_s)->setEditText(m_role);
+        test::settle(m_fixture->session());
+        save(form);
+        QCOMPARE(granted("nina", "scope"), granted("ben", "scope"));
     }
 
     void aHastyPressGrantsNothingEverywhere()
@@ -193,4 +252,6 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestAccessForms)
+#include "console/forms/once_dialog.h"
+#include "tests/console/support/shown_once.h"
 #include "tst_access_forms.moc"

@@ -114,8 +114,10 @@ private Q_SLOTS:
 
     void aGroupGetsARoleAndLosesIt()
     {
-        ConsoleFixture fixture;
+        test::ProxiedFixture fixture;
         fixture.signIn(u"admin"_s);
+        fixture.proxy.spoil("GET /api/v1/auth/methods",
+                            {.body = R"({"password":true,"identity_provider":"Corp"})"});
         auto *page = fixture.page<console::ObjectPage>(u"group-roles"_s);
         test::chooseRow(page, u"decides requests"_s);
         test::press(page, u"grantGroupRole"_s);
@@ -160,4 +162,5 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestIdentityPages)
+#include "tests/console/support/proxied_fixture.h"
 #include "tst_identity_pages.moc"

@@ -43,7 +43,8 @@ QString noticeOfNewRobot(ConsoleFixture &fixture)
     typeInto(dialog, u"email"_s, u"robot@example.org"_s);
     clickOn(dialog, u"send"_s);
     waitUntilClosed(dialog.data());
-    return page->notice();
+    return ConsoleFixture::waitFor([&] { return !page->notice().isEmpty(); }) ? page->notice()
+                                                                              : QString();
 }
 
 } // namespace
@@ -259,6 +260,7 @@ private Q_SLOTS:
         QCOMPARE(dialog->windowTitle(), u"User created"_s);
         test::copyShown(dialog);
         dialog->close();
+        fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s)->reject();
         const QJsonObject login{{u"email"_s, u"nora@example.org"_s},
                                 {u"password"_s, QString::fromUtf8(password)}};
         const QByteArray body = QJsonDocument(login).toJson(QJsonDocument::Compact);
@@ -328,7 +330,6 @@ private Q_SLOTS:
             return row >= 0 &&
                    page->panel().filter().table().searchText(row).contains(u"robot@example.org"_s);
         }));
-        clickOn(page, u"grantRole"_s);
         const QPointer<console::FormDialog> grant =
             fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
         auto *role = ConsoleFixture::child<QComboBox>(grant, u"role_id"_s);
@@ -433,7 +434,7 @@ private Q_SLOTS:
         send(u"ref=main"_s);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return fault->text().contains(u"Name your pipeline"); }));
-        send(u"project_id=42\n\n ref=main\nref=next\n"_s);
+        send(u"project_id=42\n\n ref = main\nref=next\n"_s);
         waitUntilClosed(form);
         QTRY_VERIFY(
             test::sectionIn(page, u"userTrusts"_s).contains(u"project_id=42, ref=main or next"));

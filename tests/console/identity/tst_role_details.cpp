@@ -141,9 +141,10 @@ private Q_SLOTS:
                 QCOMPARE(sectionIn(page, u"groups"_s).contains(u"You may not see"), !manages);
                 for (const QString &name : {u"newRole"_s, u"editRole"_s, u"deleteRole"_s})
                     QCOMPARE(test::offers(page, name), edits);
-                for (const QString &name :
-                     {u"grantRole"_s, u"grantGroupRole"_s, u"setGrantEnd"_s, u"revokeGrant"_s})
+                for (const QString &name : {u"grantRole"_s, u"setGrantEnd"_s, u"revokeGrant"_s})
                     QCOMPARE(test::offers(page, name), grants);
+                // This server has no identity provider.
+                QVERIFY(!test::offers(page, u"grantGroupRole"_s));
                 QCOMPARE(test::offers(page, u"invitePeople"_s), manages);
             }
             if (manages) {

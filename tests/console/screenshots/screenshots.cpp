@@ -17,6 +17,7 @@
 #include "console/login/second_factor_dialog.h"
 #include "console/login/trust_certificate_dialog.h"
 #include "console/pages/object_page.h"
+#include "console/pages/records.h"
 #include "console/policies/policy_simulator.h"
 #include "console/requests/decide/comment_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
@@ -297,16 +298,14 @@ public:
         test::clickOn(user, u"send"_s);
         shoot(*user, u"new-user"_s);
         test::typeInto(user, u"email"_s, u"mia@example.org"_s);
-        auto *role = ConsoleFixture::child<QComboBox>(user, u"role_id"_s);
-        role->setCurrentIndex(role->findText(u"developer"_s));
-        test::boundIn(user, u"project_id"_s)->setCurrentIndex(0);
-        shoot(*user, u"new-user-role"_s);
         test::clickOn(user, u"send"_s);
         test::shownOnce(user);
         shoot(*user, u"new-user-password"_s);
         test::copyShown(user);
         user->close();
-        test::Photographer::settle();
+        auto *first = m_fixture.dialog<console::FormDialog>(u"grantRoleDialog"_s);
+        ConsoleFixture::child<QComboBox>(first, u"role_id"_s)->setEditText(u"developer"_s);
+        shootAndClose<console::FormDialog>(u"new-user-role"_s);
         open<console::SetPasswordDialog>(users, u"setPassword"_s, u"set-password"_s);
         open<console::FormDialog>(users, u"editUser"_s, u"edit-user"_s);
         leaving(*users);
@@ -334,7 +333,11 @@ public:
         ConsoleFixture::child<QComboBox>(grant, u"user_id"_s)->setEditText(u"li@example.org"_s);
         test::boundIn(grant, u"project_id"_s)->setCurrentIndex(0);
         shootAndClose<console::FormDialog>(u"grant-role"_s);
-        open<console::FormDialog>(roles, u"grantGroupRole"_s, u"grant-group-role"_s);
+        // Without an identity provider, the page does not offer this form.
+        roles->opening([&](QWidget *parent) {
+            return console::grantGroupRole(m_fixture.session(), roles->names(), {}, parent);
+        })();
+        shootAndClose<console::FormDialog>(u"grant-group-role"_s);
         m_fixture.session().signOut();
     }
 

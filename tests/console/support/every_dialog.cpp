@@ -137,8 +137,8 @@ everyDialog(ConsoleFixture &fixture, console::NameDirectory &names, const Seeded
           console::editPolicy(session, names, {}),
           console::editTargets(session, project, environment), console::newProject(session),
           console::newEnvironment(session, project),
-          console::newUser(session, names, [](const console::Notice &) {}),
-          console::editUser(session, robot), console::newToken(session, robot),
+          console::newUser(session, [](const api::User &) {}), console::editUser(session, robot),
+          console::newToken(session, robot),
           console::trusts(session, robot).creation.dialog({}, nullptr),
           console::newEndpoint(session), console::newMapping(session, names, {})})
         dialogs.emplace_back(dialog);

@@ -181,9 +181,9 @@ private Q_SLOTS:
         QTest::newRow("no effect in a scope")
             << QStringList{u"audit.read"_s} << project
             << u"The permissions of “r” have no effect in this scope."_s;
-        QTest::newRow("no effect for a stage")
+        QTest::newRow("a type of environment")
             << QStringList{u"project.edit"_s} << api::Scope{{u"environment_type"_s, u"prod"_s}}
-            << u"The permissions of “r” have no effect in this scope."_s;
+            << u"Nina can manage projects, only for secrets in environments of the type “Production”."_s;
         QTest::newRow("no permissions")
             << QStringList() << project << u"The role “r” has no permissions."_s;
         QTest::newRow("all") << model::allPermissions() << api::Scope()
