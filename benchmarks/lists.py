@@ -18,6 +18,7 @@ import statistics
 import sys
 import time
 import urllib.parse
+from collections.abc import Iterator
 
 from company_rows import TEAMS_PER_UNIT, id_of
 from large_company import LargeCompany, add_options, large_company
@@ -87,6 +88,16 @@ def pages(company: LargeCompany):
             yield route.format(f"{{{name}}}"), role, "/api/v1/" + route.format(secret)
 
 
+def grants_to_remove(company: LargeCompany) -> Iterator[str]:
+    """Returns the ID of an approver's grant again and again, and puts the grant back each time."""
+    owner, team = company.server.owner, company.teams[TEAM]
+    row = psql(owner, f"""SELECT to_jsonb(g) FROM user_roles g JOIN roles r ON r.id = g.role_id
+                          WHERE r.name = 'approver' AND g.user_id = '{team.approvers[1].id}'""")
+    while True:
+        psql(owner, f"INSERT INTO user_roles SELECT * FROM jsonb_populate_record(NULL::user_roles, '{row}') ON CONFLICT DO NOTHING")
+        yield json.loads(row)["id"]
+
+
 def rule_changes(company: LargeCompany):
     """Returns (name, role, path, bodies) for dry runs and for changes that are saved."""
     policy, environment = id_of("policy prod", TEAM // TEAMS_PER_UNIT), id_of("prod", TEAM)
@@ -102,7 +113,8 @@ def rule_changes(company: LargeCompany):
                 for number, team in enumerate(itertools.cycle(company.teams)))
     return [*(("dry-run: " + name, "admin", DRY_RUN, itertools.repeat({"calls": [call]})) for name, call in changes.items()),
             ("saved: a grant for a folder", "admin", "/api/v1/user-roles", company.folder_grants()),
-            ("saved: a policy for a folder", "admin", "/api/v1/policies", policies)]
+            ("saved: a policy for a folder", "admin", "/api/v1/policies", policies),
+            ("saved: an approver's grant removed", "admin", "/api/v1/user-roles/", grants_to_remove(company))]
 
 
 class Refused(Exception):
@@ -119,10 +131,15 @@ class Client:
         self.headers |= {role: person.headers for role, person in zip(SCOPED, [team.approvers[1], team.agent.keeper, team.approvers[0]])}
 
     def call(self, role, path, bodies=None):
-        """Returns (milliseconds, Link header). With `bodies`, it sends the next one in a POST."""
-        content = json.dumps(next(bodies)) if bodies else None
+        """Returns (milliseconds, Link header). With `bodies`, it sends the next one in a POST, or deletes the next ID."""
+        method, content, headers = "GET", None, {**self.headers[role], "Content-Type": "application/json"}
+        item = next(bodies) if bodies else None
+        if isinstance(item, str):
+            method, path, headers = "DELETE", path + item, {**headers, "Prefer": "return=representation"}
+        elif item:
+            method, content = "POST", json.dumps(item)
         began = time.perf_counter()
-        self.connection.request("POST" if content else "GET", path, content, {**self.headers[role], "Content-Type": "application/json"})
+        self.connection.request(method, path, content, headers)
         answer = self.connection.getresponse()
         body = answer.read()
         took = (time.perf_counter() - began) * 1000
