@@ -101,7 +101,7 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"A value came through a link. Anybody who had the link could have "
      u"entered it, also the requester."},
     {u"colleague_disabled", u"danger",
-     u"The account of a colleague who is asked for a value is disabled. "
+     u"The account of a colleague who was asked for a value, or has entered one, is disabled. "
      u"The requester can correct the request and ask somebody else."},
     {u"requester_has_access", u"warning",
      u"The requester has an approved access to this secret, and can see "
