@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The scene for access: random changes of grants, accounts and groups, and three judges of what people can then do.
+"""The scene for access: random changes of grants, accounts, groups and rules, and four judges of what people can then do.
 
 Without options, it runs the fixed seeds, and the stories in access/stories.py. access/README.md explains it.
 """

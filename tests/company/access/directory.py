@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from access.accounts import PersonStep
-from access.model import NAMES, Reported, address
+from access.accounts import LogIn, PersonStep
+from access.model import GROUPS, NAMES, Reported, address
 from access.steps import Step
 
 
@@ -91,6 +91,8 @@ class PushUser(PersonStep):
         if person.is_deleted:
             # Somebody who returns begins without groups.
             person.reported = Reported()
+        if person.is_active and not self.is_active:
+            person.reported = person.reported.after_deactivation()
         person.has_account, person.is_active, person.is_deleted = True, self.is_active, False
         if self.is_active:
             person.disabled_by.discard("SCIM")
@@ -179,4 +181,28 @@ class DeleteGroup(GroupStep):
                 person.reported = person.reported.after_push(self.group, False)
 
 
-KINDS = [Join, Leave, StartScim, StopScim, PushUser, DeleteUser, PushMember, PushGroup, RenameGroup, DeleteGroup]
+@dataclass
+class Return(MemberStep):
+    """Somebody is deactivated, and returns in this group alone. Like Okta, the provider never says that the former groups have ended."""
+    has_claim: bool = True
+    weight = 2
+
+    @classmethod
+    def draw(cls, dice):
+        return cls(dice.somebody(), dice.one_of(*GROUPS), dice.chance(0.6))
+
+    def fits(self, model, person):
+        return model.scim_token and person.is_in_scim
+
+    def act(self, scene, person):
+        PushUser(self.name, is_active=False, by_patch=True).run(scene)
+        scene.tell(f"{self.name} is now only in {self.group} at the provider.")
+        is_news, person.groups = self.group not in person.groups, {self.group}
+        PushUser(self.name, by_patch=True).run(scene)
+        # Entra ID may not send an unchanged member again.
+        if is_news:
+            (PushMember(self.name, self.group) if self.group in scene.model.scim_groups else PushGroup(self.group)).run(scene)
+        LogIn(self.name, self.has_claim).run(scene)
+
+
+KINDS = [Join, Leave, StartScim, StopScim, PushUser, DeleteUser, PushMember, PushGroup, RenameGroup, DeleteGroup, Return]

@@ -3,8 +3,8 @@
 import json
 from dataclasses import dataclass
 
-from access import judges
-from access.model import APPROVE, FOLDER_ROLE, OWN_ROLE, REQUEST, SCOPES, SHOP, Grant, address
+from access import judges, rule_judge
+from access.model import APPROVE, FOLDER_ROLE, ON_CALL, OWN_ROLE, REQUEST, REQUESTER, SCOPES, SECURITY, SHOP, Grant, address
 from access.scene import APPROVALS, execute
 from access.steps import Step, repeated
 
@@ -18,7 +18,8 @@ def apply(scene, may_refuse=False, **sections):
 def apply_grants(scene, wanted, may_refuse=False):
     grants = [{"role": grant.role, "users": [address(grant.holder)], "scope": SCOPES[grant.scope], "until": END if has_end else "never"}
               for grant, has_end in wanted.items()]
-    return apply(scene, may_refuse, grants=[{"role": "admin", "users": [address("admin")]}, *grants])
+    fixed = [{"role": "admin", "users": [address("admin")]}, {"role": "developer", "users": [address(REQUESTER)]}]
+    return apply(scene, may_refuse, grants=fixed + grants)
 
 
 def apply_group_roles(scene):
@@ -41,6 +42,9 @@ class GrantStep(Step):
     def grant(self):
         return Grant(self.holder, self.role, self.scope)
 
+    def can_be_given(self, model):
+        return self.role in model.roles and self.scope in model.scopes
+
     def may_come_from_group(self, model):
         return any((other.role, other.scope) == (self.role, self.scope) for other in model.excused(model.people[self.holder]) - {self.grant})
 
@@ -61,7 +65,7 @@ class AddGrant(GrantStep):
 
     def is_possible(self, model):
         is_news = model.grants.get(self.grant) != self.has_end(model)
-        return self.role in model.roles and model.people[self.holder].has_account and (is_news or not self.by_file)
+        return self.can_be_given(model) and model.people[self.holder].has_account and (is_news or not self.by_file)
 
     def run(self, scene):
         model = scene.model
@@ -129,7 +133,7 @@ class MapGroup(GrantStep):
         return cls(*dice.grant(dice.group_label()))
 
     def is_possible(self, model):
-        return model.has_provider and self.role in model.roles and self.grant not in model.group_roles
+        return model.has_provider and self.can_be_given(model) and self.grant not in model.group_roles
 
     def run(self, scene):
         scene.model.group_roles.add(self.grant)
@@ -153,35 +157,41 @@ class UnmapGroup(GrantStep):
 class Protect(Step):
     person: str
     group: str = None
+    approvals: int = APPROVALS
     weight = 3
 
     @classmethod
     def draw(cls, dice):
-        return cls(*dice.one_of((dice.somebody(), None), (dice.somebody(), dice.group_label()), (None, dice.group_label())))
+        approvers = dice.one_of((dice.somebody(), None), (dice.somebody(), dice.group_label()), (None, dice.group_label()))
+        return cls(*approvers, dice.one_of(1, 1, 1, 2))
 
     def is_possible(self, model):
         person = model.people.get(self.person)
         return (not person or (person.has_account and not person.disabled_by)) and (not self.group or model.has_provider)
 
     def run(self, scene):
-        model, own, groups = scene.model, Grant(self.person, FOLDER_ROLE, "folder"), Grant(self.group, FOLDER_ROLE, "folder")
+        model = scene.model
+        own, groups = (Grant(holder, FOLDER_ROLE, model.scope_of_protection) for holder in (self.person, self.group))
         dropped = [grant for grant in [*model.grants, *model.group_roles] if grant.role == FOLDER_ROLE and grant not in (own, groups)]
         answer = scene.sbctl("protect", SHOP, *(["--approver", address(self.person)] if self.person else []),
-                             *(["--approver-group", self.group] if self.group else []), "--approvals", str(APPROVALS), "--anyway", "--weaken",
-                             may_refuse=bool(dropped))
+                             *(["--approver-group", self.group] if self.group else []), "--approvals", str(self.approvals), "--anyway", "--weaken",
+                             may_refuse=bool(dropped) or model.is_protection_edited)
         if not answer.is_done:
             return
-        has_end = model.grants.get(own, False)
+        # After a rename of the store, a new grant takes the place of the former one.
+        ends = [model.grants[grant] for grant in dropped if grant.holder == self.person]
+        has_end = model.grants.get(own, bool(ends) and all(ends))
         forget_role(model, FOLDER_ROLE)
-        model.roles[FOLDER_ROLE] = {APPROVE}
+        model.roles[FOLDER_ROLE], model.protection_decides = {APPROVE}, True
         if self.person:
             model.grants[own] = has_end
         if self.group:
             model.group_roles.add(groups)
         judges.require(not has_end or judges.says(answer, self.person, END[:4]), "given", f"The answer does not say that {own} ends.")
         for grant in dropped:
-            if grant.holder in model.people:
+            if grant.holder in model.people and grant.holder != self.person:
                 judges.removal_answered(model, grant, answer)
+        rule_judge.changed(scene, answer)
 
 
 @dataclass
@@ -220,7 +230,7 @@ class DeleteRole(Step):
         model = scene.model
         if self.by_file:
             answer = apply(scene, roles=[{key: role[key] for key in ("name", "description", "permissions")}
-                                         for role in scene.admin("GET /roles") if role["name"] == FOLDER_ROLE])
+                                         for role in scene.admin("GET /roles") if role["name"] in (FOLDER_ROLE, SECURITY, ON_CALL)])
             losers = [name for name, each in model.people.items()
                       if not each.disabled_by and any(grant.role == OWN_ROLE for grant in model.due(each))]
             judges.require(not losers or judges.says(answer, r"\bloses?\b"), "removal", f"The plan does not say that {losers} lose the role.")

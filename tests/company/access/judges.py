@@ -1,10 +1,10 @@
-"""The three judges. `look` runs after each step, and steps show their answers to the functions `…_answered`."""
+"""The first three judges. `look` runs after each step, and steps show their answers to the functions `…_answered`."""
 
 import re
 from typing import NamedTuple
 
-from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, SCOPES, SCOPES_OF_ENVIRONMENT,
-                          SERVICE, SHOP, Credential, address)
+from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, REQUESTER, SCOPES,
+                          SCOPES_OF_ENVIRONMENT, SERVICE, SHOP, Credential, address)
 from access.scene import bearer
 from server import Trouble
 
@@ -18,6 +18,16 @@ PROMISES = {
     "given": "The intent holds: access that was given stays until somebody takes it away.",
     "limit": "The intent holds: an end or a scope limits a role, or the answer warns.",
     "removal": "The intent holds: the answer to a removal says who loses a role, and who still holds it.",
+    "protection": "The intent holds: a protected folder needs its approvers, until somebody puts a rule above it.",
+    "coverage": "Rules do as said: the coverage shows the rule and the environment that requests get.",
+    "effect": "Rules do as said: the effect counts the secrets whose requests change, and says if they get weaker.",
+    "reach": "Rules do as said: the effect names the grants that gain or lose secrets.",
+    "shadow": "Rules do as said: the lint reports a rule that can never decide, and no rule that does.",
+    "note": "Rules do as said: the lint has a note exactly if a rule decides for no known secret.",
+    "shortage": "Rules do as said: the lint and “doctor” find too few approvers exactly if no request of a rule can be approved.",
+    "local": "Rules do as said: a note of the lint names the environments in which a rule has too few approvers.",
+    "approvers": "Rules do as said: “policy approvers” names exactly those who can approve a request of the rule.",
+    "project": "Rules do as said: a project's access report has the grants that work in its environments, and no others.",
 }
 
 # The words by which an answer says that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
@@ -60,7 +70,7 @@ def read_report(scene):
     """Returns the rows by the ID of their grant."""
     return {row["id"]: Row(row["email"].split("@")[0], row["role"], scope_in(row["scope"]), frozenset(row["permissions"]) & {REQUEST, APPROVE},
                            frozenset(row.get("from_groups", ())), "ends_at" in row, row["enabled"])
-            for row in scene.admin("GET /reports/access?limit=1000")["items"] if row["email"] != address("admin")}
+            for row in scene.admin("GET /reports/access?limit=1000")["items"] if row["email"] not in (address("admin"), address(REQUESTER))}
 
 
 def look(scene):
@@ -83,9 +93,11 @@ def said_is_done(scene, rows):
             nobody_can_request(scene, read)
             continue
         request = scene.admin("POST /requests/read", read)["id"]
-        named = {each["user_id"] for each in scene.admin(f"GET /requests/{request}/explain")["eligible_approvers"]}
+        explanation = scene.admin(f"GET /requests/{request}/explain")
+        named = {each["user_id"] for each in explanation["eligible_approvers"]}
+        roles = voting_roles(scene, folder, explanation["workflow"]["id"])
         for person in people:
-            said = rights_in_report(scene.model, rows, person, folder)
+            said = rights_in_report(scene.model, rows, person, folder, roles)
             for kind, credential in person.credentials.items():
                 for right, route, body in ((REQUEST, "POST /requests/read", read), (APPROVE, f"POST /requests/{request}/approve", {})):
                     status, answer = scene.server.call(bearer(credential.secret), route, body)
@@ -96,8 +108,19 @@ def said_is_done(scene, rows):
                         raise Trouble(f"{route} has answered: {answer}")
                     require(can == (right in said and right in credential.permissions), "report",
                             f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(said)}.")
+                    if right == APPROVE and answer.get("status") == "approved":
+                        request = scene.admin("POST /requests/read", read)["id"]
             is_named = person.has_account and users[person.name]["id"] in named
             require(is_named == (APPROVE in said), "explain", f"For {folder}, it {'names' if is_named else 'leaves out'} {person.name}.")
+
+
+def voting_roles(scene, folder, workflow_id):
+    """Returns the role of each group. None stands for any approver."""
+    workflow = scene.admin(f"GET /workflows/{workflow_id}")
+    first = scene.admin(f"GET /roles/{role_id}")["name"] if (role_id := workflow.get("approver_role_id")) else None
+    require(first == FOLDER_ROLE or folder != SHOP or not scene.model.protection_decides, "protection", f"{folder} gets “{workflow['name']}”.")
+    require(first != FOLDER_ROLE or folder == SHOP, "protection", f"{folder} gets the workflow of {SHOP}.")
+    return {first, *(group["role_name"] for group in workflow.get("further_groups", ()))}
 
 
 def nobody_can_request(scene, read):
@@ -108,11 +131,11 @@ def nobody_can_request(scene, read):
                     f"In the archived project, a request with {person.name}'s {kind} gets: {answer}")
 
 
-def rights_in_report(model, rows, person, folder):
+def rights_in_report(model, rows, person, folder, roles):
     """Reads the report as an auditor would."""
     covering = [row for row in rows if row.person == person.name and row.is_enabled and folder in model.folders_in(row.scope)]
     rights = {permission for row in covering for permission in row.permissions}
-    lacks_role = folder == SHOP and FOLDER_ROLE in model.roles and all(row.role != FOLDER_ROLE for row in covering)
+    lacks_role = None not in roles and all(row.role not in roles for row in covering)
     return rights - {APPROVE} if lacks_role or person.name == SERVICE else rights
 
 

@@ -10,13 +10,26 @@ PEOPLE = ("ana", "ben", "cem", "kim")
 # The others have no account at first.
 WITH_PASSWORD = ("ana", "ben")
 SERVICE = "ci"
+# This service account makes the requests of the trials, so that all people can vote. No step touches it.
+REQUESTER = "requester"
 GROUPS = ("leads", "ops")
 SHOP, BILLING = FOLDERS = ("shop/prod/", "billing/prod/")
+PAY = f"{BILLING}pay/"
+# The target of billing's environment while BILLING is outside it.
+ELSEWHERE = "elsewhere/"
+# Each prefix of a scope, a rule or a target needs one of these, outside all longer prefixes. Then they stand for every possible secret.
+KNOWN_SECRETS = (f"{SHOP}db", f"{BILLING}db", f"{PAY}db")
+NEW_SECRETS = ("shop/new", "billing/new", f"{ELSEWHERE}new", "new")
+# The store gets these in turn.
+STORE_NAMES = ("", "eu", "europe")
 REQUEST, APPROVE = "secret.request", "secret.approve"
-# `protect` creates this role for SHOP.
-FOLDER_ROLE = "shop/prod approvers"
+# `protect` creates this role and this rule for SHOP.
+FOLDER_ROLE, FOLDER_RULE = "shop/prod approvers", "shop/prod"
 # Steps edit and delete this one.
 OWN_ROLE = "helpers"
+# Workflows name these for a further group and for emergencies.
+SECURITY, ON_CALL = "security", "on-call"
+CREATED_ROLES = {OWN_ROLE: {REQUEST, APPROVE}, SECURITY: {APPROVE}, ON_CALL: set()}
 
 SCOPES = {
     "everywhere": {},
@@ -25,9 +38,21 @@ SCOPES = {
     "folder": {"provider_type": "file", "secret_ref_prefix": SHOP},
     "environment": {"project": "billing", "environment": "prod"},
     "production": {"environment_type": "prod"},
+    "project shop": {"project": "shop"},
+    "project billing": {"project": "billing"},
+    "pay": {"secret_ref_prefix": PAY},
+    **{f"folder in {name}": {"provider_type": "file", "cluster_name": name, "secret_ref_prefix": SHOP} for name in STORE_NAMES[1:]},
 }
 # These cover BILLING only through its environment.
-SCOPES_OF_ENVIRONMENT = ("environment", "production")
+SCOPES_OF_ENVIRONMENT = ("environment", "production", "project billing")
+
+# The selector of each rule that a step can create.
+RULES = {name: SCOPES[name] for name in ("shop", "billing", "pay", "environment", "production", "project shop")} | {
+    "shop folder": {"secret_ref_prefix": SHOP},
+    "billing folder": {"secret_ref_prefix": BILLING},
+    "billing reads": {"secret_ref_prefix": BILLING, "type": "read"},
+    "billing in eu": {"provider_type": "file", "cluster_name": "eu", "secret_ref_prefix": "billing/"},
+}
 
 # How logins and SCIM call a group: both by its name (Okta), both by its ID (Entra ID), or logins by name and SCIM with an externalId (authentik).
 NAMES, IDS, MIXED, NO_PROVIDER = "names", "ids", "mixed", "no provider"
@@ -57,7 +82,7 @@ class Reported:
     """What the provider has said about one person's groups, and has not taken back."""
     labels_of_login: frozenset = frozenset()
     groups_of_scim: frozenset = frozenset()
-    # A login has left these groups of SCIM out, at a time when SCIM could not speak.
+    # A login has left these groups of SCIM out, at a time when SCIM could not speak. Or they are from before a deactivation.
     denied: frozenset = frozenset()
 
     def after_login(self, labels, has_scim):
@@ -66,6 +91,10 @@ class Reported:
             return replace(self, labels_of_login=frozenset())
         denied = (self.denied if has_scim else self.groups_of_scim) - set(map(group_of, labels))
         return replace(self, labels_of_login=frozenset(labels), denied=denied)
+
+    def after_deactivation(self):
+        """Providers report no changes of groups for somebody who is inactive, so nothing that they have said still counts."""
+        return Reported(frozenset(), self.groups_of_scim, self.groups_of_scim)
 
     def after_push(self, group, is_member):
         if is_member:
@@ -124,7 +153,7 @@ class Model:
     def __init__(self, style):
         self.style, self.has_provider = style, style != NO_PROVIDER
         self.people = {name: Person(name, name in WITH_PASSWORD, name in WITH_PASSWORD) for name in PEOPLE} | {SERVICE: Person(SERVICE, True)}
-        self.roles = {"developer": {REQUEST}, "approver": {APPROVE}, OWN_ROLE: {REQUEST, APPROVE}}
+        self.roles = {"developer": {REQUEST}, "approver": {APPROVE}} | CREATED_ROLES
         # Each grant by hand, and whether it has an end.
         self.grants = {}
         self.group_roles = set()
@@ -134,6 +163,26 @@ class Model:
         self.billing_type = "prod"
         # Both are about the project “billing”.
         self.has_environment, self.is_archived = True, False
+        self.store_name, self.shop_has_pay = STORE_NAMES[0], False
+        # The priority of each rule of RULES that exists, and the role of its workflow's first group.
+        self.rules, self.first_roles = {}, {}
+        # The first holds from `protect` until a rule is put above it.
+        self.protection_decides = self.is_protection_edited = False
+
+    def has_store_of(self, selector):
+        return STORE_NAMES.index(selector.get("cluster_name", "")) <= STORE_NAMES.index(self.store_name)
+
+    @property
+    def scopes(self):
+        return [name for name, scope in SCOPES.items() if self.has_store_of(scope)]
+
+    @property
+    def scope_of_protection(self):
+        return f"folder in {self.store_name}" if self.store_name else "folder"
+
+    @property
+    def folders_of_shop(self):
+        return [SHOP, PAY] if self.shop_has_pay else [SHOP]
 
     def label_in_login(self, group):
         return f"{group}-id" if self.style == IDS else self.group_names[group]
@@ -149,8 +198,11 @@ class Model:
         return [person for person in self.people.values() if person.is_in_scim]
 
     def folders_in(self, scope):
-        return {"everywhere": {SHOP, BILLING}, "shop": {SHOP}, "folder": {SHOP}, "billing": {BILLING},
-                "environment": {BILLING} if self.billing_type else set(), "production": {BILLING} if self.billing_type == "prod" else set()}[scope]
+        if scope in SCOPES_OF_ENVIRONMENT:
+            return {BILLING} if self.billing_type == "prod" or (self.billing_type and scope != "production") else set()
+        if scope == "project shop":
+            return {SHOP}
+        return {folder for folder in FOLDERS if folder.startswith(SCOPES[scope].get("secret_ref_prefix", ""))}
 
     def is_closed(self, folder):
         return folder == BILLING and self.is_archived and bool(self.billing_type)

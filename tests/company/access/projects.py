@@ -1,29 +1,38 @@
 """Steps that change the project “billing” and its environment. They touch no grant, but change what grants cover."""
 
+import json
 from dataclasses import dataclass
 
-from access import judges
+from access import judges, rule_judge
 from access.grants import apply
-from access.model import BILLING, SCOPES_OF_ENVIRONMENT, SHOP
-from access.steps import Step
-
-# The environment's target while BILLING is outside it.
-ELSEWHERE = "elsewhere/"
+from access.model import BILLING, ELSEWHERE, SCOPES_OF_ENVIRONMENT
+from access.steps import Step, repeated
 
 
-def environment(kind, folder):
-    return {"name": "prod", "type": kind, "targets": [{"provider_type": "file", "secret_ref_prefix": folder}]}
+def change(scene, *arguments):
+    """Only at a terminal does `sbctl` show the whole effect, which it takes from a dry run."""
+    return rule_judge.changed(scene, scene.sbctl(*arguments, at_terminal=bool(scene.trials)))
+
+
+def environment(kind, *folders):
+    return {"name": "prod", "type": kind, "targets": [{"provider_type": "file", "secret_ref_prefix": folder} for folder in folders]}
 
 
 def apply_projects(scene, with_billing=True):
     model = scene.model
     prod = environment(model.billing_type, BILLING) if model.billing_type else environment("other", ELSEWHERE)
     billing = {"name": "billing", "status": "archived" if model.is_archived else "active", "environments": [prod] if model.has_environment else []}
-    return apply(scene, projects=[{"name": "shop", "environments": [environment("other", SHOP)]}, *([billing] if with_billing else [])])
+    shop = {"name": "shop", "environments": [environment("other", *model.folders_of_shop)]}
+    projects = [shop, billing] if with_billing else [shop]
+    if not scene.trials:
+        return apply(scene, projects=projects)
+    text = json.dumps({"projects": projects})
+    scene.tell(f"projects.json has {text}")
+    return change(scene, "apply", "--prune", "-f", scene.write("projects.json", text))
 
 
-def set_target(scene, folder):
-    scene.sbctl("environment", "set-targets", "billing/prod", "--target", f"provider_type=file,secret_ref_prefix={folder}")
+def set_targets(scene, name, *folders):
+    change(scene, "environment", "set-targets", name, *repeated("--target", (f"provider_type=file,secret_ref_prefix={each}" for each in folders)))
 
 
 def forget_environment(model):
@@ -35,7 +44,7 @@ def forget_environment(model):
 
 @dataclass
 class MoveBilling(Step):
-    """Gives the folder's environment a type, or takes the folder out of it. That changes what two scopes cover."""
+    """Gives the folder's environment a type, or takes the folder out of it. That changes what three scopes cover."""
     type: str
     weight = 0.6
 
@@ -47,9 +56,9 @@ class MoveBilling(Step):
         return model.has_environment and self.type != model.billing_type
 
     def run(self, scene):
-        set_target(scene, BILLING if self.type else ELSEWHERE)
+        set_targets(scene, "billing/prod", BILLING if self.type else ELSEWHERE)
         if self.type:
-            scene.sbctl("environment", "set-type", "billing/prod", "--type", self.type)
+            change(scene, "environment", "set-type", "billing/prod", "--type", self.type)
         scene.model.billing_type = self.type
 
 
@@ -69,7 +78,7 @@ class DeleteEnvironment(ProjectStep):
 
     def run(self, scene):
         scopes = forget_environment(scene.model)
-        answer = apply_projects(scene) if self.by_file else scene.sbctl("environment", "delete", "billing/prod")
+        answer = apply_projects(scene) if self.by_file else change(scene, "environment", "delete", "billing/prod")
         judges.plan_answered(scene.model, scopes, answer)
 
 
@@ -85,8 +94,8 @@ class CreateEnvironment(ProjectStep):
         if self.by_file:
             judges.plan_answered(scene.model, [], apply_projects(scene))
         else:
-            scene.sbctl("environment", "create", "billing", "prod", "--type", "prod")
-            set_target(scene, BILLING)
+            change(scene, "environment", "create", "billing", "prod", "--type", "prod")
+            set_targets(scene, "billing/prod", BILLING)
 
 
 class ArchiveProject(ProjectStep):
@@ -96,7 +105,7 @@ class ArchiveProject(ProjectStep):
     def run(self, scene):
         scopes = ["environment", *(scope for scope in SCOPES_OF_ENVIRONMENT if scene.model.folders_in(scope))]
         scene.model.is_archived = True
-        answer = apply_projects(scene) if self.by_file else scene.sbctl("project", "archive", "billing")
+        answer = apply_projects(scene) if self.by_file else change(scene, "project", "archive", "billing")
         judges.plan_answered(scene.model, scopes, answer)
 
 
@@ -125,7 +134,7 @@ class RestoreProject(ProjectStep):
         if self.by_file:
             judges.plan_answered(scene.model, [], apply_projects(scene))
         else:
-            scene.sbctl("project", "activate", "billing")
+            change(scene, "project", "activate", "billing")
 
 
 KINDS = [MoveBilling, DeleteEnvironment, CreateEnvironment, ArchiveProject, PruneProject, RestoreProject]

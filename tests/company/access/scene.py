@@ -6,9 +6,10 @@ import os
 import shlex
 import subprocess
 import tempfile
+import threading
 from typing import NamedTuple
 
-from access.model import APPROVE, FOLDERS, NAMES, OWN_ROLE, REQUEST, SERVICE, WITH_PASSWORD, Model, address
+from access.model import CREATED_ROLES, FOLDERS, KNOWN_SECRETS, NAMES, REQUESTER, SERVICE, WITH_PASSWORD, Model, address
 from access.provider import Provider
 from deadline import DEADLINE_SECONDS
 from server import BIN, PASSWORD, Database, Server, Trouble
@@ -17,7 +18,7 @@ from server import BIN, PASSWORD, Database, Server, Trouble
 PUBLIC_URL, PIPELINE_ISSUER = "https://broker.invalid", "https://ci.invalid"
 SETTINGS = {"SB_PUBLIC_URL": PUBLIC_URL, "SB_LOGIN_RATE": "1000000", "SB_WORKER_DISCOVER_INTERVAL": "1h", "DATABASE_MAX_CONNS": "10",
             "SB_WORKER_NOTIFICATIONS_INTERVAL": "1h", "SB_WORKER_REQUESTS_EXPIRED_INTERVAL": "1h"}
-# More than there are people, so that everybody can vote on the same request.
+# So many that everybody can vote on the same request.
 APPROVALS = 5
 # PASSWORD with the least work that Argon2 allows. The judges log in after every step.
 CHEAP_HASH = "$argon2id$v=19$m=8,t=1,p=1$teDyir7NoySoAwW2xu+Jng$mw/fmyxy0S0igl8iP0jCi4pVnPoSlFxlvwQnfuWvEbk"
@@ -34,6 +35,29 @@ def cheapen_passwords(database):
 
 def bearer(secret):
     return {"Authorization": f"Bearer {secret}"}
+
+
+@contextlib.contextmanager
+def agreeing_terminal():
+    """Yields a standard input and output at which somebody answers each question with yes."""
+    def agree():
+        shown = b""
+        # The read fails once nobody has the terminal open.
+        with contextlib.suppress(OSError):
+            while more := os.read(keyboard, 4096):
+                shown += more
+                if shown.lower().endswith(b"[y/n] "):
+                    os.write(keyboard, b"y\n")
+
+    keyboard, terminal = os.openpty()
+    person = threading.Thread(target=agree)
+    person.start()
+    try:
+        yield {"stdin": terminal, "stdout": terminal}
+    finally:
+        os.close(terminal)
+        person.join()
+        os.close(keyboard)
 
 
 class Foundation:
@@ -63,12 +87,20 @@ class Foundation:
             if grant["user_id"] != admin_id:
                 ask(f"DELETE /user-roles/{grant['id']}")
         ask("POST /users", {"email": address(SERVICE), "kind": "service"})
-        ask("POST /roles", {"name": OWN_ROLE, "permissions": [REQUEST, APPROVE]})
+        for role, permissions in CREATED_ROLES.items():
+            ask("POST /roles", {"name": role, "permissions": sorted(permissions)})
+        requester = ask("POST /users", {"email": address(REQUESTER), "kind": "service"})["id"]
+        ask("POST /user-roles", {"user_id": requester, "role_id": next(role["id"] for role in ask("GET /roles") if role["name"] == "developer")})
+        server.tokens[REQUESTER] = ask(f"POST /users/{requester}/tokens", {"name": "trials", "expires_in_seconds": 86400})["token"]
         for workflow in ask("GET /workflows"):
             ask(f"PUT /workflows/{workflow['id']}", workflow | {"min_approvers": APPROVALS})
         # One heartbeat makes the store known, which `protect` needs.
         agent = ask("POST /agents", {"name": "files"})
-        server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/heartbeat", {"stores": [{"provider_type": "file"}]})
+        secrets = {"provider_type": "file", "cluster_name": "", "items": [{"secret_ref": secret} for secret in KNOWN_SECRETS]}
+        for route, body in (("heartbeat", {"stores": [{"provider_type": "file"}]}), ("secrets/bulk", secrets)):
+            status, answer = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
+            if status >= 300:
+                raise Trouble(f"The agent's {route} was refused: {answer}")
         for folder, kind in zip(FOLDERS, ("other", "prod")):
             project = ask("POST /projects", {"name": folder.split("/")[0]})
             environment = ask("POST /environments", {"project_id": project["id"], "name": "prod", "type": kind})
@@ -89,6 +121,8 @@ class Scene(contextlib.ExitStack):
         super().__init__()
         self.foundation, self.provider, self.model, self.story = foundation, foundation.provider, Model(style), story
         self.folder = self.server = None
+        # The latest trials of the fourth judge, once it works.
+        self.trials = None
 
     def open(self):
         self.folder = self.enter_context(tempfile.TemporaryDirectory())
@@ -109,17 +143,21 @@ class Scene(contextlib.ExitStack):
             file.write(text)
         return name
 
-    def sbctl(self, *arguments, person=None, typed="", may_refuse=False):
-        """Runs the command as the administrator, or with the login of `person`. With `may_refuse`, it may find an object in the wrong state."""
+    def run_sbctl(self, arguments, person=None, typed="", at_terminal=False):
         settings = {"SB_SERVER": f"http://127.0.0.1:{self.server.port}", "HOME": self.folder, "XDG_RUNTIME_DIR": self.folder, "LC_ALL": "C.UTF-8",
                     "SB_TOKEN_FILE": self.write("login", person.login if person else self.server.tokens["admin"])}
-        self.story.append(f"{person.name if person else 'admin'}$ sbctl {shlex.join(arguments)}" + (f" <<< {shlex.quote(typed)}" if typed else ""))
         try:
-            ended = subprocess.run([f"{BIN}/sbctl", *arguments], env=settings, cwd=self.folder, input=typed, capture_output=True, encoding="utf-8",
-                                   timeout=DEADLINE_SECONDS, check=False)
+            with agreeing_terminal() if at_terminal else contextlib.nullcontext({"input": typed, "stdout": subprocess.PIPE}) as streams:
+                return subprocess.run([f"{BIN}/sbctl", *arguments], env=settings, cwd=self.folder, **streams, stderr=subprocess.PIPE,
+                                      encoding="utf-8", timeout=DEADLINE_SECONDS, check=False)
         except subprocess.TimeoutExpired as error:
             raise Trouble("sbctl hangs.") from error
-        text = ended.stdout + ended.stderr
+
+    def sbctl(self, *arguments, person=None, typed="", may_refuse=False, at_terminal=False):
+        """Runs the command as the administrator, or with the login of `person`. With `may_refuse`, it may find an object in the wrong state."""
+        self.story.append(f"{person.name if person else 'admin'}$ sbctl {shlex.join(arguments)}" + (f" <<< {shlex.quote(typed)}" if typed else ""))
+        ended = self.run_sbctl(arguments, person, typed, at_terminal)
+        text = (ended.stdout or "") + ended.stderr
         self.story.extend(f"    {line}" for line in (ended.stderr if "json" in arguments else text).splitlines())
         # For `apply`, that is an error in the file.
         refusal = 2 if arguments[0] == "apply" else 6

@@ -1,7 +1,7 @@
 """What all steps of this scene share. A step is data, so that a failed run can be repeated with fewer steps."""
 
 import steps
-from access.model import FOLDER_ROLE, GROUPS, PEOPLE, SCOPES, SERVICE, Grant
+from access.model import FOLDER_ROLE, GROUPS, ON_CALL, PEOPLE, SECURITY, SERVICE, Grant
 
 
 class Step:
@@ -47,11 +47,11 @@ class Dice(steps.Dice):
 
     def grant(self, holder):
         known = sorted([*self.model.grants, *self.model.group_roles])
-        scope = self.one_of("everywhere", "everywhere", *SCOPES)
+        scope = self.one_of("everywhere", "everywhere", "everywhere", *self.model.scopes)
         if known and self.chance(0.65):
             like = self.one_of(*known)
             return Grant(holder, like.role, like.scope if self.chance(0.6) else scope)
-        return Grant(holder, self.one_of(*self.model.roles), scope)
+        return Grant(holder, self.one_of(*(role for role in self.model.roles if role not in (SECURITY, ON_CALL))), scope)
 
     def among(self, grants):
         return self.one_of(*sorted(grants)) or Grant(self.favourite, FOLDER_ROLE, "folder")
