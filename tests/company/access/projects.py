@@ -24,11 +24,10 @@ def apply_projects(scene, with_billing=True):
     billing = {"name": "billing", "status": "archived" if model.is_archived else "active", "environments": [prod] if model.has_environment else []}
     shop = {"name": "shop", "environments": [environment("other", *model.folders_of_shop)]}
     projects = [shop, billing] if with_billing else [shop]
-    if not scene.trials:
-        return apply(scene, projects=projects)
-    text = json.dumps({"projects": projects})
-    scene.tell(f"projects.json has {text}")
-    return change(scene, "apply", "--prune", "-f", scene.write("projects.json", text))
+    plan = scene.trials and scene.sbctl("apply", "--dry-run", "--prune", "-f", "-", typed=json.dumps({"projects": projects}))
+    answer = apply(scene, projects=projects)
+    rule_judge.changed(scene, plan)
+    return answer
 
 
 def set_targets(scene, name, *folders):

@@ -45,9 +45,9 @@ def judge(scene, rows):
             shortages = [each["detail"] for each in own_findings if each["code"] == "quorum_too_large"]
             lint_knows_shortages(rule["name"], decided, shortages)
             if not shortages:
-                notes_know_shortages(rule["name"], decided, notes)
+                notes_know_shortages(rule["name"], decided, own_notes)
             approvers_are_true(scene, rule, decided)
-    doctor_agrees(scene, [each for each in findings if each["code"] == "quorum_too_large"])
+    doctor_agrees(scene, [each for each in findings + notes if each["code"] == "quorum_too_large"])
     for project in trials.projects:
         report_is_true(scene, rows, project)
 
@@ -115,7 +115,7 @@ def lint_knows_shortages(name, decided, shortages):
 
 def notes_know_shortages(name, decided, notes):
     """A rule can have enough approvers in one environment, and too few in another."""
-    places = "".join(re.findall(rf"Too few people can approve (.*) the rule “{re.escape(name)}”", "\n".join(each["detail"] for each in notes)))
+    places = "".join(each["detail"].split(". ")[0] for each in notes if each["detail"].startswith("Too few people"))
     for environment in sorted({trial.environment for way, trial in decided.items() if trial.environment and not way.project}):
         approved = {trial.is_approved for trial in decided.values() if trial.environment == environment}
         is_named = f"“{environment}”" in places
@@ -136,7 +136,7 @@ def approvers_are_true(scene, rule, decided):
 
 
 def doctor_agrees(scene, shortages):
-    """The trials have confirmed these findings of the lint. Other checks of `doctor` may fail, so its exit code tells nothing."""
+    """The trials have confirmed what the lint says. Other checks of `doctor` may fail, so its exit code tells nothing."""
     text = " ".join(scene.run_sbctl(["doctor"]).stdout.split())
     require(("has enough approvers" in text) != bool(shortages) and all(each["detail"] in text for each in shortages), "shortage",
             f"The lint finds {[each['detail'] for each in shortages]}, but “doctor” says: {text}")
@@ -173,8 +173,7 @@ def outcome(trials, way):
 
 
 def effect_is_true(before, after, answer):
-    # `apply` can add the effects of single calls to that of its plan.
-    rows = list(ROW_OF_EFFECT.finditer(answer.text.split("One step has weakened")[0]))
+    rows = list(ROW_OF_EFFECT.finditer(answer.text))
     ways = sorted((way for way in before.results | after.results if way.secret in KNOWN_SECRETS and outcome(before, way) != outcome(after, way)),
                   key=str)
     certain = [way for way in ways if way in before.results and way in after.results]
