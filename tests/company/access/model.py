@@ -17,9 +17,9 @@ SHOP, BILLING = FOLDERS = ("shop/prod/", "billing/prod/")
 PAY = f"{BILLING}pay/"
 # The target of billing's environment while BILLING is outside it.
 ELSEWHERE = "elsewhere/"
-# Each prefix of a scope, a rule or a target needs one of these, outside all longer prefixes. Then they stand for every possible secret.
+# Each prefix of a scope or a rule needs one of these, outside all longer prefixes. Then they stand for every possible secret.
 KNOWN_SECRETS = (f"{SHOP}db", f"{BILLING}db", f"{PAY}db")
-NEW_SECRETS = ("shop/new", "billing/new", f"{ELSEWHERE}new", "new")
+NEW_SECRETS = ("shop/new", "billing/new", "new")
 # The store gets these in turn.
 STORE_NAMES = ("", "eu", "europe")
 REQUEST, APPROVE = "secret.request", "secret.approve"

@@ -146,7 +146,8 @@ def report_is_true(scene, rows, project):
     trials = scene.trials
     report = scene.admin(f"GET /reports/access?limit=1000&project_id={trials.projects[project]}")
     listed = {rows[each["id"]] for each in report["items"] if each["id"] in rows}
-    inside = [trial for trial in trials.results.values() if trial.project == project and trial.environment]
+    # A project without environments has only the requests that name it.
+    inside = [trial for trial in trials.results.values() if trial.project == project and (trial.environment or project in trials.bare_projects)]
     for name in trials.logins:
         own = [row for row in listed if row.person == name]
         can_request, can_vote = any(name in trial.requesters for trial in inside), any(name in trial.voters for trial in inside)

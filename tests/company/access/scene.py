@@ -88,7 +88,7 @@ class Foundation:
                 ask(f"DELETE /user-roles/{grant['id']}")
         ask("POST /users", {"email": address(SERVICE), "kind": "service"})
         for role, permissions in CREATED_ROLES.items():
-            ask("POST /roles", {"name": role, "permissions": sorted(permissions)})
+            ask("POST /roles", {"name": role, "description": role, "permissions": sorted(permissions)})
         requester = ask("POST /users", {"email": address(REQUESTER), "kind": "service"})["id"]
         ask("POST /user-roles", {"user_id": requester, "role_id": next(role["id"] for role in ask("GET /roles") if role["name"] == "developer")})
         server.tokens[REQUESTER] = ask(f"POST /users/{requester}/tokens", {"name": "trials", "expires_in_seconds": 86400})["token"]

@@ -43,21 +43,21 @@ STORIES = [
                RestoreProject(by_file=True), CreateEnvironment(by_file=True), ArchiveProject(), DeleteEnvironment()]),
     # Somebody who returned in another group approved again. The last return brings no word about any group.
     ("names", [*MEMBER, *SCIM, Return("ana", group="ops"), Return("ana"), Return("ana", has_claim=False), LogIn("ana")]),
-    # After a rename of the store, `protect` made a temporary approver permanent.
-    ("no provider", [Protect("ben"), AddGrant("ben", "shop/prod approvers", scope="folder", until="end"), RenameStore(), Protect("ben"), ReachEnd()]),
-    # A new rule never decided, without a warning: behind a rule for production, and behind a protection.
+    # After a rename of the store, `protect` made a temporary approver permanent. And a rule behind the protection got no warning.
+    ("no provider", [Protect("ben"), AddGrant("ben", "shop/prod approvers", scope="folder", until="end"), RenameStore(), Protect("ben"), ReachEnd(),
+                     CreateRule("shop folder")]),
+    # A new rule never decided, without a warning, behind a rule for production. The last one decides only for new secrets.
     ("no provider", [CreateRule("production"), CreateRule("billing folder", approvals=2, role="security"), MoveRule("billing folder", 200),
                      RemoveRule("production"), CreateRule("billing")]),
-    ("no provider", [Protect("ben"), CreateRule("shop folder")]),
     # People of another project counted for a further group and for emergencies.
     ("no provider", [Protect("ben", approvals=1), Appoint("ana", "security", scope="project billing"),
                      Appoint("ana", "on-call", scope="project billing"), SetFurtherGroup("shop/prod"), SetEmergencyRole("shop/prod"),
-                     Appoint("ana", "security", scope="project shop"), Appoint("ben", "on-call", scope="project shop")]),
-    # The approvers of two folders counted together, although no request could get both votes.
+                     Appoint("ben", "on-call", scope="project shop")]),
+    # The approvers of two folders counted together, although no request could get both votes. At last, only “shop/prod” lacks one.
     ("no provider", [Appoint("ana", "security", scope="shop"), Appoint("ben", "security", scope="billing"),
-                     CreateRule("project shop", approvals=2, role="security")]),
+                     CreateRule("project shop", approvals=2, role="security"), Appoint("ana", "security", scope="billing")]),
     # A project's report listed the grants for other folders, and a move named only the winners.
-    ("no provider", [AddGrant("ana", "developer", scope="pay"), AddGrant("ben", "helpers", scope="project billing"), MoveFolder(), MoveFolder()]),
+    ("no provider", [AddGrant("ana", "developer", scope="pay"), AddGrant("ben", "helpers", scope="project billing"), MoveFolder()]),
     # These two have shown no fault. They take access away in the ways that a few seeds would miss.
     ("no provider", [AddGrant("ci", "helpers", scope="production"), CreateToken("ci"), ToggleTrust(), SetRole([], by_file=True),
                      SetRole(["secret.request"]), MoveBilling("staging"), ToggleTrust(), RevokeToken("ci"), SetPassword("ben"), Disable("ben")]),

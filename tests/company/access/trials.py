@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from access.model import KNOWN_SECRETS, NEW_SECRETS, REQUESTER, SERVICE
+from access.model import ELSEWHERE, KNOWN_SECRETS, NEW_SECRETS, REQUESTER, SERVICE
 from access.scene import bearer
 from server import Trouble
 
@@ -53,10 +53,13 @@ class Trials:
         self.logins = {person.name: person.login for person in holders if person.login}
         self.absent = {person.name for person in holders if not person.login}
 
+        environments = scene.admin("GET /environments")
+        self.bare_projects = self.projects.keys() - {self.project_with(each["project_id"]) for each in environments}
         choices = [(project, None) for project in self.projects]
-        choices += [(project, each["name"]) for each in scene.admin("GET /environments")
-                    if not each["targets"] and (project := self.project_with(each["project_id"]))]
-        for plain in [*(Way(secret, READ) for secret in KNOWN_SECRETS + NEW_SECRETS), *(Way(secret, CHANGE) for secret in KNOWN_SECRETS)]:
+        choices += [(project, each["name"]) for each in environments if not each["targets"] and (project := self.project_with(each["project_id"]))]
+        targets = {target["secret_ref_prefix"] for each in environments for target in each["targets"]}
+        secrets = [*KNOWN_SECRETS, *NEW_SECRETS, *([f"{ELSEWHERE}new"] if ELSEWHERE in targets else [])]
+        for plain in [*(Way(secret, READ) for secret in secrets), *(Way(secret, CHANGE) for secret in KNOWN_SECRETS)]:
             self.attempt(plain)
             if plain in self.results and not self.results[plain].environment:
                 for choice in choices:
@@ -89,9 +92,12 @@ class Trials:
                                           request["required_approvals"], project, f"{project}/{environment}" if environment else None)
         if self.absent:
             self.ask_for_absent(request, trial)
-        if way == Way(way.secret, READ) and (environment or way.secret in KNOWN_SECRETS):
+        if way.kind == READ and (environment or project in self.bare_projects or way.secret in KNOWN_SECRETS):
             trial.requesters = {name for name, login in self.logins.items() if self.submit(way, login)}
+        self.let_vote(way, request, trial)
 
+    def let_vote(self, way, request, trial):
+        """Once a request is approved, the remaining people get an equal one."""
         acts = [("approve", {}, trial.voters)]
         if trial.workflow.get("emergency_role_id"):
             acts.append(("emergency", {"reason": "a try"}, trial.in_emergency))
