@@ -91,7 +91,7 @@ class PushUser(PersonStep):
         if person.is_deleted:
             # Somebody who returns begins without groups.
             person.reported = Reported()
-        if person.is_active and not self.is_active:
+        if not self.is_active and (person.is_active or not person.disabled_by):
             person.reported = person.reported.after_deactivation()
         person.has_account, person.is_active, person.is_deleted = True, self.is_active, False
         if self.is_active:

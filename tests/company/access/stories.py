@@ -49,6 +49,8 @@ STORIES = [
     # A new rule never decided, without a warning, behind a rule for production. The last one decides only for new secrets.
     ("no provider", [CreateRule("production"), CreateRule("billing folder", approvals=2, role="security"), MoveRule("billing folder", 200),
                      RemoveRule("production"), CreateRule("billing")]),
+    # A rule “decided for no known secret”, although a requester could get it by naming its project.
+    ("no provider", [Protect("ben"), MoveBilling(None), CreateRule("project shop")]),
     # People of another project counted for a further group and for emergencies.
     ("no provider", [Protect("ben", approvals=1), Appoint("ana", "security", scope="project billing"),
                      Appoint("ana", "on-call", scope="project billing"), SetFurtherGroup("shop/prod"), SetEmergencyRole("shop/prod"),
