@@ -1,5 +1,9 @@
 #include "server/policies/protection/protection_repository.h"
 
+#include "server/identity/oidc/group_role_repository.h"
+#include "server/identity/roles/user_role_repository.h"
+#include "server/identity/users/user_repository.h"
+
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -35,6 +39,19 @@ void protections::put(Transaction &tx, const MadeObjects &made)
         made.environmentId.isNull() ? std::nullopt : std::optional(made.environmentId);
     tx.execute(putMade, {made.policyId, made.policyRevision, made.workflowId, made.workflowRevision,
                          made.roleId, made.roleRevision, environment, made.grantIds.join(u',')});
+}
+
+std::vector<domain::FolderGrant> protections::listGrants(Transaction &tx, const QUuid &roleId)
+{
+    std::vector<domain::FolderGrant> grants;
+    for (const api::UserRole &grant : user_roles::listOfRole(tx, roleId)) {
+        if (!grant.fromGroup)
+            grants.push_back({users::find(tx, grant.userId).value().user.email, grant.userId,
+                              grant.scope, grant.id, grant.endsAt});
+    }
+    for (const api::GroupRole &grant : group_roles::listOfRole(tx, roleId))
+        grants.push_back({grant.group, {}, grant.scope, grant.id});
+    return grants;
 }
 
 } // namespace sb::storage

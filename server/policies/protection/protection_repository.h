@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/platform/database/transaction.h"
+#include "server/policies/protection/folder_grant.h"
 
 #include <vector>
 
@@ -30,6 +31,8 @@ namespace protections {
 [[nodiscard]] std::vector<MadeObjects> list(Transaction &tx);
 /// Replaces the row of the same policy.
 void put(Transaction &tx, const MadeObjects &made);
+/// Whoever has made them. A group counts once, without its members.
+[[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);
 
 } // namespace protections
 

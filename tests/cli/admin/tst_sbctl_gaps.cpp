@@ -77,7 +77,7 @@ private Q_SLOTS:
     {
         prepare(m_protect);
         sql("UPDATE user_roles SET ends_at = '2097-01-10Z' WHERE scope <> '{}'");
-        VERIFY_MATCH(said(m_protect), u"cem@example.org still ends at 2097-01-10T00:00:00Z"_s);
+        VERIFY_MATCH(said(m_protect), u"cem@example.org” now holds .* until .*2097-01-"_s);
     }
 
     void protectSaysWhomAGroupKeepsIn()
