@@ -943,6 +943,7 @@ CREATE TABLE environment_watches (
     created_at timestamp with time zone DEFAULT now() NOT NULL,
     told jsonb DEFAULT '{}'::jsonb NOT NULL,
     told_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
+    is_by_protect boolean DEFAULT false NOT NULL,
     CONSTRAINT environment_watches_max_age_seconds_check CHECK ((max_age_seconds >= 0))
 );
 
@@ -2082,6 +2083,11 @@ CREATE TABLE login_counters (
     signed_in_at timestamp with time zone
 );
 
+CREATE TABLE made_environments (
+    environment_id uuid NOT NULL,
+    revision bigint NOT NULL
+);
+
 -- Each store with the facts that the server needs to write the names of secrets: type, name, default mount and aliases.
 -- Last changed in 0116_fewer_scans.sql.
 CREATE VIEW named_stores AS
@@ -2755,6 +2761,9 @@ ALTER TABLE ONLY login_codes
 ALTER TABLE ONLY login_counters
     ADD CONSTRAINT login_counters_pkey PRIMARY KEY (subject, place);
 
+ALTER TABLE ONLY made_environments
+    ADD CONSTRAINT made_environments_pkey PRIMARY KEY (environment_id);
+
 ALTER TABLE ONLY notification_outbox
     ADD CONSTRAINT notification_outbox_pkey PRIMARY KEY (id);
 
@@ -3309,6 +3318,9 @@ ALTER TABLE ONLY issued_deks
 
 ALTER TABLE ONLY login_codes
     ADD CONSTRAINT login_codes_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY made_environments
+    ADD CONSTRAINT made_environments_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE CASCADE;
 
 ALTER TABLE ONLY notification_outbox
     ADD CONSTRAINT notification_outbox_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;

@@ -13,6 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool namesNobody(const api::ProtectionInput &input)
+{
+    return input.approvers.isEmpty() && input.approverGroups.isEmpty();
+}
+
 api::ProtectionInput protectionIn(const Invocation &given)
 {
     api::ProtectionInput input{.folder = given.argument(u"folder"_s),
@@ -22,7 +27,7 @@ api::ProtectionInput protectionIn(const Invocation &given)
                                .weaken = given.has(u"--weaken"_s),
                                .anyway = given.has(u"--anyway"_s),
                                .dryRun = true};
-    if (input.approvers.isEmpty() && input.approverGroups.isEmpty())
+    if (namesNobody(input) && (!input.production || given.has(u"--approvals"_s)))
         stop(u"Name who approves, with --approver or --approver-group."_s);
     if (given.has(u"--approvals"_s))
         input.approvals = given.value(u"--approvals"_s).toInt();
@@ -67,27 +72,45 @@ void printMountNotes(Session &session)
     }
 }
 
+int endWithPlan(Session &session, const api::Protection &plan, bool isPossible)
+{
+    if (session.form() == OutputForm::Json)
+        (void)session.showObject(plan.source, {});
+    printError(u"Nothing was changed."_s);
+    return isPossible ? exit_codes::done : exit_codes::conflict;
+}
+
+bool asksAboutPlan(const Session &session, const Invocation &given)
+{
+    return session.form() != OutputForm::Json && !given.has(u"--yes"_s) && canAsk();
+}
+
+void confirmPlan()
+{
+    if (!askYesNo(u"Apply these changes?"_s, Usual::No))
+        stop(u"Nothing was changed."_s, exit_codes::refused);
+}
+
 int protectFolder(Session &session, const Invocation &given)
 {
     api::ProtectionInput input = protectionIn(given);
     session.requireLogin();
     const client::RuleApi rules(session.api());
     const bool isJson = session.form() == OutputForm::Json;
-    const api::Protection plan = session.orStop(session.tryCall(rules.protect, input));
+    auto tried = session.tryCall(rules.protect, input);
+    if (!tried && namesNobody(input) && tried.error().error.code == core::ErrorCode::InvalidValue)
+        stop(
+            harmless(u"%1 Use --approver or --approver-group."_s.arg(tried.error().error.message)));
+    const api::Protection plan = session.orStop(std::move(tried));
     if (!isJson)
         printProtectionPlan(plan);
     const bool isPossible = printObjections(plan);
     if (plan.secrets == 0)
         printMountNotes(session);
-    if (!isPossible || given.has(u"--dry-run"_s)) {
-        if (isJson)
-            (void)session.showObject(plan.source, {});
-        printError(u"Nothing was changed."_s);
-        return isPossible ? exit_codes::done : exit_codes::conflict;
-    }
-    if (!isJson && !plan.steps.isEmpty() && !given.has(u"--yes"_s) && canAsk() &&
-        !askYesNo(u"Apply these changes?"_s, Usual::No))
-        stop(u"Nothing was changed."_s, exit_codes::refused);
+    if (!isPossible || given.has(u"--dry-run"_s))
+        return endWithPlan(session, plan, isPossible);
+    if (!plan.steps.isEmpty() && asksAboutPlan(session, given))
+        confirmPlan();
     // The person has seen the plan for this store, whatever a discovery finds meanwhile.
     input.folder = plan.folder;
     input.dryRun = false;
@@ -100,6 +123,42 @@ int protectFolder(Session &session, const Invocation &given)
         print(harmless(kept));
     print(harmless(
         u"%1 %2"_s.arg(saved.steps.isEmpty() ? u"Nothing to do."_s : u"Saved."_s, saved.text)));
+    return exit_codes::done;
+}
+
+int unprotectFolder(Session &session, const Invocation &given)
+{
+    api::ProtectionRemoval input{.folder = given.argument(u"folder"_s),
+                                 .environment = given.has(u"--environment"_s),
+                                 .weaken = given.has(u"--weaken"_s),
+                                 .dryRun = true};
+    session.requireLogin();
+    const client::RuleApi rules(session.api());
+    const bool isJson = session.form() == OutputForm::Json;
+    const api::Protection plan = session.orStop(session.tryCall(rules.unprotect, input));
+    if (!isJson)
+        printProtectionPlan(plan);
+    if (!isJson && !input.environment && !plan.environment.isEmpty())
+        print(u"To delete the environment too, pass --environment."_s);
+    // At a terminal, the answer accepts the effect that the person has read.
+    const bool asks = asksAboutPlan(session, given);
+    const bool isPossible = asks || printObjections(plan);
+    if (!isPossible || given.has(u"--dry-run"_s))
+        return endWithPlan(session, plan, isPossible);
+    if (asks)
+        confirmPlan();
+    input.folder = plan.folder;
+    input.weaken = input.weaken || !plan.objections.empty();
+    input.dryRun = false;
+    const api::Protection saved = session.orStop(session.tryCall(rules.unprotect, input));
+    if (isJson)
+        return session.showObject(saved.source, {});
+    // Somebody may have edited an object while the person read the plan.
+    for (const QString &note : saved.notes) {
+        if (!plan.notes.contains(note))
+            print(harmless(note));
+    }
+    print(harmless(u"Saved. %1"_s.arg(saved.text)));
     return exit_codes::done;
 }
 
@@ -126,12 +185,29 @@ std::vector<Command> protectCommands()
                  u"environment, a role with its grants, a workflow and a policy, all or none. It "
                  u"shows the effect first. Write the folder like the name of a secret, such as "
                  u"shop/prod/ or eu:shop/prod/. A folder stays in its mount, but eu: alone covers "
-                 u"every mount of that store.\n\nRun it again to replace the people and the "
+                 u"every mount of that store. With --production and no approvers, the folder "
+                 u"joins your rule for production instead.\n\nRun it again to replace the people "
+                 u"and the "
                  u"number. The exit code is 6 if it needs --weaken or --anyway, or would overwrite "
                  u"something that was made by hand."_s,
          .examples =
              {u"sbctl protect shop/prod/ --approver-group leads --approvals 2 --production"_s},
-         .run = protectFolder}};
+         .run = protectFolder},
+        {.words = {u"unprotect"_s},
+         .positionals = {u"folder"_s},
+         .options = {{u"--environment"_s,
+                      {},
+                      u"Also delete the environment that was made for it"_s},
+                     {u"--weaken"_s, {}, u"Accept weaker rules, in a script or with --yes"_s},
+                     {u"--dry-run"_s, {}, u"Show the changes and their effect, and save nothing"_s},
+                     {u"--yes"_s, {}, u"Save without the question at a terminal"_s}},
+         .help = u"Take the protection of a folder back\n\nThis deletes the policy, workflow, "
+                 u"role and grants that “sbctl protect” has made. It keeps and names what was "
+                 u"changed by hand, and what something else uses. It shows the effect first.\n\n"
+                 u"The exit code is 6 if it needs --weaken, if a request still needs the role, or "
+                 u"if the policy or the environment must stay."_s,
+         .examples = {u"sbctl unprotect shop/prod/"_s},
+         .run = unprotectFolder}};
 }
 
 } // namespace sb::cli

@@ -121,6 +121,7 @@ const std::vector<CommandSection> &commandSections()
           {u"scim-token"_s, u"Manage the tokens of identity providers that manage users"_s}}},
         {u"Approval rules"_s,
          {{u"protect"_s},
+          {u"unprotect"_s},
           {u"coverage"_s},
           {u"policy"_s, u"Choose the workflow for each kind of request"_s},
           {u"workflow"_s, u"Define who approves requests, and how long they are valid"_s},

@@ -77,10 +77,25 @@ QJsonObject listedSecretForPeople(QJsonObject told)
     return told;
 }
 
+void printWatchNote(const QJsonValue &answer)
+{
+    if (const QString note = answer[u"watch_note"].toString(); !note.isEmpty())
+        printNote(harmless(note));
+}
+
+void printWhatIsNotWatched(Session &session)
+{
+    session.requireLogin();
+    if (const QString path = contract::pathOf(routes::secretsSummary); session.hasFeature(path))
+        printWatchNote(session.get(path).value);
+}
+
 /// People first read what needs somebody, and get the most overdue secret first.
 Command withWorkOnTop(Command list)
 {
     list.run = [run = list.run, filters = list.options](Session &session, Invocation given) {
+        if (given.has(u"--changed-outside"_s))
+            printWhatIsNotWatched(session);
         if (isForPrograms(session))
             return run(session, given);
         session.requireLogin();
@@ -157,6 +172,8 @@ int secretHistory(Session &session, const Invocation &given)
     const int shown = showHistory(session, page.value);
     if (const QString note = secret[u"history_note"].toString(); !note.isEmpty())
         printNote(harmless(note));
+    if (given.value(u"--type"_s) != "read"_L1)
+        printWatchNote(secret);
     printHowToContinue(page);
     return shown;
 }

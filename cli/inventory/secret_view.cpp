@@ -236,6 +236,8 @@ int showSecret(Session &session, const QString &id)
         printNote(harmless(api::withLocalTimes(secret.keysText)));
     if (!secret.historyNote.isEmpty())
         printNote(harmless(secret.historyNote));
+    if (terminalWidth() && !secret.watchNote.isEmpty())
+        printNote(harmless(secret.watchNote));
     if (!history.nextCursor.isEmpty())
         printNote(u"There are older entries: sbctl secret history "_s + ownId);
     return shown;

@@ -82,6 +82,8 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"project.looks_alike", u"The name of the project {it} looks like an older one"},
     {u"project.update", u"edited|edit the project {it}"},
     {u"protection.apply", u"applied|apply a configuration"},
+    {u"protection.remove", u"removed|remove the protection of the folder {folder:folder}"},
+    {u"protection.remove", u"removed|remove the protection of a folder"},
     {u"protection.set", u"protected|protect the folder {folder:folder}"},
     {u"protection.set", u"protected|protect a whole store"},
     {u"protection.weaken", u"weakened|weaken the rules for {#weaker_secrets:secret}",

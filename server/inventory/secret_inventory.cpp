@@ -6,6 +6,7 @@
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/projects/environment_repository.h"
+#include "server/projects/project_rules.h"
 #include "server/projects/secret_name_repository.h"
 #include "shared/core/clock.h"
 #include "shared/model/permission.h"
@@ -136,12 +137,14 @@ Result<api::DiscoveredSecret> SecretInventory::get(const domain::CallContext &ca
 api::SecretsSummary SecretInventory::summary(const domain::CallContext &call) const
 {
     const storage::SecretViewer viewer = secretViewerOf(call.actor);
-    api::SecretsSummary counted = m_unitOfWork.read([&](Transaction &tx) {
-        return storage::secrets::summarise(tx, withTodaysNames(tx, viewer),
-                                           core::SystemClock().now());
+    return m_unitOfWork.read([&](Transaction &tx) {
+        api::SecretsSummary counted =
+            storage::secrets::summarise(tx, withTodaysNames(tx, viewer), core::SystemClock().now());
+        counted.text = domain::alarmsText(counted);
+        counted.watchNote = domain::unwatchedText(
+            storage::environments::findUnwatched(tx, domain::scopesOf(call.actor)));
+        return counted;
     });
-    counted.text = domain::alarmsText(counted);
-    return counted;
 }
 
 void SecretInventory::describe(Transaction &tx, std::vector<storage::ListedSecret> &secrets) const

@@ -91,6 +91,15 @@ QStringList siblingsOf(Transaction &tx, const domain::Caller &caller, const Plac
     return ids;
 }
 
+QString watchNoteOf(Transaction &tx, const SecretDetails &secret)
+{
+    if (!secret.projectId || !secret.environment)
+        return domain::unwatchedText(QString());
+    if (storage::environments::noticesOutsideChanges(tx, *secret.projectId, *secret.environment))
+        return {};
+    return domain::unwatchedText(u"%1/%2"_s.arg(secret.projectName, *secret.environment));
+}
+
 Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, const QUuid &id)
 {
     const auto secret = findListableSecret(tx, caller, id);
@@ -131,6 +140,7 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
                                        .isChangedOutside = details.changedOutsideAt.has_value()},
                                       now);
     details.siblings = siblingsOf(tx, caller, *secret);
+    details.watchNote = watchNoteOf(tx, details);
     details.historyNote = historyNoteFor(caller, storage::reports::archivedBefore(tx));
 
     const auto [policies, workflows] = storage::workflows::listWithPoliciesFor(tx, place);

@@ -147,6 +147,7 @@ QJsonObject objectSchemas()
         {u"ProjectStatusEdit"_s, changeSchema<api::Project>()},
         {u"Protection"_s, answerSchema<api::Protection>()},
         {u"ProtectionInput"_s, creationSchema<api::ProtectionInput>()},
+        {u"ProtectionRemoval"_s, creationSchema<api::ProtectionRemoval>()},
         {u"Quorum"_s, answerSchema<api::Quorum>()},
         {u"RequestDraft"_s, creationSchema<api::PlacedDraft>()},
         {u"RequestHistory"_s, answerSchema<api::RequestHistory>()},

@@ -30,6 +30,12 @@ const QString selectEnvironment = u"SELECT "_s + columnsOf<Environment>(u"e"_s) 
            w.max_age_seconds, w.outside_changes, w.notification_channels
     FROM environments e LEFT JOIN environment_watches w ON w.environment_id = e.id )"_s;
 
+/// The rule of domain::maySeeEnvironment.
+const QString isEnvironmentVisible = uR"(
+        EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
+                WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
+                  AND coalesce(held.scope ->> 'environment', e.name) = e.name))"_s;
+
 const QString raiseRevision = u"UPDATE environments SET revision = revision + 1 WHERE id = ?"_s;
 
 Environment environmentFrom(const Row &row)
@@ -160,16 +166,11 @@ domain::KeyPage<Environment> environments::page(Transaction &tx,
                                                 const std::optional<QUuid> &projectId,
                                                 const domain::KeyPageRequest &page)
 {
-    // The rule of domain::maySeeEnvironment.
-    static const QString isVisible = uR"(
-        EXISTS (SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
-                WHERE coalesce(held.scope ->> 'project_id', e.project_id::text) = e.project_id::text
-                  AND coalesce(held.scope ->> 'environment', e.name) = e.name))"_s;
     static const QString pageOfEnvironments =
         selectEnvironment + u"WHERE %1 ORDER BY e.project_id, e.name LIMIT ?"_s;
 
     Conditions wanted;
-    wanted.add(isVisible, {scopesText(scopes)});
+    wanted.add(isEnvironmentVisible, {scopesText(scopes)});
     wanted.addIfSet(u"e.project_id = ?"_s, projectId);
     if (page.after)
         wanted.add(u"(e.project_id, e.name) > (?::uuid, ?::text)"_s,
@@ -205,19 +206,51 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
     tx.execute(changeType, {api::toWord(type), id});
 }
 
-std::vector<std::pair<QString, domain::WatchGap>> environments::listWatchGaps(Transaction &tx)
+std::vector<std::pair<QString, domain::WatchGap>>
+environments::listWatchGaps(Transaction &tx, domain::WatchOrigin origin)
 {
+    // Without such a watch, the EXISTS spares the search for the gaps of all others.
     static const QString listGaps = uR"(
         SELECT * FROM (
             SELECT g.*, p.name || '/' || e.name AS name,
                    row_number() OVER (PARTITION BY e.id ORDER BY g.kind, g.provider_type, g.cluster_name, g.kv_mount, g.place) AS nth
-            FROM watch_gaps g JOIN environments e ON e.id = g.environment_id JOIN projects p ON p.id = e.project_id) AS gaps
-        WHERE nth <= 100 ORDER BY name, nth)"_s;
+            FROM watch_gaps g JOIN environments e ON e.id = g.environment_id JOIN projects p ON p.id = e.project_id
+            WHERE (SELECT is_by_protect = :by_protect FROM environment_watches WHERE environment_id = e.id)) AS gaps
+        WHERE nth <= 100 AND EXISTS (SELECT FROM environment_watches WHERE is_by_protect = :by_protect)
+        ORDER BY name, nth)"_s;
 
     std::vector<std::pair<QString, domain::WatchGap>> gaps;
-    for (const Row &row : tx.query(listGaps))
+    for (const Row &row :
+         tx.query(listGaps, {{"by_protect", origin == domain::WatchOrigin::Protect}}))
         gaps.emplace_back(row.text("name"_L1), objectFrom<domain::WatchGap>(row));
     return gaps;
+}
+
+domain::UnwatchedEnvironments environments::findUnwatched(Transaction &tx,
+                                                          const std::vector<domain::Scope> &scopes)
+{
+    static const QString listUnwatched = uR"(
+        SELECT p.name || '/' || e.name AS name, count(*) OVER () AS total
+        FROM environments e JOIN projects p ON p.id = e.project_id LEFT JOIN environment_watches w ON w.environment_id = e.id
+        WHERE p.status = 'active' AND w.outside_changes IS NOT TRUE AND %1
+        ORDER BY e.type <> 'prod', 1 LIMIT 3)"_s.arg(isEnvironmentVisible);
+
+    domain::UnwatchedEnvironments unwatched;
+    for (const Row &row : tx.query(listUnwatched, {scopesText(scopes)})) {
+        unwatched.firstNames.append(row.text("name"_L1));
+        unwatched.count = row.integer("total"_L1);
+    }
+    return unwatched;
+}
+
+bool environments::noticesOutsideChanges(Transaction &tx, const QUuid &projectId,
+                                         const QString &name)
+{
+    static const QString findWatch = uR"(
+        SELECT FROM environments e JOIN environment_watches w ON w.environment_id = e.id
+        WHERE e.project_id = ? AND e.name = ? AND w.outside_changes)"_s;
+
+    return tx.queryRow(findWatch, {projectId, name}).has_value();
 }
 
 void environments::setWatch(Transaction &tx, const QUuid &id,
@@ -230,7 +263,7 @@ void environments::setWatch(Transaction &tx, const QUuid &id,
         VALUES (?, ?, ?, ?::jsonb)
         ON CONFLICT (environment_id) DO UPDATE
         SET max_age_seconds = excluded.max_age_seconds, outside_changes = excluded.outside_changes,
-            notification_channels = excluded.notification_channels)"_s;
+            notification_channels = excluded.notification_channels, is_by_protect = false)"_s;
 
     tx.execute(raiseRevision, {id});
     if (watch)

@@ -47,8 +47,15 @@ namespace environments {
 void setType(Transaction &tx, const QUuid &id, api::EnvironmentType type);
 /// Increases the revision.
 void setWatch(Transaction &tx, const QUuid &id, const std::optional<api::WatchRule> &watch);
-/// Lists up to 100 gaps of each watched environment, with its name as `project/environment`.
-[[nodiscard]] std::vector<std::pair<QString, domain::WatchGap>> listWatchGaps(Transaction &tx);
+/// Lists up to 100 gaps of each environment with such a watch, with its name as
+/// `project/environment`.
+[[nodiscard]] std::vector<std::pair<QString, domain::WatchGap>>
+listWatchGaps(Transaction &tx, domain::WatchOrigin origin);
+/// Counts only the environments of active projects that these scopes may see.
+[[nodiscard]] domain::UnwatchedEnvironments findUnwatched(Transaction &tx,
+                                                          const std::vector<domain::Scope> &scopes);
+[[nodiscard]] bool noticesOutsideChanges(Transaction &tx, const QUuid &projectId,
+                                         const QString &name);
 /// Also deletes its targets and its watch.
 void remove(Transaction &tx, const QUuid &id);
 /// Serializes changes of targets until the transaction ends.

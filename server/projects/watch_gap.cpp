@@ -6,6 +6,13 @@ namespace sb::domain {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr QStringView howToWatch = u"To switch that on, edit the environment's watch: “sbctl "
+                                   u"environment set-watch NAME --outside-changes”.";
+
+} // namespace
+
 QString gapPlaceText(const WatchGap &gap, const api::SecretNames &names)
 {
     if (gap.providerType.isEmpty())
@@ -32,6 +39,27 @@ QString gapCauseText(const WatchGap &gap)
                ? cause
                : QString(cause +
                          u" Other mounts than the default need SB_DISCOVER_TARGETS_JSON."_s);
+}
+
+QString unwatchedText(const UnwatchedEnvironments &unwatched)
+{
+    if (unwatched.count == 0)
+        return unwatchedText(QString());
+    QStringList names;
+    for (const QString &name : unwatched.firstNames)
+        names.append(core::quoted(name));
+    if (unwatched.count > names.size())
+        names.append(u"%1 more"_s.arg(unwatched.count - names.size()));
+    return u"Changes outside are not noticed in %1, nor for secrets without an environment. %2"_s
+        .arg(core::enumeration(names), howToWatch);
+}
+
+QString unwatchedText(const QString &environment)
+{
+    if (environment.isEmpty())
+        return u"Changes outside are not noticed for secrets without an environment. To switch that on, protect their folder."_s;
+    return u"Changes outside are not noticed in %1. %2"_s.arg(core::quoted(environment),
+                                                              howToWatch);
 }
 
 } // namespace sb::domain

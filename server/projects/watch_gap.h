@@ -8,6 +8,9 @@
 
 namespace sb::domain {
 
+/// `Protect`: protecting a folder has set the watch, and nobody has edited it since.
+enum class WatchOrigin { ByHand, Protect };
+
 /// A row of the view watch_gaps.
 struct WatchGap
 {
@@ -37,5 +40,18 @@ struct WatchGap
 [[nodiscard]] QString gapPlaceText(const WatchGap &gap, const api::SecretNames &names);
 /// Returns sentences that say why nothing is seen there, and what to do.
 [[nodiscard]] QString gapCauseText(const WatchGap &gap);
+
+/// Those in which changes outside are not noticed.
+struct UnwatchedEnvironments
+{
+    /// As `project/environment`, production first.
+    QStringList firstNames = {};
+    qint64 count = 0;
+};
+
+/// Returns sentences that say where changes outside are not noticed, and how to switch that on.
+[[nodiscard]] QString unwatchedText(const UnwatchedEnvironments &unwatched);
+/// The same for one environment, as `project/environment`. Empty: for secrets without one.
+[[nodiscard]] QString unwatchedText(const QString &environment);
 
 } // namespace sb::domain

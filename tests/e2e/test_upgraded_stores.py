@@ -269,6 +269,29 @@ class Version5(Shapes, DatabaseTest):
                      VALUES ('{agent}', '{store}', '{name}', '{name}', {bool(name)})""")
 
 
+class ProtectedFolder(DatabaseTest):
+    def test_the_protection_of_each_release_is_taken_back(self):
+        for version in ("0.5.0", "0.6.0", "0.7.0"):
+            self.database = self.create_database(f"protected_{version.replace('.', '_')}")
+            self.sql(released_file(f"{version}.sql"))
+            is_edited = version == "0.6.0"
+            self.sql(f"UPDATE environments SET type = 'prod', revision = revision + 1 WHERE {is_edited}")
+            self.move_times("now() - (SELECT max(occurred_at) FROM audit_events)")
+            self.migrate(NEW)
+            self.assertEqual(self.sql("SELECT count(*) FROM environment_watches"), "0")
+            port = self.start(NEW)
+            self.log_in("admin")
+            for request in self.sql("SELECT id FROM access_requests JOIN protections ON role_id = approver_role_id WHERE status = 'pending'").split():
+                self.log_in("developer")
+                self.ask(200, "developer", f"POST /requests/{request}/cancel", {})
+            body = {"folder": "eu:shop/prod/", "weaken": True}
+            if is_edited:
+                self.assertIn("by hand", self.ask(409, "admin", "POST /protections/remove", body | {"environment": True})["detail"])
+            self.ask(200, "admin", "POST /protections/remove", body | {"environment": not is_edited})
+            self.assertEqual(self.sql("SELECT count(*) FROM roles WHERE name ~ 'shop/prod'"), "0")
+            self.stop(port)
+
+
 class Merge(DatabaseTest):
     def setUp(self):
         super().setUp()

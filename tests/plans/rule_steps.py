@@ -70,6 +70,9 @@ def protection(stage):
     for first, is_dry in ((0, True), (0, False), (10, False)):
         stage.api("POST protections", {"folder": f"{team.agent.store}:{team.folder}dev/", "approvals": 2, "anyway": True, "weaken": True,
                                        "approvers": [f"crowd{first + number}@example.org" for number in range(20)], "dry_run": is_dry})
+    new = {"folder": f"{team.agent.store}:{stage.name()}/prod/", "weaken": True}
+    stage.api("POST protections", new | {"approver_groups": ["leads"], "production": True, "anyway": True})
+    stage.api("POST protections/remove", new | {"environment": True})
 
 
 @once

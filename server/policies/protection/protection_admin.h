@@ -1,5 +1,5 @@
-// Protects a folder in one step. The services of its objects make each change, with their own
-// checks and audit events.
+// Protects a folder in one step, or takes that back. The services of its objects make each change,
+// with their own checks and audit events.
 #pragma once
 
 #include "server/identity/oidc/group_role_admin.h"
@@ -27,6 +27,9 @@ struct ProtectionParts
     const PolicyAdmin &policies;
 };
 
+/// The routes of the single objects ask for these permissions. Their services check the scopes.
+[[nodiscard]] core::Result<void> checkMayProtect(const domain::Caller &caller);
+
 class ProtectionAdmin
 {
 public:
@@ -37,8 +40,17 @@ public:
     /// were made or changed by hand, and outside a dry run for an objection that is not accepted.
     [[nodiscard]] core::Result<api::Protection> protect(const domain::CallContext &call,
                                                         const api::ProtectionInput &input) const;
+    /// Deletes what `protect` has made, unless it was changed by hand or something else uses it.
+    /// Returns NotFound without a protection. Returns Conflict if the policy or the wanted
+    /// environment must stay, while a request needs the role, and for objections as above.
+    [[nodiscard]] core::Result<api::Protection>
+    unprotect(const domain::CallContext &call, const api::ProtectionRemoval &input) const;
 
 private:
+    [[nodiscard]] core::Result<api::Protection>
+    saveOrTry(const domain::CallContext &call, bool isDryRun,
+              const std::function<core::Result<api::Protection>()> &attempt) const;
+
     ProtectionParts m_parts;
 };
 

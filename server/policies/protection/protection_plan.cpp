@@ -2,7 +2,6 @@
 
 #include "server/platform/common/location.h"
 #include "server/platform/common/selector_keys.h"
-#include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/coverage_rows.h"
 #include "server/policies/coverage/path_checks.h"
 #include "server/policies/coverage/path_spelling.h"
@@ -285,6 +284,17 @@ QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
                            : u", except where the rule %1 decides"_s.arg(core::alternatives(names));
 }
 
+QString needsOfFolder(const ProtectedFolder &folder, const std::vector<FolderDecider> &deciders)
+{
+    const auto needs = [&](std::size_t at) {
+        const api::Workflow *workflow = deciders.at(at).choice.workflow;
+        return workflow ? api::needsText(*workflow) : u"a workflow"_s;
+    };
+    return needs(0) == needs(1)
+               ? u"Changes and reads in %1 need %2"_s.arg(folder.name, needs(0))
+               : u"Changes in %1 need %2, and reads need %3"_s.arg(folder.name, needs(0), needs(1));
+}
+
 struct RivalPolicies
 {
     std::vector<const api::Policy *> outranked = {};
@@ -293,7 +303,8 @@ struct RivalPolicies
 };
 
 /// `own` is the workflow of the folder.
-QString keptPartNote(const api::Policy &policy, const RuleSet &rules, const api::Workflow &own)
+void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Workflow &own,
+                  PolicyRank &rank)
 {
     const api::Workflow &kept =
         *std::ranges::find(rules.workflows, policy.workflowId, &api::Workflow::id);
@@ -302,12 +313,14 @@ QString keptPartNote(const api::Policy &policy, const RuleSet &rules, const api:
         core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
         api::needsText(kept));
     // Reads have all the requirements of changes.
-    if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
+    if (api::approvalsNeeded(kept) < api::approvalsNeeded(own)) {
         note +=
             u" These are FEWER approvals than in the rest. The rule stays because the "
             "folder's workflow %1. To protect that part, too, give the rule a workflow "
             "with more approvals."_s.arg(core::enumeration(lossesOf(kept, own, RequestType::Read)));
-    return note;
+        rank.warnings.append(note);
+    }
+    rank.notes.append(note);
 }
 
 RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
@@ -378,6 +391,31 @@ bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector)
     selector.erase(clusterKey);
     return selector == wanted &&
            (store.isEmpty() ? folder.wasNameless : folder.store.names.contains(store));
+}
+
+bool isForPartOf(const ProtectedFolder &folder, api::Selector selector)
+{
+    const QString &path = folder.target.secretRefPrefix;
+    if (!ruleIn(selector, refPrefixKey).startsWith(path))
+        return false;
+    selector.erase(refPrefixKey);
+    if (!path.isEmpty())
+        selector.emplace(refPrefixKey, path);
+    if (folder.hasAllMounts)
+        selector.erase(mountKey);
+    return isSelectorOf(folder, std::move(selector));
+}
+
+QUuid environmentWithTarget(const ProtectedFolder &folder, const RuleSet &rules)
+{
+    for (const api::Environment &environment : rules.environments) {
+        for (const api::EnvironmentTarget &target : environment.targets) {
+            if (target.secretRefPrefix == folder.target.secretRefPrefix &&
+                isSelectorOf(folder, placeScopeOf(target)))
+                return environment.id;
+        }
+    }
+    return {};
 }
 
 bool isForOneMountOf(const ProtectedFolder &folder, const api::Policy &policy)
@@ -492,7 +530,7 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                 u"The rule %1 does not decide in this folder."_s.arg(core::quoted(policy->name)));
     }
     for (const api::Policy *kept : rivals.kept) {
-        rank.notes.append(keptPartNote(*kept, rules, workflow));
+        noteKeptPart(*kept, rules, workflow, rank);
         // Of two equal priorities, the older policy wins.
         const bool isOlder = !own || kept->createdAt < own->createdAt;
         rank.priority = std::min(rank.priority, kept->priority - (isOlder ? 0 : 1));
@@ -542,14 +580,7 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
 QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
 {
     const auto deciders = decidersIn(folder, rules);
-    const auto needs = [&](std::size_t at) {
-        const api::Workflow *workflow = deciders.at(at).choice.workflow;
-        return workflow ? api::needsText(*workflow) : u"a workflow"_s;
-    };
-    QString text =
-        needs(0) == needs(1)
-            ? u"Changes and reads in %1 need %2"_s.arg(folder.name, needs(0))
-            : u"Changes in %1 need %2, and reads need %3"_s.arg(folder.name, needs(0), needs(1));
+    QString text = needsOfFolder(folder, deciders);
     if (folder.hasAllMounts)
         return text + u". This holds in every mount%1."_s.arg(exceptionsAmong(deciders));
     text += exceptionsAmong(deciders) + u'.';
@@ -558,37 +589,86 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
     return text;
 }
 
-std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
-                                         const ProtectedFolder &folder, const api::Effect &effect,
-                                         int approvers)
+QString needsSummary(const ProtectedFolder &folder, RuleSet rules, const QUuid &roleId,
+                     QStringList approvers)
 {
-    using api::ObjectionCode;
+    constexpr qsizetype maxNamed = 5;
+    approvers.removeDuplicates();
+    if (const qsizetype more = approvers.size() - maxNamed; more > 0)
+        approvers = approvers.first(maxNamed) << u"%1 more"_s.arg(more);
+    for (api::Workflow &workflow : rules.workflows) {
+        if (workflow.approverRoleId == roleId)
+            workflow.approverRoleName += u" (%1)"_s.arg(core::enumeration(approvers));
+    }
+    const auto deciders = decidersIn(folder, rules);
+    return needsOfFolder(folder, deciders) + exceptionsAmong(deciders) + u'.';
+}
+
+bool isForProduction(const api::Policy &policy)
+{
+    return policy.enabled &&
+           ruleIn(policy.selector, environmentTypeKey) == api::toWord(api::EnvironmentType::Prod);
+}
+
+std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder, const RuleSet &placed)
+{
+    std::vector<PolicyChoice> choices;
+    for (const FolderDecider &decider : decidersIn(folder, placed)) {
+        const PolicyChoice &choice = decider.choice;
+        if (!decider.isForWholeFolder)
+            continue;
+        if (!choice.policy || !choice.workflow || !isForProduction(*choice.policy))
+            return {};
+        if (choices.empty() || choices.back().policy != choice.policy)
+            choices.push_back(choice);
+    }
+    return choices;
+}
+
+std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
+{
     std::vector<api::Objection> objections;
-    const auto add = [&](ObjectionCode code, const QString &text) {
-        const bool weakens = code == ObjectionCode::Weaker || code == ObjectionCode::TakesSecrets;
-        // The server knows the members of a group only once they log in.
-        const bool isWarning =
-            code == ObjectionCode::TooFewApprovers && !input.approverGroups.isEmpty();
-        objections.push_back({.code = code,
-                              .needs = weakens ? u"weaken"_s : u"anyway"_s,
-                              .isAccepted = isWarning || (weakens ? input.weaken : input.anyway),
-                              .text = text});
+    const auto add = [&](api::ObjectionCode code, const QString &text) {
+        objections.push_back(
+            {.code = code, .needs = u"weaken"_s, .isAccepted = weaken, .text = text});
     };
     if (effect.isWeaker)
-        add(ObjectionCode::Weaker, u"Some requests get weaker rules, or other approvers."_s);
+        add(api::ObjectionCode::Weaker, u"Some requests get weaker rules, or other approvers."_s);
     if (effect.takesFromEnvironment)
-        add(ObjectionCode::TakesSecrets,
+        add(api::ObjectionCode::TakesSecrets,
             u"The folder leaves its environment, and so the grants and the watch for that."_s);
-    if (folder.check.secrets == 0)
-        add(ObjectionCode::CoversNothing, folder.check.text);
-    if (approvers < input.approvals)
-        add(ObjectionCode::TooFewApprovers,
-            u"Requests need %1, but the folder has %2.%3"_s.arg(
-                countText(input.approvals, u"approval"_s), countText(approvers, u"approver"_s),
-                input.approverGroups.isEmpty()
-                    ? QString()
-                    : u" The members of a group count once the server knows them."_s));
     return objections;
+}
+
+std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
+                                         const ProtectedFolder &folder, const api::Effect &effect,
+                                         const QString &shortage)
+{
+    std::vector<api::Objection> objections = objectionsTo(effect, input.weaken);
+    if (folder.check.secrets == 0)
+        objections.push_back({.code = api::ObjectionCode::CoversNothing,
+                              .needs = u"anyway"_s,
+                              .isAccepted = input.anyway,
+                              .text = folder.check.text});
+    // The server knows the members of a group only once they log in.
+    if (!shortage.isEmpty())
+        objections.push_back({.code = api::ObjectionCode::TooFewApprovers,
+                              .needs = u"anyway"_s,
+                              .isAccepted = input.anyway || !input.approverGroups.isEmpty(),
+                              .text = shortage});
+    return objections;
+}
+
+Result<void> checkAccepted(const std::vector<api::Objection> &objections)
+{
+    QStringList refusals;
+    for (const api::Objection &objection : objections) {
+        if (!objection.isAccepted)
+            refusals.append(u"%1 To accept that, set “%2”."_s.arg(objection.text, objection.needs));
+    }
+    if (!refusals.isEmpty())
+        return failure(ErrorCode::Conflict, refusals.join(u' '));
+    return {};
 }
 
 } // namespace sb::domain

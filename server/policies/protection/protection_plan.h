@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/policies/coverage/rule_set.h"
+#include "server/policies/policy_resolution.h"
 #include "shared/api/protection.h"
 
 namespace sb::domain {
@@ -33,6 +34,11 @@ struct ProtectedFolder
 
 /// Whether the selector is the folder's, under any name that its store has had.
 [[nodiscard]] bool isSelectorOf(const ProtectedFolder &folder, api::Selector selector);
+/// The same for the folder or a folder inside it.
+[[nodiscard]] bool isForPartOf(const ProtectedFolder &folder, api::Selector selector);
+
+/// Returns the environment that has this very folder as a target. Null if there is none.
+[[nodiscard]] QUuid environmentWithTarget(const ProtectedFolder &folder, const RuleSet &rules);
 
 /// Whether the policy has the default mount of a store that shall now be protected as a whole.
 /// Version 0.5.0 saved such a policy for the same name.
@@ -75,6 +81,8 @@ struct PolicyRank
     int priority = 0;
     /// Sentences about the policies that stay in force, and those that are replaced.
     QStringList notes = {};
+    /// Those of them about a part that keeps fewer approvals.
+    QStringList warnings = {};
 };
 
 /// Returns a priority above all policies that decide in the folder, but below those for a part
@@ -94,9 +102,25 @@ struct PolicyRank
 /// Says what requests in the folder need, and in which mounts.
 [[nodiscard]] QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules);
 
-/// `approvers` is the number of people who have the folder's role.
+/// The same without the mounts. `approvers` follow the name of the role.
+[[nodiscard]] QString needsSummary(const ProtectedFolder &folder, RuleSet rules,
+                                   const QUuid &roleId, QStringList approvers);
+
+[[nodiscard]] bool isForProduction(const api::Policy &policy);
+
+/// Returns the rules for production that decide the folder's changes and its reads. Empty if
+/// another rule decides either. They point into `placed`.
+[[nodiscard]] std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder,
+                                                          const RuleSet &placed);
+
+/// `shortage` says why too few people can approve. It is empty if there are enough.
 [[nodiscard]] std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
                                                        const ProtectedFolder &folder,
-                                                       const api::Effect &effect, int approvers);
+                                                       const api::Effect &effect,
+                                                       const QString &shortage);
+/// Returns only those that `weaken` accepts.
+[[nodiscard]] std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken);
+/// Fails with Conflict unless all are accepted.
+[[nodiscard]] core::Result<void> checkAccepted(const std::vector<api::Objection> &objections);
 
 } // namespace sb::domain

@@ -54,4 +54,52 @@ std::vector<domain::FolderGrant> protections::listGrants(Transaction &tx, const 
     return grants;
 }
 
+QList<QUuid> protections::listOwnEnvironments(Transaction &tx)
+{
+    static const QString listOwn = uR"(
+        SELECT e.id FROM made_environments m JOIN environments e ON e.id = m.environment_id AND e.revision = m.revision
+        FOR SHARE OF e)"_s;
+
+    QList<QUuid> ids;
+    for (const Row &row : tx.query(listOwn))
+        ids.append(row.uuid("id"_L1));
+    return ids;
+}
+
+void protections::putOwnEnvironment(Transaction &tx, const QUuid &id)
+{
+    static const QString putOwn = uR"(
+        WITH marked AS (UPDATE environment_watches SET is_by_protect = true WHERE environment_id = :id)
+        INSERT INTO made_environments (environment_id, revision) SELECT id, revision FROM environments WHERE id = :id
+        ON CONFLICT (environment_id) DO UPDATE SET revision = EXCLUDED.revision)"_s;
+
+    tx.execute(putOwn, {{"id", id}});
+}
+
+std::optional<protections::EnvironmentUser>
+protections::findUserOf(Transaction &tx, const QUuid &environmentId,
+                        const QStringList &ignoredGrantIds)
+{
+    static const QString findUser = uR"(
+        SELECT u.kind, u.name FROM environments e JOIN (
+            SELECT 'the rule' AS kind, name, selector AS scope FROM policy_rules
+            UNION ALL
+            SELECT 'a grant of the role', r.name, g.scope
+            FROM (SELECT id, role_id, scope FROM held_roles WHERE NOT from_group UNION ALL SELECT id, role_id, scope FROM group_roles) AS g
+            JOIN roles r ON r.id = g.role_id WHERE g.id::text <> ALL (string_to_array(?, ','))
+            UNION ALL
+            SELECT 'the GitOps mapping of', application_name, jsonb_build_object('project_id', project_id, 'environment', environment)
+            FROM gitops_app_mappings WHERE deleted_at IS NULL) AS u
+        ON u.scope ->> 'project_id' = e.project_id::text AND coalesce(u.scope ->> 'environment', e.name) = e.name
+        WHERE e.id = :id
+        UNION ALL
+        SELECT 'the Argo CD server', name FROM argocd_endpoints WHERE environment_id = :id AND deleted_at IS NULL
+        ORDER BY 1, 2 LIMIT 1)"_s;
+
+    const auto row = tx.queryRow(findUser, {ignoredGrantIds.join(u','), {"id", environmentId}});
+    if (!row)
+        return std::nullopt;
+    return EnvironmentUser{.kind = row->text("kind"_L1), .name = row->text("name"_L1)};
+}
+
 } // namespace sb::storage

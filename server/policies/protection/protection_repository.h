@@ -1,4 +1,5 @@
-// Table protections: which objects the one step for a folder has made. No request depends on it.
+// Tables protections and made_environments: which objects the one step for a folder has made. No
+// request depends on it.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -33,6 +34,24 @@ namespace protections {
 void put(Transaction &tx, const MadeObjects &made);
 /// Whoever has made them. A group counts once, without its members.
 [[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);
+/// Counts the enabled people whom the server knows in a group of the identity provider.
+
+/// Returns the environments that were made for folders, and that nobody has changed by hand. Edits
+/// of them then wait for the transaction.
+[[nodiscard]] QList<QUuid> listOwnEnvironments(Transaction &tx);
+/// Records the environment as it is now, with its watch, as such an environment.
+void putOwnEnvironment(Transaction &tx, const QUuid &id);
+
+struct EnvironmentUser
+{
+    /// Such as `the rule`.
+    QString kind = {};
+    QString name = {};
+};
+
+/// Returns something that names the environment or its whole project, other than these grants.
+[[nodiscard]] std::optional<EnvironmentUser> findUserOf(Transaction &tx, const QUuid &environmentId,
+                                                        const QStringList &ignoredGrantIds);
 
 } // namespace protections
 

@@ -13,6 +13,12 @@ void addProtectionRoutes(Routes &routes, const services::ProtectionAdmin &protec
                     const auto input = newObjectFrom<api::ProtectionInput>(request);
                     return respondWith(orRefuse(protections.protect(request.call, input)));
                 });
+    routes.post(paths::protectionsRemove,
+                {.auth = AuthClass::Session, .permission = permissions::policyEdit},
+                [&](const Request &request) {
+                    const auto input = newObjectFrom<api::ProtectionRemoval>(request);
+                    return respondWith(orRefuse(protections.unprotect(request.call, input)));
+                });
 }
 
 } // namespace sb::handlers

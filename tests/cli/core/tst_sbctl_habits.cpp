@@ -84,6 +84,7 @@ const std::vector<Use> pathUses{
     {Kind::Path, "--secret PATH", "value enter", "CHANGE --secret @", "No such value"},
     {Kind::Prefix, "<folder>", "protect", "@ --approver approver@secret-broker.dev --dry-run",
      "policy “crm/prod”"},
+    {Kind::Prefix, "<folder>", "unprotect", "@", "“crm/prod/” has no protection"},
     {Kind::Prefix, "--prefix TEXT", "secrets,secret list", "--prefix @"},
     {Kind::Prefix, "--prefix TEXT", "mapping add", "main crm --prefix @"},
     {Kind::Prefix, "--scope TEXT", "job discover", "vault --store eu --scope @"},

@@ -141,6 +141,7 @@ const std::map<QByteArray, QString> &gates()
         {"PUT /api/v1/workflows/{id}", u"workflow.edit"_s},
         {"DELETE /api/v1/workflows/{id}", u"workflow.edit"_s},
         {"POST /api/v1/protections", u"policy.edit"_s},
+        {"POST /api/v1/protections/remove", u"policy.edit"_s},
         {"POST /api/v1/policies", u"policy.edit"_s},
         {"GET /api/v1/policies", u"bearer"_s},
         {"GET /api/v1/policies/{id}", u"bearer"_s},

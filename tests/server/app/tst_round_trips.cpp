@@ -101,7 +101,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/invitations", "", 5},
         {"/api/v1/jobs", "", 6},
         {"/api/v1/secrets", "", 8},
-        {"/api/v1/secrets-summary", "", 6},
+        {"/api/v1/secrets-summary", "", 7},
         {"/api/v1/secret-names?secret_name=aws-sm/eu:a", "", 5},
         {"/api/v1/audit-events", "", 7},
         {"/api/v1/audit-events/actors", "", 5},

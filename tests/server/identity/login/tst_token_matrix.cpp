@@ -34,6 +34,7 @@ const std::set<QByteArray> &sessionsOnly()
         "POST /api/v1/invitations",
         "PUT /api/v1/users/{id}/identity",
         "POST /api/v1/protections",
+        "POST /api/v1/protections/remove",
         "POST /api/v1/group-roles",
         "POST /api/v1/auth/fresh-login",
         "POST /api/v1/auth/oidc/fresh-login",

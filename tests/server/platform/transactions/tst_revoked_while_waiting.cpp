@@ -203,6 +203,7 @@ void TestRevokedWhileWaiting::addRules()
     const QString policy =
         made(u"/api/v1/policies"_s, {{u"name"_s, u"old"_s}, {u"workflow_id"_s, workflow}});
     add("POST", "/api/v1/protections");
+    add("POST", "/api/v1/protections/remove");
     const QJsonObject addProject{{u"method"_s, u"POST"_s},
                                  {u"path"_s, u"/api/v1/projects"_s},
                                  {u"body"_s, QJsonObject{{u"name"_s, u"applied"_s}}}};

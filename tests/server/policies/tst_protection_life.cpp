@@ -1,0 +1,264 @@
+// A folder joins the rule for production, is watched, and loses its protection again.
+#include "tests/server/policies/protected_shop.h"
+
+using namespace sb;
+using namespace sb::test::protection;
+using test::Reply;
+
+namespace {
+
+const QByteArray joining = R"("approvers":[],"approvals":1,"production":true)";
+const QByteArray forProduction = R"("environment_type":"prod")";
+const QByteArray withEnvironment = R"("weaken":true,"environment":true)";
+
+Reply unprotect(Shop &shop, const QByteArray &members = R"("weaken":true)",
+                const QString &folder = prod, const QString &who = u"admin"_s)
+{
+    QJsonObject body = parsed(members);
+    body.insert(u"folder"_s, folder);
+    return shop.send("POST", u"/protections/remove"_s, body, who);
+}
+
+/// Returns the numbers of the folder's policies, workflows, roles and grants.
+QString remains(const Shop &shop)
+{
+    QString counts;
+    for (const QByteArray table : {"policy_rules", "workflow_definitions", "roles"})
+        counts += QString::number(shop.count(table + " WHERE name ~ '^shop/prod'"));
+    return counts +
+           QString::number(
+               shop.count(
+                   "user_roles g JOIN roles r ON r.id = role_id WHERE r.name ~ '^shop/prod'") +
+               shop.count("group_roles"));
+}
+
+Reply setWatch(Shop &shop, const QByteArray &members)
+{
+    return shop.send("PUT",
+                     u"/environments/%1/watch"_s.arg(shop.value("SELECT id FROM environments")),
+                     parsed(members));
+}
+
+} // namespace
+
+#define VERIFY_SAYS(call, wanted, text)                                                            \
+    do {                                                                                           \
+        const Reply &said = (call);                                                                \
+        QVERIFY2(said.status == (wanted) && said.body.contains(text), said.body.constData());      \
+    } while (false)
+
+class TestProtectionLife : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void joinsOnlyIfTheRuleForProductionDecides()
+    {
+        Shop shop;
+        VERIFY_SAYS(shop.protect(joining), 422, "no rule for production");
+        shop.addRule(u"changes"_s, R"("min_approvers":2)", forProduction + R"(,"type":"patch")",
+                     50);
+        VERIFY_SAYS(shop.protect(joining), 422, "would not decide");
+        QCOMPARE(shop.count("projects"), 0);
+        shop.addRule(u"production"_s, R"("min_approvers":2)", forProduction, 100);
+        VERIFY_STATUS(shop.protect(R"("approvers":[],"production":true)"), 422);
+        VERIFY_SAYS(shop.protect(joining), 200,
+                    "To undo this, delete the environment “shop/prod”.");
+        QCOMPARE(shop.workflowOf(u"shop/prod/db"_s), u"production"_s);
+        QCOMPARE(remains(shop), u"0000"_s);
+        VERIFY_SAYS(shop.protect(joining), 200, R"("steps":[])");
+        test::PlayedAgent us(shop, test::servedVault(u"us"_s, u"kv"_s));
+        us.discover({{u"shop/prod/db"_s, 1}});
+        VERIFY_SAYS(shop.protect(joining, u"us:shop/prod/"_s), 200,
+                    "To undo this, remove the folder");
+        VERIFY_SAYS(unprotect(shop, withEnvironment, u"us:shop/prod/"_s), 409, "other targets");
+        VERIFY_STATUS(shop.protect({}, u"eu:shop/prod/"_s), 200);
+        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/"_s), 422, "approvers of its own");
+        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/pay/"_s), 422, "would not decide");
+    }
+
+    void aJoinNeedsApproversWhoReachTheFolder()
+    {
+        Shop shop;
+        const QString role =
+            shop.make(u"/roles"_s, parsed(R"("name":"sre","permissions":["secret.approve"])"));
+        shop.addRule(u"production"_s, R"("approver_role_id":")" + role.toLatin1() + '"',
+                     forProduction, 100);
+        shop.grant(shop.idOf(u"ben"_s), u"sre"_s, R"({"secret_ref_prefix":"crm/"})");
+        QCOMPARE(shop.objections(joining), QStringList{u"too_few_approvers"_s});
+        shop.grant(shop.idOf(u"eva"_s), u"sre"_s, '{' + forProduction + '}');
+        VERIFY_STATUS(shop.protect(joining), 200);
+        QVERIFY(shop.approves(u"eva"_s, shop.ask(u"shop/prod/db"_s)));
+    }
+
+    void aGroupIsToldWithItsKnownMembers()
+    {
+        Shop shop;
+        shop.sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)
+                    SELECT id, 'https://id.example.org', email, '["CRM Leads"]' FROM users WHERE email ~ '^(kim|eva)')");
+        const QByteArray known = R"("approver_groups":["CRM Leads"])";
+        QCOMPARE(shop.objections(known), QStringList());
+        VERIFY_SAYS(shop.protect(known), 200, "the group “CRM Leads” with 2 known members");
+        VERIFY_SAYS(shop.protect(R"("approver_groups":["crm leads"])"), 200,
+                    "The group “crm leads” has no known member.");
+    }
+
+    void theOppositeOfProductionDoesNotLookLikeIt()
+    {
+        Shop shop;
+        shop.eu.discover(
+            {{u"a/non-prod/db"_s, 1}, {u"a/pre_prod/db"_s, 1}, {u"canon-prod/db"_s, 1}});
+        QCOMPARE(test::eachOf(shop.read(u"/coverage"_s)[u"rows"], u"folder"_s).filter(u"prod"_s),
+                 QStringList{u"canon-prod/"_s});
+    }
+
+    void gapsOfItsWatchAreNotesUntilSomebodyEditsIt()
+    {
+        Shop shop;
+        const auto findings = [&] {
+            return test::eachOf(shop.read(u"/policies/lint"_s), u"detail"_s);
+        };
+        VERIFY_STATUS(shop.protect(), 200);
+        shop.sql("DELETE FROM discoveries");
+        QCOMPARE(findings(), QStringList());
+        QCOMPARE(shop.notes().filter(u"has a gap"_s).size(), 1);
+        QCOMPARE(setWatch(shop, R"("max_age_seconds":86400)").status / 100, 2);
+        VERIFY_STATUS(shop.protect(R"("production":true)"), 200);
+        QCOMPARE(findings().filter(u"has a gap"_s).size(), 1);
+    }
+
+    void anExistingEnvironmentGetsNoWatchButANote()
+    {
+        Shop shop;
+        const auto note = [&](const QString &who) {
+            return shop.read(u"/secrets-summary"_s, who)[u"watch_note"].toString();
+        };
+        VERIFY_STATUS(shop.protect(), 200);
+        QVERIFY(!note(u"admin"_s).contains(u"shop/prod"));
+        QCOMPARE(setWatch(shop, R"("outside_changes":false)").status / 100, 2);
+        VERIFY_SAYS(shop.protect(R"("production":true)"), 200, "not noticed in “shop/prod”");
+        QCOMPARE(shop.count("environment_watches"), 0);
+        QVERIFY(note(u"admin"_s).contains(u"not noticed in “shop/prod”"));
+        QVERIFY(shop.details(shop.secretId(u"shop/prod/db"_s))
+                    .value(u"watch_note")
+                    .toString()
+                    .contains(u"--outside-changes"));
+        shop.grant(shop.idOf(u"kim"_s), u"developer"_s, R"({"environment":"dev"})");
+        QVERIFY(!note(u"kim"_s).contains(u"shop/prod"));
+    }
+
+    void takesAllBackOrNothing()
+    {
+        Shop shop;
+        VERIFY_STATUS(
+            shop.protect(
+                R"("approvers":["admin@example.org","ben@example.org"],"approver_groups":["leads"])"),
+            200);
+        shop.sql("INSERT INTO roles (name, permissions) SELECT 'editor', permissions - "
+                 "'workflow.edit' FROM roles WHERE name = 'admin'");
+        shop.addUser(u"editor"_s, {u"editor"_s});
+        const QString before = shop.objects();
+        VERIFY_STATUS(unprotect(shop, withEnvironment, prod, u"editor"_s), 403);
+        VERIFY_SAYS(unprotect(shop, R"("dry_run":true)"), 200, "2 secrets get WEAKER");
+        VERIFY_SAYS(unprotect(shop, {}), 409, "set “weaken”");
+        const QString open = shop.ask(u"shop/prod/db"_s);
+        VERIFY_SAYS(unprotect(shop), 409, "An open request");
+        QCOMPARE(shop.objects(), before);
+        VERIFY_STATUS(shop.send("POST", u"/requests/%1/cancel"_s.arg(open), {}, u"developer"_s),
+                      200);
+        VERIFY_STATUS(unprotect(shop, withEnvironment), 200);
+        QCOMPARE(remains(shop), u"0000"_s);
+        QCOMPARE(shop.count("environments"), 0);
+        QCOMPARE(shop.count("audit_events WHERE action = 'protection.weaken' AND metadata ->> "
+                            "'change' = 'protection.remove'"),
+                 1);
+        VERIFY_STATUS(shop.protect(), 200);
+        VERIFY_STATUS(shop.protect({}, u"eu:"_s), 200);
+        VERIFY_STATUS(unprotect(shop, withEnvironment, u"eu:"_s), 200);
+        QCOMPARE(remains(shop), u"1112"_s);
+    }
+
+    void trustsNoNames()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        shop.sql("DELETE FROM protections");
+        VERIFY_SAYS(unprotect(shop), 404, "no protection");
+        shop.sql("DELETE FROM policy_rules WHERE name = 'shop/prod'");
+        VERIFY_SAYS(shop.protect(), 409,
+                    "The workflow “shop/prod” and the role “shop/prod approvers”");
+    }
+
+    void keepsWhatIsByHandOrInUse_data()
+    {
+        QTest::addColumn<QByteArray>("change");
+        QTest::addColumn<QByteArray>("note");
+        QTest::addColumn<QString>("left");
+        const auto row = [](const char *name, const QByteArray &change, const QByteArray &note,
+                            const QString &left) { QTest::newRow(name) << change << note << left; };
+        row("workflow", "UPDATE workflow_definitions SET revision = 9",
+            "“shop/prod” stays, because it was changed", u"0110"_s);
+        row("role", "UPDATE roles SET revision = 9", "approvers” stays, because it was changed",
+            u"0010"_s);
+        row("end",
+            "UPDATE user_roles SET ends_at = '2097-01-01' WHERE user_id IN (SELECT id FROM users "
+            "WHERE email ~ '^ben')",
+            "A grant to ben@example.org stays", u"0011"_s);
+        row("grant",
+            "INSERT INTO user_roles (user_id, role_id) SELECT id, role_id FROM users, protections "
+            "WHERE email ~ '^kim'",
+            "A grant to kim@example.org stays", u"0011"_s);
+        row("shared workflow",
+            "INSERT INTO policy_rules (name, workflow_id) SELECT 'other', workflow_id FROM "
+            "protections",
+            "the rule “other” uses it", u"0112"_s);
+        row("shared role",
+            "UPDATE workflow_definitions SET approver_role_id = (SELECT role_id FROM protections) "
+            "WHERE name = 'standard'",
+            "the workflow “standard” needs it", u"0012"_s);
+    }
+
+    void keepsWhatIsByHandOrInUse()
+    {
+        QFETCH(const QByteArray, change);
+        QFETCH(const QByteArray, note);
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        shop.sql(change);
+        VERIFY_SAYS(unprotect(shop), 200, note);
+        QTEST(remains(shop), "left");
+    }
+
+    void anEditedPolicyGoesOnlyByItsId()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        shop.sql("UPDATE policy_rules SET revision = 9");
+        VERIFY_SAYS(unprotect(shop), 409, "changed by hand");
+        const QByteArray byId = R"("weaken":true,"policy_id":")" +
+                                shop.value("SELECT policy_id FROM protections").toLatin1() + '"';
+        VERIFY_STATUS(unprotect(shop, byId), 422);
+        VERIFY_STATUS(unprotect(shop, byId, {}), 200);
+        QCOMPARE(remains(shop), u"0000"_s);
+    }
+
+    void anEnvironmentInUseStays()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        VERIFY_STATUS(shop.protect(R"("weaken":true)", u"shop/prod/pay/"_s), 200);
+        VERIFY_SAYS(unprotect(shop, withEnvironment, u"shop/prod/pay/"_s), 409,
+                    "no environment of its own");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "the rule “shop/prod/pay”");
+        shop.grant(shop.idOf(u"kim"_s), u"developer"_s,
+                   R"({"project_id":")" + shop.value("SELECT id FROM projects").toLatin1() + "\"}");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409,
+                    "a grant of the role “developer” uses it");
+        QCOMPARE(setWatch(shop, R"("max_age_seconds":86400)").status / 100, 2);
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "by hand");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestProtectionLife)
+#include "tst_protection_life.moc"
