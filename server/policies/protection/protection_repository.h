@@ -34,7 +34,6 @@ namespace protections {
 void put(Transaction &tx, const MadeObjects &made);
 /// Whoever has made them. A group counts once, without its members.
 [[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);
-/// Counts the enabled people whom the server knows in a group of the identity provider.
 
 /// Returns the environments that were made for folders, and that nobody has changed by hand. Edits
 /// of them then wait for the transaction.

@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(shop.objections(known), QStringList());
         VERIFY_SAYS(shop.protect(known), 200, "the group “CRM Leads” with 2 known members");
         VERIFY_SAYS(shop.protect(R"("approver_groups":["crm leads"])"), 200,
-                    "The group “crm leads” has no known member.");
+                    "Nobody is known to be in the group “crm leads”.");
     }
 
     void theOppositeOfProductionDoesNotLookLikeIt()
