@@ -43,6 +43,8 @@ public:
     /// Adds something that the user should know, above the buttons.
     void addNote(QWidget &note) { addBelowForm(note); }
 
+    using FormDialog::addPreview;
+
 protected:
     void send() override;
 

@@ -86,7 +86,8 @@ private:
                             .text = tr("&Protect folder…"),
                             .what = tr("Names who must approve requests in a folder"),
                             .dialog = form,
-                            .notice = always(tr("Rule saved. It applies to new requests."))};
+                            .notice =
+                                always(tr("Folder protected. That applies to new requests."))};
         RecordAction<CoverageRow> selected = folders.creation;
         selected.name = u"protectSelected"_s;
         selected.text = tr("Pro&tect…");

@@ -9,6 +9,7 @@
 #include "console/texts/scope_text.h"
 #include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
+#include "shared/api/rule_text.h"
 #include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
 
@@ -125,10 +126,11 @@ ListRow projectRow(const Project &project)
             .note = ownerOf(project)};
 }
 
-/// True if a word in the name of an environment begins with the stage: `prod`, `eu-production`, but
-/// not `non-prod`.
+/// True if the name of an environment tells the stage: `eu-staging`, but not `pre-staging`.
 bool namesStage(const QString &name, const QString &stage)
 {
+    if (stage == api::toWord(api::EnvironmentType::Prod))
+        return api::endOfProduction(name) > 0;
     static const QRegularExpression separator(u"[^\\p{L}]+"_s);
     static const QStringList opposites{u"non"_s, u"not"_s, u"pre"_s};
     QString before;

@@ -6,14 +6,17 @@
 #include "console/forms/name_field.h"
 #include "console/pages/records.h"
 #include "console/parts/chip_field.h"
+#include "console/policies/protection_outlook.h"
 #include "console/session/error_text.h"
 #include "console/texts/store_type.h"
 #include "shared/api/protection.h"
 #include "shared/api/rule_text.h"
 #include "shared/api/secret_name.h"
+#include "shared/contract/routes.h"
 #include "shared/model/permission.h"
 
 #include <QCheckBox>
+#include <QCompleter>
 #include <QRegularExpression>
 #include <QSpinBox>
 
@@ -23,26 +26,6 @@ using namespace Qt::StringLiterals;
 using api::ProtectionInput;
 
 namespace {
-
-Outlook protectionOutlook(const api::Protection &protection)
-{
-    Outlook outlook = outlookOf(protection.effect);
-    outlook.lines = QStringList{oneLine(protection.text)};
-    // Target, policy and grants all have the same path.
-    if (const auto &paths = protection.effect.paths;
-        !paths.empty() && paths.front().state != api::PathState::Covers)
-        outlook.lines.append(oneLine(paths.front().text));
-    for (const api::Objection &objection : protection.objections) {
-        outlook.lines.append(oneLine(objection.text));
-        outlook.tone = Tone::Warning;
-    }
-    for (const QString &line : protection.effect.lines.mid(0, 2) + protection.notes)
-        outlook.lines.append(oneLine(line));
-    if (!protection.effect.keptRules.isEmpty())
-        outlook.lines.append(oneLine(protection.effect.keptRules));
-    outlook.lines.removeDuplicates();
-    return outlook;
-}
 
 /// Returns the folder with the path that was probably meant. Empty if more than the path is wrong.
 QString correctedFolder(QString folder, const api::PathCheck &mistake)
@@ -66,13 +49,6 @@ QString nameToProtect(const api::SecretFolder &listed)
     const QString name = listed.folder.left(listed.folder.lastIndexOf(u'('));
     const QString store = listed.clusterName.isEmpty() ? listed.providerType : listed.clusterName;
     return name.isEmpty() ? api::writeSecretName({.store = store}) : name;
-}
-
-bool looksLikeProduction(QString folder)
-{
-    static const QRegularExpression opposite(uR"(\b(?:non|not|pre)[-_.](?:prod|prd|live))"_s,
-                                             QRegularExpression::CaseInsensitiveOption);
-    return api::endOfProduction(folder.remove(opposite)) > 0;
 }
 
 ChipChoice approvingPerson(const QString &address, const QString &name = {})
@@ -99,14 +75,14 @@ QStringList approverAddressesIn(const QString &text)
     return words.filter(u"@"_s).size() == words.size() ? words : QStringList();
 }
 
-ChipChoices approverChoices(const ChipChoices &known, const QString &typed)
+ChipChoices approverChoices(const ChipChoices &known, const QString &typed, bool hasGroups)
 {
     ChipChoices found = choicesMatching(known, typed);
     // The dry run tells whether these users exist.
     if (found.isEmpty() && !approverAddressesIn(typed).isEmpty())
         found.append(approvingPerson(typed));
     const ChipChoice group = approvingGroup(typed);
-    if (!typed.isEmpty() &&
+    if (hasGroups && !typed.isEmpty() &&
         std::ranges::none_of(found, std::bind_front(&ChipChoice::isSameAs, &group)))
         found.append(group);
     return found;
@@ -119,7 +95,9 @@ public:
         : FormDialog(tr("Protect a folder"), tr("&Protect folder"), Enter::Sends, parent),
           m_session(session),
           m_approvers(new ChipField(
-              [this](const QString &text) { return approverChoices(m_people + m_groups, text); },
+              [this](const QString &text) {
+                  return approverChoices(m_people + m_groups, text, m_hasProvider);
+              },
               tr("Person or group"), this))
     {
         setObjectName(u"protectDialog"_s);
@@ -144,6 +122,8 @@ public:
             m_approvers->setFocus();
         fetchFolders();
         fetchApprovers();
+        fetchProvider();
+        fetchMountNotes();
     }
 
 protected:
@@ -157,7 +137,7 @@ protected:
                 u"/approvers"_s,
                 tr("Choose a person or a group for “%1” from the list, or delete that text.")
                     .arg(oneLine(rest)));
-        if (m_approvers->chips().isEmpty())
+        if (m_approvers->chips().isEmpty() && !input.production)
             return showFault(u"/approvers"_s, tr("Name at least one person or group."));
         // The server refuses if it has other objections by now.
         input.weaken = m_accepted.contains("weaken"_L1);
@@ -201,7 +181,10 @@ private:
         m_folder->setEditable(true);
         m_folder->setInsertPolicy(QComboBox::NoInsert);
         m_folder->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        m_folder->setCompleter(nullptr);
+        m_folder->completer()->setCompletionMode(QCompleter::PopupCompletion);
+        m_folder->completer()->setFilterMode(Qt::MatchContains);
+        // Otherwise the list would replace a typed folder with one that differs only in case.
+        m_folder->completer()->setCaseSensitivity(Qt::CaseSensitive);
         m_folder->lineEdit()->setPlaceholderText(
             tr("Choose a folder, or type one such as shop/prod/"));
         listWithDetails(*m_folder->view());
@@ -211,11 +194,13 @@ private:
                 .mid(m_folder->currentText().size() + 1);
         });
         m_production->setObjectName(u"production"_s);
-        m_production->setToolTip(tr("Marks the requests of this folder as production"));
+        m_production->setToolTip(
+            tr("Marks the requests of this folder as production. Without approvers, "
+               "the folder joins your rule for production"));
         addLine(u"/folder"_s, tr("&Folder"), {m_folder, m_production}, m_folder);
         // The mark follows the name of the folder until the user sets it.
         const auto following = connect(m_folder, &QComboBox::editTextChanged, this, [this] {
-            m_production->setChecked(looksLikeProduction(chosenValue(*m_folder)));
+            m_production->setChecked(api::endOfProduction(chosenValue(*m_folder)) > 0);
         });
         connect(m_production, &QCheckBox::clicked, this, [following] { disconnect(following); });
         connect(m_production, &QCheckBox::toggled, this, &ProtectDialog::tryInput);
@@ -313,12 +298,48 @@ private:
             });
     }
 
+    void fetchProvider()
+    {
+        m_session.people().get(contract::pathOf(contract::routes::authMethods), {}, this,
+                               [this](const client::ApiResult<client::JsonResponse> &methods) {
+                                   if (!methods)
+                                       return showProblem(problemText(methods.error()));
+                                   m_hasProvider =
+                                       !methods->value[u"identity_provider"].isUndefined();
+                                   if (!m_hasProvider)
+                                       m_approvers->line().setPlaceholderText(tr("Person"));
+                               });
+    }
+
+    /// A wrong default mount makes a folder look empty, and its rule would protect nothing.
+    void fetchMountNotes()
+    {
+        if (!m_session.may(model::permissions::agentList))
+            return;
+        fetchWhole<api::Store>(
+            callOf(m_session, &BrokerApis::inventory, &client::InventoryApi::stores), this,
+            [this](const client::ApiResult<client::Page<api::Store>> &answer) {
+                if (!answer)
+                    return showProblem(problemText(answer.error()));
+                for (const api::Store &store : answer->items) {
+                    if (!store.mountNote.isEmpty())
+                        m_mountNotes.append(oneLine(tr("Check the store “%1” first. %2")
+                                                        .arg(store.name.isEmpty()
+                                                                 ? storeTypeName(store.providerType)
+                                                                 : store.name,
+                                                             store.mountNote)));
+                }
+                if (!m_mountNotes.isEmpty())
+                    m_outlook->renew();
+            });
+    }
+
     void tryInput()
     {
         ProtectionInput input = typed();
         input.dryRun = true;
         QJsonArray key;
-        if (!input.folder.isEmpty() && !(input.approvers + input.approverGroups).isEmpty())
+        if (!input.folder.isEmpty() && (input.production || !m_approvers->chips().isEmpty()))
             key << input.folder << input.approvers.join(u' ') << input.approverGroups.join(u'\n')
                 << input.approvals << input.production;
         m_outlook->follow(
@@ -334,16 +355,16 @@ private:
     Outlook consider(const client::ApiResult<api::Protection> &answer)
     {
         m_accepted.clear();
-        Outlook outlook;
+        Outlook outlook = protectionOutlook(answer);
         if (answer) {
-            outlook = protectionOutlook(*answer);
             for (const api::Objection &objection : answer->objections)
                 m_accepted.append(objection.needs);
-        } else {
-            outlook = {.lines = {problemText(answer.error())},
-                       .tone = Tone::Warning,
-                       .isUnknown = true,
-                       .isRefused = refusesInput(answer.error().status)};
+            if (answer->secrets == 0)
+                outlook.lines += m_mountNotes;
+        } else if (m_approvers->chips().isEmpty() &&
+                   answer.error().error.code == core::ErrorCode::InvalidValue) {
+            // The folder cannot join a rule for production, so the form is just not complete yet.
+            outlook = {};
         }
         if (outlook.mistake && correctedFolder(typed().folder, *outlook.mistake).isEmpty())
             outlook.mistake.reset();
@@ -360,6 +381,8 @@ private:
     ChipChoices m_people;
     /// Those that have a role.
     ChipChoices m_groups;
+    bool m_hasProvider = false;
+    QStringList m_mountNotes;
     ChangePreview *m_outlook = nullptr;
     /// `weaken` and `anyway`, as far as the objections need them.
     QStringList m_accepted;

@@ -1,5 +1,6 @@
 // The rules in the order in which they decide, below a bar of what they cover.
 #include "console/policies/policy_simulator.h"
+#include "console/policies/protection_outlook.h"
 #include "console/policies/rule_story.h"
 #include "console/tables/columns.h"
 #include "console/tables/row_mover.h"
@@ -34,15 +35,63 @@ Confirmation ruleSwitching(Session &session, const NameOf &nameOf, const Rule &r
         session, {client::trial::saving(changed)});
 }
 
-Confirmation ruleRemoval(Session &session, const Rule &rule)
+bool mayUnprotect(const Session &session)
 {
-    return withEffect(
-        {.title = tr("Remove rule “%1”?").arg(oneLine(rule.name)),
-         .what = tr("The next rule that fits decides its requests, and may need fewer "
-                    "approvals. The rule cannot be restored. Its settings stay as a workflow."),
-         .action = tr("&Remove rule"),
-         .name = rule.name},
-        session, {client::trial::removingPolicy(rule.id)});
+    namespace permissions = model::permissions;
+    return session.may(permissions::projectEdit) && session.may(permissions::roleEdit) &&
+           session.may(permissions::userRoleEdit) && session.may(permissions::workflowEdit);
+}
+
+/// Also removes what protecting the folder has made for the rule.
+QDialog *protectionRemoval(Session &session, const Confirmation &question, const QUuid &id,
+                           QWidget *parent)
+{
+    using Answer = client::ApiResult<api::Protection>;
+    const auto remove = [&session, id](QObject *context, const client::PeopleCallback<void> &done) {
+        session.apis().rules.unprotect({.policyId = id, .weaken = true}, context,
+                                       [done](const Answer &answer) {
+                                           if (!answer)
+                                               return done(client::apiFailure(answer));
+                                           done({});
+                                       });
+    };
+    const auto tryIt = [&session, id](QObject *context,
+                                      const client::PeopleCallback<Outlook> &done) {
+        session.apis().rules.unprotect(
+            {.policyId = id, .dryRun = true}, context, [done](const Answer &answer) {
+                Outlook outlook = protectionOutlook(answer);
+                for (const QString &step : answer ? answer->steps : QStringList())
+                    outlook.details.append(oneLine(step));
+                if (outlook.lines.isEmpty())
+                    outlook.lines.swap(outlook.details);
+                done(outlook);
+            });
+    };
+    auto *dialog = new ConfirmDialog(question, remove, parent);
+    ChangePreview &preview = dialog->addPreview(session);
+    preview.follow(QJsonArray{core::toText(id)}, tryIt);
+    preview.hurry();
+    return dialog;
+}
+
+QDialog *ruleRemoval(Session &session, const Rule &rule, QWidget *parent)
+{
+    Confirmation question{.title = tr("Remove rule “%1”?").arg(oneLine(rule.name)),
+                          .action = tr("&Remove rule"),
+                          .name = rule.name};
+    if (rule.isProtection && mayUnprotect(session)) {
+        question.what = tr("This also removes the folder's workflow, role and grants, unless they "
+                           "were edited or are in use.");
+        return protectionRemoval(session, question, rule.id, parent);
+    }
+    question.what = tr("The next rule that fits decides its requests, and may need fewer "
+                       "approvals. The rule cannot be restored. Its settings stay as a workflow.");
+    const auto remove = [&session, id = rule.id](QObject *context,
+                                                 client::PeopleCallback<void> done) {
+        session.apis().rules.removePolicy(id, context, std::move(done));
+    };
+    return new ConfirmDialog(
+        withEffect(question, session, {client::trial::removingPolicy(rule.id)}), remove, parent);
 }
 
 Confirmation workflowRemoval(const Rule &rule)
@@ -263,7 +312,7 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
          .what = tr("Names who must approve requests in a folder"),
          .dialog = [this](const Rule &,
                           QWidget *parent) { return protectFolder(session(), {}, parent); },
-         .notice = saved,
+         .notice = always(tr("Folder protected. That applies to new requests.")),
          .place = ActionPlace::Header},
         {.name = u"movePolicy"_s,
          .text = tr("Mo&ve…"),
@@ -291,8 +340,7 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
         {.name = u"deletePolicy"_s,
          .text = tr("&Remove…"),
          .what = tr("The next rule that fits decides new requests"),
-         .question = std::bind_front(ruleRemoval, std::ref(session())),
-         .call = callById(session(), &BrokerApis::rules, &client::RuleApi::removePolicy),
+         .dialog = std::bind_front(ruleRemoval, std::ref(session())),
          .notice = always(tr("Rule removed.")),
          .isShown = [](const Rule &rule) { return rule.isPolicy() && !rule.isSystem; },
          .isDangerous = true},

@@ -41,6 +41,7 @@ private Q_SLOTS:
         const auto *stage = ConsoleFixture::child<QComboBox>(dialog, u"type"_s);
         for (const auto &[name, type] :
              {std::pair{u"non-prod"_s, u"dev"_s}, std::pair{u"eu-production"_s, u"prod"_s},
+              std::pair{u"products"_s, u"dev"_s}, std::pair{u"live"_s, u"prod"_s},
               std::pair{u"prod"_s, u"prod"_s}}) {
             typeInto(dialog, u"name"_s, name);
             QCOMPARE(stage->currentData().toString(), type);

@@ -1,11 +1,14 @@
 // The forms that protect a folder, and that add a person or a group to a role.
 
+#include "console/forms/once_dialog.h"
 #include "console/pages/records.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/settle.h"
+#include "tests/console/support/shown_once.h"
 #include "tests/console/support/story_reader.h"
+#include "tests/support/fakes/scripted_provider.h"
 
 #include <QAbstractItemView>
 #include <QTest>
@@ -61,6 +64,8 @@ class TestAccessForms : public QObject
             user + "@example.org'");
     }
 
+    /// Only with one can a group be named.
+    test::ScriptedProvider m_provider;
     std::unique_ptr<ConsoleFixture> m_fixture;
     const QString m_role = u"crm/prod approvers"_s;
 
@@ -68,7 +73,11 @@ private Q_SLOTS:
 
     void initTestCase()
     {
-        m_fixture = std::make_unique<ConsoleFixture>();
+        m_fixture = std::make_unique<ConsoleFixture>([this](config::ServerConfig &config) {
+            config.providerLogin.client.issuer = m_provider.issuer();
+            config.providerLogin.client.clientId = test::ScriptedProvider::clientId;
+            config.providerLogin.name = u"Example Corp"_s;
+        });
         const test::SampleCompany company(m_fixture->broker);
         m_fixture->signIn(u"admin"_s);
         QVERIFY(granted("ben", "scope").contains(u"crm/prod/"));
@@ -252,6 +261,4 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestAccessForms)
-#include "console/forms/once_dialog.h"
-#include "tests/console/support/shown_once.h"
 #include "tst_access_forms.moc"

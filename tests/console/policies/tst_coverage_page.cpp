@@ -11,6 +11,7 @@
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
+#include <QAbstractItemView>
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QSpinBox>
@@ -383,8 +384,85 @@ private Q_SLOTS:
         folder->setCurrentIndex(offered());
         test::addChip(form.get(), u"approver@example.org"_s);
         const QString said = ConsoleFixture::awaitPreview(form.get());
-        QVERIFY2(said.contains(u"in eu-1: need 1 of"_s) && said.contains(u"in every mount"_s),
-                 qPrintable(said));
+        QVERIFY2(said.contains(u"in eu-1: need 1 of"_s), qPrintable(said));
+        QVERIFY(form->findChild<console::ChangePreview *>()->details().contains(u"in every mount"));
+    }
+
+    void aFolderJoinsTheRuleForProduction()
+    {
+        CoveredShop shop;
+        shop.addPolicy("production", shop.workflow, R"({"environment_type":"prod"})");
+        shop.signIn(u"admin"_s);
+        const std::unique_ptr<QDialog> form(console::protectFolder(shop.session(), u"crm/prod/"_s));
+        form->show();
+        QCOMPARE(
+            ConsoleFixture::awaitPreview(form.get()),
+            u"Without own approvers, the folder will follow the rule “production”. Changes and reads in crm/prod/ need 2 approvers."_s);
+        clickOn(form.get(), u"send"_s);
+        test::waitUntilClosed(form.get());
+        QCOMPARE(shop.broker.count("environments WHERE type = 'prod'"), 1);
+        QCOMPARE(shop.broker.count("protections"), 0);
+    }
+
+    void aProtectionIsToldInShortAndRemovedWithItsRule()
+    {
+        CoveredShop shop;
+        shop.broker.sql(
+            "UPDATE users SET display_name = 'Ben Okafor' WHERE email = 'approver@example.org';"
+            "UPDATE workflow_definitions SET allow_self_approval = true");
+        shop.signIn(u"admin"_s);
+        const std::unique_ptr<QDialog> form(console::protectFolder(shop.session(), {}));
+        form->show();
+        test::settle(shop.session());
+        auto *folder = ConsoleFixture::child<QComboBox>(form.get(), u"folder"_s);
+        QTest::keyClicks(folder, u"rm/p"_s);
+        QAbstractItemView *offers = folder->completer()->popup();
+        QVERIFY(offers->isVisible());
+        QTest::keyClick(offers, Qt::Key_Down);
+        QTest::keyClick(offers, Qt::Key_Return);
+        QCOMPARE(folder->currentText(), u"crm/prod/"_s);
+        // Without an identity provider, there are no groups.
+        test::typeInto(form.get(), u"approvers"_s, u"security"_s);
+        QCOMPARE(
+            form->findChild<console::ChipField *>()->findChild<QCompleter *>()->model()->rowCount(),
+            0);
+        test::addChip(form.get(), u"okafor"_s);
+        QCOMPARE(ConsoleFixture::awaitPreview(form.get()),
+                 u"Changes and reads in crm/prod/ need 1 of crm/prod approvers (Ben Okafor).\n"
+                 "• The workflow lets approvers approve their own requests."_s);
+        clickOn(form.get(), u"send"_s);
+        test::waitUntilClosed(form.get());
+
+        auto *removal = shop.openFor(u"policies"_s, u"crm/prod"_s, u"deletePolicy"_s);
+        QVERIFY(ConsoleFixture::awaitPreview(removal).contains(u"2 secrets get WEAKER"));
+        test::typeInto(removal, u"name"_s, u"crm/prod"_s);
+        clickOn(removal, u"send"_s);
+        test::waitUntilClosed(removal);
+        QCOMPARE(shop.broker.count("roles WHERE name ~ '^crm'"), 0);
+    }
+
+    void anEmptyFolderIsShownWithTheNoteOnTheMount()
+    {
+        CoveredShop shop;
+        shop.broker.sql("UPDATE stores SET default_mount = 'wrong'");
+        shop.signIn(u"admin"_s);
+        const std::unique_ptr<QDialog> form(console::protectFolder(shop.session(), u"hr/"_s));
+        form->show();
+        test::addChip(form.get(), u"approver@example.org"_s);
+        QTRY_VERIFY(ConsoleFixture::awaitPreview(form.get())
+                        .contains(u"Check the store “eu-1” first. Its agents now report"));
+    }
+
+    void theListOfChangesOutsideSaysWhatIsNotWatched()
+    {
+        CoveredShop shop;
+        shop.signIn(u"admin"_s);
+        auto *page = shop.page<console::TablePage>(u"secrets"_s);
+        QTRY_VERIFY(test::sectionIn(page, u"history"_s).contains(u"are not noticed"));
+        page->heading().tabs().setCurrentIndex(2);
+        QTRY_VERIFY(ConsoleFixture::child<console::Banner>(page, u"listNote"_s)
+                        ->text()
+                        .contains(u"are not noticed"));
     }
 
     void approversAreChosenAndProductionIsPreset()
