@@ -20,8 +20,8 @@ constexpr std::size_t maxEventsOfPage = 3000;
 /// The lowest rank gives a row its sentence.
 int rankAsLead(const AuditEvent &event)
 {
-    static const QStringList purposes{u"protection.set"_s, u"protection.apply"_s,
-                                      u"request.submit"_s, u"user.invite"_s};
+    static const QStringList purposes{u"protection.set"_s, u"protection.remove"_s,
+                                      u"protection.apply"_s, u"request.submit"_s, u"user.invite"_s};
     return purposes.contains(event.action) ? 0 : isRoutineStep(event) ? 2 : 1;
 }
 

@@ -334,8 +334,12 @@ Section SecretDetail::history()
                     .text = entries.text};
     if (!entries)
         return section;
+    section.text = oneLine(m_secret.watchNote);
     if (entries->items.empty()) {
-        section.text = tr("No executed request that you may see, and no change outside.");
+        section.text =
+            m_secret.watchNote.isEmpty()
+                ? tr("No executed request that you may see, and no change outside.")
+                : tr("No executed request that you may see. %1").arg(oneLine(m_secret.watchNote));
         return section;
     }
     for (const api::SecretHistoryEntry &entry : entries->items) {

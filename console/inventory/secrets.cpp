@@ -324,7 +324,8 @@ private:
             m_summaryProblem.isEmpty()
                 ? QString()
                 : tr("Overdue secrets could not be counted. %1").arg(m_summaryProblem),
-            m_gap, isAboutDates() ? oneLine(m_summary.text) : QString()};
+            m_gap, isAboutDates() ? oneLine(m_summary.text) : QString(),
+            m_view == changedOutside ? oneLine(m_summary.watchNote) : QString()};
         lines.removeAll(QString());
         if (lines.isEmpty() && work > 0)
             lines.append(tr("One form can change these secrets."));

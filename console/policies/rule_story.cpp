@@ -382,10 +382,11 @@ std::vector<Segment> RuleTeller::segments() const
         return protectFolder(teller.session, first.endsWith(u'/') ? first : QString(), parent);
     };
     if (session.may(model::permissions::policyEdit))
-        risk.action = {.name = u"protectBare"_s,
-                       .text = tr("Protect…"),
-                       .run = page.opening(dialog, tr("Rule saved. It applies to new requests.")),
-                       .what = tr("Names who must approve requests in the folder")};
+        risk.action = {
+            .name = u"protectBare"_s,
+            .text = tr("Protect…"),
+            .run = page.opening(dialog, tr("Folder protected. That applies to new requests.")),
+            .what = tr("Names who must approve requests in the folder")};
     return {segment(RuleCover::OwnRule, Tone::Info, tr("secret has a rule of its own"),
                     tr("secrets have a rule of their own")),
             segment(RuleCover::DefaultRule, Tone::Muted, tr("has the default rule"),

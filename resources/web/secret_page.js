@@ -54,7 +54,7 @@ function facts(secret, edit) {
       || secret.changed_at && `${exact(secret.changed_at)} (${ago(secret.changed_at)})`),
     fact('Due date', h('p', {}, withLocalTimes(secret.due_text || 'None')), edit('Set due date…', setDue)),
     fact('Changes outside', !secret.outside_changes && h('p', {}, 'They are ignored.'),
-      edit(secret.outside_changes ? 'Ignore changes…' : 'Notice changes…', switchWatch)),
+      secret.watch_note ? h('p', {}, secret.watch_note) : edit(secret.outside_changes ? 'Ignore changes…' : 'Notice changes…', switchWatch)),
   ];
 }
 

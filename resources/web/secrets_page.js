@@ -111,7 +111,7 @@ export function secretsPage() {
     const query = {limit: String(limit), sort: isDue ? 'due' : 'project', ...words && {search: words, with_keys: 'true'},
       ...isDue && {due_before: new Date(Date.now() + dueSoonSeconds * 1000).toISOString()},
       ...filter.read() === 'outside' && {changed_outside: 'true'}};
-    /** @type {[{items: KnownSecret[], total: number, note?: string}, {text: string, overdue: number, changed_outside: number}, HTMLElement[]]} */
+    /** @type {[{items: KnownSecret[], total: number, note?: string}, {text: string, overdue: number, changed_outside: number, watch_note: string}, HTMLElement[]]} */
     const [{items, total, note}, summary, warnings] = await Promise.all([get('secrets', query), get('secrets-summary'), storeWarnings()]);
     if (load !== lastLoad) return;
     const none = words || filter.read() !== 'all' ? 'No secret matches.'
@@ -121,7 +121,7 @@ export function secretsPage() {
     showDue.hidden = summary.overdue === 0;
     showOutside.hidden = summary.changed_outside === 0;
     say(count, (total > items.length ? `${items.length} of ` : '') + counted(total, 'secret') + (note ? `. ${note}` : ''));
-    update(gaps, ...warnings);
+    update(gaps, ...warnings, filter.read() === 'outside' && h('p', {class: 'note'}, summary.watch_note));
     update(list, ...isDue ? [] : groups(items));
     work.show(isDue ? items.map(taskOf) : []);
     update(below, total === 0 && h('p', {class: 'empty'}, none),

@@ -307,6 +307,7 @@ interface SecretDetails {
   changed_outside_at?: string;
   outside_changes: boolean;
   tags?: Tag[];
+  watch_note?: string;
   history_note?: string;
   change_approval_text: string;
   read_approval_text: string;

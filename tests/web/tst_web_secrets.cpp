@@ -120,6 +120,7 @@ private Q_SLOTS:
             haveTexts(u".tag.bad"_s, u"innerText"_s, u"changed outside,changed outside"_s));
         person.expect(u"all('.tag.warning').length === 7 && all('.note.warning').length === 1"_s);
         person.press(u"Show changed outside"_s);
+        person.see(u"Changes outside are not noticed"_s);
         person.expect(u"all('.row').length === 2"_s);
         person.press(u"Show overdue"_s);
         person.expect(u"all('.work .tag.warning').length === 7"_s);
