@@ -247,7 +247,7 @@ class Manual(TrialTest):
         self.is_executed(self.ask("dev/db"))
 
     def test_only_a_ticket_counts_as_one(self):
-        self.type(*blocks_of("access", "Ticket numbers"))
+        self.type(blocks_of("access", "Ticket numbers")[0].replace("crm/prod", "standard"))
         for text in ("switch to SHA-256", "DEVOPS-1"):
             self.assertIn("Name the ticket", self.type(f"! sbctl request patch file app/db --generate A --justification '{text}'"))
         self.carry_out(self.ask("app/db", "--justification 'New RSA-4096 key after CVE-2026-41284, OPS-459'"))

@@ -2,6 +2,7 @@
 """Types docs/access.md from top to bottom, and makes the requests that its rules are for."""
 
 import re
+import subprocess
 import unittest
 
 from manual_pages import PASSWORD, PageTest, recipes_of, section_of
@@ -25,11 +26,11 @@ class Access(PageTest):
         self.type(f"! sbctl approve {request}", person)
 
     def test_the_page(self):
-        self.open_site(ana="", ben="", dora="developer")
+        self.open_site(ana="", ben="", dora="developer", eva="")
         self.log_in("approver")
         paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db")
         self.add_store({path: {"OLD": "1"} for path in paths}, provider="vault")
-        for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.times):
+        for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.fresh_login, self.times):
             step()
 
     def protect(self):
@@ -68,7 +69,7 @@ class Access(PageTest):
         self.sbctl("ada", "grant", "add", "ben@example.org", "sre")
         self.approve(self.ask("prod/db"), "carl", "ben")
         self.approve(self.ask("dev/db"))
-        self.assertIn("Name the ticket", self.type("! sbctl change other/db --generate TOKEN --reason SHA-256", "dora"))
+        self.assertIn("Name the ticket", self.type("! sbctl change crm/prod/a --generate TOKEN --reason SHA-256", "dora"))
 
     def groups(self):
         self.section("Several groups")
@@ -81,11 +82,11 @@ class Access(PageTest):
 
     def absence(self):
         self.section("Reminders")
-        self.assertEqual(self.sbctl_json("ada", "workflow", "show", "standard")["remind_after_seconds"], 4 * 3600)
-        request = self.ask("other/db")
-        self.cannot_approve(request, "ana")
-        self.section("Grants that end")
-        self.approve(request, "ana")
+        self.assertEqual(self.sbctl_json("ada", "workflow", "show", "crm/prod")["remind_after_seconds"], 4 * 3600)
+        request = self.ask("crm/prod/a")
+        self.cannot_approve(request, "eva")
+        self.assertNotIn("Warning", self.section("Grants that end"))
+        self.approve(request, "eva", "carl")
 
         prepare, emergency, review = recipes_of("access", "Emergencies")
         # Nothing was set up when this request was made.
@@ -100,6 +101,13 @@ class Access(PageTest):
         self.assertIn(request[:8], self.sbctl("ben", "inbox"))
         self.follow(review, "ben")
         self.assertNotIn(request[:8], self.sbctl("ben", "inbox"))
+
+    def fresh_login(self):
+        """The recipe of docs/sign-in.md is for this page's folder."""
+        self.type(re.search("`(sbctl workflow update .*?)`", section_of("sign-in", "Fresh login")).group(1))
+        request = self.ask("crm/prod/a")
+        subprocess.run(["psql", "-Xq", self.database_url, "-c", "UPDATE sessions SET proven_at = now() - interval '1 hour'"], check=True)
+        self.assertIn("fresh", self.type(f"! setsid -w sbctl approve {request} </dev/null 2>&1 | cat", "ben"))
 
     def times(self):
         workflow = self.sbctl_json("ada", "workflow", "show", "standard")

@@ -7,10 +7,11 @@ from daily_use import DailyUse
 
 
 class Protections(DailyUse):
-    def setUp(self):
-        super().setUp()
+    def test_the_page(self):
         self.open_site(ana="approver", ben="", dora="developer")
         self.add_store({f"{team}/prod/db": {"K": "1"} for team in ("shop", "crm", "hr")}, "vault", "eu")
+        for part in (self.watch, self.take_back, self.join, self.ends):
+            part()
 
     def protect(self, folder):
         return self.type(f"sbctl protect {folder} --approver ben@example.org --production --yes")
@@ -22,7 +23,36 @@ class Protections(DailyUse):
         scope = [f"--scope={key}={value}" for key, value in grant["scope"].items()]
         self.sbctl("ada", "grant", "add", "ben@example.org", grant["role_id"], *scope, "--until", f"{year}-06-01")
 
-    def test_an_approver_keeps_the_end(self):
+    def watch(self):
+        self.protect("crm/prod/")
+        for team in ("crm", "shop"):
+            self.put(f"{team}/prod/db", {"K": "2"})
+        self.discover()
+        changed = self.sbctl_json("ada", "secret", "list", "--changed-outside")["items"]
+        self.assertEqual([each["secret_ref"] for each in changed], ["crm/prod/db"])
+        for command in ("secret list --changed-outside", "secret history shop/prod/db", "show shop/prod/db"):
+            self.assertIn("not noticed for secrets without an environment", self.type(f"sbctl {command}"))
+        self.assertNotIn("not noticed", self.type("sbctl secret history crm/prod/db"))
+
+    def take_back(self):
+        self.assertIn("pass --weaken", self.type("sbctl unprotect crm/prod/ --yes", exit_code=6))
+        self.type("sbctl unprotect crm/prod/ --dry-run")
+        self.type("sbctl unprotect crm/prod/", answers=[("[y/N]", "n")], exit_code=1)
+        self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Take a protection back"))
+        self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"))
+        self.protect("crm/prod/")
+        self.type("sbctl unprotect crm/prod/ --environment --weaken --yes")
+        self.assertNotIn("crm/prod", self.type("sbctl export"))
+
+    def join(self):
+        self.assertIn("no rule for production", self.type("sbctl protect hr/prod/ --production", exit_code=2))
+        self.type("sbctl workflow create two --min-approvers 2; sbctl policy create production --workflow two --match environment_type=prod")
+        self.follow_section("access", "Join the rule for production")
+        self.assertRegex(self.type("sbctl coverage"), "hr/prod/ .*2 approvers")
+        self.type("sbctl unprotect hr/prod/ --environment --weaken --yes")
+        self.assertEqual(self.sbctl_json("ada", "environment", "list"), [])
+
+    def ends(self):
         def ends():
             return {grant["scope"].get("environment"): grant.get("ends_at", "none")[:4] for grant in self.grants_of_ben()}
 

@@ -89,16 +89,19 @@ class Requests(DailyUse):
 
     def timed_access(self):
         allow, ask, reveal, end = recipes_of("requests", "Timed access")
+        self.put("shop/prod/db", {"PASSWORD": VALUE})
+        self.discover()
+        self.protect_production()
         self.follow(allow)
         self.follow(ask, "dora", [self.approve_when_asked()])
         self.follow(reveal, "dora")
-        self.put("shop/db", {"PASSWORD": "of-that-moment"})
+        self.put("shop/prod/db", {"PASSWORD": "of-that-moment"})
         self.assertIn("PASSWORD=of-that-moment", self.type(reveal.commands, "dora"))
         self.follow(end, "dora")
         self.type(f"! {reveal.commands}", "dora")
 
     def several_at_once(self):
-        self.type("sbctl project create shop; sbctl environment create shop dev --type dev; "
+        self.type("sbctl environment create shop dev --type dev; "
                   "sbctl environment set-targets shop/dev --target provider_type=vault,kv_mount=kv,secret_ref_prefix=dev/ --yes")
         self.replaced["741e50f4"], other = (self.change(secret, "--generate", "A") for secret in ("dev/a", "dev/b"))
         self.follow_section("approving", "Several requests at once", "ben")
