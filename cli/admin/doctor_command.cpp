@@ -369,8 +369,8 @@ QString productionWarning(const api::CoverageRow &row)
     const api::FolderRules &rules = row.rules;
     const QString lack =
         rules.change.policy == rules.read.policy
-            ? u"has only the policy for all requests. A change needs %1"_s.arg(rules.change.text)
-            : u"its changes or its reads have only the policy for all requests. A change needs %1, "
+            ? u"has only the default rule. A change needs %1"_s.arg(rules.change.text)
+            : u"its changes or its reads have only the default rule. A change needs %1, "
               "and a read needs %2"_s.arg(rules.change.text, rules.read.text);
     return u"%1 looks like production, but %2. “sbctl protect” gives the folder its own "
            "approvers."_s.arg(row.folder, lack);
@@ -416,7 +416,7 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"approvers"_s;
     if (!mayList(routes::policiesLint, [&] { return me; })) {
-        report.pass(what, u"Not checked, because you may not edit policies"_s);
+        report.pass(what, u"Not checked, because you may not edit rules"_s);
         return;
     }
     bool areEnough = true;
@@ -435,12 +435,12 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
                 continue;
             areEnough = false;
             report.warn(what, areNotes ? finding.detail
-                                       : u"Policy %1: %2"_s.arg(core::quoted(finding.policyName),
-                                                                finding.detail));
+                                       : u"Rule %1: %2"_s.arg(core::quoted(finding.policyName),
+                                                              finding.detail));
         }
     }
     if (areEnough)
-        report.good(what, u"Each policy has enough approvers"_s);
+        report.good(what, u"Each rule has enough approvers"_s);
 }
 
 /// Checks the caller's tokens and those of service accounts. Nobody may list another person's.

@@ -32,9 +32,9 @@ SecretBytes tokenFrom(const Invocation &given)
     auto token = tokenIn(orStop(given.has(tokenStdin) ? readLineFromStdin()
                                 : given.has(tokenFileOption)
                                     ? readSecretFromFile(given.value(tokenFileOption))
-                                    : promptSecret(u"ArgoCD token"_s, tokenFileOption)));
+                                    : promptSecret(u"Argo CD token"_s, tokenFileOption)));
     if (!token)
-        stop(harmless(u"ArgoCD token: "_s + token.error().message));
+        stop(harmless(u"Argo CD token: "_s + token.error().message));
     return std::move(*token);
 }
 
@@ -62,7 +62,7 @@ int addEndpoint(Session &session, const Invocation &given)
                                   client::makeIdempotencyKey());
     core::wipe(body);
     const auto made = session.orStop(std::move(answer));
-    return reportCreation(session, u"Added ArgoCD server “%1”."_s.arg(given.argument(u"name"_s)),
+    return reportCreation(session, u"Added Argo CD server “%1”."_s.arg(given.argument(u"name"_s)),
                           made.value,
                           {{u"id"_s, u"id"_s}, {u"name"_s, u"name"_s}, {u"url"_s, u"base_url"_s}});
 }
@@ -81,9 +81,9 @@ Form mappingForm()
          {u"--environment"_s, u"ENVIRONMENT"_s, u"Only for requests of this environment"_s,
           u"environment"_s, text},
          {u"--namespace"_s, u"NAME"_s,
-          u"The column NAMESPACE of “sbctl argocd apps”, not the namespace of the pods (default: ArgoCD's own)"_s,
+          u"The column NAMESPACE of “sbctl argocd apps”, not the namespace of the pods (default: Argo CD's own)"_s,
           u"application_namespace"_s, text},
-         {u"--argocd-project"_s, u"NAME"_s, u"ArgoCD project of the application"_s,
+         {u"--argocd-project"_s, u"NAME"_s, u"Argo CD project of the application"_s,
           u"project_name"_s, text}});
     form.fill = [fill = form.fill](Session &session, const QJsonObject &object,
                                    const Invocation &given) {
@@ -118,7 +118,7 @@ Run withReason(Run run)
             const auto list = session.tryGet(contract::pathOf(routes::argocdEndpoints));
             if (!list && list.error().status == 404)
                 printError(
-                    u"This server does not use ArgoCD. Its setting SB_GITOPS_ENABLED is off."_s);
+                    u"This server does not use Argo CD. Its setting SB_GITOPS_ENABLED is off."_s);
             throw;
         }
     };
@@ -127,10 +127,10 @@ Run withReason(Run run)
 std::vector<Command> endpointCommands(const Subject &server)
 {
     return {
-        listing(server, u"List ArgoCD servers by name"_s,
+        listing(server, u"List Argo CD servers by name"_s,
                 listColumnsOf<api::ArgocdEndpoint>(
                     {u"id", u"name", u"base_url", u"enabled", u"last_health_at", u"health_error"})),
-        showing(server, u"Show an ArgoCD server, also a deleted one"_s,
+        showing(server, u"Show an Argo CD server, also a deleted one"_s,
                 columnsOf<api::ArgocdEndpoint>()),
         {.words = {u"argocd"_s, u"add"_s},
          .positionals = {u"name"_s, u"url"_s},
@@ -142,27 +142,27 @@ std::vector<Command> endpointCommands(const Subject &server)
                       u"Name in the server's certificate, if it differs from the URL"_s},
                      {u"--environment-id"_s, u"PROJECT/ENVIRONMENT"_s,
                       u"Environment that the server deploys to"_s}},
-         .help = u"Add an ArgoCD server\n\nWithout an option for the token, sbctl prompts for it. "
+         .help = u"Add an Argo CD server\n\nWithout an option for the token, sbctl prompts for it. "
                  u"The token needs only read access."_s,
          .examples = {u"sbctl argocd add main https://argocd.example.org --token-file token"_s},
          .run = addEndpoint},
         changing(server, {.word = u"disable"_s,
-                          .help = u"Disable an ArgoCD server, so that its applications are no "
+                          .help = u"Disable an Argo CD server, so that its applications are no "
                                   u"longer watched"_s,
                           .route = routes::argocdEndpointEnabled,
                           .body = {{u"enabled"_s, false}},
                           .result = u"disabled"_s}),
         changing(server, {.word = u"enable"_s,
-                          .help = u"Enable a disabled ArgoCD server"_s,
+                          .help = u"Enable a disabled Argo CD server"_s,
                           .route = routes::argocdEndpointEnabled,
                           .body = {{u"enabled"_s, true}},
                           .result = u"enabled"_s}),
         changing(server, {.word = u"delete"_s,
-                          .help = u"Delete an ArgoCD server with its token and its mappings"_s,
+                          .help = u"Delete an Argo CD server with its token and its mappings"_s,
                           .method = "DELETE",
                           .route = routes::argocdEndpoint,
                           .result = u"deleted"_s}),
-        listingUnpaged(server, u"List the applications of an ArgoCD server"_s,
+        listingUnpaged(server, u"List the applications of an Argo CD server"_s,
                        listColumnsOf<api::ArgocdApplication>({u"name", u"namespace", u"project",
                                                               u"destination_cluster",
                                                               u"health_status", u"sync_status"}),
@@ -171,7 +171,7 @@ std::vector<Command> endpointCommands(const Subject &server)
                                      .route = routes::argocdEndpointApps,
                                      .find = server.find},
                                     {{u"--project"_s, u"NAME"_s,
-                                      u"Only applications of this ArgoCD project"_s},
+                                      u"Only applications of this Argo CD project"_s},
                                      u"project"_s}},
                         .examples = {server.sample}}),
     };
@@ -206,7 +206,7 @@ std::vector<Command> mappingCommands(const Subject &server)
                            .route = routes::gitopsAppMapping,
                            .result = u"deleted"_s}),
         listingUnpaged({.word = requestName},
-                       u"Show whether ArgoCD applications have received the new values\n\n"
+                       u"Show whether Argo CD applications have received the new values\n\n"
                        u"Without a request, it is your own newest one."_s,
                        rolloutColumns(),
                        {.word = u"gitops"_s,

@@ -33,8 +33,8 @@ std::vector<Column> keyColumns()
             {u"values with older keys"_s, u"wraps/outdated"_s, AtTerminal},
             {u"second factors with the current key"_s, u"second_factors/current"_s, AtTerminal},
             {u"second factors with older keys"_s, u"second_factors/outdated"_s, AtTerminal},
-            {u"ArgoCD tokens with the current key"_s, u"endpoint_tokens/current"_s, AtTerminal},
-            {u"ArgoCD tokens with older keys"_s, u"endpoint_tokens/outdated"_s, AtTerminal},
+            {u"Argo CD tokens with the current key"_s, u"endpoint_tokens/current"_s, AtTerminal},
+            {u"Argo CD tokens with older keys"_s, u"endpoint_tokens/outdated"_s, AtTerminal},
             {u"fingerprint keys with older keys"_s, u"fingerprint_keys/outdated"_s, AtTerminal},
             {u"data keys of agents with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}};
 }
@@ -86,7 +86,7 @@ QString resultText(const Moved &moved)
         0)
         return u"All values already have the current key."_s;
     return u"Encrypted %1, %2 and %3 with the current key%4."_s.arg(
-        counted(moved.wraps, u"value"_s), counted(moved.tokens, u"ArgoCD token"_s),
+        counted(moved.wraps, u"value"_s), counted(moved.tokens, u"Argo CD token"_s),
         counted(moved.secondFactors, u"second factor"_s),
         moved.fingerprintKeys > 0 ? u", and the key of the fingerprints"_s : QString());
 }

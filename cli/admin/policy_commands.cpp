@@ -120,7 +120,7 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
         const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
         if (people.size() == 1)
             printLintNote(harmless(
-                u"Only %1 can approve the requests of the policy “%2”, so they wait when this person is away. Make a second person an approver."_s
+                u"Only %1 can approve the requests of the rule “%2”, so they wait when this person is away. Make a second person an approver."_s
                     .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
 }
@@ -151,7 +151,7 @@ int lint(Session &session, const Invocation &)
     try {
         noteLonelyApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
-        printNote(u"Could not check which policies have a single approver."_s);
+        printNote(u"Could not check which rules have a single approver."_s);
     }
     try {
         printLintNotes(session);
@@ -228,7 +228,7 @@ std::vector<Command> policyCommands()
                        {{u"MAY APPROVE"_s, u"display_name"_s},
                         {u"THROUGH"_s, u"via_role"_s},
                         {u"ALL REQUESTS"_s, u"approves_all"_s},
-                        {u"GROUPS"_s, u"group_roles"_s, Shown::AtWideTerminal}},
+                        {u"ROLES"_s, u"group_roles"_s, Shown::AtWideTerminal}},
                        {.word = u"approvers"_s,
                         .filters = {{.option = {policyName},
                                      .route = routes::policyApprovers,
@@ -244,7 +244,7 @@ std::vector<Command> policyCommands()
          .run = simulate},
         {.words = {u"policy"_s, u"lint"_s},
          .help =
-             u"Find likely mistakes in policies\n\nPlaces that the watch of an environment does not see count, too. The exit code is 1 if there are any."_s,
+             u"Find likely mistakes in rules\n\nPlaces that the watch of an environment does not see count, too. The exit code is 1 if there are any."_s,
          .examples = {u"sbctl policy lint"_s},
          .run = lint},
     };

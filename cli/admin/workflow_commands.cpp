@@ -30,7 +30,7 @@ const std::vector<MemberOption> &workflowMemberOptions()
          u"Role that approvers must hold, or none for everyone who can approve requests"_s,
          u"approver_role_id"_s, MemberForm::Text, true},
         {u"--further-group"_s, u"ROLE[=N]"_s,
-         u"Another role from which N people must approve, by default 1; at most two groups, or none"_s,
+         u"Another role from which N people must approve, by default 1; at most two roles, or none"_s,
          groupsMember, MemberForm::List},
         {u"--remind-after"_s, u"DURATION"_s,
          u"Time after which those who can still decide a request get a mail, such as 4h; 0 sends none"_s,
@@ -139,7 +139,7 @@ std::vector<Command> workflowCommands()
     ownWorkflow.sample = u"two-approvers"_s;
     std::vector<Column> listed = listColumnsOf<api::Workflow>(
         {u"id", u"name", u"min_approvers", u"is_default", u"enabled", u"description"});
-    listed.insert(listed.begin() + 3, {u"FURTHER GROUPS"_s, groupsMember, Shown::AtWideTerminal});
+    listed.insert(listed.begin() + 3, {u"FURTHER ROLES"_s, groupsMember, Shown::AtWideTerminal});
     const Form form{.options = optionsOf(workflowMemberOptions()), .fill = workflowFrom};
     return {
         listingAll(workflow, u"List workflows by name"_s, listed),

@@ -131,6 +131,8 @@ QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColu
                 cells[members.indexOf("secret"_L1)] = row.shownName();
             if (width && (row.deletesSecret || row.restoresSecret))
                 cells[members.indexOf("type"_L1)] = row.deletesSecret ? u"delete"_s : u"restore"_s;
+            if (width && row.status == "cancelled"_L1)
+                cells[members.indexOf("status"_L1)] = u"withdrawn"_s;
         }
         QStringList &line = lines.emplace_back();
         for (const TableColumn &column : columns)

@@ -97,7 +97,7 @@ private:
             const QString endpoint = step.after.value("endpoint"_L1).toString();
             if (step.object == StepObject::Mapping && !m_state.endpoints().contains(endpoint))
                 addError(step.object, step.name, u"/endpoint"_s,
-                         noSuch(u"ArgoCD server"_s, endpoint, m_state.endpoints().keys()));
+                         noSuch(u"Argo CD server"_s, endpoint, m_state.endpoints().keys()));
             const QString user = step.after.value("user"_L1).toString();
             if (step.object == StepObject::Grant && !m_state.users().contains(user))
                 addError(step.object, step.name, {}, noSuchUser(user));

@@ -48,7 +48,7 @@ QString synonymOf(const QString &word, const QStringList &known)
         {u"logout"_s, u"signout"_s, u"sign-out"_s},
         {u"whoami"_s, u"me"_s},
         {u"passwd"_s, u"password"_s},
-        {u"policy"_s, u"policies"_s},
+        {u"policy"_s, u"policies"_s, u"rule"_s, u"rules"_s},
         {u"environment"_s, u"env"_s}};
     for (const QStringList &words : alike) {
         if (!words.contains(word))

@@ -359,7 +359,7 @@ std::vector<Command> requestCommands()
             {.word = u"end-access"_s,
              .help =
                  u"End a running access\n\nThe requester and approvers can end it. Values that "
-                 u"are not revealed yet are deleted. Before the first reveal, reject or cancel the request instead."_s,
+                 u"are not revealed yet are deleted. Before the first reveal, reject or withdraw the request instead."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestEndAccess,
              .said = u"Values that were not revealed are deleted."_s}),

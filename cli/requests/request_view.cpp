@@ -68,7 +68,7 @@ void sayDetails(const AccessRequest &request)
 {
     sayLines(u"value"_s, api::askedValueLines(request.askedValues, request.isPending()));
     if (request.quorum)
-        saySentences(u"group"_s,
+        saySentences(terminalWidth() ? u"approvers"_s : u"group"_s,
                      api::groupLines(*request.quorum, !request.quorum->waitsFor.isEmpty()));
     // The link is not wrapped, so that a terminal can open it.
     if (!request.url.isEmpty())
@@ -333,6 +333,8 @@ QString statusText(const AccessRequest &request)
     const core::Timestamp now = core::SystemClock().now();
     if (request.undo)
         return u"undone"_s;
+    if (request.status == RequestStatus::Cancelled)
+        return u"withdrawn"_s;
     if (request.accessSeconds && api::hasRunningAccess(request, now))
         return api::accessLeftText(request, now) + u" left"_s;
     return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();

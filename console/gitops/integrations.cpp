@@ -73,7 +73,7 @@ Sentence titleOfApplication(const QString &name, QStringList parts)
 
 Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
 {
-    return {.title = tr("Enable ArgoCD server “%1”?").arg(oneLine(endpoint.name)),
+    return {.title = tr("Enable Argo CD server “%1”?").arg(oneLine(endpoint.name)),
             .what = tr("The rollout of recent changes is checked again."),
             .action = tr("E&nable server"),
             .isDanger = false};
@@ -81,7 +81,7 @@ Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
 
 Confirmation endpointDisabling(const ArgocdEndpoint &endpoint)
 {
-    return {.title = tr("Disable ArgoCD server “%1”?").arg(oneLine(endpoint.name)),
+    return {.title = tr("Disable Argo CD server “%1”?").arg(oneLine(endpoint.name)),
             .what =
                 tr("Until you enable it again, requests do not show whether its applications use "
                    "the new values."),
@@ -91,7 +91,7 @@ Confirmation endpointDisabling(const ArgocdEndpoint &endpoint)
 
 Confirmation endpointRemoval(const ArgocdEndpoint &endpoint)
 {
-    return {.title = tr("Remove ArgoCD server “%1”?").arg(oneLine(endpoint.name)),
+    return {.title = tr("Remove Argo CD server “%1”?").arg(oneLine(endpoint.name)),
             .what =
                 tr("Its token and its mappings are deleted. Running checks end without a result."),
             .action = tr("&Remove server"),
@@ -117,7 +117,7 @@ class NewEndpointDialog final : public FormFields<ArgocdEndpoint, FormDialog>, p
 {
 public:
     NewEndpointDialog(Session &session, QWidget *parent)
-        : FormFields(tr("Add ArgoCD server"), tr("&Add server"), Enter::Sends, parent),
+        : FormFields(tr("Add Argo CD server"), tr("&Add server"), Enter::Sends, parent),
           m_session(session), m_token(new PasswordField(this))
     {
         setObjectName(u"newEndpointDialog"_s);
@@ -293,7 +293,7 @@ private:
         GitopsTable table{.many = tr("mappings"),
                           .columns = {{u"application"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
-                                      {u"project"_s, tr("ArgoCD project")},
+                                      {u"project"_s, tr("Argo CD project")},
                                       {u"secrets"_s, tr("Uses secrets")}}};
         for (const GitopsAppMapping &mapping : own) {
             mappings.lines.push_back(lineOf(mapping));
@@ -306,7 +306,7 @@ private:
             mappings.text = tr("None yet. A mapping names the secrets that an application uses. "
                                "After a change, the application is checked.");
         const auto &checked = endpoint.lastHealthAt;
-        return {.caption = tr("ArgoCD server"),
+        return {.caption = tr("Argo CD server"),
                 .title = oneLine(endpoint.name),
                 .chips = {{healthText(endpoint), healthTone(endpoint)}},
                 .line = Sentence(oneLine(endpoint.baseUrl))
@@ -360,12 +360,13 @@ private:
                                            askForApplications(id);
                                            showCurrentRow();
                                        },
-                                   .what = tr("Asks ArgoCD for its applications")},
-                        .text = isAsked ? m_applicationText : tr("ArgoCD has not been asked yet.")};
+                                   .what = tr("Asks Argo CD for its applications")},
+                        .text =
+                            isAsked ? m_applicationText : tr("Argo CD has not been asked yet.")};
         GitopsTable table{.many = tr("applications"),
                           .columns = {{u"name"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
-                                      {u"project"_s, tr("ArgoCD project")},
+                                      {u"project"_s, tr("Argo CD project")},
                                       {u"cluster"_s, tr("Cluster")},
                                       {u"health"_s, tr("Health")},
                                       {u"sync"_s, tr("Sync")}}};
@@ -456,9 +457,9 @@ Record<ArgocdEndpoint> endpoints(Session &session)
     Record<ArgocdEndpoint> record{
         .one = tr("server"),
         .many = tr("servers"),
-        .empty = {.title = tr("No ArgoCD servers"),
+        .empty = {.title = tr("No Argo CD servers"),
                   .detail =
-                      tr("With ArgoCD, requests show whether applications use the new values.")},
+                      tr("With Argo CD, requests show whether applications use the new values.")},
         .columns = endpointColumns(),
         .searchHint = tr("Name or address"),
         .row = rowOfEndpoint,
@@ -466,32 +467,32 @@ Record<ArgocdEndpoint> endpoints(Session &session)
     if (!session.may(model::permissions::integrationEdit))
         return record;
     record.creation = {.name = u"newEndpoint"_s,
-                       .text = tr("A&dd ArgoCD server…"),
+                       .text = tr("A&dd Argo CD server…"),
                        .what = tr("Requests then show whether applications use the new values"),
                        .dialog = [&](const ArgocdEndpoint &,
                                      QWidget *parent) { return newEndpoint(session, parent); },
-                       .notice = always(tr("ArgoCD server added. Map its applications next."))};
+                       .notice = always(tr("Argo CD server added. Map its applications next."))};
     record.actions = {
         {.name = u"enableEndpoint"_s,
          .text = tr("E&nable…"),
          .what = tr("Checks the rollout of changes again"),
          .question = endpointEnabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, true),
-         .notice = always(tr("ArgoCD server enabled.")),
+         .notice = always(tr("Argo CD server enabled.")),
          .isShown = [](const ArgocdEndpoint &endpoint) { return !endpoint.enabled; }},
         {.name = u"disableEndpoint"_s,
          .text = tr("Disa&ble…"),
          .what = tr("Stops checks until it is enabled again"),
          .question = endpointDisabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, false),
-         .notice = always(tr("ArgoCD server disabled.")),
+         .notice = always(tr("Argo CD server disabled.")),
          .isShown = &ArgocdEndpoint::enabled},
         {.name = u"deleteEndpoint"_s,
          .text = tr("&Remove…"),
          .what = tr("Also removes its token and its mappings"),
          .question = endpointRemoval,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::removeEndpoint),
-         .notice = always(tr("ArgoCD server removed.")),
+         .notice = always(tr("Argo CD server removed.")),
          .isDangerous = true}};
     return record;
 }
@@ -508,7 +509,7 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
                                                   tr("&Map application"), mapping, parent);
     form->line(
         u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
-        {.tip = tr("Its name in ArgoCD"), .whenEmpty = tr("Enter the name of the application.")});
+        {.tip = tr("Its name in Argo CD"), .whenEmpty = tr("Enter the name of the application.")});
     // The empty pointer matches every error that no other field shows.
     // The call sends the rules as they are typed, so the mapping need not have them.
     ScopeEditor *rules = form->bounds(
@@ -518,12 +519,12 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
         names,
         {.tip = tr("Which secrets the application reads"),
          .whenEmpty = tr("Say which secrets it uses, for example by their folder.")});
-    form->fold(tr("Shows where the application is in ArgoCD"), tr("Namespace and project"));
+    form->fold(tr("Shows where the application is in Argo CD"), tr("Namespace and project"));
     form->line(u"application_namespace"_s, tr("Name&space"),
                &GitopsAppMapping::applicationNamespace,
                {.hint = tr("Optional. The namespace of the Application resource."),
-                .placeholder = tr("ArgoCD's own namespace")});
-    form->line(u"project_name"_s, tr("Argo&CD project"), &GitopsAppMapping::projectName,
+                .placeholder = tr("Argo CD's own namespace")});
+    form->line(u"project_name"_s, tr("Argo &CD project"), &GitopsAppMapping::projectName,
                {.hint = tr("Optional. If set, the application must belong to it."),
                 .placeholder = tr("Any project")});
     form->addEffect(Tone::Info, tr("After a change of one of these secrets, its request shows "

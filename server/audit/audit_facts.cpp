@@ -27,7 +27,7 @@ QString labelOfMember(const QString &member)
     static const QHash<QString, QString> labels{
         {u"allow_self_approval"_s, u"Approvers can approve their own requests"_s},
         {u"app_count"_s, u"Applications"_s},
-        {u"argocd_endpoint_id"_s, u"ArgoCD server"_s},
+        {u"argocd_endpoint_id"_s, u"Argo CD server"_s},
         {u"attempts_before"_s, u"Earlier attempts"_s},
         {u"further_rows_omitted"_s, u"Further refusals of this minute are left out"_s},
         {u"base_url"_s, u"Address"_s},

@@ -282,7 +282,7 @@ static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
   sb-server recover [--new-key [--yes]] [--env-file FILE] [--service-user USER]
       Ends all that is open, as restore does. Run it after a point-in-time recovery or a
       return to a snapshot, before a server starts. With --new-key, it gives up a lost
-      key of the key service, and also deletes all second factors and ArgoCD servers. It
+      key of the key service, and also deletes all second factors and Argo CD servers. It
       lists them and asks, unless you add --yes. It connects as the owner, like migrate.
 
   sb-server archive --before DATE --file FILE [--env-file FILE] [--service-user USER]

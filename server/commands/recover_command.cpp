@@ -139,7 +139,7 @@ void sayKeyLosses(const services::KeyLosses &losses)
     for (const storage::KeyUser &user : losses.secondFactors)
         say(u"  the second factor of "_s + user.name);
     for (const storage::KeyUser &server : losses.argocdServers)
-        say(u"  the ArgoCD server %1, with its mappings"_s.arg(core::quoted(server.name)));
+        say(u"  the Argo CD server %1, with its mappings"_s.arg(core::quoted(server.name)));
 }
 
 bool isNewKeyConfirmed()

@@ -41,7 +41,7 @@ Result<ApplicationDiscovery::Opened> ApplicationDiscovery::open(const QUuid &end
         const auto endpoint = storage::argocd_endpoints::find(tx, endpointId);
         const auto token = storage::argocd_endpoints::findToken(tx, endpointId);
         if (!endpoint || !token)
-            return notFound(u"ArgoCD server");
+            return notFound(u"Argo CD server");
         return Opened{.endpoint = *endpoint, .token = *token};
     });
 }
@@ -52,7 +52,7 @@ Result<std::vector<ArgocdApplication>> ApplicationDiscovery::ask(const Opened &o
     const auto access = openAccess(m_kms, opened.endpoint, opened.token);
     if (!access)
         return failure(ErrorCode::Unavailable,
-                       u"The key service cannot decrypt the token of this ArgoCD server."_s);
+                       u"The key service cannot decrypt the token of this Argo CD server."_s);
     auto found =
         gitops::ArgocdClient(m_transport, *access).applications(project, m_stop.get_token());
     if (!found)
@@ -71,13 +71,13 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
     if (!place)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,
-                        .message = u"Too many other calls are waiting for ArgoCD. Try again."_s,
+                        .message = u"Too many other calls are waiting for Argo CD. Try again."_s,
                         .retryAfterSeconds = retryAfterSeconds});
     const bool isOff = !opened->endpoint.enabled;
     // No transaction may be open during the call to ArgoCD, because it can be slow.
     auto found =
         isOff ? Result<std::vector<ArgocdApplication>>(failure(
-                    ErrorCode::Unavailable, u"This ArgoCD server is disabled. Enable it first."_s))
+                    ErrorCode::Unavailable, u"This Argo CD server is disabled. Enable it first."_s))
               : ask(*opened, project);
     const auto told = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // An abort by the shutdown is no sign of a problem with ArgoCD.

@@ -91,7 +91,7 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::create(const domain::CallContext &ca
                                                 .kmsKeyId = sealed->kmsKeyId}))
             return failure(
                 ErrorCode::Conflict,
-                u"An ArgoCD server named %1 already exists."_s.arg(core::quoted(endpoint->name)),
+                u"An Argo CD server named %1 already exists."_s.arg(core::quoted(endpoint->name)),
                 u"/name"_s);
         return Audited<ArgocdEndpoint>(storage::argocd_endpoints::find(tx, endpoint->id).value(),
                                        createEvent(*endpoint));
@@ -111,7 +111,7 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::get(const QUuid &id) const
     return m_unitOfWork.readOnce([&](Transaction &tx) -> Result<ArgocdEndpoint> {
         auto endpoint = storage::argocd_endpoints::find(tx, id);
         if (!endpoint)
-            return notFound(u"ArgoCD server");
+            return notFound(u"Argo CD server");
         return std::move(*endpoint);
     });
 }
@@ -121,7 +121,7 @@ Result<ArgocdEndpoint> ArgocdEndpointAdmin::liveForUpdate(Transaction &tx, const
 {
     auto endpoint = storage::argocd_endpoints::findForUpdate(tx, id);
     if (!endpoint || endpoint->deletedAt)
-        return notFound(u"ArgoCD server");
+        return notFound(u"Argo CD server");
     if (const auto matches = domain::checkRevision(match, endpoint->revision); !matches)
         return failure(matches);
     return std::move(*endpoint);

@@ -26,7 +26,7 @@ GitopsMappingAdmin::create(const domain::CallContext &call, const GitopsAppMappi
     mapping.id = QUuid::createUuid();
     const auto created = [&](Transaction &tx) -> Result<Audited<GitopsAppMapping>> {
         if (!storage::argocd_endpoints::lockLive(tx, mapping.endpointId))
-            return failure(ErrorCode::InvalidValue, u"There is no ArgoCD server with this ID."_s,
+            return failure(ErrorCode::InvalidValue, u"There is no Argo CD server with this ID."_s,
                            u"/argocd_endpoint_id"_s);
         if (mapping.projectId && !storage::projects::find(tx, *mapping.projectId))
             return failure(ErrorCode::InvalidValue, u"There is no project with this ID."_s,

@@ -63,7 +63,7 @@ void addArgocdEndpointRoutes(Routes &routes, const services::ArgocdEndpointAdmin
             if (!project.isEmpty() && !domain::isKubernetesName(project))
                 http::refuse(
                     core::ErrorCode::InvalidQuery,
-                    u"must be the name of an ArgoCD project: the characters a-z, 0-9, “-” and “.”"_s,
+                    u"must be the name of an Argo CD project: the characters a-z, 0-9, “-” and “.”"_s,
                     names::project);
             return respondWith(orRefuse(discovery.discover(request.call, id, project)));
         });

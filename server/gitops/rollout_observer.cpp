@@ -54,7 +54,7 @@ Result<domain::RolloutState> observeRollout(const ArgocdClient &client,
         return failure(withNamespaceAdvice(application.error()));
     if (!ref.projectName.isEmpty() && application->project != ref.projectName)
         return failure(core::ErrorCode::Forbidden,
-                       u"The application belongs to another ArgoCD project."_s);
+                       u"The application belongs to another Argo CD project."_s);
     auto resources = client.resourceTree(ref, stop);
     if (!resources)
         return failure(resources);

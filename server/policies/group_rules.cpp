@@ -35,14 +35,14 @@ QString peopleText(QStringList names)
     return u"only "_s + core::enumeration(names);
 }
 
-/// Returns `1 of “security”, but nobody can approve for this group.`
+/// Returns `1 of “security”, but nobody can approve for this role.`
 QString shortageText(const api::ApproverGroups &groups, const QStringList &people,
                      bool hasApprovals)
 {
     return u"%1, but %2 can %3 for %4"_s.arg(
         api::groupsText(groups), peopleText(people),
         hasApprovals ? u"still approve"_s : u"approve"_s,
-        groups.size() > 1 ? u"these groups. A person counts once."_s : u"this group."_s);
+        groups.size() > 1 ? u"these roles. A person counts once."_s : u"this role."_s);
 }
 
 /// Says `and` only if each of the groups needs an approval. One from a person in two groups can

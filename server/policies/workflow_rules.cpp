@@ -30,13 +30,12 @@ std::vector<core::ErrorDetail> validateGroups(const Workflow &workflow)
 {
     const api::ApproverGroups &groups = workflow.furtherGroups;
     if (groups.size() > api::maxFurtherGroups)
-        return {
-            {u"/further_groups"_s, u"must have at most %1 groups"_s.arg(api::maxFurtherGroups)}};
+        return {{u"/further_groups"_s, u"must have at most %1 roles"_s.arg(api::maxFurtherGroups)}};
     std::vector<core::ErrorDetail> faults;
     if (workflow.minApprovers == 0 && !groups.empty())
         faults.push_back(
             {u"/min_approvers"_s,
-             u"A workflow with further groups needs at least 1 approval from its first group. Remove the further groups to approve requests at once."_s});
+             u"A workflow with further roles needs at least 1 approval from its first approvers. Remove the further roles to approve requests at once."_s});
     QList<QUuid> roles{workflow.approverRoleId.value_or(QUuid())};
     for (std::size_t at = 0; at < groups.size(); ++at) {
         const QString pointer = u"/further_groups/%1/"_s.arg(at);
@@ -44,11 +43,10 @@ std::vector<core::ErrorDetail> validateGroups(const Workflow &workflow)
             faults.push_back(
                 {pointer + u"min_approvers"_s, u"must be from 1 to %1"_s.arg(maxApprovers)});
         if (groups[at].roleId.isNull())
-            faults.push_back({pointer + u"role_id"_s, u"A further group needs a role."_s});
+            faults.push_back({pointer + u"role_id"_s, u"Further approvers need a role."_s});
         else if (roles.contains(groups[at].roleId))
-            faults.push_back(
-                {pointer + u"role_id"_s,
-                 u"Two groups have the same role. Use one group with more approvals."_s});
+            faults.push_back({pointer + u"role_id"_s,
+                              u"This role is named twice. Name it once, with more approvals."_s});
         roles.append(groups[at].roleId);
     }
     return faults;

@@ -46,7 +46,7 @@ const std::vector<Feature> &newerFeatures()
          "rules for a type of environment",
          {"/scope/environment_type", "/selector/environment_type"}},
         {"0.3.0", "changing the type of an environment", {environmentType}},
-        {"0.3.0", "several groups of approvers", {"/further_groups"}},
+        {"0.3.0", "several approver roles", {"/further_groups"}},
         {"0.3.0", "reminders", {"/remind_after_seconds"}},
         {"0.3.0", "a time limit for revealing", {"/reveal_ttl_seconds"}},
         {"0.3.0",

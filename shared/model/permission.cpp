@@ -32,7 +32,7 @@ const std::vector<Permission> &permissionCatalogue()
         {permissions::auditRead, u"Observability"_s, u"Read the audit trail."_s, false,
          u"read the audit trail"_s},
         {permissions::integrationEdit, u"Integrations"_s,
-         u"Manage ArgoCD endpoints and mappings."_s, false, u"manage integrations"_s},
+         u"Manage Argo CD endpoints and mappings."_s, false, u"manage integrations"_s},
         {permissions::projectEdit, u"Tenancy"_s, u"Manage projects and environments."_s, true,
          u"manage projects"_s},
         {permissions::jobCreate, u"Agents"_s, u"Create discovery jobs."_s, false,

@@ -386,7 +386,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
         u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
     person.look(u"groups-list"_s);
     person.press(u"shop/prod/db"_s);
-    person.see(u"The request needs 1 of “security”, but nobody can approve for this group."_s);
+    person.see(u"The request needs 1 of “security”, but nobody can approve for this role."_s);
     person.look(u"groups-nobody"_s);
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);
@@ -394,7 +394,7 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"admin (admin@example.org) approved"_s);
     person.look(u"groups"_s);
     person.press(u"Approve…"_s);
-    person.see(u"Your group has approved already. 1 more approval is needed from “security”."_s);
+    person.see(u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
 }
 
 void followLinks(Visitor &person, WebFixture &fixture, const Visit &visit)

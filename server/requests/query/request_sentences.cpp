@@ -240,7 +240,7 @@ QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
 {
     const int number = request.approveCount + 1;
     if (!api::needsCaller(request.quorum))
-        return u"Your group has approved already. "_s + missingApprovalsText(request);
+        return u"Your role has enough approvals. "_s + missingApprovalsText(request);
     if (number >= request.requiredApprovals)
         return u"This is the last approval. "_s + executionText(request, reader);
     return u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(

@@ -97,7 +97,7 @@ private Q_SLOTS:
         VERIFY_MATCH(said(u"doctor"_s), u"ok +approvers: "_s);
         prepare(u"user disable cem@example.org"_s);
         VERIFY_MATCH(said(u"doctor"_s),
-                     u"warn +approvers: +Policy “eu:crm/prod”: .*nobody can approve"_s);
+                     u"warn +approvers: +Rule “eu:crm/prod”: .*nobody can approve"_s);
     }
 
     void doctorNamesTokensInUseThatEndSoon()

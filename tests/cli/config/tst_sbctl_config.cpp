@@ -264,7 +264,7 @@ gitops_mappings:
     const SbctlRun lost = apply(file);
     QCOMPARE(lost.exitCode, 2);
     QVERIFY2(lost.error.contains("standard input:5: mapping “web@main ") &&
-                 lost.error.contains("There is no ArgoCD server “main”."),
+                 lost.error.contains("There is no Argo CD server “main”."),
              lost.error.constData());
     const SbctlRun added = m_fixture->run(
         u"admin"_s,

@@ -142,6 +142,8 @@ void TestCommandLine::refuses_data()
     };
     row("requst list", u"Unknown command “requst”. Did you mean “sbctl request list”?"_s);
     row("request lst", u"Unknown command “request lst”. Did you mean “sbctl request list”?"_s);
+    row("rule list", u"Unknown command “rule”. Did you mean “sbctl policy list”?"_s);
+    row("rules", u"Unknown command “rules”. Did you mean “sbctl policy”?"_s);
     row("requests", u"Unknown command “requests”. Did you mean “sbctl request”?"_s);
     row("user create x@y", u"Unknown command “user create”. Did you mean “sbctl user add”?"_s);
     row("audit exprt", u"Unknown command “audit exprt”. Did you mean “sbctl audit export”?"_s);

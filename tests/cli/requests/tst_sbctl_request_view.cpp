@@ -351,8 +351,21 @@ private Q_SLOTS:
             admin,
             u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
         QVERIFY(m_fixture->run(admin, {u"policy"_s, u"lint"_s})
-                    .error.contains("can approve the requests of the policy “night”"));
+                    .error.contains("can approve the requests of the rule “night”"));
         piped(admin, u"role delete oncall"_s);
+    }
+
+    void onlyProgramsReadCancelled()
+    {
+        const QString id = submit(u"patch file test/regretted --generate KEY"_s);
+        piped(u"developer"_s, u"request cancel "_s + id);
+        for (const QString &command :
+             QStringList{u"request show "_s + id, u"request list"_s, u"report requests"_s}) {
+            const QByteArray shown = seen(u"admin"_s, command);
+            QVERIFY2(shown.contains("withdrawn") && !shown.contains("cancelled"),
+                     qPrintable(command));
+            QVERIFY2(piped(u"admin"_s, command).contains("cancelled"), qPrintable(command));
+        }
     }
 
     void whoeverDecidesIsToldOfDurationRemovalAndLink()

@@ -176,7 +176,7 @@ private Q_SLOTS:
         const auto row = [](const char *command, const char *feature) {
             QTest::newRow(command) << QByteArray(feature);
         };
-        row("workflow create w --further-group ID", "several groups of approvers");
+        row("workflow create w --further-group ID", "several approver roles");
         row("workflow create w --emergency-role ID", "emergencies");
         row("workflow create w --remind-after 4h", "reminders");
         row("workflow update standard --max-access 4h", "access for some hours");
@@ -406,7 +406,7 @@ private Q_SLOTS:
                        : oldResponse(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
-        QVERIFY2(linted.error.contains("Could not check which policies"), linted.error.constData());
+        QVERIFY2(linted.error.contains("Could not check which rules"), linted.error.constData());
         QCOMPARE(linted.exitCode, 0);
     }
 
@@ -416,8 +416,8 @@ private Q_SLOTS:
         QTest::newRow("patch") << QStringList{u"request"_s, u"patch"_s, u"vault"_s,
                                               u"db"_s,      u"--key"_s, u"PASSWORD"_s};
         QTest::newRow("second factor") << QStringList{u"second-factor"_s, u"enable"_s};
-        QTest::newRow("ArgoCD") << QStringList{u"argocd"_s, u"add"_s, u"cd"_s,
-                                               u"https://cd.example"_s};
+        QTest::newRow("Argo CD") << QStringList{u"argocd"_s, u"add"_s, u"cd"_s,
+                                                u"https://cd.example"_s};
     }
 
     void anEndedLoginIsToldBeforeAnyQuestion()

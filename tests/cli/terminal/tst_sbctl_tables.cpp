@@ -369,7 +369,7 @@ void TestSbctlTables::theAuditTrailIsInSentences()
     const QString shown =
         linesAtTerminal({u"audit"_s, u"--action"_s, action}).join(u' ').simplified();
     QVERIFY2(shown.contains(u"(admin@secret-broker.dev) mapped the application shop."_s) &&
-                 shown.contains(u"ArgoCD server: main."_s),
+                 shown.contains(u"Argo CD server: main."_s),
              qPrintable(shown));
     const QJsonValue event =
         admin({u"audit"_s, u"--action"_s, action, u"-o"_s, u"json"_s}).json()[0];

@@ -102,7 +102,7 @@ private Q_SLOTS:
         auto *dialog = fixture.dialog<DecideRequestDialog>();
         waitForSend(dialog);
         QCOMPARE(effectIn(dialog),
-                 u"Your group has approved already. 1 more approval is needed from “security”."_s);
+                 u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
     }
 
     void anUnknownOutcomeNeedsAPerson()

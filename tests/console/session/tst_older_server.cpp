@@ -117,7 +117,7 @@ private Q_SLOTS:
     {
         EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         for (const auto &[member, words] :
-             {std::pair(u"/further_groups"_s, u"several groups of approvers"_s),
+             {std::pair(u"/further_groups"_s, u"several approver roles"_s),
               std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
               std::pair(u"/emergency_role_id"_s, u"emergencies"_s),
               std::pair(u"/max_access_seconds"_s, u"access for some hours"_s)})

@@ -238,7 +238,7 @@ class Recovery(TrialTest):
         self.append(SETTINGS, f"SB_WRAP_MASTER_KEY={ANOTHER_KEY}\n")
         self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. .*Only if .*{new_key}")
         said = self.type(f"echo yes | {new_key}", exit_code=1)
-        for loss in ("the second factor of ben@example.org", "the ArgoCD server “argo”", "add --yes"):
+        for loss in ("the second factor of ben@example.org", "the Argo CD server “argo”", "add --yes"):
             self.assertIn(loss, said)
         at_terminal = f"script --quiet --return --command '{new_key} --env-file {SETTINGS} --service-user root' /dev/null"
         self.assertIn("Nothing was changed", self.type(f"echo no | {at_terminal}", exit_code=1))

@@ -209,7 +209,7 @@ void TestArgocdClient::faults()
     const auto refused = gitops::ArgocdClient(m_transport, stranger).applications({});
     QCOMPARE(refused.error().code, ErrorCode::Unavailable);
     QCOMPARE(refused.error().message,
-             u"ArgoCD rejects the token (401). Add the ArgoCD server again with a valid one."_s);
+             u"Argo CD rejects the token (401). Add the Argo CD server again with a valid one."_s);
 }
 
 void TestArgocdClient::silenceEndsWithTheTime()

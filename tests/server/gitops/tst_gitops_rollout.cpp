@@ -264,7 +264,7 @@ void TestGitopsRollout::namespacesAndProjects()
     QJsonObject seen = m_fixture->polled(id, 2);
     QCOMPARE(seen.value("application_namespace"_L1).toString(), u"team-a"_s);
     QCOMPARE(seen.value("last_error"_L1).toString(),
-             u"The application belongs to another ArgoCD project."_s);
+             u"The application belongs to another Argo CD project."_s);
     QVERIFY(m_fixture->argocd.count("/api/v1/applications/shop?appNamespace=team-a&project=other") >
             0);
     m_fixture->argocd.set(u"shop"_s, {.phase = u"Succeeded"_s,

@@ -329,7 +329,7 @@ void TestApproverGroups::tooFewPeopleAreNamed()
     QCOMPARE(made.warnings.count(u"quorum_unreachable"_s), 1);
     QCOMPARE(
         made.quorum->warning,
-        u"Too few people can approve. The request needs 1 of “team” and 1 of “security”, but only Bo can approve for these groups. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
+        u"Too few people can approve. The request needs 1 of “team” and 1 of “security”, but only Bo can approve for these roles. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
     QVERIFY(fixture.approve(both, made.id).quorum->warning.contains(u"nobody can still approve"_s));
     const api::Explanation explained = fixture.explainer.explain(dora, made.id).value();
     QCOMPARE(explained.warnings.count(u"quorum_unreachable"_s), 1);

@@ -270,7 +270,7 @@ private Q_SLOTS:
                             .missing = 1,
                             .waitsFor = u"“security”"_s};
             },
-            u"Your group has approved already. 1 more approval is needed from “security”."_s);
+            u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
     }
 
     void approvalEffect()
