@@ -157,9 +157,21 @@ Outlook outlookOf(const api::Effect &effect)
             outlook.mistake = path;
     }
     paths.removeDuplicates();
-    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(effect.lines);
-    if (!effect.keptRules.isEmpty() && !outlook.lines.contains(oneLine(effect.keptRules)))
-        outlook.lines.append(oneLine(effect.keptRules));
+    // Rows that only get stricter or other rules are details, but for a first sentence.
+    QStringList shown = effect.lines;
+    for (const api::EffectRow &row : effect.rows) {
+        if (&row != &effect.rows.front() && !row.isWeaker &&
+            row.before.environment == row.after.environment && shown.removeOne(row.text))
+            outlook.details.append(oneLine(row.text));
+    }
+    if (shown.size() > 1 && shown.removeOne(effect.keptRules))
+        outlook.details.append(oneLine(effect.keptRules));
+    QStringList gains;
+    for (const api::GrantGain &gain : effect.gains) {
+        if (shown.removeOne(gain.text))
+            gains.append(gain.text);
+    }
+    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(shown) + firstPreviewLines(gains);
     if (effect.isWeaker && effect.lines.isEmpty())
         outlook.lines.append(tr("Some rules get weaker."));
     if (isDoubtful)
@@ -182,7 +194,7 @@ void showEffectAfterwards(QDialog &form, client::CallSlot &caller)
         bool isDoubtful = false;
         for (const api::Effect &effect : listener->effects()) {
             const Outlook outlook = outlookOf(effect);
-            lines += outlook.lines;
+            lines += outlook.lines + outlook.details;
             isDoubtful = isDoubtful || outlook.tone != Tone::Info;
         }
         if (lines.isEmpty())

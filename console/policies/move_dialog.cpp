@@ -35,13 +35,12 @@ public:
         choice(
             u"place"_s, tr("&New place"), &RulePlace::before,
             [this](const QVariant &) { return places(); },
-            {.hint = tr("If a file has your rules, change the order there, too. Otherwise “sbctl "
+            {.hint = tr("The upper rule decides. If a file has your rules, change the order there, "
+                        "too, or “sbctl "
                         "apply” resets it."),
              .placeholder = places().empty() ? tr("There is no other place") : tr("Choose a place"),
              .whenEmpty = tr("Choose a place.")})
             ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        tellEffect(
-            always(RuleEffect{tr("Of two rules that fit a request, the upper one decides.")}));
         m_trial =
             &preview(session, [this](const RulePlace &place) { return callsOf(editsFor(place)); });
         reserveRoom(144);

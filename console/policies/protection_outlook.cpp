@@ -30,6 +30,7 @@ Outlook protectionOutlook(const client::ApiResult<api::Protection> &answer)
     // Without a summary, nothing tells which notes may be folded.
     shown += answer->summary.isEmpty() ? answer->notes : answer->warnings;
     outlook.lines.clear();
+    outlook.details.clear();
     QStringList all = shown + QStringList{answer->text} + effect.lines + answer->notes;
     all.removeAll(QString());
     all.removeDuplicates();

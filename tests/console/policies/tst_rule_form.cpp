@@ -1,4 +1,5 @@
 // What the form of a rule shows, and the words of the pages around it.
+#include "console/forms/change_preview.h"
 #include "console/pages/table_page.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/rule_clicks.h"
@@ -121,6 +122,18 @@ private Q_SLOTS:
         QVERIFY(note->isHidden());
         QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"After saving"_s);
         QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"decides for 2 secrets."));
+    }
+
+    void aNoteFoldsNothingThatWeakensOrWidens()
+    {
+        const console::Outlook outlook =
+            console::outlookOf({.rows = {{{}, {}, {}, true, false, {}, u"weaker"_s},
+                                         {{}, {}, {}, false, true, {}, u"stricter"_s}},
+                                .gains = {{.text = u"gains"_s}},
+                                .lines = {u"weaker"_s, u"stricter"_s, u"gains"_s, u"kept"_s},
+                                .keptRules = u"kept"_s});
+        QCOMPARE(outlook.lines, (QStringList{u"weaker"_s, u"gains"_s}));
+        QCOMPARE(outlook.details, (QStringList{u"stricter"_s, u"kept"_s}));
     }
 
     void thePageShowsOnlyTheHostOfAWebhook()
