@@ -73,7 +73,7 @@ inline const ObjectRoutes agentRoutes{.all = contract::routes::agents,
                                       .noun = QStringLiteral("agent")};
 inline const ObjectRoutes argocdRoutes{.all = contract::routes::argocdEndpoints,
                                        .one = contract::routes::argocdEndpoint,
-                                       .noun = QStringLiteral("ArgoCD server")};
+                                       .noun = QStringLiteral("Argo CD server")};
 inline const ObjectRoutes mappingRoutes{
     .all = contract::routes::gitopsAppMappings,
     .one = contract::routes::gitopsAppMapping,

@@ -5,6 +5,7 @@
 #include "tests/support/programs/http_browser.h"
 #include "tests/support/programs/program_fixture.h"
 #include "tests/support/programs/terminal.h"
+#include "tests/support/services/postgres_fixture.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -286,5 +287,4 @@ private Q_SLOTS:
 };
 
 QTEST_GUILESS_MAIN(TestSbctlSso)
-#include "tests/support/services/postgres_fixture.h"
 #include "tst_sbctl_sso.moc"

@@ -4,6 +4,7 @@
 #include "console/forms/plain_dialog.h"
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/story_reader.h"
 
@@ -162,5 +163,4 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestIdentityPages)
-#include "tests/console/support/proxied_fixture.h"
 #include "tst_identity_pages.moc"
