@@ -119,13 +119,22 @@ QStringList user_roles::permissionsOf(Transaction &tx, const QUuid &userId)
 
 QStringList user_roles::powersOf(Transaction &tx, const QUuid &userId)
 {
-    static const QString findEmergencyRole =
-        u"SELECT FROM held_roles WHERE user_id = ? AND sb_is_emergency_role(role_id) LIMIT 1"_s;
+    static const QString listPowers = uR"(
+        SELECT permissions, sb_is_emergency_role(id) AS is_for_emergencies FROM roles WHERE id = ANY (ARRAY(
+            SELECT role_id FROM held_roles WHERE user_id = :user_id
+            UNION ALL
+            SELECT given.role_id FROM scim_users u JOIN scim_members m ON m.scim_user_id = u.id JOIN scim_groups g ON g.id = m.group_id
+            JOIN group_roles given ON given.group_name IN (g.external_id, g.display_name)
+            WHERE u.user_id = :user_id AND m.is_suspended)))"_s;
 
-    QStringList powers = permissionsOf(tx, userId);
-    if (!powers.contains(model::permissions::secretApprove) &&
-        tx.queryRow(findEmergencyRole, {userId}))
-        powers.append(model::permissions::secretApprove);
+    QStringList powers;
+    for (const Row &row : tx.query(listPowers, {{"user_id", userId}})) {
+        powers += row.textList("permissions"_L1);
+        if (row.flag("is_for_emergencies"_L1))
+            powers.append(model::permissions::secretApprove);
+    }
+    powers.sort();
+    powers.removeDuplicates();
     return powers;
 }
 

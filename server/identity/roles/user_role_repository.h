@@ -45,7 +45,8 @@ struct Same
 [[nodiscard]] bool remove(Transaction &tx, const QUuid &id);
 /// Returns all permissions of the user's roles, whatever their scope.
 [[nodiscard]] QStringList permissionsOf(Transaction &tx, const QUuid &userId);
-/// The same, with secret.approve if one of the roles can approve in an emergency.
+/// The same, with secret.approve if one of the roles can approve in an emergency. It includes the
+/// roles of suspended memberships, which the next login can restore.
 [[nodiscard]] QStringList powersOf(Transaction &tx, const QUuid &userId);
 /// Returns whether an administrator has granted the user a role. Those of groups do not count.
 [[nodiscard]] bool hasGrantByHand(Transaction &tx, const QUuid &userId);

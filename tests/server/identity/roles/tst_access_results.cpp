@@ -398,6 +398,20 @@ private Q_SLOTS:
         QVERIFY(!isNamed());
     }
 
+    void aHelpdeskCannotEnableASuspendedAdministrator()
+    {
+        const QByteArray id = provisionKim();
+        patchMember(pushLeads(), "add", id);
+        give("g-1", "admin");
+        const QByteArray path = "/users/" + kim() + "/enabled";
+        call("PUT", path, R"({"enabled":false})");
+        for (const char *isActive : {"false", "true"})
+            patch(u"/Users/"_s + QString::fromLatin1(id), "replace", "active", isActive);
+        broker().sql(R"(INSERT INTO roles (name, permissions) VALUES ('desk', '["user.edit"]'))");
+        broker().addUser(u"desk"_s, {u"desk"_s});
+        QCOMPARE(call("PUT", path, R"({"enabled":true})", u"desk"_s).error(), u"escalation"_s);
+    }
+
     void aTokenThatCanOutlastAGroupIsNamed()
     {
         give("leads", "approver");
