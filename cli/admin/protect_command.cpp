@@ -141,7 +141,7 @@ int unprotectFolder(Session &session, const Invocation &given)
     if (!isJson && !input.environment && !plan.environment.isEmpty())
         print(u"To delete the environment too, pass --environment."_s);
     // At a terminal, the answer accepts the effect that the person has read.
-    const bool asks = asksAboutPlan(session, given);
+    const bool asks = !given.has(u"--dry-run"_s) && asksAboutPlan(session, given);
     const bool isPossible = asks || printObjections(plan);
     if (!isPossible || given.has(u"--dry-run"_s))
         return endWithPlan(session, plan, isPossible);

@@ -36,6 +36,14 @@ bool workflowNamesRole(const api::Workflow &workflow, const QUuid &roleId)
            std::ranges::count(workflow.furtherGroups, roleId, &api::ApproverGroup::roleId) > 0;
 }
 
+core::Failure refusalOfEditedPolicy(const api::Policy &policy)
+{
+    return failure(
+        ErrorCode::Conflict,
+        u"The policy %1 was changed by hand, so it stays. Remove that rule in the console, or delete its policy, workflow and role yourself."_s
+            .arg(core::quoted(policy.name)));
+}
+
 /// One attempt, within an enclosing transaction.
 class FolderUnprotection
 {
@@ -100,10 +108,7 @@ private:
             // The policies of a RuleSet lack their revision.
             const api::Policy policy = storage::policies::find(tx, m_made.policyId).value();
             if (!m_input.policyId && policy.revision != m_made.policyRevision)
-                return failure(
-                    ErrorCode::Conflict,
-                    u"The policy %1 was changed by hand, so it stays. Remove that rule in the console, or delete its policy, workflow and role yourself."_s
-                        .arg(core::quoted(policy.name)));
+                return refusalOfEditedPolicy(policy);
             addDeletion(u"Delete the policy %1"_s.arg(core::quoted(policy.name)), m_parts.policies,
                         policy.id, domain::RevisionMatch());
             planWorkflow();
@@ -129,12 +134,20 @@ private:
         if (!folder)
             return failure(folder);
         m_folder = *folder;
+        const QUuid environmentId = domain::environmentWithTarget(*folder, m_rules);
+        const api::Policy *edited = nullptr;
         for (const storage::MadeObjects &made : m_protections) {
-            if (domain::isSelectorOf(*folder,
-                                     ruleObjectWith(m_rules.policies, made.policyId)->selector))
+            const api::Policy &policy = *ruleObjectWith(m_rules.policies, made.policyId);
+            if (domain::isSelectorOf(*folder, policy.selector) ||
+                (m_made.policyId.isNull() && domain::isForOneMountOf(*folder, policy)))
                 m_made = made;
+            else if (!environmentId.isNull() && made.environmentId == environmentId &&
+                     storage::policies::find(tx, policy.id).value().revision != made.policyRevision)
+                edited = &policy;
         }
-        m_made.environmentId = domain::environmentWithTarget(*folder, m_rules);
+        if (edited && m_made.policyId.isNull())
+            return refusalOfEditedPolicy(*edited);
+        m_made.environmentId = environmentId;
         if (!m_made.policyId.isNull() || (m_input.environment && !m_made.environmentId.isNull()))
             return {};
         const QString advice = folder->check.advice.isEmpty()

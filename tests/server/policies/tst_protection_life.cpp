@@ -236,6 +236,9 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect(), 200);
         shop.sql("UPDATE policy_rules SET revision = 9");
         VERIFY_SAYS(unprotect(shop), 409, "changed by hand");
+        shop.sql(
+            R"(UPDATE policy_rules SET selector = selector || '{"type": "patch"}' WHERE NOT is_system)");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "changed by hand");
         const QByteArray byId = R"("weaken":true,"policy_id":")" +
                                 shop.value("SELECT policy_id FROM protections").toLatin1() + '"';
         VERIFY_STATUS(unprotect(shop, byId), 422);
