@@ -150,7 +150,7 @@ class MixedServers(DatabaseTest):
         self.stop(self.old)
         self.assertNotIn(after.encode(), b"".join(stream))
 
-    @unittest.skipIf(LAST_RELEASE == BEFORE_THE_LAST_PAUSE, "this upgrade takes a pause")
+    @unittest.skipIf(LAST_RELEASE == BEFORE_THE_LAST_PAUSE, "this upgrade needs downtime")
     def test_the_last_release_serves_on_after_the_migration(self):
         self.start_release(built_release())
         calls = self.prepare_calls()

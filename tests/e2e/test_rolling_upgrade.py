@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Rolls out a release without a pause, as docs/operations.md describes it, while clients call two servers behind haproxy.
+"""Rolls out a release without downtime, as docs/operations.md describes it, while clients call two servers behind haproxy.
 
 No call may be refused, although no client repeats one.
 """

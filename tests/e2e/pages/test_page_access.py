@@ -72,7 +72,7 @@ class Access(PageTest):
         self.assertIn("Name the ticket", self.type("! sbctl change crm/prod/a --generate TOKEN --reason SHA-256", "dora"))
 
     def groups(self):
-        self.section("Several groups")
+        self.section("Several approver roles")
         self.approve(self.ask("crm/prod/c"), "ana", "ben", "carl")
         again = "sbctl protect crm/prod/ --approver ben@example.org --yes --approvals 1"
         self.assertIn("changed by hand", self.type(f"{again} --weaken", exit_code=6))

@@ -1,5 +1,5 @@
 {{- if .Values.server.enabled }}
-# Helm starts the new servers only after this Job has succeeded. In a release with a pause, calls fail from the migration until a new
+# Helm starts the new servers only after this Job has succeeded. In a release with downtime, calls fail from the migration until a new
 # server is ready, and `helm rollback` does not undo that.
 apiVersion: batch/v1
 kind: Job
