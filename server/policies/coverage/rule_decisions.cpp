@@ -126,6 +126,15 @@ void findTakersOfNewSecrets(const Places &places, const Policy &policy, Decision
     }
 }
 
+QString decidedText(const DecisionCount &count, bool isPartial)
+{
+    if (count.decided == 0 && count.isChoosable)
+        return u"only if a request names its project for a secret without an environment"_s;
+    return u"for %1%2"_s.arg(count.decided == 0 ? u"no known secret"_s
+                                                : countText(count.decided, u"secret"_s),
+                             isPartial ? u" that you may list"_s : QString());
+}
+
 QString takersSentence(const Policy &first, const DecisionCount &count)
 {
     const auto more = std::ssize(count.takers) - 1;
@@ -150,12 +159,7 @@ api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, De
         decision.text = u"The rule %1 never decides. The rule %2 comes first."_s.arg(
             name, core::quoted(first->name));
     } else {
-        decision.text = u"The rule %1 decides for %2%3%4."_s.arg(
-            name, count.decided == 0 ? u"no known secret"_s : countText(count.decided, u"secret"_s),
-            isPartial ? u" that you may list"_s : QString(),
-            count.decided == 0 && count.isChoosable
-                ? u", unless a request names its project for a secret without an environment"_s
-                : QString());
+        decision.text = u"The rule %1 decides %2."_s.arg(name, decidedText(count, isPartial));
         if (count.decided == 0 && count.taken == 0)
             findTakersOfNewSecrets(places, policy, count);
         if (!count.takers.empty()) {
