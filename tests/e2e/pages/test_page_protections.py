@@ -36,7 +36,7 @@ class Protections(DailyUse):
 
     def take_back(self):
         self.assertIn("pass --weaken", self.type("sbctl unprotect crm/prod/ --yes", exit_code=6))
-        self.type("sbctl unprotect crm/prod/ --dry-run")
+        self.type("sbctl unprotect crm/prod/ --dry-run --weaken")
         self.type("sbctl unprotect crm/prod/", answers=[("[y/N]", "n")], exit_code=1)
         self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Take a protection back"))
         self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"))
