@@ -240,9 +240,7 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
 
 int submitPatch(Session &session, const Invocation &given)
 {
-    const RequestTargets targets = literalTargets(session, given);
-    checkMayRequest(session);
-    return submitChanges(session, given, targets);
+    return submitChanges(session, given, literalTargets(session, given));
 }
 
 int submitRead(Session &session, const Invocation &given)
@@ -555,6 +553,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
         stop(u"Name the key to change with --key, --value-file, --value-stdin, --env-file, "
              "--generate, --ask, --ask-link or --remove."_s);
     const lock::Secrets meant = prepareForValues(session, targets, values.outline(keys));
+    checkMayRequest(session);
     if (targets.size() > 1 && given.has(generateOption))
         printError(u"Each secret gets a different random value. For one value in all of them, "
                    "use %1 or %2."_s.arg(keyOption, valueFile));
