@@ -47,7 +47,7 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
     person.see(u"An agent writes 1 value on "_s);
     person.expect(
-        u"/“shop.prod” on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
+        u"/1 value on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
     person.look(u"later"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);

@@ -20,7 +20,8 @@ def environment(kind, *folders):
 
 def apply_projects(scene, with_billing=True):
     model = scene.model
-    prod = environment(model.billing_type, BILLING) if model.billing_type else environment("other", ELSEWHERE)
+    # A file cannot take the type “prod” away, which the environment may have kept.
+    prod = environment(model.billing_type, BILLING) if model.billing_type else environment("prod", ELSEWHERE)
     billing = {"name": "billing", "status": "archived" if model.is_archived else "active", "environments": [prod] if model.has_environment else []}
     shop = {"name": "shop", "environments": [environment("other", *model.folders_of_shop)]}
     projects = [shop, billing] if with_billing else [shop]

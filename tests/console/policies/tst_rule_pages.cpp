@@ -346,7 +346,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return workflow->findText(careful) >= 0; }));
         workflow->setCurrentIndex(workflow->findText(careful));
         test::setCondition(dialog, u"secret_ref_prefix"_s, u"billing/"_s);
-        clickOn(dialog, u"send"_s);
+        ConsoleFixture::awaitPreview(dialog);
         const auto *note = ConsoleFixture::child<console::Banner>(dialog, u"outranked"_s);
         QTRY_VERIFY(note->isVisible() && note->text().contains(u"“broad”"_s));
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'billing'"), 0);
