@@ -55,6 +55,12 @@ private Q_SLOTS:
         expect(u"policy lint"_s, note);
     }
 
+    void aRuleForEmptyEnvironmentsGetsANote()
+    {
+        sql("UPDATE environment_targets SET secret_ref_prefix = 'later/' || secret_ref_prefix");
+        expect(u"policy lint"_s, "The rule “production” decides for no known secret.");
+    }
+
     void aRuleThatRequestersCanLeaveSaysSo()
     {
         sql("DELETE FROM environment_targets");
