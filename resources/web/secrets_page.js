@@ -111,7 +111,8 @@ export function secretsPage() {
     const query = {limit: String(limit), sort: isDue ? 'due' : 'project', ...words && {search: words, with_keys: 'true'},
       ...isDue && {due_before: new Date(Date.now() + dueSoonSeconds * 1000).toISOString()},
       ...filter.read() === 'outside' && {changed_outside: 'true'}};
-    /** @type {[{items: KnownSecret[], total: number, note?: string}, {text: string, overdue: number, changed_outside: number, watch_note: string}, HTMLElement[]]} */
+    /** @type {[{items: KnownSecret[], total: number, note?: string},
+        {text: string, overdue: number, changed_outside: number, watch_note: string}, HTMLElement[]]} */
     const [{items, total, note}, summary, warnings] = await Promise.all([get('secrets', query), get('secrets-summary'), storeWarnings()]);
     if (load !== lastLoad) return;
     const none = words || filter.read() !== 'all' ? 'No secret matches.'

@@ -87,8 +87,9 @@ void TestCommandLine::theTableIsComplete()
             QVERIFY2(option.help.front().isUpper() && !option.help.endsWith(u'.'),
                      (name + ' ' + option.name.toUtf8()).constData());
             // An option may stand before its command, where the parser must guess whether a value
-            // follows. Only this one must follow its command.
-            if (option.name == "--on"_L1)
+            // follows. Only these must follow their command.
+            if (option.name == "--on"_L1 ||
+                (name == "unprotect" && option.name == "--environment"_L1))
                 continue;
             const bool hasValue = !option.valueName.isEmpty();
             const auto [known, isNew] = takesValue.emplace(option.name, hasValue);

@@ -148,7 +148,8 @@ private Q_SLOTS:
     void anOlderServerGetsNoPartOfAFile_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::newRow("several groups") << "workflows: [{name: w, further_groups: [{role: r}]}]"_ba;
+        QTest::newRow("several approver roles")
+            << "workflows: [{name: w, further_groups: [{role: r}]}]"_ba;
         QTest::newRow("emergencies") << "workflows: [{name: w, emergency_role: r}]"_ba;
         QTest::newRow("reminders") << "workflows: [{name: w, remind_after_seconds: 4h}]"_ba;
         QTest::newRow("rules for a type")
