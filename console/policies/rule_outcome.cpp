@@ -102,11 +102,19 @@ RuleOutcome::RuleOutcome(QWidget *parent)
 void RuleOutcome::showRule(const Sentence &rule, const QString &terms,
                            const std::vector<Difference> &changes)
 {
-    m_rule->show(rule);
-    if (changes.empty())
-        return m_changes->show({.name = u"terms"_s, .text = terms});
+    m_sentence = rule;
+    m_terms = terms;
+    m_differences = changes;
+    showSentences();
+}
+
+void RuleOutcome::showSentences()
+{
+    m_rule->show(m_isOutranked ? Sentence(tr("Another rule decides there.")) : m_sentence);
+    if (m_differences.empty())
+        return m_changes->show({.name = u"terms"_s, .text = m_isOutranked ? QString() : m_terms});
     Section section{.name = u"changes"_s, .title = tr("What changes")};
-    std::ranges::transform(changes, std::back_inserter(section.lines), lineOfDifference);
+    std::ranges::transform(m_differences, std::back_inserter(section.lines), lineOfDifference);
     m_changes->show(section);
 }
 
@@ -121,7 +129,10 @@ Sentence RuleOutcome::showOutlook(const Outlook &outlook)
 void RuleOutcome::showDecision(const std::optional<api::RuleDecision> &decision)
 {
     const bool holds = decision && !decision->otherPolicyId;
-    m_caption->setText(holds ? tr("After saving") : tr("Only where this rule decides"));
+    m_isOutranked = decision && decision->isOutranked();
+    showSentences();
+    m_caption->setText(holds || m_isOutranked ? tr("After saving")
+                                              : tr("Only where this rule decides"));
     m_decided->show({.name = u"decided"_s,
                      .text = holds && decision->secrets > 0 ? oneLine(decision->text) : QString()});
 }

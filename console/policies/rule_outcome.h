@@ -23,7 +23,12 @@ public:
 
 private:
     void showFolders(const api::Effect &effect);
+    void showSentences();
 
+    Sentence m_sentence;
+    QString m_terms;
+    std::vector<Difference> m_differences;
+    bool m_isOutranked = false;
     QLabel *m_caption;
     TextBlock *m_rule;
     SectionView *m_changes;

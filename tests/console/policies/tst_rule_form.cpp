@@ -113,11 +113,13 @@ private Q_SLOTS:
         const auto *note = part<console::Banner>(u"outranked"_s);
         QVERIFY2(note->isVisible() && note->text().contains(u"The rule “production” comes first"),
                  qPrintable(note->text()));
-        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule decides"_s);
+        QCOMPARE(test::ruleIn(m_form), u"Another rule decides there."_s);
+        QCOMPARE(test::sectionIn(m_form, u"terms"_s), QString());
         QCOMPARE(test::sectionIn(m_form, u"decided"_s), QString());
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save anyway"_s);
 
         note->findChild<QPushButton *>()->click();
+        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule decides"_s);
         QVERIFY(ConsoleFixture::awaitPreview(m_form).startsWith(u"Weaker: "));
         QVERIFY(note->isHidden());
         QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"After saving"_s);
