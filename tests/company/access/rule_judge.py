@@ -90,7 +90,9 @@ def lint_knows_reach(scene, rule, findings, notes):
     known = [str(way) for way in decided if way.secret in KNOWN_SECRETS]
     has_note = any(re.search("no known secret|Covers nothing", each["detail"]) for each in notes)
     require(not (has_note and known), "note", f"“{name}” has that note, but decides {known}.")
-    require(has_note or known or not decided or not rule["selector"], "note", f"“{name}” decides only for new secrets, and has no note.")
+    # The secrets of an archived project keep their rule, although no request can show that.
+    require(has_note or known or not decided or not rule["selector"] or scene.model.is_archived, "note",
+            f"“{name}” decides only for new secrets, and has no note.")
 
 
 def rule_answered(scene, name, answer):
