@@ -520,7 +520,7 @@ private:
 
     const LintInput &m_input;
     Places m_places;
-    std::vector<VoterGrant> m_grants;
+    VoterGrants m_grants;
     std::vector<LiveRule> m_rules;
     std::vector<LintFinding> m_findings;
 };

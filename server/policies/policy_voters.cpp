@@ -67,24 +67,25 @@ std::vector<api::PolicyApprover> sortedByName(const ApproversByVoter &found)
 
 } // namespace
 
-std::vector<VoterGrant> grantsOfVoters(const Places &places,
-                                       const std::vector<PossibleVoter> &voters)
+VoterGrants grantsOfVoters(const Places &places, const std::vector<PossibleVoter> &voters)
 {
-    std::vector<VoterGrant> grants;
+    VoterGrants grants;
     for (const PossibleVoter &voter : voters) {
         for (const Grant &grant : voter.grants)
-            grants.push_back({.voter = &voter,
-                              .grant = &grant,
-                              .bounds = places.boundsOf(grant.scope),
-                              .canApprove = canApprove(grant)});
+            grants.all.push_back({.voter = &voter,
+                                  .grant = &grant,
+                                  .bounds = places.boundsOf(grant.scope),
+                                  .canApprove = canApprove(grant)});
     }
+    for (const VoterGrant &held : grants.all)
+        grants.index.add(held.bounds);
     return grants;
 }
 
-PolicyVoters::PolicyVoters(const Places &places, const std::vector<VoterGrant> &grants,
+PolicyVoters::PolicyVoters(const Places &places, const VoterGrants &grants,
                            const api::Policy &policy, const api::Workflow &workflow)
-    : m_places(places), m_policy(policy), m_workflow(workflow), m_groups(api::groupsOf(workflow)),
-      m_areas(places.areasOf(policy.selector))
+    : m_places(places), m_grants(grants), m_policy(policy), m_workflow(workflow),
+      m_groups(api::groupsOf(workflow)), m_areas(places.areasOf(policy.selector))
 {
     const PlaceTest isDecided = [&](const ScopeTarget &place) {
         return place.location.kvMount != anyOtherMount && places.decides(policy, place);
@@ -97,14 +98,23 @@ PolicyVoters::PolicyVoters(const Places &places, const std::vector<VoterGrant> &
         m_areas = {{.kind = Area::Kind::Later, .bounds = bounds}};
         dropEmptyAreas();
     }
-    for (const VoterGrant &held : grants) {
-        const bool hasRole = held.grant->roleId == workflow.emergencyRoleId ||
-                             std::ranges::any_of(m_groups, [&](const api::ApproverGroup &group) {
-                                 return isGrantFor(held, group);
-                             });
-        if (hasRole && !held.bounds.excludes(bounds))
-            m_grants.push_back(&held);
+}
+
+std::vector<const VoterGrant *> PolicyVoters::grantsIn(std::span<const Area> areas) const
+{
+    // With many areas, one search for the whole selector is quicker.
+    constexpr std::size_t maxSearches = 50;
+    const Area whole{.bounds = m_places.boundsOf(m_policy.selector)};
+    std::set<const VoterGrant *> found;
+    for (const Area &area : areas.size() > maxSearches ? std::span<const Area>(&whole, 1) : areas) {
+        for (const std::size_t at : m_grants.index.find(area.bounds)) {
+            const VoterGrant &held = m_grants.all[at];
+            if (held.grant->roleId == m_workflow.emergencyRoleId ||
+                std::ranges::any_of(m_groups, std::bind_front(isGrantFor, std::cref(held))))
+                found.insert(&held);
+        }
     }
+    return {found.begin(), found.end()};
 }
 
 bool PolicyVoters::counts(const ScopeTarget &place) const
@@ -182,8 +192,9 @@ bool PolicyVoters::holdsEverywhere(const PossibleVoter &voter, const QList<QUuid
 
 std::vector<GroupMember> PolicyVoters::membersIn(std::span<const Area> areas) const
 {
-    return membersAmong(
-        m_grants, [&](const VoterGrant &held) { return approvingGrant(held, areas) != nullptr; });
+    return membersAmong(grantsIn(areas), [&](const VoterGrant &held) {
+        return approvingGrant(held, areas) != nullptr;
+    });
 }
 
 /// People with grants for different folders or projects do not add up. So this tries the area as a
@@ -192,10 +203,7 @@ std::optional<std::vector<GroupMember>> PolicyVoters::tooFewIn(const Area &area)
 {
     // Hundreds of grants in one area cut too many parts. Then all who approve in any part count.
     constexpr std::size_t maxSteps = 50'000;
-    std::vector<const VoterGrant *> grants;
-    std::ranges::copy_if(m_grants, std::back_inserter(grants), [&](const VoterGrant *held) {
-        return !held->bounds.excludes(area.bounds);
-    });
+    const std::vector<const VoterGrant *> grants = grantsIn({&area, 1});
     std::size_t steps = 0;
     std::vector<GroupMember> most;
     const PlaceTest endsSearch = [&](const ScopeTarget &place) {
@@ -253,7 +261,7 @@ PolicyVoters::membersAmong(const std::vector<const VoterGrant *> &grants,
 bool PolicyVoters::lacksEmergencyRoleIn(std::span<const Area> areas) const
 {
     return m_workflow.emergencyRoleId && m_workflow.minApprovers > 0 &&
-           std::ranges::none_of(m_grants, [&](const VoterGrant *held) {
+           std::ranges::none_of(grantsIn(areas), [&](const VoterGrant *held) {
                return held->grant->roleId == m_workflow.emergencyRoleId &&
                       reaches(areas, held->bounds, held->grant->scope, {});
            });
@@ -265,7 +273,7 @@ std::vector<api::PolicyApprover> PolicyVoters::approvers() const
     QList<QUuid> roles;
     for (const api::ApproverGroup &group : m_groups) {
         roles.append(group.roleId);
-        for (const VoterGrant *held : m_grants) {
+        for (const VoterGrant *held : grantsIn(m_areas)) {
             const Grant *via = isGrantFor(*held, group) ? approvingGrant(*held, m_areas) : nullptr;
             if (!via)
                 continue;
@@ -285,7 +293,7 @@ std::vector<api::PolicyApprover> PolicyVoters::approvers() const
 std::vector<api::PolicyApprover> PolicyVoters::emergencyApprovers() const
 {
     ApproversByVoter found;
-    for (const VoterGrant *held : m_grants) {
+    for (const VoterGrant *held : grantsIn(m_areas)) {
         if (held->grant->roleId == m_workflow.emergencyRoleId &&
             reaches(m_areas, held->bounds, held->grant->scope, {}))
             found[held->voter] = {.viaRole = m_workflow.emergencyRoleName,
@@ -301,7 +309,7 @@ std::vector<api::PolicyApprover> approversOf(const RuleSet &rules,
                                              const api::Workflow &workflow, bool inEmergency)
 {
     const Places places(rules);
-    const std::vector<VoterGrant> grants = grantsOfVoters(places, people);
+    const VoterGrants grants = grantsOfVoters(places, people);
     const PolicyVoters voters(places, grants, policy, workflow);
     return inEmergency ? voters.emergencyApprovers() : voters.approvers();
 }

@@ -29,8 +29,15 @@ struct VoterGrant
     bool canApprove = false;
 };
 
-[[nodiscard]] std::vector<VoterGrant> grantsOfVoters(const Places &places,
-                                                     const std::vector<PossibleVoter> &voters);
+struct VoterGrants
+{
+    /// Those of one voter stand together.
+    std::vector<VoterGrant> all = {};
+    BoundsIndex index = {};
+};
+
+[[nodiscard]] VoterGrants grantsOfVoters(const Places &places,
+                                         const std::vector<PossibleVoter> &voters);
 
 /// Counts the requests that the policy decides. If other policies decide in its place, it counts
 /// those that the policy matches, and so tells who would approve.
@@ -38,8 +45,8 @@ class PolicyVoters
 {
 public:
     /// All arguments must outlive this.
-    PolicyVoters(const Places &places, const std::vector<VoterGrant> &grants,
-                 const api::Policy &policy, const api::Workflow &workflow);
+    PolicyVoters(const Places &places, const VoterGrants &grants, const api::Policy &policy,
+                 const api::Workflow &workflow);
 
     [[nodiscard]] const api::Policy &policy() const { return m_policy; }
 
@@ -70,6 +77,8 @@ public:
 private:
     [[nodiscard]] bool counts(const ScopeTarget &place) const;
     void dropEmptyAreas();
+    /// Returns the grants of the workflow's roles that can matter in the areas.
+    [[nodiscard]] std::vector<const VoterGrant *> grantsIn(std::span<const Area> areas) const;
     [[nodiscard]] std::vector<GroupMember>
     membersAmong(const std::vector<const VoterGrant *> &grants,
                  const std::function<bool(const VoterGrant &)> &approves) const;
@@ -80,12 +89,11 @@ private:
     [[nodiscard]] bool holdsEverywhere(const PossibleVoter &voter, const QList<QUuid> &roles) const;
 
     const Places &m_places;
+    const VoterGrants &m_grants;
     const api::Policy &m_policy;
     const api::Workflow &m_workflow;
     api::ApproverGroups m_groups;
     std::vector<Area> m_areas;
-    /// Those that can matter to the policy.
-    std::vector<const VoterGrant *> m_grants;
     bool m_decides = false;
     bool m_isUsualOnly = false;
 };

@@ -116,6 +116,37 @@ Bounds Bounds::within(const Bounds &other) const
     return both;
 }
 
+void BoundsIndex::add(Bounds bounds)
+{
+    if (bounds.prefix.isEmpty() && !bounds.projectId.isNull())
+        m_byProject.emplace(bounds.projectId, m_all.size());
+    else
+        m_byPrefix.emplace(bounds.lowerPrefix, m_all.size());
+    m_all.push_back(std::move(bounds));
+}
+
+std::vector<std::size_t> BoundsIndex::find(const Bounds &bounds) const
+{
+    std::vector<std::size_t> found;
+    const auto take = [&](const auto &range) {
+        for (auto entry = range.first; entry != range.second; ++entry) {
+            if (!m_all[entry->second].excludes(bounds))
+                found.push_back(entry->second);
+        }
+    };
+    const QStringView prefix = bounds.lowerPrefix;
+    for (qsizetype length = 0; length < prefix.size(); ++length)
+        take(m_byPrefix.equal_range(prefix.first(length)));
+    const auto below = m_byPrefix.lower_bound(prefix);
+    take(std::pair(below, std::find_if(below, m_byPrefix.end(), [&](const auto &entry) {
+                       return !prefix.isEmpty() && !entry.first.startsWith(prefix);
+                   })));
+    take(bounds.projectId.isNull() ? std::pair(m_byProject.begin(), m_byProject.end())
+                                   : m_byProject.equal_range(bounds.projectId));
+    std::ranges::sort(found);
+    return found;
+}
+
 Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Caller())
 {
     for (const RuleStore &store : rules.stores) {
@@ -125,14 +156,14 @@ Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Cal
     }
     for (const EnvironmentClaim &claim : rules.claims) {
         const api::EnvironmentTarget &target = claim.target;
-        m_targets.push_back({.projectId = claim.projectId,
-                             .environment = claim.environment,
-                             .environmentType = toWord(claim.environmentType),
-                             .providerType = target.providerType,
-                             .store = target.clusterName.value_or(QString()),
-                             .mount = target.kvMount.value_or(QString()),
-                             .prefix = target.secretRefPrefix,
-                             .lowerPrefix = target.secretRefPrefix.toLower()});
+        m_targets.add({.projectId = claim.projectId,
+                       .environment = claim.environment,
+                       .environmentType = toWord(claim.environmentType),
+                       .providerType = target.providerType,
+                       .store = target.clusterName.value_or(QString()),
+                       .mount = target.kvMount.value_or(QString()),
+                       .prefix = target.secretRefPrefix,
+                       .lowerPrefix = target.secretRefPrefix.toLower()});
         m_claimedTypes.append(target.providerType);
     }
     m_claimedTypes.removeDuplicates();
@@ -160,12 +191,9 @@ Bounds Places::boundsOf(const Scope &scope) const
 std::vector<Area> Places::areasOf(const api::Selector &selector) const
 {
     const Bounds bounds = boundsOf(selector);
-    std::vector<Area> areas;
-    for (const Bounds &target : m_targets) {
-        if (!target.excludes(bounds))
-            areas.push_back({.kind = Area::Kind::Claimed, .bounds = target.within(bounds)});
-    }
-    areas.push_back({.bounds = bounds});
+    std::vector<Area> areas{{.bounds = bounds}};
+    for (const std::size_t at : m_targets.find(bounds))
+        areas.push_back({.kind = Area::Kind::Claimed, .bounds = m_targets.at(at).within(bounds)});
     return areas;
 }
 

@@ -6,6 +6,7 @@
 #include "server/policies/coverage/rule_index.h"
 
 #include <functional>
+#include <map>
 
 namespace sb::domain {
 
@@ -30,6 +31,24 @@ struct Bounds
 };
 
 [[nodiscard]] Bounds boundsOfEnvironment(const api::Environment &environment);
+
+/// Spares a large company comparing each of its thousands of targets with each grant.
+class BoundsIndex
+{
+public:
+    void add(Bounds bounds);
+
+    [[nodiscard]] const Bounds &at(std::size_t position) const { return m_all[position]; }
+
+    /// Returns the positions of those that `bounds` do not exclude, in ascending order.
+    [[nodiscard]] std::vector<std::size_t> find(const Bounds &bounds) const;
+
+private:
+    std::vector<Bounds> m_all;
+    std::multimap<QString, std::size_t, std::less<>> m_byPrefix;
+    /// Those with a project and without a prefix.
+    std::multimap<QUuid, std::size_t> m_byProject;
+};
 
 /// The part of a selector that lies in one target, or outside all targets.
 struct Area
@@ -97,7 +116,7 @@ private:
     RuleIndex m_index;
     /// By each name and alias. Empty for one that means stores with different names.
     QHash<QString, QString> m_todaysNames;
-    std::vector<Bounds> m_targets;
+    BoundsIndex m_targets;
     std::vector<Bounds> m_openEnvironments;
     QStringList m_claimedTypes;
 };
