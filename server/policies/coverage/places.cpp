@@ -279,6 +279,10 @@ bool Places::decides(const Policy &policy, const ScopeTarget &place) const
 const Policy *Places::shadowOf(const Policy &policy) const
 {
     const api::Selector &selector = policy.selector;
+    // A higher rule for all requests spares the search.
+    const Policy *forAll = m_index.choiceAt({}, RequestType::Read).policy;
+    if (forAll && forAll->selector.empty() && ranksBefore(*forAll, policy))
+        return forAll;
     const Policy *shadow = nullptr;
     const PlaceTest isDecided = [&](const ScopeTarget &place) {
         return std::ranges::any_of(ruledTypes, [&](RequestType type) {
