@@ -167,9 +167,6 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                 .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
                             .arg(core::quoted(finding->policyName),
                                  finding->summary.isEmpty() ? finding->detail : finding->summary)});
-        // The form says that already, and its button is “Save anyway”.
-        if (finding && finding->otherPolicyId && m_trial->isOutranked())
-            return done(Found());
         if (!finding || !finding->otherPolicyId)
             return done(Found{.text = finding.value_or(api::LintFinding()).detail});
         offerPlaceAbove(*finding, context, done);
@@ -179,6 +176,9 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
 void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,
                                  const client::PeopleCallback<Doubt<std::any>> &done)
 {
+    // The form says that already, and its button is “Save anyway”.
+    if (m_trial->isOutranked())
+        return done(Doubt<std::any>());
     const auto offerMove = [=, this](const client::ApiResult<client::Versioned<Policy>> &other) {
         if (!other)
             return done(client::apiFailure(other));

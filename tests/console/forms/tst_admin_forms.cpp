@@ -24,7 +24,6 @@ using console::FormDialog;
 using test::clickOn;
 using test::ConsoleFixture;
 using test::effectIn;
-using test::factIn;
 using test::typeInto;
 using test::waitUntilClosed;
 

@@ -246,6 +246,18 @@ private Q_SLOTS:
         QCOMPARE(remains(shop), u"0000"_s);
     }
 
+    void aRefusalRemovesNothing()
+    {
+        Shop shop;
+        VERIFY_STATUS(shop.protect(), 200);
+        const QString before = remains(shop);
+        const QByteArray weaken = R"("weaken":true)";
+        QCOMPARE(unprotect(shop, weaken, u"us:shop/prod/"_s).error(), u"invalid_target"_s);
+        const test::PlayedAgent us(shop, test::servedVault(u"us"_s, u"kv"_s));
+        QCOMPARE(unprotect(shop).error(), u"cluster_ambiguous"_s);
+        QCOMPARE(remains(shop), before);
+    }
+
     void anEnvironmentInUseStays()
     {
         Shop shop;
