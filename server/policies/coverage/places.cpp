@@ -279,10 +279,11 @@ bool Places::decides(const Policy &policy, const ScopeTarget &place) const
 const Policy *Places::shadowOf(const Policy &policy) const
 {
     const api::Selector &selector = policy.selector;
-    // A higher rule for all requests spares the search.
-    const Policy *forAll = m_index.choiceAt({}, RequestType::Read).policy;
-    if (forAll && forAll->selector.empty() && ranksBefore(*forAll, policy))
-        return forAll;
+    // A higher rule for the whole path spares the search through every store.
+    const ScopeTarget path{.location = {.effectiveRef = ruleIn(selector, refPrefixKey)}};
+    const Policy *wider = m_index.choiceAt(path, RequestType::Read).policy;
+    if (wider && ranksBefore(*wider, policy) && covers(wider->selector, selector))
+        return wider;
     const Policy *shadow = nullptr;
     const PlaceTest isDecided = [&](const ScopeTarget &place) {
         return std::ranges::any_of(ruledTypes, [&](RequestType type) {
