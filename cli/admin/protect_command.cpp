@@ -166,6 +166,9 @@ int unprotectFolder(Session &session, const Invocation &given)
 
 std::vector<Command> protectCommands()
 {
+    const Option dryRun{
+        u"--dry-run"_s, {}, u"Show the changes and their effect, and save nothing"_s};
+    const Option yes{u"--yes"_s, {}, u"Save without the question at a terminal"_s};
     return {
         {.words = {u"protect"_s},
          .positionals = {u"folder"_s},
@@ -179,8 +182,8 @@ std::vector<Command> protectCommands()
                      {u"--anyway"_s,
                       {},
                       u"Accept a folder without known secrets, or too few approvers"_s},
-                     {u"--dry-run"_s, {}, u"Show the changes and their effect, and save nothing"_s},
-                     {u"--yes"_s, {}, u"Save without the question at a terminal"_s}},
+                     dryRun,
+                     yes},
          .help = u"Give a folder of secrets its own approvers\n\nThis creates a project, an "
                  u"environment, a role with its grants, a workflow and a policy, all or none. It "
                  u"shows the effect first. Write the folder like the name of a secret, such as "
@@ -199,8 +202,8 @@ std::vector<Command> protectCommands()
                       {},
                       u"Also delete the environment that was made for it"_s},
                      {u"--weaken"_s, {}, u"Accept weaker rules, in a script or with --yes"_s},
-                     {u"--dry-run"_s, {}, u"Show the changes and their effect, and save nothing"_s},
-                     {u"--yes"_s, {}, u"Save without the question at a terminal"_s}},
+                     dryRun,
+                     yes},
          .help = u"Take the protection of a folder back\n\nThis deletes the policy, workflow, "
                  u"role and grants that “sbctl protect” has made. It keeps and names what was "
                  u"changed by hand, and what something else uses. It shows the effect first.\n\n"
