@@ -113,6 +113,8 @@ void sayOwnTasks(Session &session)
         print(u"Somebody asks you for a value: sbctl value list"_s);
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
                                     {{contract::query_names::awaitsMe, u"true"_s}});
+    if ((!wanted && wanted.error().status != 404) || (!own && own.error().status != 400))
+        printNote(u"Could not check whether values or comments wait for you."_s);
     for (const QJsonValue row : own ? own->value.toArray() : QJsonArray()) {
         const auto request = parsed<api::AccessRequest>(row.toObject());
         print((request.isPending() ? u"Your request for %1 has a comment: sbctl show %2"_s
