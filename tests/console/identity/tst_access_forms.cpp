@@ -168,17 +168,26 @@ private Q_SLOTS:
             QVERIFY2(said.contains(part), qPrintable(said));
     }
 
+    void aScopeBeyondAllHoldersWarns_data()
+    {
+        QTest::addColumn<QString>("holder");
+        QTest::newRow("another person") << u"ben"_s;
+        QTest::newRow("the same person") << u"emil"_s;
+    }
+
     void aScopeBeyondAllHoldersWarns()
     {
-        m_fixture->addRole(u"readers"_s, R"(["secret.list"])");
-        m_fixture->broker.grant(m_fixture->broker.addUser(u"rita"_s), u"readers"_s,
+        QFETCH(const QString, holder);
+        const QString role = u"readers like "_s + holder;
+        m_fixture->addRole(role, R"(["secret.list"])");
+        m_fixture->broker.grant(m_fixture->broker.idOf(holder), role,
                                 R"({"secret_ref_prefix":"crm/prod/"})");
         auto *form = open(u"users"_s, u"emil@"_s, u"grantRole"_s);
         m_fixture->page<console::ObjectPage>(u"users"_s)
             ->names()
             .reload(console::NameDirectory::Kind::Roles);
-        QTRY_VERIFY(listOf(form, u"role_id"_s)->findText(u"readers"_s) >= 0);
-        listOf(form, u"role_id"_s)->setEditText(u"readers"_s);
+        QTRY_VERIFY(listOf(form, u"role_id"_s)->findText(role) >= 0);
+        listOf(form, u"role_id"_s)->setEditText(role);
         test::settle(m_fixture->session());
         test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/"_s);
         ConsoleFixture::awaitPreview(form);
