@@ -313,13 +313,13 @@ void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Wo
         core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
         api::needsText(kept));
     // Reads have all the requirements of changes.
-    if (api::approvalsNeeded(kept) < api::approvalsNeeded(own)) {
+    if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
         note +=
             u" These are FEWER approvals than in the rest. The rule stays because the "
             "folder's workflow %1. To protect that part, too, give the rule a workflow "
             "with more approvals."_s.arg(core::enumeration(lossesOf(kept, own, RequestType::Read)));
+    if (!lossesOf(own, kept, RequestType::Read).isEmpty())
         rank.warnings.append(note);
-    }
     rank.notes.append(note);
 }
 

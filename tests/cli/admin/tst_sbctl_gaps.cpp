@@ -73,6 +73,13 @@ private Q_SLOTS:
         VERIFY_MATCH(said(m_protect), u"still need 3 approvers.\n"_s);
     }
 
+    void aKeptPartWithoutTheFoldersApproversIsAWarning()
+    {
+        addRule("allow_self_approval: true, justification_pattern: OPS", "crm/prod/pay/");
+        VERIFY_MATCH(said(m_protect + u" -o json"_s),
+                     uR"("warnings": \[[^\]]*“own” keeps its part of the folder)"_s);
+    }
+
     void protectNamesTheEndOfAGrant()
     {
         prepare(m_protect);
