@@ -126,6 +126,8 @@ private Q_SLOTS:
         const QByteArray asked = seen(u"approver"_s, show);
         QVERIFY2(asked.contains("Last changed through Secret Broker"), asked.constData());
         QVERIFY(!asked.contains("First request"));
+        piped(u"approver"_s, u"request comment %1 --text Why?"_s.arg(id));
+        QVERIFY(seen(u"developer"_s, u"inbox"_s).contains("Your request for db has a comment"));
         carryOut(id);
         for (const QString &command : {show, u"request list"_s}) {
             QVERIFY(seen(u"developer"_s, command).contains("ready to reveal"));

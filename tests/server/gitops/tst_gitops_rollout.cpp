@@ -195,6 +195,7 @@ void TestGitopsRollout::unverified()
     QCOMPARE(seen.value("polling_state"_L1).toString(), u"applied_unverified"_s);
     QCOMPARE(finished(id, "polling_state"), u"applied_unverified"_s);
     QCOMPARE(finished(id, "reason"), u"no verdict in time"_s);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” is not confirmed."_s);
 }
 
 void TestGitopsRollout::troubleIsNoVerdict()
