@@ -15,7 +15,7 @@ import tempfile
 import textwrap
 import unittest
 
-from package_fixture import BUILD, SOURCE, container_blocks, run, settings_in_docs
+from package_fixture import BUILD, SOURCE, cached, container_blocks, run, settings_in_docs
 
 sys.path.insert(0, f"{SOURCE}/tests/stores")
 from broker import until  # noqa: E402
@@ -435,7 +435,7 @@ class Chart(unittest.TestCase):
         for number, block in enumerate(blocks):
             files += ["--values", f"{self.place.name}/{namespace}-{number}.yaml"]
             with open(files[-1], "w", encoding="utf-8") as file:
-                file.write(block)
+                file.write(block.replace(":VERSION", ":" + cached("CMAKE_PROJECT_VERSION")))
         done = self.helm({}, "template", "secret-broker", CHART, "--namespace", namespace, "--skip-tests", *files)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.cluster.kubectl("--namespace", namespace, "create", "--filename", "-", given=done.stdout)

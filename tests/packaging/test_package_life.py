@@ -164,6 +164,8 @@ class PackageLife(unittest.TestCase):
 
     def access(self):
         """Runs the commands of the page about roles and approvals."""
+        # A recipe changes the workflow of the page's protected folder.
+        self.run_as("admin", "sbctl workflow create crm/prod --min-approvers 2")
         for heading in ("Roles", "Projects and environments", "Scopes", "Policies and workflows"):
             self.run_as("admin", "set -e; " + "".join(commands_of("access", heading)))
 
