@@ -1,4 +1,4 @@
-"""Fills the tables of today's version or of 0.6.0 with a company. See "The large company" in benchmarks/README.md.
+"""Fills the tables of today's version or of 0.7.0 with a company. See "The large company" in benchmarks/README.md.
 
 Every object has a number, and its ID follows from that number. So nobody has to look it up.
 """
