@@ -14,15 +14,15 @@ using test::PostgresFixture;
 
 namespace {
 
-/// Fits the schema of every release.
+/// Fits the schema of every release. The policy “eu” comes last, or it would shadow the others.
 const QByteArray rules = R"(
     INSERT INTO users (email) VALUES ('ada@example.org'), ('bob@example.org');
     INSERT INTO projects (id, name) VALUES ('0b000000-0000-4000-8000-000000000001', 'shop');
     INSERT INTO environments (project_id, name) SELECT id, unnest('{live,dev}'::text[]) FROM projects;
     INSERT INTO environment_targets (environment_id, provider_type, kv_mount, secret_ref_prefix)
     SELECT id, 'vault', unnest(ARRAY['kv', NULL]), unnest('{live/,any/}'::text[]) FROM environments WHERE name = 'live';
-    INSERT INTO policy_rules (name, selector, enabled, workflow_id)
-    SELECT given.name, given.selector::jsonb, given.name <> 'off', w.id
+    INSERT INTO policy_rules (name, selector, enabled, priority, workflow_id)
+    SELECT given.name, given.selector::jsonb, given.name <> 'off', CASE given.name WHEN 'eu' THEN 50 ELSE 100 END, w.id
     FROM workflow_definitions w, (VALUES ('kv', '{"kv_mount": "kv"}'), ('off', '{"kv_mount": "kv"}'), ('team', '{"kv_mount": "team"}'),
                                          ('eu', '{"cluster_name": "eu", "provider_type": "vault"}')) AS given (name, selector);
     INSERT INTO user_roles (user_id, role_id, scope)
