@@ -190,13 +190,16 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
                                        const std::stop_token &stop,
                                        std::chrono::milliseconds timeout)
 {
+    const bool isRead = operation.startsWith("Get") || operation.startsWith("Describe") ||
+                        operation.startsWith("List");
     aws::Call wanted{.operation = operation,
                      .body = std::move(body),
                      .timeout = timeout,
                      .maxResponseSize = maxAwsResponseSize,
                      .stop = stop,
-                     // A second call could delete a version that was written since the first.
-                     .mustNotRepeat = operation == "DeleteSecret"};
+                     // The refusal of a second call would hide the effect of the first. A second
+                     // delete could also take a version that was written in between.
+                     .mustNotRepeat = !isRead};
     auto answer = m_aws.send(wanted);
     core::wipe(wanted.body);
     if (!answer)

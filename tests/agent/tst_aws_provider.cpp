@@ -55,8 +55,7 @@ private:
         return written ? std::nullopt : std::optional(written.error().code);
     }
 
-    /// Repeats the write after a lost answer, like a job. libcurl itself repeats a call if the
-    /// server closed a connection that was used before.
+    /// Repeats the write after a lost answer, like a job.
     std::optional<ErrorCode> writeAgain(const StoredSecret &before, const QByteArray &content)
     {
         const auto first = write(m_app, before, content);
@@ -191,6 +190,41 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(m_app.secretRef), R"({"K":"ours"})"_ba);
     }
 
+    void aRefusedRepeatHidesNoChange_data()
+    {
+        QTest::addColumn<QByteArray>("operation");
+        for (const char *operation : {"CreateSecret", "PutSecretValue", "UpdateSecretVersionStage",
+                                      "DeleteSecret", "RestoreSecret"})
+            QTest::newRow(operation) << QByteArray(operation);
+    }
+
+    /// AWS makes the change, loses the response, and would refuse the same call again.
+    void aRefusedRepeatHidesNoChange()
+    {
+        QFETCH(QByteArray, operation);
+        if (operation == "PutSecretValue")
+            m_aws->createEmpty(m_app.secretRef);
+        else if (operation != "CreateSecret")
+            m_aws->put(m_app.secretRef, R"({"K":"old"})");
+        const StoredSecret before = stored(m_app);
+        m_aws->intercept([&](const QByteArray &called) -> std::optional<AwsFault> {
+            if (called != operation)
+                return std::nullopt;
+            return m_aws->count(called) == 1 ? AwsFault{.kind = AwsFault::Kind::CutAfter}
+                                             : AwsFault{.status = 403};
+        });
+        const auto isInDoubt = [](const auto &done) {
+            return !done && done.error().mayHaveWritten;
+        };
+        if (operation == "DeleteSecret")
+            QVERIFY(isInDoubt(m_provider->remove(m_app, before, {})));
+        else if (operation == "RestoreSecret")
+            QVERIFY(isInDoubt(m_provider->restore(m_app, before, {})));
+        else
+            QVERIFY(isInDoubt(m_provider->write(m_app, before, bytesOf(R"({"K":"ours"})"), {})));
+        QCOMPARE(m_aws->count(operation), 1);
+    }
+
     void aLostAnswerCausesNoSecondEffect_data()
     {
         QTest::addColumn<QByteArray>("operation");
@@ -307,7 +341,7 @@ private Q_SLOTS:
                        : std::nullopt;
         });
         QCOMPARE(writeAgain(before, R"({"K":"v"})"), std::nullopt);
-        QCOMPARE(m_aws->count("CreateSecret"), 2);
+        QCOMPARE(m_aws->count("CreateSecret"), 1);
         QCOMPARE(m_aws->content(m_app.secretRef), R"({"K":"v"})"_ba);
         QCOMPARE(m_aws->versions(m_app.secretRef), 1);
         // Another client created the secret after the agent looked for it.
