@@ -2,6 +2,7 @@
 #include "shared/core/base64_text.h"
 #include "tests/agent/aws_fixture.h"
 
+#include <QJsonDocument>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
