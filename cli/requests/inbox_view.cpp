@@ -107,15 +107,20 @@ QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
 
 void sayOwnTasks(Session &session)
 {
-    // Older servers do not have these lists.
+    const auto sayFailure = [](const QString &what, const client::ApiError &error) {
+        printNote(harmless(u"Could not check %1: %2"_s.arg(what, error.toText())));
+    };
     const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
     if (wanted && !wanted->value.toArray().isEmpty())
         print(u"Somebody asks you for a value: sbctl value list"_s);
+    // Older servers do not have this list.
+    if (!wanted && wanted.error().status != 404)
+        sayFailure(u"whether somebody asks you for a value"_s, wanted.error());
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
                                     {{contract::query_names::awaitsMe, u"true"_s}});
-    if ((!wanted && wanted.error().status != 404) || (!own && own.error().status != 400))
-        printNote(u"Could not check whether values or comments wait for you."_s);
-    for (const QJsonValue row : own ? own->value.toArray() : QJsonArray()) {
+    if (!own)
+        return sayFailure(u"your own requests"_s, own.error());
+    for (const QJsonValue row : own->value.toArray()) {
         const auto request = parsed<api::AccessRequest>(row.toObject());
         print((request.isPending() ? u"Your request for %1 has a comment: sbctl show %2"_s
                                    : u"Your values of %1 are ready: sbctl reveal %2"_s)

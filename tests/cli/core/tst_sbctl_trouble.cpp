@@ -3,6 +3,7 @@
 #include "tests/support/fakes/scripted_http_server.h"
 #include "tests/support/fakes/test_authority.h"
 #include "tests/support/programs/program_fixture.h"
+#include "tests/support/programs/terminal.h"
 
 #include <atomic>
 
@@ -58,13 +59,19 @@ class TestSbctlTrouble : public QObject
 private:
     QTemporaryDir m_dir;
 
+    [[nodiscard]] QProcessEnvironment environmentFor(const ScriptedHttpServer &server) const
+    {
+        QProcessEnvironment environment = sb::test::sbctlEnvironment();
+        environment.insert(u"SB_SERVER"_s, server.url().toString());
+        environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
+        return environment;
+    }
+
     [[nodiscard]] Run run(const ScriptedHttpServer &server, const QStringList &words,
                           const QString &caFile = {}) const
     {
         QProcess process;
-        QProcessEnvironment environment = sb::test::sbctlEnvironment();
-        environment.insert(u"SB_SERVER"_s, server.url().toString());
-        environment.insert(u"SB_TOKEN_FILE"_s, m_dir.filePath(u"token"_s));
+        QProcessEnvironment environment = environmentFor(server);
         environment.insert(u"SB_CA_FILE"_s, caFile);
         // With TLS, LeakSanitizer sometimes reports memory that OpenSSL has not freed at exit. The
         // cause is unknown. Such a report alone does not fail these runs.
@@ -204,6 +211,26 @@ private Q_SLOTS:
         const int ahead = start.secsTo(QTime::fromString(match.captured(1), u"HH:mm:ss"_s));
         // The day may end during the test.
         QVERIFY2((ahead + 86'400) % 86'400 >= 45, revealed.error.constData());
+    }
+
+    void theInboxSaysWhyAPartIsMissing_data()
+    {
+        QTest::addColumn<QByteArray>("part");
+        QTest::newRow("wanted values") << "wanted-values"_ba;
+        QTest::newRow("own requests") << "awaits_me"_ba;
+    }
+
+    void theInboxSaysWhyAPartIsMissing()
+    {
+        QFETCH(const QByteArray, part);
+        const ScriptedHttpServer server([&](const ScriptedRequest &asked) -> ScriptedResponse {
+            if (asked.target.contains(part))
+                return {.status = 400, .body = R"({"error":"bad_request","message":"Not today."})"};
+            return {.body = "[]"};
+        });
+        Terminal inbox(programPath(u"sbctl"_s), {u"inbox"_s}, environmentFor(server), 200);
+        QCOMPARE(inbox.exitCode(), 0);
+        QVERIFY2(inbox.hasNext("Could not check") && inbox.hasNext("Not today."), inbox.shown());
     }
 
     void whatMayNotBeRepeatedIsNot()
