@@ -70,7 +70,7 @@ Outlook outlookOfGrant(const QJsonValue &access, api::Effect effect)
     QStringList shortfalls = access[u"shortfalls"].toVariant().toStringList();
     QStringList warnings = access[u"warnings"].toVariant().toStringList();
     warnings.removeIf([&](const QString &warning) { return shortfalls.contains(warning); });
-    outlook.widensAccess = !warnings.isEmpty();
+    outlook.isBeyondFolder = access[u"is_beyond_folder"].toBool();
     if (outlook.tone == Tone::Info && warnings.isEmpty() && !shortfalls.isEmpty())
         warnings.append(shortfalls.takeFirst());
     if (outlook.tone == Tone::Info && !warnings.isEmpty())

@@ -27,8 +27,8 @@ struct Outlook
     Tone tone = Tone::Info;
     /// One of the paths can never match.
     bool isDead = false;
-    /// The lines warn that a grant gives more than was probably meant.
-    bool widensAccess = false;
+    /// The lines warn that a grant can cover more than the folder of its role.
+    bool isBeyondFolder = false;
     /// The server has not told the effect.
     bool isUnknown = false;
     /// The server has refused the input itself, so saving it fails alike.
@@ -84,7 +84,7 @@ public:
         return m_outlook.decision && m_outlook.decision->isOutranked();
     }
 
-    [[nodiscard]] bool widensAccess() const { return m_outlook.widensAccess; }
+    [[nodiscard]] bool isBeyondFolder() const { return m_outlook.isBeyondFolder; }
 
     /// Asks again for the same input, after somebody else has changed the rules.
     void renew();

@@ -86,16 +86,6 @@ struct RoleHolders
             all.insert(grant.scope);
         return all;
     }
-
-    [[nodiscard]] bool includes(const UserRole &grant) const
-    {
-        return std::ranges::count(people, grant.userId, &UserRole::userId) > 0;
-    }
-
-    [[nodiscard]] bool includes(const GroupRole &grant) const
-    {
-        return std::ranges::count(groups, grant.group, &GroupRole::group) > 0;
-    }
 };
 
 /// True if `scope` only leaves out limits of `held`, or shortens its path.
@@ -259,8 +249,8 @@ private:
     {
         RuleEffect effect = effectOf(grant);
         const auto scopes = m_holders.scopes();
-        // The server's warning is more exact. But of a holder, it may only say that grants add up.
-        if (scopes.empty() || (m_outlook->widensAccess() && !m_holders.includes(grant)) ||
+        // The server's warning about the folder is more exact.
+        if (scopes.empty() || m_outlook->isBeyondFolder() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
         const QString wider = tr("This is wider than for everybody who has the role so far.");

@@ -38,6 +38,8 @@ struct AccessResult
     QStringList shortfalls = {};
     /// For a new grant without a scope: the scope that was probably meant.
     Scope probableScope = {};
+    /// The role is meant for one folder, and the grant can cover more. `warnings` say so.
+    bool isBeyondFolder = false;
 
     bool operator==(const AccessResult &) const = default;
 
@@ -47,7 +49,8 @@ struct AccessResult
                          field("summary", &AccessResult::summary).readableIfSet(),
                          field("warnings", &AccessResult::warnings).readable(),
                          field("shortfalls", &AccessResult::shortfalls).readableIfSet(),
-                         field("probable_scope", &AccessResult::probableScope).readableIfSet()};
+                         field("probable_scope", &AccessResult::probableScope).readableIfSet(),
+                         field("is_beyond_folder", &AccessResult::isBeyondFolder).readableIfSet()};
     }
 };
 

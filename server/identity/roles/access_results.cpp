@@ -143,8 +143,10 @@ api::AccessResult AccessResults::review(GivenRole given,
         {.roleName = role.name, .permissions = role.permissions, .scope = given.scope});
     api::AccessResult result;
     const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);
-    if (!folder.empty() &&
-        !domain::staysInFolder(withTodaysStore(m_tx, given.scope), withTodaysStore(m_tx, folder)))
+    result.isBeyondFolder =
+        !folder.empty() &&
+        !domain::staysInFolder(withTodaysStore(m_tx, given.scope), withTodaysStore(m_tx, folder));
+    if (result.isBeyondFolder)
         result.warnings.append(
             u"The role %1 is meant for approvals %2, but this grant holds %3."_s.arg(
                 core::quoted(role.name), placeOf(folder),

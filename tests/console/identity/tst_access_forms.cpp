@@ -166,6 +166,7 @@ private Q_SLOTS:
         const QString said = ConsoleFixture::awaitPreview(form);
         for (const QString &part : {u"is meant for"_s, u"Grants add up"_s, u"Covers"_s})
             QVERIFY2(said.contains(part), qPrintable(said));
+        QVERIFY(!test::effectIn(form).contains(u"wider"));
     }
 
     void aScopeBeyondAllHoldersWarns_data()

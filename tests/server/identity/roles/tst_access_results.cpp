@@ -212,6 +212,7 @@ private Q_SLOTS:
         const QString meant = u"is meant for approvals in folder shop/"_s;
         const Reply toGroup = give("leads", "shop approvers");
         QVERIFY2(warningsIn(toGroup).contains(meant), toGroup.body.constData());
+        QVERIFY(toGroup.json()[u"access"][u"is_beyond_folder"].toBool());
         QJsonObject scope = toGroup.json()[u"access"][u"probable_scope"].toObject();
         const auto warningsFor = [&](const QString &prefix) {
             scope.insert(u"secret_ref_prefix"_s, prefix);
