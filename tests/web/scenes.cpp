@@ -74,7 +74,10 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     askFor(2);
     person.see(u"Access for 2 hours, from the first reveal."_s);
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
+    const QString count = u"document.querySelector('[data-key=Mine] .count')"_s;
+    person.expect(count + u"?.textContent === '1'"_s);
     person.press(u"Reveal PASSWORD"_s);
+    person.expect(u'!' + count);
     // This line moves the buttons when it appears.
     person.see(u"Access ends in "_s);
     // The value can be revealed again, so nothing is lost.
@@ -457,6 +460,10 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
         person.press(u"shop/staging/"_s + name);
         read(u"Approve…"_s, texts, u"approve-"_s + name);
         read(u"Emergency…"_s, texts, u"emergency-"_s + name);
+        // The tag and the warning.
+        if (texts == ofRead)
+            person.expect(
+                u"document.querySelector('#page').innerText.match(/(for|lasts) 4 hours/g).length === 2"_s);
         person.press(u"Waiting"_s);
     }
 }

@@ -380,6 +380,18 @@ private Q_SLOTS:
         QCOMPARE(factIn(&note, u"Note"_s), odd);
     }
 
+    void aNarrowNoteHasItsLinkBelow()
+    {
+        Banner note;
+        note.show(Tone::Warning, u"No secret is there."_s, u"Use the folder above"_s);
+        const auto *text = note.findChild<TextBlock *>();
+        const auto *link = note.findChild<QPushButton *>();
+        note.resize(2 * link->sizeHint().width(), 100);
+        QTRY_VERIFY(link->y() > text->geometry().bottom());
+        note.resize(5 * link->sizeHint().width(), 100);
+        QTRY_VERIFY(link->x() > text->geometry().right());
+    }
+
     void aRequestThatCannotBeLoadedSaysSo()
     {
         ConsoleFixture fixture;
