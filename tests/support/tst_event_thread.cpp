@@ -1,12 +1,15 @@
 // A test server must leave no thread behind that still runs when the program exits.
 #include "shared/client/await.h"
 #include "shared/client/http_client.h"
+#include "tests/support/fakes/event_thread.h"
 #include "tests/support/fakes/scripted_http_server.h"
 
 #include <atomic>
 #include <thread>
 
+#include <QAbstractEventDispatcher>
 #include <QTest>
+#include <QTimer>
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
@@ -40,6 +43,7 @@ class TestEventThread : public QObject
 
 private Q_SLOTS:
     void nothingIsLeft();
+    void busyThreadsEnd();
 };
 
 void TestEventThread::nothingIsLeft()
@@ -59,6 +63,23 @@ void TestEventThread::nothingIsLeft()
         QVERIFY(!isCleared);
     }
     QVERIFY(isCleared);
+}
+
+/// A busy loop gets its last event before Qt has woken it. Under ASan, Qt crashes if it then
+/// wakes a thread that has ended.
+void TestEventThread::busyThreadsEnd()
+{
+    constexpr int count = 500;
+    std::atomic<int> ended = 0;
+    for (int made = 0; made < count; ++made) {
+        const test::EventThread thread;
+        thread.run([&] {
+            auto *busy = new QTimer(QAbstractEventDispatcher::instance());
+            connect(busy, &QObject::destroyed, [&] { ++ended; });
+            busy->start(0);
+        });
+    }
+    QCOMPARE(ended.load(), count);
 }
 
 QTEST_GUILESS_MAIN(TestEventThread)

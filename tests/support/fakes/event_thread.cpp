@@ -10,10 +10,11 @@ EventThread::EventThread()
 {
     std::promise<QEventLoop *> made;
     std::future<QEventLoop *> loop = made.get_future();
-    m_thread = std::thread([made = std::move(made)]() mutable {
+    m_thread = std::thread([this, made = std::move(made)]() mutable {
         QEventLoop events;
         made.set_value(&events);
         events.exec();
+        m_mayEnd.wait();
     });
     m_loop = loop.get();
 }
@@ -21,6 +22,7 @@ EventThread::EventThread()
 EventThread::~EventThread()
 {
     QMetaObject::invokeMethod(m_loop, &QEventLoop::quit, Qt::QueuedConnection);
+    m_mayEnd.count_down();
     m_thread.join();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <latch>
 #include <thread>
 
 class QEventLoop;
@@ -24,6 +25,8 @@ public:
 
 private:
     QEventLoop *m_loop = nullptr;
+    /// Qt still uses the thread's data after it has queued the event that ends the loop.
+    std::latch m_mayEnd{1};
     std::thread m_thread;
 };
 
