@@ -90,6 +90,26 @@ private Q_SLOTS:
         QVERIFY(provider.read(app, {}).has_value());
     }
 
+    void onlyVaultsOwnResponseConfirmsIt_data()
+    {
+        QTest::addColumn<QByteArray>("body");
+        QTest::newRow("a gateway's page") << "<html>Maintenance</html>"_ba;
+        QTest::newRow("a cut response") << "{\n"_ba;
+    }
+
+    void onlyVaultsOwnResponseConfirmsIt()
+    {
+        QFETCH(const QByteArray, body);
+        Kv2Server vault;
+        vault.intercept([body](const ScriptedRequest &) {
+            return std::optional(ScriptedResponse{.body = body});
+        });
+        VaultProvider provider(settingsFor(vault), m_random);
+        const auto probed = provider.probe({});
+        QVERIFY(!probed.has_value());
+        QCOMPARE(probed.error().message, u"The response of Vault is not valid."_s);
+    }
+
     /// A refreshed token file needs no restart of the agent.
     void aRefusedOneIsReadAgain()
     {

@@ -124,8 +124,9 @@ Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, c
         answer = send({.path = alsoOpen}, token, stop);
     if (!answer)
         return failure(answer);
+    // A gateway's page can have this status too, and so can a response that was cut.
     if (answer->status == 200)
-        return {};
+        return JsonDocument::parseObject(viewOf(answer->body)) ? Result<void>() : nonsense();
     if (answer->status != 403)
         return refused(*answer);
     if (!m_credentials.isGivenToken())
