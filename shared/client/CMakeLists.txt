@@ -36,4 +36,5 @@ sb_add_library(sb_client
         user_api.cpp
         user_session_api.cpp
     PUBLIC sb_api sb_codec sb_contract sb_model sb_core sb_crypto Qt6::Network
+    PRIVATE OpenSSL::Crypto
     MOC)

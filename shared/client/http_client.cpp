@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cctype>
 #include <memory>
+#include <openssl/crypto.h>
 #include <utility>
 
 #include <QCryptographicHash>
@@ -23,6 +24,11 @@ namespace sb::client {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Qt's threads for HTTP free their data in OpenSSL after Qt has reported their end. If the program
+/// exits then, OpenSSL must still be there. This has to be set before any use of OpenSSL.
+[[maybe_unused]] const int keepsOpenSslAtExit =
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 
 class ProxiesOfSystem final : public QNetworkProxyFactory
 {
@@ -132,7 +138,12 @@ HttpClient::HttpClient(const TransportSettings &settings, QObject *parent)
     }
 }
 
-HttpClient::~HttpClient() = default;
+HttpClient::~HttpClient()
+{
+    // Before the network objects. Each waits for its thread, and in a TLS handshake that thread
+    // waits for a reply of ours.
+    qDeleteAll(findChildren<HttpCall *>(Qt::FindDirectChildrenOnly));
+}
 
 QNetworkAccessManager *HttpClient::newNetwork()
 {

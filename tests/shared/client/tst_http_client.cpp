@@ -8,6 +8,8 @@
 
 #include <QDeadlineTimer>
 #include <QFile>
+#include <QNetworkAccessManager>
+#include <QNetworkReply>
 #include <QProcess>
 #include <QSslKey>
 #include <QTcpServer>
@@ -321,6 +323,25 @@ private Q_SLOTS:
         // The answer to a later call comes after that one.
         QVERIFY(exchange(client, requestTo(server)).has_value());
         QVERIFY(!isCalled);
+    }
+
+    /// In a TLS handshake, Qt's thread waits for the reply's thread, as long as the reply exists.
+    /// The network manager would wait five seconds for Qt's thread, and then leave it behind.
+    void callsEndBeforeTheirNetwork()
+    {
+        const ScriptedHttpServer server(
+            [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
+        QObject context;
+        QStringList ended;
+        {
+            HttpClient client({});
+            client.send(requestTo(server), &context, [&](auto) { ended.append(u"callback"_s); });
+            connect(client.findChild<QNetworkReply *>(), &QObject::destroyed,
+                    [&] { ended.append(u"reply"_s); });
+            connect(client.findChild<QNetworkAccessManager *>(), &QObject::destroyed,
+                    [&] { ended.append(u"network"_s); });
+        }
+        QCOMPARE(ended, (QStringList{u"reply"_s, u"network"_s}));
     }
 
     void onlyTheRightCertificateIsTaken()
