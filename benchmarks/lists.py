@@ -70,7 +70,7 @@ def pages(company: LargeCompany):
         yield from each("admin", route, ["", "limit=1000"])
     yield "users/{id}/roles", "admin", f"/api/v1/users/{user}/roles"
     yield "projects/{id}/environments", "admin", f"/api/v1/projects/{project}/environments"
-    yield from each("admin", "policies/lint", [""])
+    yield from each("admin", "policies/lint", ["", "notes=true"])
     for role in SCOPED:
         yield from each(role, "secrets", ["", "limit=1000", "status=missing", "label=team:t7"])
     yield from each("developer", "secrets", [
