@@ -488,8 +488,13 @@ Result<void> KubernetesProvider::probe(const std::stop_token &stop)
     const auto response = channel.send({.target = "/api"}, stop);
     if (!response)
         return failure(response);
-    if (response->status == 200)
-        return {};
+    // A gateway's page can have this status too, and so can a response that was cut.
+    if (response->status == 200) {
+        const auto body = JsonDocument::parseObject(response->text());
+        const auto kind = body ? body->root().member(u"kind") : std::nullopt;
+        const bool isOfCluster = kind && kind->isString() && kind->utf8() == "APIVersions";
+        return isOfCluster ? Result<void>() : kubernetesNonsense();
+    }
     const core::Failure refusal = kubernetesRefusal(*response, u"read /api"_s);
     return refusal.value().code == ErrorCode::Forbidden ? Result<void>() : refusal;
 }

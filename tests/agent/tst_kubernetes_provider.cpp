@@ -407,6 +407,18 @@ private Q_SLOTS:
         QVERIFY(secret.error().message.contains("404"_L1));
     }
 
+    void onlyTheClustersOwnResponseShowsItAsReachable()
+    {
+        for (const KubernetesFault &fault :
+             {KubernetesFault{.kind = KubernetesFault::Kind::Half},
+              KubernetesFault{.status = 200, .message = u"Maintenance"_s}}) {
+            m_cluster->intercept([fault](const ScriptedRequest &) { return fault; });
+            const auto probed = m_provider->probe({});
+            QVERIFY(!probed);
+            QCOMPARE(probed.error().code, ErrorCode::Unavailable);
+        }
+    }
+
     void listsHaveOnlyMetadata()
     {
         for (const char *name : {"hr/a", "shop/a", "shop/b", "shop/c", "shop/d"})

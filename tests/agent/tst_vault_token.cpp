@@ -94,6 +94,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("body");
         QTest::newRow("a gateway's page") << "<html>Maintenance</html>"_ba;
+        QTest::newRow("a gateway's JSON") << R"({"message":"Maintenance"})"_ba;
         QTest::newRow("a cut response") << "{\n"_ba;
     }
 

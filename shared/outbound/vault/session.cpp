@@ -126,7 +126,8 @@ Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, c
         return failure(answer);
     // A gateway's page can have this status too, and so can a response that was cut.
     if (answer->status == 200)
-        return JsonDocument::parseObject(viewOf(answer->body)) ? Result<void>() : nonsense();
+        return memberOf(*answer, u"data", Result<void>(nonsense()),
+                        [](const codec::JsonNode &) { return Result<void>(); });
     if (answer->status != 403)
         return refused(*answer);
     if (!m_credentials.isGivenToken())
