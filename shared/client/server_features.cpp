@@ -97,6 +97,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.7.0", "warnings about accounts", {"only_warnings"}},
         {"0.7.0", "checking a change before a copy", {requestsCheck}},
         {"0.8.0", "taking a protection back", {protectionsRemove}},
+        {"0.8.0", "listing the requests that wait for their requester", {"awaits_me"}},
     };
     return features;
 }

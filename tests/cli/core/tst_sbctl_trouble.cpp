@@ -73,10 +73,6 @@ private:
         QProcess process;
         QProcessEnvironment environment = environmentFor(server);
         environment.insert(u"SB_CA_FILE"_s, caFile);
-        // With TLS, LeakSanitizer sometimes reports memory that OpenSSL has not freed at exit. The
-        // cause is unknown. Such a report alone does not fail these runs.
-        if (!caFile.isEmpty())
-            environment.insert(u"LSAN_OPTIONS"_s, u"exitcode=0"_s);
         process.setProcessEnvironment(environment);
         process.start(programPath(u"sbctl"_s), words);
         if (!process.waitForFinished(deadlineMs))
@@ -231,6 +227,22 @@ private Q_SLOTS:
         Terminal inbox(programPath(u"sbctl"_s), {u"inbox"_s}, environmentFor(server), 200);
         QCOMPARE(inbox.exitCode(), 0);
         QVERIFY2(inbox.hasNext("Could not check") && inbox.hasNext("Not today."), inbox.shown());
+    }
+
+    void theInboxNamesTheVersionThatAPartNeeds()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &asked) -> ScriptedResponse {
+            if (asked.target.contains("awaits_me"))
+                return {.status = 400,
+                        .body = R"({"error":"invalid_field","message":"unknown","errors":[)"
+                                R"({"detail":"is not known here","pointer":"awaits_me"}]})"};
+            return {.body = asked.target.endsWith("openapi.json")
+                                ? R"({"info":{"version":"0.7.0"}})"
+                                : "[]"};
+        });
+        Terminal inbox(programPath(u"sbctl"_s), {u"inbox"_s}, environmentFor(server), 200);
+        QCOMPARE(inbox.exitCode(), 0);
+        QVERIFY2(inbox.hasNext("Upgrade it to version 0.8.0"), inbox.shown());
     }
 
     void whatMayNotBeRepeatedIsNot()
