@@ -8,8 +8,11 @@
 #include "shared/api/generated_text.h"
 #include "shared/codec/value_hints.h"
 
+#include <algorithm>
+
 #include <QClipboard>
 #include <QGuiApplication>
+#include <QKeyEvent>
 #include <QScreen>
 #include <QScrollArea>
 #include <QTimer>
@@ -69,7 +72,7 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     connect(m_key, &QLineEdit::textChanged, this, &KeyRow::followValue);
     connect(m_key, &QLineEdit::editingFinished, this, &KeyRow::named, Qt::QueuedConnection);
     connect(m_kinds, &QComboBox::currentIndexChanged, this, &KeyRow::followKind);
-    // In the list, the letters of a value would choose another kind.
+    m_kinds->installEventFilter(this);
     connect(m_kinds, &QComboBox::activated, this, [this] {
         if (is(Kind::Value))
             m_typed->setFocus();
@@ -83,6 +86,29 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     connect(m_whom, &AskFields::edited, this, &KeyRow::edited);
     connect(m_remove, &QToolButton::clicked, this, &KeyRow::removalWanted);
     followValue();
+}
+
+/// In the closed list, arrow keys must get past “Enter”, so they leave the focus there. The letters
+/// of a value would then choose another kind.
+bool KeyRow::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched != m_kinds || event->type() != QEvent::KeyPress)
+        return false;
+    const auto *key = static_cast<QKeyEvent *>(event);
+    const bool isArrow = key->key() == Qt::Key_Up || key->key() == Qt::Key_Down;
+    if (isArrow && !key->modifiers().testFlag(Qt::AltModifier)) {
+        const int next = m_kinds->currentIndex() + (key->key() == Qt::Key_Up ? -1 : 1);
+        m_kinds->setCurrentIndex(std::clamp(next, 0, m_kinds->count() - 1));
+        return true;
+    }
+    // Space opens the list.
+    const bool isText =
+        key->key() != Qt::Key_Space && !key->text().isEmpty() && key->text().front().isPrint();
+    if (!is(Kind::Value) || !(isText || key->matches(QKeySequence::Paste)))
+        return false;
+    m_typed->setFocus();
+    QCoreApplication::sendEvent(m_typed, event);
+    return true;
 }
 
 void KeyRow::describeFields()

@@ -67,6 +67,9 @@ Q_SIGNALS:
     void removalWanted();
     void noticeRaised(const QString &text);
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
     void describeFields();
     void placeFields();

@@ -4,6 +4,7 @@
 #include "console/requests/submit/key_value_editor.h"
 #include "tests/console/support/admin_clicks.h"
 
+#include <QClipboard>
 #include <QPushButton>
 #include <QTest>
 
@@ -104,6 +105,34 @@ private Q_SLOTS:
         kinds->setFocus();
         QTest::keyClick(kinds, Qt::Key_Down);
         QTest::keyClicks(keys.focusWidget(), u"river"_s);
+        const client::PatchValue entered = keys.rowOf(u"K"_s).value();
+        QCOMPARE(entered.value.view(), "river");
+    }
+
+    void arrowKeysPassTheChoiceOfEnter()
+    {
+        console::KeyValueEditor keys;
+        keys.offerKeys({{.name = u"K"_s}});
+        keys.show();
+        const console::KeyRow &row = keys.rowOf(u"K"_s);
+        row.findChild<QComboBox *>(u"kind"_s)->setFocus();
+        for (const Qt::Key arrow : {Qt::Key_Down, Qt::Key_Down})
+            QTest::keyClick(keys.focusWidget(), arrow);
+        QVERIFY(row.is(console::KeyRow::Kind::Random));
+        for (const Qt::Key arrow : {Qt::Key_Up, Qt::Key_Up, Qt::Key_Up})
+            QTest::keyClick(keys.focusWidget(), arrow);
+        QVERIFY(row.is(console::KeyRow::Kind::Unchanged));
+    }
+
+    void aPasteFollowsTheChoiceOfEnter()
+    {
+        console::KeyValueEditor keys;
+        keys.offerKeys({{.name = u"K"_s}});
+        keys.show();
+        keys.rowOf(u"K"_s).findChild<QComboBox *>(u"kind"_s)->setFocus();
+        QTest::keyClick(keys.focusWidget(), Qt::Key_Down);
+        QGuiApplication::clipboard()->setText(u"river"_s);
+        QTest::keyClick(keys.focusWidget(), Qt::Key_V, Qt::ControlModifier);
         const client::PatchValue entered = keys.rowOf(u"K"_s).value();
         QCOMPARE(entered.value.view(), "river");
     }
