@@ -12,7 +12,9 @@
 #include "tests/console/support/settle.h"
 
 #include <QAccessible>
+#include <QComboBox>
 #include <QScrollBar>
+#include <QStyleOption>
 #include <QTabWidget>
 #include <QTest>
 
@@ -359,6 +361,18 @@ private Q_SLOTS:
         const QImage dark = status.pixmap().toImage();
         theme.apply(console::LookChoice::Light);
         QVERIFY(ConsoleFixture::waitFor([&] { return status.pixmap().toImage() != dark; }));
+    }
+
+    /// Qt puts a list in the style of a menu into a second frame.
+    void anOpenListIsNoMenu()
+    {
+        console::Theme theme;
+        theme.apply(console::LookChoice::Light);
+        QComboBox list;
+        list.ensurePolished();
+        QStyleOptionComboBox option;
+        option.initFrom(&list);
+        QCOMPARE(list.style()->styleHint(QStyle::SH_ComboBox_Popup, &option, &list), 0);
     }
 
     /// The natural second press would close the dialog and lose the input.

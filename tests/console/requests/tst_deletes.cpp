@@ -61,6 +61,10 @@ private Q_SLOTS:
         QTRY_VERIFY(test::effectIn(form).contains(u"needs 1"_s));
         QVERIFY2(textsOf(form).contains(u"A delete revokes no value."_s),
                  qPrintable(textsOf(form)));
+        QVERIFY(!textsOf(form).contains(u"An undo can"_s));
+        QVERIFY(std::ranges::any_of(form->findChildren<console::Banner *>(), [](const auto *note) {
+            return note->details().contains(u"An undo can"_s);
+        }));
         QTest::keyClicks(form->focusWidget(), u"retired"_s);
         test::clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
