@@ -25,11 +25,13 @@ const QString spy = uR"(
         if (isPlainLook && window.holdsLook) await new Promise(() => window.holdsLook = false);
         ++running;
         const reply = await realFetch(url, options).finally(() => --running);
-        if (url.pathname.endsWith('/events')) {
-            const note = new WritableStream({write: (text) => void (heard += text)});
-            reply.clone().body.pipeThrough(new TextDecoderStream()).pipeTo(note).catch(() => {});
-        }
-        return reply;
+        if (!url.pathname.endsWith('/events')) return reply;
+        // The timer runs after the page has read the piece.
+        const transform = (piece, page) => {
+            page.enqueue(piece);
+            setTimeout(() => heard += new TextDecoder().decode(piece));
+        };
+        return new Response(reply.body.pipeThrough(new TransformStream({transform})), reply);
     };)"_s;
 
 /// The argument is how many minutes the clock is ahead. Returns the first age in the list and in
