@@ -3,9 +3,11 @@
 Only ports, directories and timeouts are set, so that tests can run in parallel.
 """
 
+import atexit
 import json
 import os
 import re
+import socket
 import subprocess
 import sys
 import tempfile
@@ -15,6 +17,15 @@ from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 from desktop import wait_for
 
 BIN = os.environ["SB_BINARY_DIR"]
+
+
+def free_port():
+    """The port stays bound until the test ends, so the kernel gives it to no other test. A server needs SO_REUSEADDR to use it."""
+    holder = socket.socket()
+    atexit.register(holder.close)
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    holder.bind(("127.0.0.1", 0))
+    return holder.getsockname()[1]
 
 
 def unwrapped(shown):

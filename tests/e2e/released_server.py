@@ -3,13 +3,13 @@
 import http.client
 import json
 import os
-import socket
 import subprocess
 import tempfile
 import time
 import unittest
 
 from deadline import DEADLINE_SECONDS, PATIENT_SERVER
+from programs import free_port
 from released.builds import LAST_RELEASE, programs_of, skip_without
 
 SOURCE = os.environ["SB_SOURCE_DIR"]
@@ -23,12 +23,6 @@ def built_release():
         return os.environ["SB_RELEASED_BINARY_DIR"]
     skip_without(LAST_RELEASE)
     return programs_of(LAST_RELEASE)
-
-
-def free_port():
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return listener.getsockname()[1]
 
 
 def wait_for(condition, what, seconds=DEADLINE_SECONDS):

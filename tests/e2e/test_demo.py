@@ -15,7 +15,6 @@ from deadline import DEADLINE_SECONDS
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import programs  # noqa: E402  pylint: disable=wrong-import-position
-from released_server import free_port  # noqa: E402  pylint: disable=wrong-import-position
 
 DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
 # After any edit, a real build would replace the programs that other tests are using. So this cmake only checks the targets.
@@ -38,7 +37,7 @@ class Demo(programs.ProgramTest):
             cmake.write(CMAKE)
         os.chmod(cmake.name, 0o755)
         environment["PATH"] = f"{self.folder}:{environment['PATH']}"
-        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{free_port()}"}
+        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{programs.free_port()}"}
         # What an earlier run has left must not get in the way.
         os.makedirs(f"{self.folder}/demo/company/secrets")
         demo = subprocess.Popen([DEMO], env=self.environment | FOREIGN, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)

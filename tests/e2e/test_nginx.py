@@ -25,12 +25,6 @@ SECRETS = 1_500
 LARGE_VALUE = "v" * 800_000
 
 
-def free_port():
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return listener.getsockname()[1]
-
-
 def is_open(port):
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) == 0
@@ -39,7 +33,7 @@ def is_open(port):
 class BehindNginx(programs.ProgramTest):
     def setUp(self):
         super().setUp()
-        self.port, self.trust, self.proxies = free_port(), {}, {"SB_TRUSTED_PROXIES": "127.0.0.1"}
+        self.port, self.trust, self.proxies = programs.free_port(), {}, {"SB_TRUSTED_PROXIES": "127.0.0.1"}
         self.certificate, self.key = f"{self.folder}/secret-broker.crt", f"{self.folder}/secret-broker.key"
 
     def home_of(self, person, **more):

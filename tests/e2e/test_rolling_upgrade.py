@@ -10,7 +10,8 @@ import threading
 import time
 import unittest
 
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, call, free_port, wait_for
+from programs import free_port
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, call, wait_for
 
 
 class Load:

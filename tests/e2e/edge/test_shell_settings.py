@@ -9,7 +9,8 @@ import subprocess
 import unittest
 
 from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, free_port
+from programs import free_port
+from released_server import NEW, PASSWORD, SOURCE, DatabaseTest
 
 # None of this exists.
 FOREIGN = {"DATABASE_URL": "postgresql:///foreign?host=/nonexistent", "PGSERVICE": "foreign", "SB_TOKEN": "foreign", "VAULT_TOKEN": "foreign"}

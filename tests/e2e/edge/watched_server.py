@@ -3,7 +3,8 @@
 import os
 
 from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from released_server import NEW, DatabaseTest, free_port, wait_for
+from programs import free_port
+from released_server import NEW, DatabaseTest, wait_for
 
 SANITIZER_OPTIONS = {name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS")}
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import programs
 from deadline import DEADLINE_SECONDS
 from desktop import wait_for
-from test_nginx import free_port, is_open
+from test_nginx import is_open
 
 EXAMPLE = Path(os.environ["SB_SOURCE_DIR"], "packaging/examples/haproxy.cfg")
 
@@ -45,9 +45,9 @@ class BehindHaproxy(programs.ProgramTest):
 
     def setUp(self):
         super().setUp()
-        self.started, self.server_port = {}, free_port()
+        self.started, self.server_port = {}, programs.free_port()
         self.start_server()
-        self.port, self.log = free_port(), Path(self.folder, "haproxy.log")
+        self.port, self.log = programs.free_port(), Path(self.folder, "haproxy.log")
         text = EXAMPLE.read_text(encoding="utf-8")
         for line, instead in (("(user|group|chroot|server server-[23]) .*", ""), ("bind .*", f"bind 127.0.0.1:{self.port}\noption httplog"),
                               ("server server-1 .*", f"server server-1 127.0.0.1:{self.server_port}"), ("(log stdout .*) notice", r"\1 info")):

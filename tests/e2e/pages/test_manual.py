@@ -14,7 +14,8 @@ import unittest
 
 from desktop import wait_for
 from manual_pages import assert_shows, blocks_of, section_of
-from trial_machine import TrialTest, free_port
+from programs import free_port
+from trial_machine import TrialTest
 
 MAIL_PASSWORD = "the-password-for-mail"
 

@@ -16,7 +16,7 @@ import unittest
 from deadline import DEADLINE_SECONDS
 from desktop import wait_for
 from manual_pages import PASSWORD, blocks_of
-from programs import BIN
+from programs import BIN, free_port
 
 DIRECTORIES = ("/etc/secret-broker", "/etc/ssl", "/var/backups", "/root")
 
@@ -29,11 +29,6 @@ install() { command install $(sed -E 's/--(owner|group) \S+//g' <<<"$*"); }
 sb-server() { command sb-server "$@" --env-file "$MACHINE/etc/secret-broker/server.env" --service-user root; }
 sbctl() { if [ "$1" = login ]; then command sbctl "$@" --password-stdin <<<"$PASSWORD"; else command sbctl "$@" </dev/null; fi; }
 """
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
 
 
 class TrialTest(unittest.TestCase):
