@@ -106,14 +106,7 @@ void showPreviewWarnings(Banner &note, const api::RequestPreview &preview)
     const QStringList lines = previewWarnings(preview);
     if (lines.isEmpty())
         return note.hide();
-    // The level `info` only means a later start. Any other warning can change what the user sends.
-    QStringList shown;
-    QStringList delays;
-    for (qsizetype at = 0; at < lines.size(); ++at)
-        (preview.warningLevels.value(at) == "info"_L1 ? delays : shown).append(lines[at]);
-    if (shown.isEmpty())
-        shown.append(delays.takeFirst());
-    note.show(toneOfWarnings(preview), shown.join(u'\n'), {}, delays.join(u'\n'));
+    note.show(toneOfWarnings(preview), lines.join(u'\n'));
 }
 
 DraftPreview::DraftPreview(Session &session, RequestSender &sender)
