@@ -28,7 +28,9 @@ class EqualBytes(unittest.TestCase):
             ours = make_packages("DEB", f"{directory}/ours")
             # The copy has .git, because the programs name their commit. Its files have new times, as in another checkout.
             tree = f"{directory}/another-place"
-            shutil.copytree(SOURCE, tree, copy_function=shutil.copy, ignore=lambda path, names: {"build"} if path == SOURCE else set())
+            shutil.copytree(SOURCE, tree, symlinks=True, copy_function=shutil.copy,
+                            ignore=lambda path, names: {"build"} if path == SOURCE else set())
+            self.assertEqual(*(run("git", "-C", each, "status", "--porcelain") for each in (SOURCE, tree)))
             # Without the cache, so that it really compiles.
             subprocess.run([f"{tree}/scripts/package", f"{directory}/theirs"], env={**os.environ, "CCACHE_DISABLE": "1"}, check=True)
 
