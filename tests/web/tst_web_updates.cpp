@@ -1,4 +1,5 @@
 // When the pages load what. The test takes the place of their timer.
+#include "tests/support/deadline.h"
 #include "tests/web/visitor.h"
 #include "tests/web/web_fixture.h"
 
@@ -81,6 +82,9 @@ class TestWebUpdates : public QObject
     /// The second poll finds the stream where it was. So it loads, and the five minutes begin.
     void beginFiveMinutes()
     {
+        // A later event about a job would make the page load early.
+        const QByteArray openJobs = "sync_jobs WHERE status IN ('queued', 'claimed')";
+        QVERIFY(test::waitUntil([&] { return broker().count(openJobs) == 0; }));
         moveTheStream();
         m_person->browser.evaluate(u"poll(); poll()"_s);
         m_person->expect(u"!(await load('open_lists.js')).mayHave.wanted && running === 0"_s);

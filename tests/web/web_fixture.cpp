@@ -127,21 +127,23 @@ void WebFixture::startAgent()
                                    {u"SB_FILE_ROOT"_s, m_folder.filePath(u"secrets"_s)},
                                    {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
                                    {u"SB_CLAIM_INTERVAL"_s, u"50ms"_s}});
-    discover(refs);
+    // The server lists a new store by itself within seconds, and then not for an hour. That must
+    // not happen during a test, because it changes secrets and sends events.
+    waitForSecrets(refs);
 }
 
 void WebFixture::addSecrets(const QStringList &refs)
 {
     for (const QString &ref : refs)
         writeSecret(ref, R"({"PASSWORD":"old"})");
-    discover(refs);
-}
-
-void WebFixture::discover(const QStringList &refs)
-{
     idOfNew(broker->post(u"/api/v1/jobs"_s, u"admin"_s,
                          R"({"job_type":"discover","agent_scope":{"cluster_name":"eu-1"},)"
                          R"("payload":{"target_provider_type":"file"}})"));
+    waitForSecrets(refs);
+}
+
+void WebFixture::waitForSecrets(const QStringList &refs)
+{
     const QByteArray found = "secrets WHERE status = 'present' AND secret_ref IN ('" +
                              refs.join(u"', '"_s).toUtf8() + "')";
     if (!waitUntil([&] { return broker->count(found) == refs.size(); }))

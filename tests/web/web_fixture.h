@@ -44,7 +44,7 @@ private:
     void startProxy(quint16 port);
     void startAgent();
     void addProject();
-    void discover(const QStringList &refs);
+    void waitForSecrets(const QStringList &refs);
 
     QTemporaryDir m_folder;
     QProcess m_proxy;
