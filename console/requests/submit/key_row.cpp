@@ -88,8 +88,8 @@ KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     followValue();
 }
 
-/// In the closed list, arrow keys must get past “Enter”, so they leave the focus there. The letters
-/// of a value would then choose another kind.
+/// Arrow keys keep the focus in the closed list, so that they can pass the item “Enter”. Text that
+/// is typed or pasted on that item goes to the value's field, or it would choose another kind.
 bool KeyRow::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched != m_kinds || event->type() != QEvent::KeyPress)
