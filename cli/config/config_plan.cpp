@@ -458,19 +458,23 @@ private:
 
     void planPolicies()
     {
-        const ByName after = byName(m_wanted.policies);
+        const ByName before = byName(m_current.policies);
         const QSet<QString> workflows = allNames(m_current.workflows, m_wanted.workflows);
-        for (const auto &[name, policy] : after) {
+        // The older policy wins a tie, so policies are created in file order.
+        for (const QJsonValue &value : m_wanted.policies.value_or(QJsonArray())) {
+            const QJsonObject policy = value.toObject();
+            const QString name = policy.value("name"_L1).toString();
             const QString workflow = policy.value("workflow"_L1).toString();
             if (!workflows.contains(workflow))
                 fault(StepObject::Policy, name, u"/workflow"_s,
                       noSuch(u"workflow"_s, workflow, workflows.values()));
             checkProject(StepObject::Policy, name, policy, u"selector"_s);
+            const auto existing = before.find(name);
+            if (existing == before.end())
+                m_steps.push_back({.object = StepObject::Policy, .name = name, .after = policy});
+            else if (existing->second != policy)
+                update(StepObject::Policy, name, existing->second, policy);
         }
-        compare(StepObject::Policy, byName(m_current.policies), after,
-                [&](const QString &name, const QJsonObject &before, const QJsonObject &wanted) {
-                    update(StepObject::Policy, name, before, wanted);
-                });
     }
 
     void planMappings()

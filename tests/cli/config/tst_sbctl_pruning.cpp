@@ -64,6 +64,35 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
+    void policiesWithoutAPriorityRankInFileOrder()
+    {
+        const auto fileWith = [](const QString &names) {
+            QString file = u"workflows: [{name: one}]\npolicies:\n"_s;
+            for (const QChar name : names)
+                file +=
+                    u"  - {name: p-%1, workflow: one, selector: {secret_ref_prefix: %1/}}\n"_s.arg(
+                        name);
+            return file.toUtf8();
+        };
+        const auto ranking = [&] {
+            QString names;
+            const QJsonArray policies = admin(u"policy list -o json"_s).json().toArray();
+            for (const QJsonValue &policy : policies) {
+                if (!policy[u"is_system"].toBool())
+                    names += policy[u"name"].toString().back();
+            }
+            return names;
+        };
+        apply(fileWith(u"zyxwvuts"_s));
+        QCOMPARE(ranking(), u"zyxwvuts"_s);
+
+        // Existing policies keep their order, even if the database's clock was set back.
+        sql("UPDATE policy_rules SET created_at = created_at + interval '1 hour' WHERE NOT "
+            "is_system");
+        apply(fileWith(u"bastuvwxyz"_s));
+        QCOMPARE(ranking(), u"zyxwvutsba"_s);
+    }
+
     void aRenamedRoleNamesItsHolders()
     {
         apply("group_roles: [{role: devs, groups: [team]}]");
