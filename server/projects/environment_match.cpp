@@ -152,7 +152,13 @@ std::vector<ScopeTarget> placesMeant(const ProjectEnvironment &sent, const Locat
 
 QString spelledAsStored(const QString &sent, const QStringList &environments)
 {
-    if (environments.contains(sent))
+    // Normalization takes quadratic time on combining marks, so skip text that is too long to
+    // match. A canonical decomposition is at most four times as long as the original.
+    constexpr qsizetype maxExpansion = 4;
+    const auto couldMatch = [&](const QString &name) {
+        return sent.size() <= maxExpansion * name.size();
+    };
+    if (environments.contains(sent) || std::ranges::none_of(environments, couldMatch))
         return sent;
     const QString composed = sent.normalized(QString::NormalizationForm_C);
     for (const QString &name : environments) {

@@ -57,17 +57,26 @@ QString validateTypedKey(const QString &key, const QStringList &known)
 
 QString validateTypedAddress(const QString &text)
 {
+    // The pattern below takes quadratic time on colons, so the length is checked first.
+    constexpr qsizetype maxLength = 254;
+    const QString address = text.trimmed();
+    if (address.size() > maxLength)
+        return u"must be one e-mail address of at most %1 characters"_s.arg(maxLength);
     // An address literal has colons: ada@[IPv6:2001:db8::1] (RFC 5321, section 4.1.3).
-    static const QRegularExpression marks(uR"([,;<>]|:(?![^\[@]*\]\s*\z))"_s);
-    return text.contains(marks) ? u"must be one bare e-mail address such as ada@example.org, "
-                                  "without “,”, “;”, “:”, “<” or “>”"_s
-                                : QString();
+    static const QRegularExpression marks(uR"([,;<>]|:(?![^\[@]*\]\z))"_s);
+    return address.contains(marks) ? u"must be one bare e-mail address such as ada@example.org, "
+                                     "without “,”, “;”, “:”, “<” or “>”"_s
+                                   : QString();
 }
 
 QStringList addressesIn(const QString &list)
 {
-    static const QRegularExpression separators(uR"(\s*[,;\n]\s*)"_s);
-    const QStringList addresses = list.trimmed().split(separators, Qt::SkipEmptyParts);
+    const QString commaSeparated = QString(list).replace(u';', u',').replace(u'\n', u',');
+    QStringList addresses;
+    for (const QStringView part : commaSeparated.tokenize(u',')) {
+        if (const QStringView address = part.trimmed(); !address.isEmpty())
+            addresses.append(address.toString());
+    }
     return addresses.isEmpty() ? QStringList{list} : addresses;
 }
 

@@ -1,4 +1,5 @@
 #include "server/projects/environment_match.h"
+#include "tests/support/cpu_time.h"
 
 #include <QTest>
 
@@ -247,6 +248,19 @@ private Q_SLOTS:
         QCOMPARE(checked.has_value(), pointer.isNull());
         if (!checked)
             QCOMPARE(checked.error().details.at(0).pointer, pointer);
+    }
+
+    void combiningMarksCostNoMoreThanLetters()
+    {
+        const QString marks = u'a' + QString(4000, u'\u0301') + QString(4000, u'\u0316');
+        const auto match = [](const QString &sent) { return spelledAsStored(sent, {u"prod"_s}); };
+        QCOMPARE(match(marks), marks);
+        QCOMPARE_LT(sb::test::relativeCost(marks, match), 20);
+    }
+
+    void theLongestDecompositionStillMatches()
+    {
+        QCOMPARE(spelledAsStored(u"\u03b1\u0313\u0300\u0345"_s, {u"\u1f82"_s}), u"\u1f82"_s);
     }
 };
 

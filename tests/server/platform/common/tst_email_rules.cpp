@@ -1,4 +1,6 @@
 #include "server/platform/common/email_rules.h"
+#include "shared/api/typed_input.h"
+#include "tests/support/cpu_time.h"
 
 #include <QTest>
 
@@ -10,6 +12,9 @@ class TestEmailRules : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    /// The systemd unit's MemoryDenyWriteExecute has the same effect.
+    void initTestCase() { qputenv("QT_ENABLE_REGEXP_JIT", "0"); }
 
     void judgesEmails_data()
     {
@@ -24,6 +29,8 @@ private Q_SLOTS:
         good("plain", u"ada@example.org"_s, u"ada@example.org"_s);
         good("upper case", u"Ada@Example.ORG"_s, u"ada@example.org"_s);
         good("trimmed", u" ada@example.org\n"_s, u"ada@example.org"_s);
+        good("padded beyond the limit", u"a@x.y"_s + QString(300, u' '), u"a@x.y"_s);
+        good("longest", u"a@"_s + QString(252, u'b'), u"a@"_s + QString(252, u'b'));
         good("seeded", u"admin@secrets-bridge.dev"_s, u"admin@secrets-bridge.dev"_s);
         good("host without dot", u"root@localhost"_s, u"root@localhost"_s);
         good("plus and dots", u"a.b+c@x.y.z"_s, u"a.b+c@x.y.z"_s);
@@ -66,6 +73,27 @@ private Q_SLOTS:
         }
         QCOMPARE(checked.error().code, sb::core::ErrorCode::InvalidValue);
         QCOMPARE(checked.error().details.at(0).pointer, u"/email"_s);
+    }
+
+    void colonsCostNoMoreThanLetters()
+    {
+        const QString colons = QString(8000, u':') + u']';
+        QCOMPARE_LT(sb::test::relativeCost(colons, sb::api::validateTypedAddress), 20);
+        QVERIFY(sb::api::validateTypedAddress(colons).contains(u"at most 254 characters"_s));
+    }
+
+    void spacesInAListCostNoMoreThanLetters()
+    {
+        const QString spaces = u'a' + QString(8000, u' ') + u'b';
+        QCOMPARE_LT(sb::test::relativeCost(spaces, sb::api::addressesIn), 20);
+    }
+
+    void splitsListsOfAnyLength()
+    {
+        QCOMPARE(sb::api::addressesIn(u" a@x , b@x;;\tc@x\r\n\r\nd e@x,"_s),
+                 (QStringList{u"a@x"_s, u"b@x"_s, u"c@x"_s, u"d e@x"_s}));
+        QCOMPARE(sb::api::addressesIn(u" ; "_s), QStringList{u" ; "_s});
+        QCOMPARE(sb::api::addressesIn(u"ada@example.org, "_s.repeated(5000)).size(), 5000);
     }
 
     void knowsWhatMailServersTake()

@@ -1,4 +1,5 @@
 #include "server/platform/crypto/password_hash.h"
+#include "tests/support/cpu_time.h"
 
 #include <algorithm>
 #include <array>
@@ -16,15 +17,6 @@ namespace {
 core::SecretBytes aPassword()
 {
     return core::SecretBytes::copyOf("correct horse battery staple");
-}
-
-/// CPU time of this thread. Other programs do not add to it, so the test can run with others.
-qint64 threadNanoseconds()
-{
-    timespec time{};
-    if (::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time) != 0)
-        qFatal("no CPU time");
-    return time.tv_sec * qint64(1'000'000'000) + time.tv_nsec;
 }
 
 } // namespace
@@ -126,9 +118,9 @@ void TestPasswordHash::nobodyCostsTheSame()
     const auto fastest = [](const QString &of) {
         std::vector<qint64> times;
         for (int turn = 0; turn < 5; ++turn) {
-            const qint64 before = threadNanoseconds();
+            const qint64 before = test::threadNanoseconds();
             (void)crypto::verifyPassword(of, core::SecretBytes::copyOf("wrong password"));
-            times.push_back(threadNanoseconds() - before);
+            times.push_back(test::threadNanoseconds() - before);
         }
         return static_cast<double>(*std::min_element(times.begin(), times.end()));
     };
