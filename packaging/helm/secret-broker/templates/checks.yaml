@@ -6,7 +6,7 @@
 {{- fail "Nothing to install. Set server.enabled or agent.enabled to true." }}
 {{- end }}
 {{- if or (not (regexMatch "(:[^/:@]+|@sha256:[0-9a-f]{64})$" $image)) (hasSuffix ":latest" $image) }}
-{{- fail "image must name the image of scripts/image in your registry with its version or digest, such as registry.example.org/secret-broker:0.8.1, or have the parts repository and tag. Otherwise, the database and its servers may get different versions." }}
+{{- fail "image must name the image of scripts/image in your registry with its version or digest, such as registry.example.org/secret-broker:0.9.0, or have the parts repository and tag. Otherwise, the database and its servers may get different versions." }}
 {{- end }}
 {{- range $name, $part := dict "server" .server "agent" .agent }}
 {{- if and $part.enabled (not (dig "serviceAccount" "create" true $part)) (not $part.serviceAccount.name) }}
