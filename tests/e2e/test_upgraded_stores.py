@@ -271,7 +271,7 @@ class Version5(Shapes, DatabaseTest):
 
 class ProtectedFolder(DatabaseTest):
     def test_the_protection_of_each_release_is_taken_back(self):
-        for version in ("0.5.0", "0.6.0", "0.7.0"):
+        for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0"):
             self.database = self.create_database(f"protected_{version.replace('.', '_')}")
             self.sql(released_file(f"{version}.sql"))
             is_edited = version == "0.6.0"
