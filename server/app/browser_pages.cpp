@@ -49,8 +49,7 @@ http::Response webResponse(const QByteArray &body, const QByteArray &type)
             .contentType = type + "; charset=utf-8",
             .headers = {{"ETag", '"' + tag + '"'},
                         {"Content-Security-Policy", pagePolicy},
-                        {"Referrer-Policy", "same-origin"},
-                        {"X-Content-Type-Options", "nosniff"}}};
+                        {"Referrer-Policy", "same-origin"}}};
 }
 
 struct WebFile

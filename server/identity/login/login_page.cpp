@@ -53,8 +53,7 @@ http::Response pageOf(const QString &title, const QString &html, const QByteArra
             .contentType = "text/html; charset=utf-8",
             .headers = {{"Content-Security-Policy",
                          policy + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"},
-                        {"Referrer-Policy", "no-referrer"},
-                        {"X-Content-Type-Options", "nosniff"}}};
+                        {"Referrer-Policy", "no-referrer"}}};
 }
 
 std::optional<http::Response> loginErrorPage(const http::ShownError &error)

@@ -4,6 +4,7 @@
 #include "server/platform/http/error_mapping.h"
 #include "server/platform/http/server.h"
 
+#include <algorithm>
 #include <sys/socket.h>
 #include <utility>
 
@@ -41,7 +42,7 @@ QByteArray httpDate()
 }
 
 /// Returns all headers except Content-Length and Transfer-Encoding.
-Headers headersOf(const Response &response, const Request &request, bool keepAlive)
+Headers headersOf(const Response &response, const Request &request, bool keepAlive, bool isTls)
 {
     Headers headers{{"Date", httpDate()}, {"X-Request-Id", request.call.requestId.toLatin1()}};
     // A 204 and a 304 have no content to describe.
@@ -51,15 +52,22 @@ Headers headersOf(const Response &response, const Request &request, bool keepAli
         (request.route && !request.route->cacheControl.isEmpty()))
         headers.emplace_back("Cache-Control", cacheControlOf(response, request));
     headers.insert(headers.end(), response.headers.begin(), response.headers.end());
+    headers.emplace_back("X-Content-Type-Options", "nosniff");
+    // Pages bring their own policy. On a 304, this one would replace it in the browser's cache.
+    if (response.status != 304 &&
+        std::ranges::count(headers, "Content-Security-Policy"_ba, &Headers::value_type::first) == 0)
+        headers.emplace_back("Content-Security-Policy", "frame-ancestors 'none'");
+    if (isTls)
+        headers.emplace_back("Strict-Transport-Security", "max-age=31536000");
     if (!keepAlive)
         headers.emplace_back("Connection", "close");
     return headers;
 }
 
 /// Returns a complete response for a request that Qt's server has not read.
-QByteArray refusalBytes(const Response &response, const Request &request)
+QByteArray refusalBytes(const Response &response, const Request &request, bool isTls)
 {
-    Headers headers = headersOf(response, request, false);
+    Headers headers = headersOf(response, request, false, isTls);
     headers.emplace_back("Content-Length", QByteArray::number(response.body.size()));
     return headBytes(response.status, headers) + response.body;
 }
@@ -80,7 +88,8 @@ void ClientConnection::refuse(const Response &response)
     keepQtOut();
     m_keepAlive = false;
     m_isUnread = true;
-    const QByteArray bytes = refusalBytes(response, *m_call.request);
+    const QByteArray bytes =
+        refusalBytes(response, *m_call.request, m_server.m_options.tls.has_value());
     log(m_server, m_call, response.status, bytes.size());
     m_server.m_bodies.leave(this);
     enter(State::Writing);
@@ -110,7 +119,7 @@ void ClientConnection::respond(Response response)
     const bool isChunked = isStream && readsChunks;
     if (m_server.m_isDraining || (isStream && m_call.head.isOldVersion))
         m_keepAlive = false;
-    Headers headers = headersOf(response, request, m_keepAlive);
+    Headers headers = headersOf(response, request, m_keepAlive, m_server.m_options.tls.has_value());
     if (isChunked)
         headers.emplace_back("Transfer-Encoding", "chunked");
     else if (isHead && hasContent && !isStream)

@@ -1,4 +1,5 @@
-// Cache-Control of all responses, and HEAD requests for values, which must not consume them.
+// Cache and security headers of all responses, and HEAD requests for values, which must not consume
+// them.
 #include "server/platform/http/limits.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/server_loop.h"
@@ -20,6 +21,7 @@ public:
 
 private Q_SLOTS:
     void onlyWhatIsNoSecretMayBeKept();
+    void responsesCannotBeSniffedOrFramed();
     void headConsumesNoWrap();
     void strangersSendLittle();
 };
@@ -53,6 +55,22 @@ void TestResponseHeaders::onlyWhatIsNoSecretMayBeKept()
         QVERIFY(refused.status >= 400);
         QCOMPARE(refused.header("cache-control"), "no-store"_ba);
     }
+}
+
+void TestResponseHeaders::responsesCannotBeSniffedOrFramed()
+{
+    BrokerFixture fixture;
+    // The API description doesn't cover pages.
+    fixture.http->observe([](const test::Call &, const Reply &) {});
+    for (const QString &path : {u"/api/v1/users/me"_s, u"/api/v1/nothing"_s, u"/"_s}) {
+        const Reply reply = fixture.get(path, u"admin"_s);
+        QCOMPARE(reply.header("x-content-type-options"), "nosniff"_ba);
+        QCOMPARE(reply.header("content-security-policy").count("frame-ancestors 'none'"), 1);
+    }
+    // The browser must keep the stricter policy that it cached with the page.
+    const Reply cached = fixture.call("GET", u"/"_s, {}, {}, {{"If-None-Match", "*"}});
+    QCOMPARE(cached.status, 304);
+    QVERIFY(cached.header("content-security-policy").isEmpty());
 }
 
 void TestResponseHeaders::headConsumesNoWrap()

@@ -52,6 +52,7 @@ private Q_SLOTS:
     void speaksHttp11Only();
     void doesNotRenegotiate();
     void answersLikeThePlainServer();
+    void sendsHstsOnlyOverTls();
     void streams();
     void refusalOfAnUnreadBodyArrives();
     void endsWithAFarewell();
@@ -141,6 +142,18 @@ void TestTlsServer::answersLikeThePlainServer()
         QVERIFY(receive(*socket, "}").contains("\"static\""));
         socket->write("POST /api/v1/echo/7 HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\nhi");
         QVERIFY(receive(*socket, "hi").endsWith("7|hi"));
+    }
+}
+
+void TestTlsServer::sendsHstsOnlyOverTls()
+{
+    const HttpFixture secure({}, {}, serverTls());
+    const HttpFixture plain;
+    for (const QByteArray &request : {getStatic, "GET /static HTTP/1.1\r\n\r\n"_ba}) {
+        QVERIFY(ask(secure, request, "}")
+                    .toLower()
+                    .contains("strict-transport-security: max-age=31536000\r\n"));
+        QVERIFY(!ask(plain, request, "}").toLower().contains("strict-transport-security"));
     }
 }
 
