@@ -2,6 +2,7 @@
 
 #include "shared/codec/json_tree.h"
 #include "shared/core/json_pointer.h"
+#include "shared/core/wording.h"
 
 #include <stdexcept>
 
@@ -101,6 +102,8 @@ core::Result<void> JsonSchema::check(const JsonNode &node) const
     core::Error error{.code = core::ErrorCode::InvalidField};
     QSet<QString> told;
     for (const valijson::ValidationResults::Error &fault : results) {
+        if (error.details.size() >= core::maxValidationErrors)
+            break;
         const QString pointer = node.pointer() + pointerOf(fault.context);
         if (!told.contains(pointer))
             error.details.push_back(

@@ -23,7 +23,8 @@ QString ObjectReader::pointerTo(QStringView name) const
 
 void ObjectReader::fault(const QString &memberPointer, const QString &detail)
 {
-    m_faults.push_back({memberPointer, detail});
+    if (m_faults.size() < core::maxValidationErrors)
+        m_faults.push_back({memberPointer, detail});
 }
 
 void ObjectReader::ignore(std::initializer_list<QStringView> names)
@@ -181,6 +182,8 @@ core::Result<void> ObjectReader::finish()
 {
     if (m_strictness == Strictness::Strict && m_object.isObject()) {
         for (const auto &[name, node] : m_object.members()) {
+            if (m_faults.size() >= core::maxValidationErrors)
+                break;
             if (!m_known.contains(name) && !m_ignored.contains(name))
                 fault(node.pointer(), core::unknownWord(u"member", name, m_known));
         }

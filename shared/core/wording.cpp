@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxQuoteLength = 100;
-/// A body can have thousands of invalid members. The answer lists them all in `errors`.
+/// The response lists more of them in `errors`.
 constexpr std::size_t maxSentences = 5;
 
 /// Returns the member as JavaScript and jq write it: `targets[0].kv_mount`. The name of a query
@@ -75,15 +75,17 @@ QString unknownWord(QStringView what, QStringView word, const QStringList &valid
 QString sentencesOf(const std::vector<ErrorDetail> &details)
 {
     QStringList sentences;
-    for (const ErrorDetail &detail : details) {
-        const QString sentence = sentenceOf(detail);
+    for (std::size_t at = 0; at < std::min(details.size(), maxValidationErrors); ++at) {
+        const QString sentence = sentenceOf(details[at]);
         if (!sentences.contains(sentence))
             sentences.append(sentence);
     }
     const auto left = sentences.size() - qsizetype(maxSentences);
+    const QString count =
+        (details.size() < maxValidationErrors ? u"%1"_s : u"At least %1"_s).arg(left);
     if (left > 1)
         sentences = sentences.first(qsizetype(maxSentences))
-                    << u"%1 more members are invalid."_s.arg(left);
+                    << u"%1 more members are invalid."_s.arg(count);
     return sentences.join(u' ');
 }
 

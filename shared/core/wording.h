@@ -8,6 +8,9 @@
 
 namespace sb::core {
 
+/// Validation stops after this many errors. A body could otherwise produce thousands.
+inline constexpr std::size_t maxValidationErrors = 20;
+
 /// Returns a name or word that a user chose in quotation marks. A long text is cut, and a character
 /// that cannot be seen is replaced.
 [[nodiscard]] QString quoted(QStringView text);

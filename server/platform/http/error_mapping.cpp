@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <span>
 #include <vector>
 
 namespace sb::http {
@@ -125,7 +126,8 @@ Response problemDocument(const core::Error &error, const ShownError &shown)
         .field(u"correlation_id", requestId);
     if (!error.details.empty() && status < 500) {
         json.key(u"errors").beginArray();
-        for (const core::ErrorDetail &detail : error.details)
+        const std::size_t count = std::min(error.details.size(), core::maxValidationErrors);
+        for (const core::ErrorDetail &detail : std::span(error.details).first(count))
             json.beginObject()
                 .field(u"pointer", detail.pointer)
                 .field(u"detail", detail.detail)
