@@ -101,8 +101,14 @@ http::Sender Admission::senderOf(const http::Request &request) const
     const auto ofAddress = [&](const QByteArray &credential) {
         return http::Sender{.known =
                                 services::addressBlock(clientAddress(request, m_rules.proxies)),
-                            .claimed = qHash(credential)};
+                            .claimed = credential.isEmpty() ? 0 : qHash(credential)};
     };
+    // A probe must not wait behind an export from the same address.
+    if (request.route->workerPool == http::WorkerPool::Stream)
+        return {};
+    // Many agents can share an address, and a call without a valid secret never reaches a handler.
+    if (request.route->auth == http::AuthClass::Agent)
+        return {.claimed = qHash(request.header("x-agent-secret").value_or(QByteArray()))};
     // The body of a login is its credential.
     if (request.route->auth == http::AuthClass::Public)
         return ofAddress(request.body);

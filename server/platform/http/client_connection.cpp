@@ -438,20 +438,21 @@ void ClientConnection::dispatch(WorkerPool workerPool, Dispatcher::Work work, Di
                                 std::function<void()> ifGone)
 {
     const auto &senderOf = m_server.m_options.senderOf;
-    m_server.m_dispatcher.run(
-        {.workerPool = workerPool,
-         .sender = senderOf && takesTurns(workerPool) ? senderOf(*m_call.request) : Sender(),
-         .work = std::move(work),
-         .done =
-             [self = QPointer<ClientConnection>(this), done = std::move(done),
-              ifGone = std::move(ifGone)](Response response) {
-                 if (self && self->m_state != State::Gone)
-                     done(std::move(response));
-                 else if (ifGone)
-                     ifGone();
-             },
-         .isGone = [gone = m_isGone] { return gone->load(); },
-         .requestId = m_call.request->call.requestId});
+    if (senderOf && !m_call.sender)
+        m_call.sender = senderOf(*m_call.request);
+    m_server.m_dispatcher.run({.workerPool = workerPool,
+                               .sender = m_call.sender.value_or(Sender()),
+                               .work = std::move(work),
+                               .done =
+                                   [self = QPointer<ClientConnection>(this), done = std::move(done),
+                                    ifGone = std::move(ifGone)](Response response) {
+                                       if (self && self->m_state != State::Gone)
+                                           done(std::move(response));
+                                       else if (ifGone)
+                                           ifGone();
+                                   },
+                               .isGone = [gone = m_isGone] { return gone->load(); },
+                               .requestId = m_call.request->call.requestId});
 }
 
 void ClientConnection::checkDeadlines(Clock::time_point now)

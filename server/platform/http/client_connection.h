@@ -79,6 +79,8 @@ private:
         QByteArray secret = {};
         /// Response without a handler.
         std::optional<Response> refusal = {};
+        /// Computed once, because every piece of a stream needs it.
+        std::optional<Sender> sender = {};
     };
 
     /// A response whose body is sent while it is produced.

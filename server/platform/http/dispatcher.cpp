@@ -3,6 +3,7 @@
 #include "server/platform/http/error_mapping.h"
 
 #include <algorithm>
+#include <array>
 #include <exception>
 #include <utility>
 
@@ -23,6 +24,12 @@ constexpr int shedLooks = 16;
 constexpr int retryLooks = 16;
 /// Users' calls that may come before an agent that asks for work.
 constexpr int maxPeopleInARow = 8;
+
+/// Whether the pool's queue has a limit, so that senders must take turns in it.
+bool takesTurns(WorkerPool workerPool)
+{
+    return workerPool == WorkerPool::Normal || workerPool == WorkerPool::Password;
+}
 
 Response busy(const QString &requestId)
 {
@@ -70,12 +77,44 @@ Dispatcher::Calls &Dispatcher::Pool::queueOf(WorkerPool workerPool)
     return workerPool == WorkerPool::Asking ? asking : normal;
 }
 
-Dispatcher::Calls &Dispatcher::Pool::next()
+/// A running call can't be interrupted, so a worker must be kept free before anyone knows that a
+/// sender's calls are slow. A credential leaves one more free, for others at the same address.
+bool Dispatcher::Pool::isAtLimit(const Sender &sender) const
 {
-    if (!reserved.empty())
-        return reserved;
-    const bool isAgentsTurn = normal.empty() || peopleInARow >= maxPeopleInARow;
-    return isAgentsTurn && !asking.empty() ? asking : normal;
+    const auto leavesOnly = [&](std::ptrdiff_t spare, auto member) {
+        return std::ranges::count(running, sender.*member, member) >=
+               std::max<std::ptrdiff_t>(std::ssize(threads) - spare, 1);
+    };
+    return (!sender.known.isEmpty() && leavesOnly(1, &Sender::known)) ||
+           (sender.claimed != 0 && leavesOnly(2, &Sender::claimed));
+}
+
+std::shared_ptr<Dispatcher::Call> Dispatcher::Pool::takeNext()
+{
+    std::array queues{&reserved, &normal, &asking};
+    if (peopleInARow >= maxPeopleInARow)
+        std::swap(queues[1], queues[2]);
+    for (Calls *queue : queues) {
+        const auto next = std::ranges::find_if(*queue, [this](const std::shared_ptr<Call> &call) {
+            return !isAtLimit(call->task.sender);
+        });
+        if (next == queue->end())
+            continue;
+        if (queue != &reserved)
+            peopleInARow = queue == &normal ? std::min(peopleInARow + 1, maxPeopleInARow) : 0;
+        std::shared_ptr<Call> call = std::move(*next);
+        queue->erase(next);
+        return call;
+    }
+    return nullptr;
+}
+
+void Dispatcher::Pool::wakeWorker()
+{
+    if (!idle.empty()) {
+        idle.back()->notify_one();
+        idle.pop_back();
+    }
 }
 
 void Dispatcher::start(Pool &pool, int threads)
@@ -142,16 +181,13 @@ void Dispatcher::enqueue(const std::shared_ptr<Call> &call)
         if (std::ssize(queue) > (isPassword ? m_settings.passwordQueue : m_settings.normalQueue)) {
             turnAway(queue.back());
             queue.pop_back();
-            return;
         }
     } else {
         // Each connection has at most one call here, so the connection limit bounds these queues.
         queue.push_back(call);
     }
-    if (!pool.idle.empty()) {
-        pool.idle.back()->notify_one();
-        pool.idle.pop_back();
-    }
+    if (!pool.isAtLimit(call->task.sender))
+        pool.wakeWorker();
 }
 
 /// Answers from the event loop, because another connection may be in the middle of reading.
@@ -174,21 +210,22 @@ void Dispatcher::loop(Pool &pool)
 {
     std::condition_variable wakeUp;
     std::unique_lock lock(pool.mutex);
-    while (!pool.stopping || !pool.next().empty()) {
-        Calls &queue = pool.next();
-        if (queue.empty()) {
+    for (auto call = pool.takeNext(); call || !pool.stopping; call = pool.takeNext()) {
+        if (!call) {
             pool.idle.push_back(&wakeUp);
             wakeUp.wait(lock);
             std::erase(pool.idle, &wakeUp);
             continue;
         }
-        if (&queue != &pool.reserved)
-            pool.peopleInARow = &queue == &pool.normal ? pool.peopleInARow + 1 : 0;
-        std::shared_ptr<Call> call = std::move(queue.front());
-        queue.pop_front();
+        const Sender &sender = call->task.sender;
+        pool.running.push_back(&sender);
         lock.unlock();
         perform(*call);
         lock.lock();
+        // This can release two calls: one from the same address, and one with the same credential.
+        if (sender.claimed != 0 && pool.isAtLimit(sender))
+            pool.wakeWorker();
+        std::erase(pool.running, &sender);
         const std::lock_guard finishing(m_finishedMutex);
         m_finished.push_back(std::move(call));
         // The event loop collects all results at once.

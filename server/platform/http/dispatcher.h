@@ -43,21 +43,16 @@ struct WorkerSettings
 inline constexpr Milliseconds pauseOfPasswords{500};
 
 /// Whose call this is, as far as the event loop can tell. The limits of each caller need the
-/// database, so they come after the queue and cannot protect its places.
+/// database, so they come after the queue and cannot protect its places. No sender gets all workers
+/// of a pool.
 struct Sender
 {
     /// What the caller cannot choose: an account or an address. Each gets the same share of a
-    /// queue.
+    /// queue. Empty for agents, probes and the server's own work.
     QString known = {};
-    /// Digest of an unchecked credential. It only divides the share of `known`.
+    /// Digest of an unchecked credential. It only divides the share of `known`. 0 if there is none.
     std::size_t claimed = 0;
 };
-
-/// Whether the pool's queue has a limit, so that senders must take turns in it.
-[[nodiscard]] constexpr bool takesTurns(WorkerPool workerPool)
-{
-    return workerPool == WorkerPool::Normal || workerPool == WorkerPool::Password;
-}
 
 /// Converts an exception that escaped a handler into a response. Called in the worker's thread with
 /// the request's id.
@@ -156,10 +151,14 @@ private:
         int peopleInARow = 0;
         bool stopping = false;
         std::vector<std::thread> threads;
+        /// One entry for each busy worker.
+        std::vector<const Sender *> running;
 
         [[nodiscard]] Calls &queueOf(WorkerPool workerPool);
-        /// Returns the queue with the next call. It is empty if no call waits.
-        [[nodiscard]] Calls &next();
+        [[nodiscard]] bool isAtLimit(const Sender &sender) const;
+        /// Removes the next call that may run from its queue. Returns null if there is none.
+        [[nodiscard]] std::shared_ptr<Call> takeNext();
+        void wakeWorker();
     };
 
     void start(Pool &pool, int threads);

@@ -50,7 +50,7 @@ struct ServerOptions
     Pipeline pipeline = {};
     /// Absent: large bodies are read without a credential check.
     HeadCheck headCheck = {};
-    /// Runs on the event loop. Absent: all calls have the same sender.
+    /// Runs on the event loop. Absent: calls run in order, with no limit per sender.
     std::function<Sender(const Request &)> senderOf = {};
     /// Gets each request for a path that no route has. Without a response, it is a problem
     /// document.

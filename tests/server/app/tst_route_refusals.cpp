@@ -9,7 +9,9 @@
 #include "tests/support/services/own_cluster.h"
 
 #include <algorithm>
+#include <array>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QTcpSocket>
@@ -137,6 +139,9 @@ class TestRouteRefusals : public QObject
 private Q_SLOTS:
     void tooLargeBodies();
     void promisedBodiesKeepOutNobodyElse();
+    void slowCallsKeepOutNobodyElse_data();
+    void slowCallsKeepOutNobodyElse();
+    void validationStopsAfterTwentyErrors();
     void tooManyCalls();
     void anotherBodyUnderAUsedKey();
     void theSameCallStillRunning();
@@ -187,6 +192,86 @@ void TestRouteRefusals::promisedBodiesKeepOutNobodyElse()
             value + R"("}})");
     QVERIFY2(reply.status == 201, reply.body.constData());
     QVERIFY(fixture.get(u"/metrics"_s, {}).body.contains("in_flight 4194304\n"));
+}
+
+void TestRouteRefusals::slowCallsKeepOutNobodyElse_data()
+{
+    QTest::addColumn<QString>("sender");
+    for (const char *sender : {"session", "token", "agent", "login"})
+        QTest::newRow(sender) << QString::fromLatin1(sender);
+}
+
+/// One sender's calls hang on a database lock, and outnumber the workers.
+void TestRouteRefusals::slowCallsKeepOutNobodyElse()
+{
+    QFETCH(QString, sender);
+    BrokerFixture fixture([](config::ServerConfig &config) {
+        test::withoutStatementTimeout(config);
+        config.trustedProxies = {QHostAddress::parseSubnet(u"127.0.0.1/32"_s)};
+    });
+    const auto loginFrom = [](const QByteArray &address, const QByteArray &name) {
+        return test::Call{"POST",
+                          u"/api/v1/auth/login"_s,
+                          R"({"email":")" + name + R"(@example.org","password":")" +
+                              BrokerFixture::password + "\"}",
+                          {{"X-Forwarded-For", address}}};
+    };
+    const auto agent = fixture.mintAgent();
+    fixture.addUser(u"slow"_s, {u"admin"_s});
+    fixture.addUser(u"other"_s, {u"developer"_s});
+    const QString path = u"/api/v1/jobs"_s;
+    const std::map<QString, test::Call> calls{
+        {u"session"_s, {.path = path, .headers = test::bearer(fixture.tokenOf(u"slow"_s))}},
+        {u"token"_s, {.path = path, .headers = test::bearer(fixture.makeToken(u"slow"_s))}},
+        {u"agent"_s,
+         {"POST",
+          u"/api/v1/agents/%1/jobs/%1/renew"_s.arg(agent.id),
+          {},
+          {{"X-Agent-Secret", agent.secret}}}},
+        {u"login"_s, loginFrom("192.0.2.1", "slow")}};
+    const QByteArrayList others{fixture.tokenOf(u"other"_s), fixture.makeToken(u"other"_s)};
+
+    storage::Transaction lock(fixture.db.database.connection());
+    fixture.db.database.connection().run(u"LOCK sync_jobs"_s);
+    (void)lock.query(u"SELECT 1 FROM users WHERE email = 'slow@example.org' FOR UPDATE"_s);
+    test::Call slow = calls.at(sender);
+    slow.headers.emplace_back("Content-Length", QByteArray::number(slow.body.size()));
+    const QUrl server(fixture.application->url());
+    std::array<QTcpSocket, 10> sockets;
+    for (QTcpSocket &socket : sockets) {
+        socket.connectToHost(server.host(), static_cast<quint16>(server.port()));
+        socket.write(bytesOf(slow));
+    }
+    const QByteArray hanging =
+        "pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    QTRY_VERIFY(fixture.count(hanging) >= (sender == u"login" ? 1 : 5));
+
+    for (const QByteArray &token : others)
+        QCOMPARE(fixture.http->send({.path = u"/api/v1/users/me"_s, .headers = test::bearer(token)})
+                     .status,
+                 200);
+    QCOMPARE(fixture.http->send(loginFrom("192.0.2.2", "other")).status, 200);
+}
+
+void TestRouteRefusals::validationStopsAfterTwentyErrors()
+{
+    BrokerFixture fixture;
+    QJsonObject unknown;
+    for (int number = 0; number < 2000; ++number)
+        unknown.insert(u"member%1"_s.arg(number), u"x"_s);
+    // The body's reader finds the errors in the first, and a rule finds those in the second.
+    for (const QJsonObject &body :
+         {unknown, QJsonObject{{u"name"_s, u"p"_s},
+                               {u"workflow_id"_s,
+                                fixture.value("SELECT id FROM workflow_definitions LIMIT 1")},
+                               {u"selector"_s, unknown}}}) {
+        const Reply reply =
+            fixture.post(u"/api/v1/policies"_s, u"admin"_s, QJsonDocument(body).toJson());
+        QCOMPARE(reply.json()[u"errors"].toArray().size(), 20);
+        QVERIFY2(
+            reply.json()[u"detail"].toString().endsWith(u"At least 15 more members are invalid."_s),
+            reply.body.constData());
+    }
 }
 
 void TestRouteRefusals::tooManyCalls()

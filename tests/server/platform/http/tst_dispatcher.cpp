@@ -1,4 +1,4 @@
-// When the dispatcher runs the handler of a call that waits.
+// When the dispatcher runs the handler of a call that waits, and how senders share its workers.
 #include "server/platform/http/dispatcher.h"
 #include "tests/support/server_loop.h"
 
@@ -9,6 +9,7 @@
 #include <QThread>
 
 using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
 using namespace sb;
 using http::Response;
 
@@ -47,18 +48,20 @@ struct LongPoll
 
 struct DispatcherFixture
 {
-    explicit DispatcherFixture(http::Milliseconds retry)
+    explicit DispatcherFixture(http::Milliseconds retry, int workers = 2)
         : dispatcher(
-              {.workers = 2, .maxWait = 1h, .parkedRetry = retry},
+              {.workers = workers, .maxWait = 1h, .parkedRetry = retry},
               [](const std::exception &, const QString &) { return Response{.status = 500}; }, {})
     {}
 
     /// A held handler would keep its worker from ending.
     ~DispatcherFixture() { poll.isHeld = false; }
 
-    void start(LongPoll &call)
+    void start(LongPoll &call, http::WorkerPool pool = http::WorkerPool::Asking,
+               const http::Sender &sender = {})
     {
-        dispatcher.run({.workerPool = http::WorkerPool::Asking,
+        dispatcher.run({.workerPool = pool,
+                        .sender = sender,
                         .work = [&call] { return call.run(); },
                         .done = [&call](const Response &answer) { call.status = answer.status; },
                         .isGone = [] { return false; }});
@@ -99,6 +102,36 @@ private Q_SLOTS:
         fixture.other.mayHaveResult = true;
         fixture.dispatcher.wake();
         QTRY_COMPARE(fixture.other.status, 200);
+    }
+
+    void aSlowSenderLeavesAWorkerInEveryPool()
+    {
+        using enum http::WorkerPool;
+        for (const http::WorkerPool pool : {Normal, Reserved, Asking, Password, Stream}) {
+            DispatcherFixture fixture(1h);
+            fixture.poll.isHeld = fixture.poll.hasResult = fixture.other.hasResult = true;
+            // Changing the credential doesn't help.
+            for (std::size_t credential = 0; credential < 10; ++credential)
+                fixture.start(fixture.poll, pool, {u"slow"_s, credential});
+            QTRY_VERIFY(fixture.poll.runs > 0);
+            fixture.start(fixture.other, pool, {u"other"_s});
+            QTRY_COMPARE(fixture.other.status, 200);
+            QCOMPARE(fixture.poll.runs.load(), 1);
+            fixture.poll.isHeld = false;
+            QTRY_COMPARE(fixture.poll.runs.load(), 10);
+        }
+    }
+
+    void aSlowTokenGainsNothingFromMoreAddresses()
+    {
+        DispatcherFixture fixture(1h, 5);
+        fixture.poll.isHeld = fixture.poll.hasResult = fixture.other.hasResult = true;
+        for (int address = 0; address < 10; ++address)
+            fixture.start(fixture.poll, http::WorkerPool::Normal, {QString::number(address), 1});
+        QTRY_VERIFY(fixture.poll.runs >= 3);
+        fixture.start(fixture.other, http::WorkerPool::Normal, {u"0"_s, 2});
+        QTRY_COMPARE(fixture.other.status, 200);
+        QCOMPARE(fixture.poll.runs.load(), 3);
     }
 
     void periodicRetryNeedsNoWakeUp()

@@ -23,8 +23,8 @@ namespace {
 
 /// Calls that wait at the same time. The client has as many connections.
 constexpr std::size_t together = 6;
-/// Calls that hash a password have two workers. A third one would wait for them, not for a lock.
-constexpr std::size_t togetherWithPassword = 2;
+/// One user gets one password worker. A second call would wait for that worker, not for a lock.
+constexpr std::size_t togetherWithPassword = 1;
 /// How often calls are sent before the test concludes that one of them never waits.
 constexpr int maxAttempts = 3;
 
@@ -60,6 +60,8 @@ void allFeaturesOn(config::ServerConfig &config)
 {
     test::withoutStatementTimeout(config);
     config.gitops.enabled = true;
+    // One user can't have every worker.
+    config.databaseMaxConnections = 18;
     config.publicUrl = u"https://sb.example.org"_s;
     config.pagesUrl = config.publicUrl;
     config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
