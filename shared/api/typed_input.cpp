@@ -27,15 +27,27 @@ std::vector<NameParts> readingsWithMount(const NameParts &typed)
     return readings;
 }
 
+/// `shop/**/*` becomes `shop/`. A regular expression would take quadratic time on a run of stars.
+QString withoutTrailingStars(const QString &path)
+{
+    qsizetype end = path.size();
+    for (qsizetype at = end - 1; at >= 0 && (path[at] == u'*' || path[at] == u'/'); --at) {
+        if (path[at] == u'*')
+            end = at;
+    }
+    return path.left(end);
+}
+
 } // namespace
 
 PathReadings readTypedPath(const NameParts &typed)
 {
     static const QRegularExpression slashes(uR"([/\\]+)"_s);
-    static const QRegularExpression edges(uR"(\A(?:\./)+|\*[*/]*\z)"_s);
+    static const QRegularExpression leadingDots(uR"(\A(?:\./)++)"_s);
     PathReadings readings{.withMount = readingsWithMount(typed)};
     NameParts plain = typed;
-    plain.path = typed.path.trimmed().replace(slashes, u"/"_s).remove(edges);
+    plain.path =
+        withoutTrailingStars(typed.path.trimmed().replace(slashes, u"/"_s).remove(leadingDots));
     if (plain.path.startsWith(u'/')) {
         readings.guesses.push_back(plain);
         plain.path.remove(0, 1);

@@ -26,6 +26,10 @@ namespace {
 /// Names that people mix up are equal in this form.
 QString plainName(const QString &key)
 {
+    // Normalization takes quadratic time on combining marks, and a store's keys can be any length.
+    constexpr qsizetype maxLength = 256;
+    if (key.size() > maxLength)
+        return key;
     return key.normalized(QString::NormalizationForm_C).toCaseFolded().replace(u'-', u'_');
 }
 
