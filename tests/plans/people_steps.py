@@ -10,7 +10,7 @@ from access.provider import VERIFIER, encoded
 from company_rows import FUNCTIONS, id_of
 from load import encode
 from rule_steps import try_series
-from stage import API, CROWD, bearer, once, repeated
+from stage import API, CROWD, at_scale, bearer, once, repeated
 
 PASSWORD, OTHER_PASSWORD = "a password of the tests", "another one for these tests"
 BROWSER = {"X-Secret-Broker": "1"}
@@ -46,7 +46,7 @@ def newcomer(stage):
 @repeated
 def leaver(stage):
     """A developer and an approver with a history."""
-    team = stage.company.teams[40 + next(stage.turns) % 10]
+    team = stage.company.teams[-1 - next(stage.turns) % 10]
     for person in (team.developers[0], team.approvers[0]):
         path = "users/" + person.id
         stage.api("PUT " + path, {"display_name": stage.name()})
@@ -110,7 +110,7 @@ def read_sources_of_roles(stage):
     try_series(stage, [{"method": "DELETE", "path": f"{API}environments/{id_of('uat', 0)}"}])
 
 
-@once
+@at_scale
 def first_large_group(stage):
     """The statistics know no membership and no grant from a group."""
     scim = Directory(stage)
@@ -122,7 +122,7 @@ def first_large_group(stage):
     scim("DELETE " + path)
 
 
-@once
+@at_scale
 def company_with_groups(stage):
     """From now on, the crowd has its grants from one group for each team, and is in a group for everybody."""
     teams = len(stage.company.teams)

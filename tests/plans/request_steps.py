@@ -164,3 +164,9 @@ def locked_secret(stage):
     request = stage.api("POST requests/signed", {"order": order, "signature": signers[developer.email].sign(order, "request")}, developer.headers)
     stage.api(f"POST requests/{request['id']}/approve", {"signature": signers[approver.email].sign(order, "approve")}, approver.headers)
     stage.api(f"POST requests/{request['id']}/cancel", {}, developer.headers)
+
+
+@repeated
+def rewrap(stage):
+    stage.api("GET kms")
+    stage.api("POST kms/rewrap", {"limit": 100})

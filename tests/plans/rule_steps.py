@@ -4,7 +4,7 @@ from pathlib import Path
 
 from company_rows import id_of
 from server import Trouble
-from stage import API, once, repeated
+from stage import API, at_scale, once, repeated
 
 SERIES = 100
 
@@ -56,7 +56,8 @@ def projects(stage):
 
 @repeated
 def rules(stage):
-    workflow_path, workflow = stage.create("workflows", name=stage.name(), min_approvers=2, emergency_role_id=stage.roles["on call"])
+    workflow_path, workflow = stage.create("workflows", name=stage.name(), min_approvers=2, emergency_role_id=stage.roles["on call"],
+                                           notification_channels=["email:team@example.org"])
     path, _ = stage.create("policies", name=stage.name(), workflow_id=workflow["id"], priority=500, selector={"secret_ref_prefix": stage.team.folder})
     stage.api("PUT " + workflow_path, stage.api("GET " + workflow_path) | {"min_approvers": 1})
     stage.api("PUT " + path, stage.api("GET " + path) | {"priority": 600})
@@ -66,7 +67,7 @@ def rules(stage):
 
 @once
 def protection(stage):
-    team = stage.company.teams[30]
+    team = stage.company.teams[15]
     for first, is_dry in ((0, True), (0, False), (10, False)):
         stage.api("POST protections", {"folder": f"{team.agent.store}:{team.folder}dev/", "approvals": 2, "anyway": True, "weaken": True,
                                        "approvers": [f"crowd{first + number}@example.org" for number in range(20)], "dry_run": is_dry})
@@ -76,18 +77,23 @@ def protection(stage):
 
 
 @once
+def short_series(stage):
+    add_and_remove(stage, "roles", [{"name": stage.name()}])
+
+
+@at_scale
 def series_of_policies(stage):
     add_and_remove(stage, "policies", [{"name": stage.name(), "workflow_id": id_of("workflow prod", 0), "priority": 500,
                                         "selector": {"secret_ref_prefix": f"folder-{number}/"}} for number in range(SERIES)])
 
 
-@once
+@at_scale
 def series_of_grants(stage):
     add_and_remove(stage, "user-roles", [{"user_id": id_of("crowd", number), "role_id": stage.roles["approver"],
                                           "scope": {"secret_ref_prefix": stage.team.folder}} for number in range(SERIES)])
 
 
-@once
+@at_scale
 def configuration_as_code(stage):
     token, configuration = (Path(stage.server.directory, name) for name in ("token", "company.yaml"))
     token.touch(0o600)

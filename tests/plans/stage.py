@@ -3,32 +3,44 @@
 import http.client
 import json
 import os
+import re
 import socket
 import subprocess
+from collections import namedtuple
 
 import company_rows
-from deadline import DEADLINE_SECONDS
+from deadline import DEADLINE_SECONDS, PATIENT_SERVER
 from load import encode
 from plan_judge import plans_in
-from processes import psql
+from processes import RESTING, psql
 from server import Trouble
 from visit import Visit
 
 API = "/api/v1/"
 # With them, reading all grants or all memberships is above the judge's limit.
 CROWD = 5500
+# The fewest connections leave the server one worker for calls, so all rounds reach the same prepared statements.
+SETTINGS = RESTING | PATIENT_SERVER | {"DATABASE_MAX_CONNS": "11", "SB_GITOPS_ENABLED": "true", "SB_OUTBOUND_ALLOW": "127.0.0.1/32",
+                                       "SB_JOB_LEASE": "15m", "SB_WORKER_AGENTS_STALE_AFTER": "24h"}
+Step = namedtuple("Step", "play is_repeated needs_large_company", defaults=(False, False))
 STEPS = []
 
 
 def repeated(play):
     """Adds a step that is played in each round."""
-    STEPS.append((play, True))
+    STEPS.append(Step(play, is_repeated=True))
     return play
 
 
 def once(play):
     """Adds a step that is costly, or that cannot be repeated."""
-    STEPS.append((play, False))
+    STEPS.append(Step(play))
+    return play
+
+
+def at_scale(play):
+    """Adds a step that is played once, and only repeats the operations of other steps with more data."""
+    STEPS.append(Step(play, needs_large_company=True))
     return play
 
 
@@ -39,7 +51,7 @@ def bearer(token):
 class Stage(Visit):
     """As a Visit, it also plays the daily stories of the benchmarks, but measures no time."""
 
-    def __init__(self, company, provider):
+    def __init__(self, company, provider, crowd=CROWD):
         super().__init__(company)
         self.server, self.provider = company.server, provider
         self.admin = company.staff["admin"].headers
@@ -52,7 +64,7 @@ class Stage(Visit):
             {company_rows.FUNCTIONS}
             CREATE TEMP TABLE crowd AS
                 SELECT pg_temp.id('crowd', n) AS id, 'crowd' || n || '@example.org' AS email, n % {len(company.teams)} AS team
-                FROM generate_series(0, {CROWD} - 1) n;
+                FROM generate_series(0, {crowd} - 1) n;
             INSERT INTO users (id, email) SELECT id, email FROM crowd;
             INSERT INTO scim_users (id, user_id, external_id, user_name, email, active) SELECT id, id, id, email, email, true FROM crowd;
             INSERT INTO user_identities (user_id, issuer, subject, external_id, groups) SELECT id, '{provider.issuer}', id, id, '[]' FROM crowd;
@@ -62,8 +74,18 @@ class Stage(Visit):
             -- Otherwise each change would start a rollout of every application.
             UPDATE gitops_app_mappings SET secret_ref_prefix = '{self.team.secrets["dev"][-1].ref}';
             VACUUM ANALYZE users, scim_users, user_identities, user_roles""")
-        self.log_plans()
         self.roles = {role["name"]: role["id"] for role in self.api("GET roles")}
+        self.document = self.api("GET openapi.json")
+        operations = (f"{method.upper()} {path}" for path, methods in self.document["paths"].items() for method in methods)
+        # `users/me` is not `users/{id}`.
+        self.patterns = {each: re.compile(re.sub(r"\{\w+\}", "[^/]+", each)) for each in sorted(operations, key=lambda each: each.count("{"))}
+
+    def operation_of(self, method, path):
+        return next(each for each, pattern in self.patterns.items() if pattern.fullmatch(f"{method} {path}"))
+
+    def unplayed(self):
+        """Returns the operations of the API that have had no successful call."""
+        return set(self.patterns) - {self.operation_of(*call) for call in self.calls}
 
     def log_plans(self):
         settings = {"autovacuum": "off", "fsync": "off", "session_preload_libraries": "auto_explain", "auto_explain.log_min_duration": "1",
@@ -88,14 +110,17 @@ class Stage(Visit):
     def name(self):
         return f"new-{next(self.turns)}"
 
-    def exchange(self, call, reads_body=True):
-        """Returns the headers and the body of the response. A refusal ends the step."""
-        method, target = call[:call.index(b" HTTP/")].decode().split(" ")
+    def send(self, call, reads_body):
         with socket.create_connection(("127.0.0.1", self.company.port), DEADLINE_SECONDS) as connection:
             connection.sendall(call)
             with http.client.HTTPResponse(connection) as response:
                 response.begin()
-                body = response.read() if reads_body else b""
+                return response, response.read() if reads_body else b""
+
+    def exchange(self, call, reads_body=True):
+        """Returns the headers and the body of the response. A refusal ends the step."""
+        method, target = call[:call.index(b" HTTP/")].decode().split(" ")
+        response, body = self.send(call, reads_body)
         if response.status >= 400:
             raise Trouble(f"{method} {target}: {response.status} {body.decode()}")
         self.calls.add((method, target.partition("?")[0]))

@@ -8,7 +8,7 @@ from company_rows import MOUNT
 from large_company import ABILITIES
 from request_steps import in_base64
 from server import Trouble
-from stage import once, repeated
+from stage import at_scale, once, repeated
 
 
 def discover(stage, new_names, **report):
@@ -41,7 +41,7 @@ def changes_outside(stage):
         stage.api(f"PUT {path}/watch", {"outside_changes": is_watched})
 
 
-@once
+@at_scale
 def discovery_without_statistics(stage):
     """As after a dump that somebody has loaded by hand."""
     stage.sql("DELETE FROM pg_statistic WHERE starelid = 'access_requests'::regclass")
@@ -52,7 +52,7 @@ def discovery_without_statistics(stage):
         stage.sql("ANALYZE access_requests")
 
 
-@once
+@at_scale
 def large_discovery(stage):
     discover(stage, [stage.name() for _ in range(1100)])
     discover(stage, [], not_listed=[f"closed-{number}/" for number in range(20)])

@@ -3,7 +3,6 @@
 import argparse
 import json
 import os
-import re
 import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -12,20 +11,16 @@ sys.path += [os.path.join(HERE, "../../benchmarks"), os.path.join(HERE, "../comp
 # The steps are played in the order of these modules.
 import request_steps, rule_steps, people_steps, store_steps, upkeep_steps  # noqa: E401, E402, F401
 from access.provider import Provider  # noqa: E402
-from deadline import PATIENT_SERVER  # noqa: E402
 from excuses import EXCUSES, NOT_PLAYED  # noqa: E402
 from large_company import large_company  # noqa: E402
 from plan_judge import findings_of  # noqa: E402
-from processes import RESTING, psql  # noqa: E402
+from processes import psql  # noqa: E402
 from server import BIN, Trouble  # noqa: E402
-from stage import STEPS, Stage  # noqa: E402
+from stage import SETTINGS, STEPS, Stage  # noqa: E402
 
 SIZE, REQUESTS_PER_TEAM = 0.08, 370
 # PostgreSQL may change the plan of a prepared statement at its sixth run.
 ROUNDS = 7
-# The fewest connections leave the server one worker for calls, so all rounds reach the same prepared statements.
-SETTINGS = RESTING | PATIENT_SERVER | {"DATABASE_MAX_CONNS": "11", "SB_GITOPS_ENABLED": "true", "SB_OUTBOUND_ALLOW": "127.0.0.1/32",
-                                       "SB_JOB_LEASE": "15m", "SB_WORKER_AGENTS_STALE_AFTER": "24h"}
 
 
 def check_the_judge(stage):
@@ -47,20 +42,16 @@ def faults_of_plans(stage, used_excuses, shows_plans):
 
 
 def faults_of_operations(stage):
-    paths = stage.api("GET openapi.json")["paths"]
-    operations = {f"{method.upper()} {path}" for path in paths for method in paths[path] if method != "parameters"}
-    # `users/me` is not `users/{id}`.
-    patterns = {each: re.compile(re.sub(r"\{\w+\}", "[^/]+", each)) for each in sorted(operations, key=lambda each: each.count("{"))}
-    played = {next(each for each in patterns if patterns[each].fullmatch(f"{method} {path}")) for method, path in stage.calls}
-    print(f"{len(played)} of {len(operations)} operations were played.")
-    return [*(f"No step plays {each}. Add one, or a reason to excuses.py." for each in sorted(operations - played - set(NOT_PLAYED))),
-            *(f"{each} is played or gone. Remove it from excuses.py." for each in sorted(set(NOT_PLAYED) - (operations - played)))]
+    unplayed = stage.unplayed()
+    print(f"{len(stage.patterns) - len(unplayed)} of {len(stage.patterns)} operations were played.")
+    return [*(f"No step plays {each}. Add one, or a reason to excuses.py." for each in sorted(unplayed - set(NOT_PLAYED))),
+            *(f"{each} is played or gone. Remove it from excuses.py." for each in sorted(set(NOT_PLAYED) - unplayed))]
 
 
 def play_all(stage, options):
     """Yields each fault."""
     used_excuses = set()
-    for play, is_repeated in STEPS:
+    for play, is_repeated, _ in STEPS:
         if options.steps and play.__name__ not in options.steps:
             continue
         print(play.__name__, flush=True)
@@ -84,11 +75,12 @@ def main():
     parser.add_argument("--keep", metavar="DIR", help="keeps the seeded data in this folder, and starts from a copy of it")
     parser.add_argument("--plans", action="store_true", help="prints the plan of each fault")
     options = parser.parse_args()
-    if unknown := set(options.steps) - {play.__name__ for play, _ in STEPS}:
+    if unknown := set(options.steps) - {step.play.__name__ for step in STEPS}:
         parser.error(f"No step is called {unknown.pop()}.")
     provider, faults = Provider(), 0
     with large_company(BIN, SIZE, options.keep, requests_per_team=REQUESTS_PER_TEAM, **SETTINGS, **provider.settings) as company:
         stage = Stage(company, provider)
+        stage.log_plans()
         check_the_judge(stage)
         for faults, fault in enumerate(play_all(stage, options), 1):
             print("    FAULT " + fault, flush=True)

@@ -10,15 +10,9 @@ from excuses import COMMANDS_NOT_PLAYED
 from large_company import approval
 from processes import RESTING, free_port
 from server import Trouble, wait_for
-from stage import once, repeated
+from stage import once
 
 SOURCES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../server")
-
-
-@repeated
-def rewrap(stage):
-    stage.api("GET kms")
-    stage.api("POST kms/rewrap", {"limit": 100})
 
 
 def sweeper_names():
