@@ -352,6 +352,21 @@ RivalPolicies rivalsIn(const ProtectedFolder &folder, const RuleSet &rules,
     return rivals;
 }
 
+/// Whether `priority` ties with a kept rule, and one less still outranks all the others.
+bool canAvoidTie(const ProtectedFolder &folder, RuleSet rules, const RivalPolicies &rivals,
+                 const QUuid &ownId, int priority)
+{
+    if (std::ranges::count(rivals.kept, priority, &api::Policy::priority) == 0)
+        return false;
+    // The folder's policy hides the rules that it already outranks.
+    std::erase_if(rules.policies, [&](const api::Policy &policy) { return policy.id == ownId; });
+    return std::ranges::all_of(decidersIn(folder, rules), [&](const FolderDecider &decider) {
+        const api::Policy *policy = decider.choice.policy;
+        return !policy || policy->priority < priority - 1 ||
+               std::ranges::count(rivals.kept, policy->id, &api::Policy::id) > 0;
+    });
+}
+
 } // namespace
 
 Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
@@ -519,7 +534,8 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
 {
     // Above the usual priorities of policies by hand, and with room for the folders in between.
     constexpr int usualPriority = 1000;
-    const RivalPolicies rivals = rivalsIn(folder, rules, workflow, own ? own->id : QUuid());
+    const QUuid ownId = own ? own->id : QUuid();
+    const RivalPolicies rivals = rivalsIn(folder, rules, workflow, ownId);
     PolicyRank rank{.priority = own ? own->priority
                                     : usualPriority +
                                           static_cast<int>(folder.target.secretRefPrefix.size())};
@@ -543,6 +559,8 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                                    QString::number(other->priority + 1)));
         }
     }
+    if (canAvoidTie(folder, rules, rivals, ownId, rank.priority))
+        --rank.priority;
     return rank;
 }
 

@@ -87,7 +87,8 @@ struct PolicyRank
 
 /// Returns a priority above all policies that decide in the folder, but below those for a part
 /// of it that have a requirement which `workflow` lacks. `own` is the folder's policy, if it has
-/// one. Fails with Conflict if there is no such priority.
+/// one. Ties with an older policy only if there is no room below it. Fails with Conflict if no
+/// priority fits.
 [[nodiscard]] core::Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
                                                const api::Workflow &workflow,
                                                const std::optional<api::Policy> &own);

@@ -416,6 +416,31 @@ private Q_SLOTS:
         QCOMPARE(shop.workflowOf(u"shop/prod/pay/key"_s), u"strict"_s);
     }
 
+    void ranksBelowAKeptRuleIfThereIsRoom()
+    {
+        Shop shop;
+        const auto priorityOf = [&](const QByteArray &name) {
+            return shop.value("SELECT priority FROM policy_rules WHERE name = '" + name + "'")
+                .toInt();
+        };
+        shop.addRule(u"strict"_s, R"("min_approvers":3)", R"("secret_ref_prefix":"shop/prod/pay/")",
+                     200);
+        shop.addRule(u"lax"_s, R"("min_approvers":0)", R"("secret_ref_prefix":"shop/")", 199);
+        for (int run = 0; run < 2; ++run) {
+            VERIFY_STATUS(shop.protect(), 200);
+            QCOMPARE(priorityOf("shop/prod"), 200);
+        }
+        shop.sql("UPDATE policy_rules SET priority = 100 WHERE name = 'lax'");
+        for (int run = 0; run < 2; ++run) {
+            VERIFY_STATUS(shop.protect(), 200);
+            QCOMPARE(priorityOf("shop/prod"), 199);
+        }
+        VERIFY_STATUS(shop.protect({}, u"eu:"_s), 200);
+        QCOMPARE(priorityOf("eu:"), 198);
+        shop.sql("UPDATE policy_rules SET created_at = now() WHERE name = 'strict'");
+        QCOMPARE(shop.workflowOf(u"shop/prod/pay/key"_s), u"strict"_s);
+    }
+
     void copiesTheWorkflowAndWeakensOnlyIfAsked()
     {
         Shop shop;
