@@ -126,6 +126,15 @@ int protectFolder(Session &session, const Invocation &given)
     return exit_codes::done;
 }
 
+/// Only decides whether to show a hint, so a failure must not stop the command.
+bool canDeleteEnvironment(Session &session, api::ProtectionRemoval input)
+{
+    input.environment = true;
+    input.dryRun = true;
+    const client::RuleApi rules(session.api());
+    return static_cast<bool>(session.tryCall(rules.unprotect, input));
+}
+
 int unprotectFolder(Session &session, const Invocation &given)
 {
     api::ProtectionRemoval input{.folder = given.argument(u"folder"_s),
@@ -138,7 +147,8 @@ int unprotectFolder(Session &session, const Invocation &given)
     const api::Protection plan = session.orStop(session.tryCall(rules.unprotect, input));
     if (!isJson)
         printProtectionPlan(plan);
-    if (!isJson && !input.environment && !plan.environment.isEmpty())
+    if (!isJson && !input.environment && !plan.environment.isEmpty() &&
+        canDeleteEnvironment(session, input))
         print(u"To delete the environment too, pass --environment."_s);
     // At a terminal, the answer accepts the effect that the person has read.
     const bool asks = !given.has(u"--dry-run"_s) && asksAboutPlan(session, given);
