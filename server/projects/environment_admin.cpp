@@ -245,6 +245,8 @@ EnvironmentAdmin::setTargets(const domain::CallContext &call, const QUuid &id,
             return Written{.value = api::WrittenEnvironment{*current, warnings}};
         storage::environments::replaceTargets(tx, id, targets);
         const Environment after = storage::environments::find(tx, id).value();
+        if (storage::environments::differOnlyInStoreNames(tx, current->targets, after.targets))
+            storage::environments::advanceProtectedRevision(tx, after);
         AuditEvent event = changeEvent(u"environment.update"_s, environmentResource(id),
                                        recordOf(*current), recordOf(after));
         return Written{.value = api::WrittenEnvironment{after, warnings},

@@ -5,6 +5,8 @@
 #include "server/platform/database/scope_text.h"
 #include "shared/core/uuid_text.h"
 
+#include <algorithm>
+
 #include <QHash>
 
 namespace sb::storage {
@@ -117,6 +119,24 @@ EnvironmentTarget environments::withTodaysName(Transaction &tx, EnvironmentTarge
                              : std::nullopt)
         target.clusterName = row->text("name"_L1);
     return target;
+}
+
+bool environments::differOnlyInStoreNames(Transaction &tx, std::vector<EnvironmentTarget> before,
+                                          std::vector<EnvironmentTarget> after)
+{
+    if (before.size() != after.size())
+        return false;
+    std::erase_if(before,
+                  [&](const EnvironmentTarget &target) { return std::erase(after, target) > 0; });
+    for (EnvironmentTarget &target : before) {
+        // A store that used to have no name has an empty alias. This doesn't apply to `after`,
+        // because removing the name extends a target to other stores.
+        target.clusterName = target.clusterName.value_or(QString());
+        target = withTodaysName(tx, target);
+    }
+    for (EnvironmentTarget &target : after)
+        target = withTodaysName(tx, target);
+    return std::ranges::is_permutation(before, after);
 }
 
 std::optional<Environment> environments::find(Transaction &tx, const QUuid &id)
@@ -295,6 +315,14 @@ void environments::replaceTargets(Transaction &tx, const QUuid &id,
     for (const EnvironmentTarget &target : targets)
         tx.execute(insertTarget, {id, target.providerType, target.clusterName, target.kvMount,
                                   target.secretRefPrefix});
+}
+
+void environments::advanceProtectedRevision(Transaction &tx, const Environment &environment)
+{
+    static const QString advance =
+        u"UPDATE made_environments SET revision = revision + 1 WHERE environment_id = ? AND revision + 1 = ?"_s;
+
+    tx.execute(advance, {environment.id, environment.revision});
 }
 
 } // namespace sb::storage

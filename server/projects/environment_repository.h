@@ -27,6 +27,10 @@ namespace environments {
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx);
 /// Replaces an alias of a store with its name, as claims have it.
 [[nodiscard]] api::EnvironmentTarget withTodaysName(Transaction &tx, api::EnvironmentTarget target);
+/// Whether both lists have the same targets, apart from using different names for the same stores.
+[[nodiscard]] bool differOnlyInStoreNames(Transaction &tx,
+                                          std::vector<api::EnvironmentTarget> before,
+                                          std::vector<api::EnvironmentTarget> after);
 
 // The functions below return environments with the locations that they claim.
 [[nodiscard]] std::optional<api::Environment> find(Transaction &tx, const QUuid &id);
@@ -64,6 +68,8 @@ void lockClaims(Transaction &tx);
 /// revision.
 void replaceTargets(Transaction &tx, const QUuid &id,
                     const std::vector<api::EnvironmentTarget> &targets);
+/// Keeps `protect` from treating the latest revision as a manual edit. Earlier edits still count.
+void advanceProtectedRevision(Transaction &tx, const api::Environment &environment);
 
 } // namespace environments
 

@@ -41,6 +41,14 @@ void protections::put(Transaction &tx, const MadeObjects &made)
                          made.roleId, made.roleRevision, environment, made.grantIds.join(u',')});
 }
 
+void protections::advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRevision)
+{
+    static const QString advance =
+        u"UPDATE protections SET policy_revision = policy_revision + 1 WHERE policy_id = ? AND policy_revision = ?"_s;
+
+    tx.execute(advance, {policyId, oldRevision});
+}
+
 std::vector<domain::FolderGrant> protections::listGrants(Transaction &tx, const QUuid &roleId)
 {
     std::vector<domain::FolderGrant> grants;

@@ -32,6 +32,8 @@ namespace protections {
 [[nodiscard]] std::vector<MadeObjects> list(Transaction &tx);
 /// Replaces the row of the same policy.
 void put(Transaction &tx, const MadeObjects &made);
+/// Keeps the edit that replaced `oldRevision` from counting as manual. Earlier edits still count.
+void advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRevision);
 /// Whoever has made them. A group counts once, without its members.
 [[nodiscard]] std::vector<domain::FolderGrant> listGrants(Transaction &tx, const QUuid &roleId);
 
