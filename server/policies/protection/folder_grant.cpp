@@ -45,10 +45,11 @@ bool FolderGrant::isAmong(const std::vector<FolderGrant> &grants) const
 std::optional<core::Timestamp> inheritedEnd(const FolderGrant &grant, std::vector<FolderGrant> held)
 {
     std::erase_if(held, [&](const FolderGrant &other) { return !haveOneHolder(grant, other); });
-    for (const FolderGrant &former : held) {
-        if (underAnyStoreName(former.scope) == underAnyStoreName(grant.scope))
-            return former.endsAt;
-    }
+    const auto hasOtherScope = [&](const FolderGrant &former) {
+        return underAnyStoreName(former.scope) != underAnyStoreName(grant.scope);
+    };
+    if (!std::ranges::all_of(held, hasOtherScope))
+        std::erase_if(held, hasOtherScope);
     std::optional<core::Timestamp> latest;
     for (const FolderGrant &former : held) {
         if (!former.endsAt)

@@ -205,6 +205,11 @@ void describeProtection(Transaction &tx, const domain::CallContext &call,
     ProtectionTeller(tx, outcome, answer).tell(call);
 }
 
+QString editedPhrase(qint64 recordedRevision)
+{
+    return recordedRevision == 0 ? u"has custom settings"_s : u"was changed by hand"_s;
+}
+
 void addProtectionWarning(api::Protection &answer, const QString &text)
 {
     answer.notes.append(text);

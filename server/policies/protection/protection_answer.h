@@ -23,6 +23,9 @@ struct ProtectionOutcome
 void describeProtection(storage::Transaction &tx, const domain::CallContext &call,
                         const ProtectionOutcome &outcome, api::Protection &answer);
 
+/// Says why an object is off limits, given its revision in MadeObjects: `was changed by hand`.
+[[nodiscard]] QString editedPhrase(qint64 recordedRevision);
+
 /// Adds a note that clients do not fold away.
 void addProtectionWarning(api::Protection &answer, const QString &text);
 

@@ -38,25 +38,6 @@ bool storeTakesMount(const RuleStore &store)
     return api::hasMounts(store.providerType);
 }
 
-ProtectedFolder folderInStore(const RuleStore &store, const api::NameParts &parts)
-{
-    QString path = api::foldedName(store.providerType, parts.path);
-    if (!path.isEmpty() && !path.endsWith(u'/') && hasFolders(store.providerType))
-        path += u'/';
-    ProtectedFolder folder{.store = store, .place = barePlaceOf(store, parts.mount, path)};
-    folder.target = {.providerType = store.providerType,
-                     .clusterName = folder.place.location.clusterName,
-                     .kvMount = folder.place.location.kvMount,
-                     .secretRefPrefix = path};
-    // Without a name, rules for all mounts would be rules for all stores of the type.
-    folder.hasAllMounts =
-        path.isEmpty() && !parts.mount && storeTakesMount(store) && !store.name.isEmpty();
-    if (folder.hasAllMounts)
-        folder.target.kvMount.reset();
-    folder.scope = placeScopeOf(folder.target);
-    return folder;
-}
-
 /// Returns a place that only rules for the whole folder cover.
 ScopeTarget widestPlaceOf(const ProtectedFolder &folder)
 {
@@ -140,8 +121,7 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
         const auto named = std::ranges::find(*stores, store.id, &api::NamedStore::id);
         if (named == stores->end() || (parts.mount && !storeTakesMount(store)))
             continue;
-        folders.push_back(folderInStore(store, parts));
-        folders.back().wasNameless = store.name.isEmpty() || named->aliases.contains(QString());
+        folders.push_back(folderInStore(store, *named, parts));
     }
     if (folders.empty())
         return unfitFolder(stores->empty() ? u"There is no store yet. Connect a store first."_s
@@ -176,24 +156,6 @@ QString validateFolderLimits(const ProtectedFolder &folder, const RuleSet &rules
         return u"This store has no name, so a rule for it would also cover other stores. Rename "
                "the store first."_s;
     return {};
-}
-
-/// `shop/prod/eu/` belongs to the environment `prod-eu` of the project `shop`.
-FolderOwner ownerNamedAfter(const ProtectedFolder &folder, bool isProduction)
-{
-    static const QRegularExpression separators(u"/|[-_]+$"_s);
-    const api::EnvironmentTarget &target = folder.target;
-    QStringList parts = target.secretRefPrefix.split(separators, Qt::SkipEmptyParts);
-    if (parts.isEmpty())
-        parts = target.clusterName.value_or(target.providerType).split(u'/');
-    FolderOwner owner{.needsTarget = true};
-    owner.project.name = parts.takeFirst();
-    if (parts.isEmpty())
-        parts.append(isProduction ? u"prod"_s : u"default"_s);
-    owner.environment.name = parts.join(u'-');
-    if (isProduction)
-        owner.environment.type = api::EnvironmentType::Prod;
-    return owner;
 }
 
 FolderOwner withExistingObjects(FolderOwner owner, const RuleSet &rules)
@@ -369,6 +331,27 @@ bool canAvoidTie(const ProtectedFolder &folder, RuleSet rules, const RivalPolici
 
 } // namespace
 
+ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &named,
+                              const api::NameParts &parts)
+{
+    QString path = api::foldedName(store.providerType, parts.path);
+    if (!path.isEmpty() && !path.endsWith(u'/') && hasFolders(store.providerType))
+        path += u'/';
+    ProtectedFolder folder{.store = store, .place = barePlaceOf(store, parts.mount, path)};
+    folder.target = {.providerType = store.providerType,
+                     .clusterName = folder.place.location.clusterName,
+                     .kvMount = folder.place.location.kvMount,
+                     .secretRefPrefix = path};
+    // Without a name, rules for all mounts would be rules for all stores of the type.
+    folder.hasAllMounts =
+        path.isEmpty() && !parts.mount && storeTakesMount(store) && !store.name.isEmpty();
+    if (folder.hasAllMounts)
+        folder.target.kvMount.reset();
+    folder.scope = placeScopeOf(folder.target);
+    folder.wasNameless = store.name.isEmpty() || named.aliases.contains(QString());
+    return folder;
+}
+
 Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
                                    std::vector<SecretArea> secrets, const Caller &caller)
 {
@@ -476,12 +459,28 @@ QStringList partsOutsideProduction(const ProtectedFolder &folder, const RuleSet 
     return notes;
 }
 
+FolderOwner ownerNamedAfter(const api::EnvironmentTarget &target, bool isProduction)
+{
+    static const QRegularExpression separators(u"/|[-_]+$"_s);
+    QStringList parts = target.secretRefPrefix.split(separators, Qt::SkipEmptyParts);
+    if (parts.isEmpty())
+        parts = target.clusterName.value_or(target.providerType).split(u'/');
+    FolderOwner owner{.needsTarget = true};
+    owner.project.name = parts.takeFirst();
+    if (parts.isEmpty())
+        parts.append(isProduction ? u"prod"_s : u"default"_s);
+    owner.environment.name = parts.join(u'-');
+    if (isProduction)
+        owner.environment.type = api::EnvironmentType::Prod;
+    return owner;
+}
+
 Result<FolderOwner> ownerFor(const ProtectedFolder &folder, const RuleSet &rules, bool isProduction,
                              const QList<QUuid> &extendable)
 {
     const FolderOwner owner =
         claimantOf(folder, rules, isProduction)
-            .value_or(withExistingObjects(ownerNamedAfter(folder, isProduction), rules));
+            .value_or(withExistingObjects(ownerNamedAfter(folder.target, isProduction), rules));
     const api::Environment &environment = owner.environment;
     if (!owner.project.isActive())
         return failure(ErrorCode::Conflict,

@@ -26,6 +26,10 @@ struct ProtectedFolder
     bool hasAllMounts = false;
 };
 
+/// `named` is the same store with its aliases. The result has no name, label or path check yet.
+[[nodiscard]] ProtectedFolder folderInStore(const RuleStore &store, const api::NamedStore &named,
+                                            const api::NameParts &parts);
+
 /// Returns the folder that a typed name means. `secrets` are all known ones, but the result depends
 /// only on those that the caller may list. Fails with InvalidTarget or ClusterAmbiguous.
 [[nodiscard]] core::Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
@@ -64,6 +68,9 @@ struct FolderOwner
 
     [[nodiscard]] QString name() const { return project.name + u'/' + environment.name; }
 };
+
+/// `shop/prod/eu/` belongs to the environment `prod-eu` of the project `shop`.
+[[nodiscard]] FolderOwner ownerNamedAfter(const api::EnvironmentTarget &target, bool isProduction);
 
 /// `extendable` are the environments that may get a further target. Fails with Conflict.
 [[nodiscard]] core::Result<FolderOwner> ownerFor(const ProtectedFolder &folder,

@@ -1,11 +1,11 @@
-// Takes a protection back. Only the recorded IDs and revisions say what belongs to it, and no
-// names.
+// Removes a protection. ProtectionCatalog decides which objects belong to it.
 #include "server/identity/roles/role_repository.h"
 #include "server/policies/coverage/coverage_repository.h"
 #include "server/policies/coverage/rule_change.h"
 #include "server/policies/policy_rule_repository.h"
 #include "server/policies/protection/protection_admin.h"
 #include "server/policies/protection/protection_answer.h"
+#include "server/policies/protection/protection_catalog.h"
 #include "server/projects/environment_repository.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -36,12 +36,12 @@ bool workflowNamesRole(const api::Workflow &workflow, const QUuid &roleId)
            std::ranges::count(workflow.furtherGroups, roleId, &api::ApproverGroup::roleId) > 0;
 }
 
-core::Failure refusalOfEditedPolicy(const api::Policy &policy)
+core::Failure refusalOfEditedPolicy(const api::Policy &policy, qint64 recordedRevision)
 {
     return failure(
         ErrorCode::Conflict,
-        u"The policy %1 was changed by hand, so it stays. Remove that rule in the console, or delete its policy, workflow and role yourself."_s
-            .arg(core::quoted(policy.name)));
+        u"The policy %1 %2, so it stays. Remove that rule in the console, or delete its policy, workflow and role yourself."_s
+            .arg(core::quoted(policy.name), editedPhrase(recordedRevision)));
 }
 
 /// One attempt, within an enclosing transaction.
@@ -99,16 +99,16 @@ private:
         if (const auto may = currentActor(tx, m_call).andThen(checkMayProtect); !may)
             return may;
         m_rules = storage::coverage::readRules(tx);
-        m_protections = storage::protections::list(tx);
+        m_catalog.emplace(tx, m_rules);
         if (const auto found =
-                m_input.policyId ? findByPolicy(*m_input.policyId) : findByFolder(tx);
+                m_input.policyId ? findByPolicy(tx, *m_input.policyId) : findByFolder(tx);
             !found)
             return found;
         if (!m_made.policyId.isNull()) {
             // The policies of a RuleSet lack their revision.
             const api::Policy policy = storage::policies::find(tx, m_made.policyId).value();
             if (!m_input.policyId && policy.revision != m_made.policyRevision)
-                return refusalOfEditedPolicy(policy);
+                return refusalOfEditedPolicy(policy, m_made.policyRevision);
             addDeletion(u"Delete the policy %1"_s.arg(core::quoted(policy.name)), m_parts.policies,
                         policy.id, domain::RevisionMatch());
             planWorkflow();
@@ -118,12 +118,12 @@ private:
         return planEnvironment(tx);
     }
 
-    Result<void> findByPolicy(const QUuid &id)
+    Result<void> findByPolicy(Transaction &tx, const QUuid &id)
     {
-        const auto made = std::ranges::find(m_protections, id, &storage::MadeObjects::policyId);
-        if (made == m_protections.end())
+        const auto policy = std::ranges::find(m_catalog->policies(), id, &api::Policy::id);
+        if (policy == m_catalog->policies().end())
             return failure(ErrorCode::NotFound, u"No protected folder has this policy."_s);
-        m_made = *made;
+        m_made = m_catalog->objectsOf(tx, **policy);
         return {};
     }
 
@@ -134,20 +134,17 @@ private:
         if (!folder)
             return failure(folder);
         m_folder = *folder;
-        const QUuid environmentId = domain::environmentWithTarget(*folder, m_rules);
-        const api::Policy *edited = nullptr;
-        for (const storage::MadeObjects &made : m_protections) {
-            const api::Policy &policy = *ruleObjectWith(m_rules.policies, made.policyId);
-            if (domain::isSelectorOf(*folder, policy.selector) ||
-                (m_made.policyId.isNull() && domain::isForOneMountOf(*folder, policy)))
-                m_made = made;
-            else if (!environmentId.isNull() && made.environmentId == environmentId &&
-                     storage::policies::find(tx, policy.id).value().revision != made.policyRevision)
-                edited = &policy;
+        if (const api::Policy *policy = m_catalog->policyOf(*folder))
+            m_made = m_catalog->objectsOf(tx, *policy);
+        // Applying a file with renamed objects but without --prune leaves two protections.
+        for (const api::Policy *other : m_catalog->policies()) {
+            if (other->id != m_made.policyId && domain::isSelectorOf(*folder, other->selector))
+                addProtectionWarning(
+                    m_answer,
+                    u"The folder has another protection, %1. Unprotect it again to remove that one too."_s
+                        .arg(core::quoted(other->name)));
         }
-        if (edited && m_made.policyId.isNull())
-            return refusalOfEditedPolicy(*edited);
-        m_made.environmentId = environmentId;
+        m_made.environmentId = domain::environmentWithTarget(*folder, m_rules);
         if (!m_made.policyId.isNull() || (m_input.environment && !m_made.environmentId.isNull()))
             return {};
         const QString advice = folder->check.advice.isEmpty()
@@ -171,7 +168,8 @@ private:
                         u"the rule %1 uses it"_s.arg(core::quoted(user->name)));
         if (workflow->revision != m_made.workflowRevision) {
             m_idleWorkflow = workflow;
-            return keep(u"workflow"_s, workflow->name, u"it was changed by hand"_s);
+            return keep(u"workflow"_s, workflow->name,
+                        u"it %1"_s.arg(editedPhrase(m_made.workflowRevision)));
         }
         addDeletion(u"Delete the workflow %1"_s.arg(core::quoted(workflow->name)),
                     m_parts.workflows, workflow->id, domain::RevisionMatch());
@@ -201,7 +199,7 @@ private:
                     .arg(name));
         const bool isHeld = planGrants(tx);
         if (role->revision != m_made.roleRevision)
-            keep(u"role"_s, role->name, u"it was changed by hand"_s);
+            keep(u"role"_s, role->name, u"it %1"_s.arg(editedPhrase(m_made.roleRevision)));
         else if (m_idleWorkflow && workflowNamesRole(*m_idleWorkflow, role->id))
             keep(u"role"_s, role->name,
                  u"the workflow %1 names it"_s.arg(core::quoted(m_idleWorkflow->name)));
@@ -224,7 +222,7 @@ private:
                 isHeld = true;
                 addProtectionWarning(
                     m_answer,
-                    u"A grant to %1 stays, because it was made or changed by hand. It still allows approving."_s
+                    u"A grant to %1 stays, because it came from a file or was made or changed by hand. It still allows approving."_s
                         .arg(grant.text()));
                 continue;
             }
@@ -243,14 +241,16 @@ private:
     {
         if (environment.targets.size() != 1)
             return u"it has other targets"_s;
-        if (!storage::protections::listOwnEnvironments(tx).contains(environment.id))
+        if (!m_catalog->ownsEnvironment(environment.id))
             return u"it may have been made or changed by hand"_s;
         if (const auto user = storage::protections::findUserOf(tx, environment.id, m_revokedIds))
             return u"%1 %2 uses it"_s.arg(user->kind, core::quoted(user->name));
-        for (const storage::MadeObjects &other : m_protections) {
-            const api::Policy *policy = ruleObjectWith(m_rules.policies, other.policyId);
-            if (other.policyId != m_made.policyId && other.environmentId.isNull() &&
-                domain::isForPartOf(m_folder.value(), policy->selector))
+        for (const api::Policy *policy : m_catalog->policies()) {
+            if (policy->id == m_made.policyId ||
+                !domain::isForPartOf(m_folder.value(), policy->selector))
+                continue;
+            if (const QUuid own = m_catalog->environmentOf(*policy);
+                own.isNull() || own == environment.id)
                 return u"it has the folder of the rule %1"_s.arg(core::quoted(policy->name));
         }
         return {};
@@ -323,7 +323,7 @@ private:
     std::optional<RuleChange> m_change;
     /// As they were before.
     domain::RuleSet m_rules;
-    std::vector<storage::MadeObjects> m_protections;
+    std::optional<ProtectionCatalog> m_catalog;
     /// Unset if the input names the policy.
     std::optional<domain::ProtectedFolder> m_folder;
     /// Without a policy if only the environment is left.

@@ -74,6 +74,20 @@ QList<QUuid> protections::listOwnEnvironments(Transaction &tx)
     return ids;
 }
 
+QSet<QUuid> protections::listCandidateEnvironments(Transaction &tx)
+{
+    static const QString listCandidates = uR"(
+        SELECT e.id FROM environments e JOIN environment_watches w ON w.environment_id = e.id
+        WHERE w.outside_changes AND w.max_age_seconds = 0 AND w.notification_channels = '[]'
+          AND e.id NOT IN (SELECT environment_id FROM made_environments)
+        FOR SHARE OF e, w)"_s;
+
+    QSet<QUuid> ids;
+    for (const Row &row : tx.query(listCandidates))
+        ids.insert(row.uuid("id"_L1));
+    return ids;
+}
+
 void protections::putOwnEnvironment(Transaction &tx, const QUuid &id)
 {
     static const QString putOwn = uR"(

@@ -7,12 +7,14 @@
 
 #include <vector>
 
+#include <QSet>
 #include <QStringList>
 #include <QUuid>
 
 namespace sb::storage {
 
-/// An object with another revision was changed by hand.
+/// An object with another revision was changed by hand. Revision 0 marks an imported object that
+/// differs from what `protect` would create.
 struct MadeObjects
 {
     QUuid policyId = {};
@@ -42,6 +44,9 @@ void advancePolicyRevision(Transaction &tx, const QUuid &policyId, qint64 oldRev
 [[nodiscard]] QList<QUuid> listOwnEnvironments(Transaction &tx);
 /// Records the environment as it is now, with its watch, as such an environment.
 void putOwnEnvironment(Transaction &tx, const QUuid &id);
+/// Returns the environments that have no record, but have the watch that `protect` sets. Locks them
+/// against edits until the transaction ends.
+[[nodiscard]] QSet<QUuid> listCandidateEnvironments(Transaction &tx);
 
 struct EnvironmentUser
 {

@@ -3,13 +3,72 @@
 #include "tests/cli/text_checks.h"
 #include "tests/support/programs/terminal.h"
 
+#include <QFile>
 #include <QJsonArray>
+#include <QJsonObject>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
 using test::SbctlFixture;
 using test::SbctlRun;
+
+namespace {
+
+/// A server with two Vault stores, `eu` and `us`.
+class TwoStores : public SbctlFixture
+{
+public:
+    TwoStores()
+    {
+        login(u"admin"_s);
+        const QJsonValue agent = runLine(u"admin"_s, u"agent create edge -o json"_s).json();
+        const test::Reply reply =
+            test::HttpCaller(programs.url())
+                .send(
+                    {.method = "POST",
+                     .path = u"/api/v1/agents/%1/heartbeat"_s.arg(agent[u"agent_id"].toString()),
+                     .body =
+                         R"({"stores":[{"provider_type":"vault","cluster_name":"eu","default_mount":"kv"},
+                                   {"provider_type":"vault","cluster_name":"us","default_mount":"kv"}]})",
+                     .headers = {{"X-Agent-Secret", agent[u"agent_secret"].toString().toUtf8()}}});
+        if (reply.status >= 300)
+            qFatal("heartbeat: %s", reply.body.constData());
+    }
+
+    /// Returns the exit code and all output on one line.
+    QString admin(const QString &line)
+    {
+        const SbctlRun result = runLine(u"admin"_s, line);
+        return QString(result.ending() + QString::fromUtf8(result.out)).simplified();
+    }
+
+    QString protect(const QString &arguments)
+    {
+        return admin(u"protect --approver approver@secret-broker.dev --anyway "_s + arguments);
+    }
+
+    QString unprotect(const QString &arguments)
+    {
+        return admin(u"unprotect --weaken "_s + arguments);
+    }
+
+    QByteArray exported(const QString &options = {})
+    {
+        return runLine(u"admin"_s, u"export "_s + options).out;
+    }
+
+    QString apply(const QByteArray &rules)
+    {
+        QFile file(programs.directory() + u"/rules.yaml"_s);
+        if (!file.open(QIODevice::WriteOnly) || file.write(rules) != rules.size())
+            qFatal("cannot write %s", qPrintable(file.fileName()));
+        file.close();
+        return admin(u"apply --yes -f \"%1\""_s.arg(file.fileName()));
+    }
+};
+
+} // namespace
 
 class TestSbctlProtect : public QObject
 {
@@ -43,6 +102,63 @@ private Q_SLOTS:
         VERIFY_MATCH(exported(), u"approver_role: .?shop/prod approvers"_s);
         VERIFY_MATCH(run(protect + u"--anyway"_s).ending(), u"^6 .*pass --weaken"_s);
         QVERIFY(run(protect + u"--anyway --weaken -o json"_s).json()[u"is_saved"].toBool());
+    }
+
+    void aProtectionSurvivesExportAndApply()
+    {
+        TwoStores site;
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/ --production"_s), u"^0 "_s);
+        const QByteArray rules = site.exported(u"--grants"_s);
+        VERIFY_MATCH(site.unprotect(u"eu:shop/prod/ --environment"_s), u"^0 .*Delete the role"_s);
+        VERIFY_MATCH(site.apply(rules), u"^0 "_s);
+
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/"_s), u"^0 .*Nothing to do"_s);
+        VERIFY_MATCH(site.unprotect(u"eu:shop/prod/ --dry-run"_s),
+                     u"^0 .*Delete the workflow.*pass --environment"_s);
+        VERIFY_MATCH(site.admin(u"protect eu:shop/prod/ --approver-group leads --anyway"_s),
+                     u"^6 .*approver@.* from a file"_s);
+        VERIFY_MATCH(site.admin(u"store rename vault eu west --yes"_s), u"^0 "_s);
+        VERIFY_MATCH(site.protect(u"us:shop/prod/"_s), u"^0 .*Add the folder"_s);
+        VERIFY_MATCH(site.protect(u"west:shop/prod/ --approver-group leads --approvals 2"_s),
+                     u"^0 .*Edit the workflow"_s);
+        QVERIFY(!site.exported(u"--grants"_s).contains("cluster_name: eu"));
+
+        const QString removed = site.unprotect(u"west:shop/prod/"_s);
+        VERIFY_MATCH(
+            removed,
+            u"^0 .*Delete the workflow.*Revoke the role from the group.*A grant to approver@\\S+ stays"_s);
+        QVERIFY2(!removed.contains(u"--environment"), qUtf8Printable(removed));
+    }
+
+    void aNewStoreNameInAFileIsNotAnEdit()
+    {
+        TwoStores site;
+        const QString preview = u"west:shop/prod/ --environment --dry-run"_s;
+        VERIFY_MATCH(site.protect(u"eu:shop/prod/"_s), u"^0 "_s);
+        QByteArray rules = site.exported();
+        const auto replace = [&](const char *before, const char *after) {
+            return site.apply(rules.replace(before, after));
+        };
+        VERIFY_MATCH(site.admin(u"store rename vault eu west --yes"_s), u"^0 "_s);
+        VERIFY_MATCH(replace("cluster_name: eu", "cluster_name: west"), u"^0 .*~ policy"_s);
+        VERIFY_MATCH(site.unprotect(preview), u"^0 .*Delete the role.*Delete the environment"_s);
+        VERIFY_MATCH(site.protect(u"west:shop/prod/"_s), u"^0 "_s);
+
+        // Renaming the objects too creates a second set.
+        VERIFY_MATCH(replace("eu:shop", "west:shop"), u"^0 "_s);
+        VERIFY_MATCH(
+            site.unprotect(u"west:shop/prod/"_s),
+            u"^0 .*Delete the policy “eu:shop/prod”.*another protection, “west:shop/prod”"_s);
+        VERIFY_MATCH(site.protect(u"west:shop/prod/"_s), u"^0 .*Grant the role"_s);
+
+        // Switching to another store is an edit, and a later rename doesn't undo that.
+        VERIFY_MATCH(replace("cluster_name: west", "cluster_name: us"), u"^0 "_s);
+        VERIFY_MATCH(site.admin(u"store rename vault us east --yes"_s), u"^0 "_s);
+        VERIFY_MATCH(replace("cluster_name: us", "cluster_name: east"), u"^0 "_s);
+        VERIFY_MATCH(site.unprotect(u"east:shop/prod/"_s), u"^6 .*policy .* changed by hand"_s);
+        VERIFY_MATCH(site.admin(u"policy delete west:shop/prod --yes"_s), u"^0 "_s);
+        VERIFY_MATCH(site.unprotect(u"east:shop/prod/ --environment"_s),
+                     u"^6 .*environment .* by hand"_s);
     }
 
     void asksBeforeItOutranksThePolicyForProduction()

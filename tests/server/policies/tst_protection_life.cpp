@@ -39,6 +39,14 @@ Reply setWatch(Shop &shop, const QByteArray &members)
                      parsed(members));
 }
 
+/// Leaves the objects as a file would create them. tst_sbctl_protect uses real files.
+void forgetRecords(const Shop &shop)
+{
+    shop.sql("DELETE FROM protections");
+    shop.sql("DELETE FROM made_environments");
+    shop.sql("UPDATE environment_watches SET is_by_protect = false");
+}
+
 } // namespace
 
 #define VERIFY_SAYS(call, wanted, text)                                                            \
@@ -179,15 +187,79 @@ private Q_SLOTS:
         QCOMPARE(remains(shop), u"1112"_s);
     }
 
-    void trustsNoNames()
+    void unrecordedObjectsAreComparedByContent()
     {
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
-        shop.sql("DELETE FROM protections");
+        forgetRecords(shop);
+        const auto preview = [&] {
+            return unprotect(shop, withEnvironment + R"(,"dry_run":true)");
+        };
+        const auto edit = [&](const QByteArray &table, const QByteArray &change) {
+            shop.sql("UPDATE " + table + " SET " + change + " WHERE name ~ '^shop/prod'");
+        };
+        edit("workflow_definitions", "description = 'new'");
+        edit("roles", "description = 'new'");
+        shop.addRule(u"tickets"_s, R"("justification_pattern":"because")",
+                     R"("secret_ref_prefix":"shop/")", 100);
+        VERIFY_SAYS(preview(), 200, "Delete the workflow");
+        edit("workflow_definitions", "justification_pattern = 'because'");
+        VERIFY_SAYS(preview(), 200, "Delete the workflow");
+        edit("workflow_definitions", "justification_pattern = 'custom'");
+        VERIFY_SAYS(preview(), 200, "“shop/prod” stays, because it has custom settings");
+        VERIFY_SAYS(shop.protect(R"("approvals":1)"), 409, "workflow “shop/prod” has custom");
+        VERIFY_SAYS(shop.protect(), 200, R"("steps":[])");
+        edit("roles", R"(permissions = '["secret.approve"]')");
+        VERIFY_SAYS(preview(), 200, "approvers” stays, because it has custom settings");
+
+        shop.sql("UPDATE environments SET name = 'live'");
+        VERIFY_SAYS(preview(), 409, "“shop/live” must stay");
+        shop.sql("UPDATE environments SET name = 'prod'");
+        shop.sql("UPDATE environment_watches SET max_age_seconds = 86400");
+        VERIFY_SAYS(preview(), 409, "“shop/prod” must stay");
+
+        edit("policy_rules", "enabled = false");
+        VERIFY_SAYS(preview(), 409, "policy “shop/prod” has custom");
+        edit("policy_rules", R"(enabled = true, selector = selector || '{"type":"read"}')");
+        VERIFY_SAYS(preview(), 409, "policy “shop/prod” has custom");
+        edit("policy_rules", "name = 'mine', selector = selector - 'type'");
         VERIFY_SAYS(unprotect(shop), 404, "no protection");
-        shop.sql("DELETE FROM policy_rules WHERE name = 'shop/prod'");
-        VERIFY_SAYS(shop.protect(), 409,
-                    "The workflow “shop/prod” and the role “shop/prod approvers”");
+        VERIFY_SAYS(shop.protect(), 409, "The policy “mine” uses that workflow");
+        shop.sql("DELETE FROM policy_rules WHERE name = 'mine'");
+        VERIFY_SAYS(shop.protect(), 409, "Delete both first");
+    }
+
+    void unrecordedProtectionsCanBeNestedAndRemovedById()
+    {
+        Shop shop;
+        for (const QString &folder : {prod, u"shop/prod/pay/"_s, u"eu:"_s})
+            VERIFY_STATUS(shop.protect(R"("weaken":true)", folder), 200);
+        forgetRecords(shop);
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "the rule “shop/prod/pay”");
+        const QJsonValue inner = shop.read(u"/policies"_s)[0];
+        QVERIFY(inner[u"is_protection"].toBool());
+        VERIFY_SAYS(
+            unprotect(shop,
+                      R"("weaken":true,"policy_id":")" + inner[u"id"].toString().toLatin1() + '"',
+                      {}),
+            200, "Delete the workflow “shop/prod/pay”");
+        VERIFY_SAYS(shop.protect(R"("production":true)"), 200, "Mark the environment");
+        QCOMPARE(shop.count("environment_watches WHERE is_by_protect"), 0);
+        shop.sql("DELETE FROM user_roles WHERE scope <> '{}'");
+        VERIFY_SAYS(unprotect(shop, withEnvironment, u"eu:"_s), 200, "Delete the role");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 200, "Delete the role");
+    }
+
+    void anotherFoldersEditedPolicyIsNotBlamed()
+    {
+        Shop shop;
+        const QString other = u"infra//shop/prod/"_s;
+        VERIFY_STATUS(shop.protect(), 200);
+        VERIFY_STATUS(shop.protect(R"("anyway":true)", other), 200);
+        VERIFY_STATUS(unprotect(shop, R"("weaken":true)", other), 200);
+        shop.sql("UPDATE policy_rules SET revision = 9");
+        VERIFY_SAYS(unprotect(shop, withEnvironment, other), 409, "it has other targets");
+        VERIFY_SAYS(unprotect(shop, {}, other), 404, "no protection");
     }
 
     void keepsWhatIsByHandOrInUse_data()
