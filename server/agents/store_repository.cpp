@@ -4,8 +4,6 @@
 #include "server/platform/database/object_rows.h"
 #include "shared/api/provider_types.h"
 
-#include <algorithm>
-
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
@@ -14,13 +12,43 @@ namespace {
 
 const QString storeColumns = columnsOf<api::Store>(u"s"_s);
 
-/// StoreRow::lastFound of the store `s`. Unlike a count of the store's secrets, this subquery is
-/// cheap enough for each sweep.
-const QString lastFoundColumn = uR"(
-    (SELECT (j.result ->> 'found')::integer FROM sync_jobs j
-     WHERE j.discover_target = 'store:' || s.id
-       AND (j.status IN ('succeeded', 'failed') OR j.status = 'expired' AND j.store_troubles > 0)
-     ORDER BY j.created_at DESC LIMIT 1) AS last_found )"_s;
+/// Returns a subquery for `value` of the last finished discovery `j` of `target`. Both arguments
+/// are SQL expressions.
+QString ofLastDiscovery(const QString &value, const QString &target)
+{
+    return uR"(
+        (SELECT %1 FROM sync_jobs j
+         WHERE j.discover_target = %2
+           AND (j.status IN ('succeeded', 'failed') OR j.status = 'expired' AND j.store_troubles > 0)
+         ORDER BY j.created_at DESC LIMIT 1))"_s.arg(value, target);
+}
+
+/// Unlike a count of the store's secrets, this subquery is cheap enough for each sweep.
+QString lastFoundColumn(const QString &target)
+{
+    return ofLastDiscovery(u"(j.result ->> 'found')::integer"_s, target) + u" AS last_found "_s;
+}
+
+/// The mounts that are discovered besides each store's default. A store has none until its default
+/// is known, because the same secrets could otherwise be recorded both with and without a mount.
+const QString withAdditionalMounts = uR"(
+    WITH additional_mounts AS MATERIALIZED (
+        SELECT DISTINCT s.id AS store_id, t.kv_mount AS mount, 'store:' || s.id || '/' || t.kv_mount AS target
+        FROM (SELECT DISTINCT provider_type, cluster_name, kv_mount FROM store_targets WHERE kv_mount IS NOT NULL) AS t
+        JOIN stores s ON s.provider_type = t.provider_type AND s.name = coalesce(t.cluster_name, s.name)
+        WHERE s.auto_discover AND t.kv_mount <> s.default_mount))"_s;
+
+/// An expired job keeps the store's last error in `note`.
+const QString lastMountError = ofLastDiscovery(
+    u"CASE WHEN j.status <> 'succeeded' THEN coalesce(j.error, j.note, '') END"_s, u"m.target"_s);
+
+/// StoreRow::mountErrors of the store `s`. The EXISTS avoids reading every target unless some mount
+/// failed recently (tst_inventory_plans). After two days, watch_gaps reports the mount.
+const QString mountErrorsColumn = uR"(
+    CASE WHEN EXISTS (SELECT FROM sync_jobs WHERE job_type = 'discover' AND status IN ('failed', 'expired')
+                                              AND created_at > now() - interval '2 days' AND discover_target LIKE 'store:%/%')
+         THEN (SELECT jsonb_strip_nulls(jsonb_object_agg(m.mount, %1)) FROM additional_mounts m WHERE m.store_id = s.id)
+    END AS mount_errors, )"_s.arg(lastMountError);
 
 /// The stores `s`, each with a summary of its agents. Only online agents count for `trouble`,
 /// because the last report of an offline agent may be outdated.
@@ -40,8 +68,8 @@ const QString storesWithAgents = uR"(
 const QString isDiscoveredColumn =
     u"s.last_discovery_at >= coalesce(s.default_mount_since, '-infinity') AS is_discovered, "_s;
 
-const QString selectStore = uR"(
-    WITH rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
+const QString selectStore = withAdditionalMounts + uR"(,
+    rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
     SELECT served.*, (SELECT count(*) FROM secrets x WHERE x.store_id = s.id AND x.status = 'present') AS secret_count,
            to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id ORDER BY name)) AS aliases,
            served.store_id IS NULL AND EXISTS (SELECT FROM rules r JOIN store_names n USING (name)
@@ -51,8 +79,8 @@ const QString selectStore = uR"(
            CASE WHEN s.name = '' THEN sb_unknown_names(s.provider_type) END AS unknown_names,
            CASE WHEN served.has_lock THEN (SELECT jsonb_object_agg(l.agent_id, to_jsonb(l))
                                            FROM sb_store_locks(s.id, s.provider_type, nullif(s.name, '')) l) END AS locks, )"_s +
-                            lastFoundColumn + u", "_s + isDiscoveredColumn + storeColumns +
-                            u" FROM"_s + storesWithAgents;
+                            lastFoundColumn(u"'store:' || s.id"_s) + u", "_s + mountErrorsColumn +
+                            isDiscoveredColumn + storeColumns + u" FROM"_s + storesWithAgents;
 
 /// Reads only what the health depends on.
 StoreRow judgedStoreFrom(const Row &row)
@@ -75,6 +103,7 @@ StoreRow storeFrom(const Row &row)
     readColumn(row, "last_found"_L1, store.lastFound);
     store.agentMounts = row.textList("agent_mounts"_L1);
     store.locks = row.jsonObject("locks"_L1);
+    store.mountErrors = row.jsonObject("mount_errors"_L1);
     store.aliases = row.textList("aliases"_L1);
     store.naming = {.isInRules = row.flag("is_in_rules"_L1),
                     .mayHaveSuccessor = row.flag("may_have_successor"_L1),
@@ -200,52 +229,57 @@ QMap<QString, int> stores::countByHealth(Transaction &tx)
     return counts;
 }
 
-std::vector<IdleStore> stores::listIdle(Transaction &tx)
+std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
 {
     // A job that has expired in the queue counts only if an agent has tried it. A job for a former
     // default mount does not count.
-    static const QString listStores = uR"(
-        SELECT s.id, s.discover_interval_seconds,
-               CASE WHEN (newest.status <> 'expired' OR newest.store_troubles > 0) AND (newest.mount = s.default_mount) IS NOT FALSE
+    static const QString listDiscoveries = withAdditionalMounts + uR"(
+        SELECT d.*, s.discover_interval_seconds,
+               CASE WHEN (newest.status <> 'expired' OR newest.store_troubles > 0) AND (newest.mount = d.mount) IS NOT FALSE
                     THEN (sb_us(now()) - sb_us(newest.created_at)) / 1000 END AS idle_ms, )"_s +
-                                      lastFoundColumn + uR"(
-        FROM stores s LEFT JOIN LATERAL (SELECT j.status, j.created_at, j.store_troubles, j.payload #>> '{target_provider_config,kvMount}' AS mount
-                                         FROM sync_jobs j WHERE j.discover_target = 'store:' || s.id
-                                         ORDER BY j.created_at DESC LIMIT 1) AS newest ON true
-        WHERE s.auto_discover AND (newest.status IN ('queued', 'claimed')) IS NOT TRUE)"_s;
+                                           lastFoundColumn(u"d.target"_s) + uR"(
+        FROM (TABLE additional_mounts UNION ALL SELECT id, default_mount, 'store:' || id FROM stores WHERE auto_discover) AS d
+        JOIN stores s ON s.id = d.store_id
+        LEFT JOIN LATERAL (SELECT j.status, j.created_at, j.store_troubles, j.payload #>> '{target_provider_config,kvMount}' AS mount
+                           FROM sync_jobs j WHERE j.discover_target = d.target
+                           ORDER BY j.created_at DESC LIMIT 1) AS newest ON true
+        WHERE (newest.status IN ('queued', 'claimed')) IS NOT TRUE
+        ORDER BY newest.created_at NULLS FIRST, d.target)"_s;
 
-    std::vector<IdleStore> idle;
-    for (const Row &row : tx.query(listStores)) {
-        IdleStore &store = idle.emplace_back(IdleStore{.id = row.uuid("id"_L1)});
-        readColumn(row, "discover_interval_seconds"_L1, store.ownIntervalSeconds);
-        readColumn(row, "last_found"_L1, store.lastFound);
+    std::vector<IdleDiscovery> idle;
+    for (const Row &row : tx.query(listDiscoveries)) {
+        IdleDiscovery &discovery =
+            idle.emplace_back(IdleDiscovery{.storeId = row.uuid("store_id"_L1),
+                                            .mount = row.optionalText("mount"_L1),
+                                            .target = row.text("target"_L1)});
+        readColumn(row, "discover_interval_seconds"_L1, discovery.ownIntervalSeconds);
+        readColumn(row, "last_found"_L1, discovery.lastFound);
         if (!row.isNull("idle_ms"_L1))
-            store.idleFor = std::chrono::milliseconds(row.integer("idle_ms"_L1));
+            discovery.idleFor = std::chrono::milliseconds(row.integer("idle_ms"_L1));
     }
     return idle;
 }
 
 std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)
 {
-    // An agent lists one store at a time, so that it has room for requests.
+    // An agent runs one discovery at a time, so that it has room for requests. Retries for an
+    // additional mount don't count, or a broken mount would hold up the default one.
     static const QString listStores = uR"(
         WITH due AS MATERIALIZED (SELECT * FROM stores WHERE jsonb_exists(?::jsonb, id::text))
-        SELECT * FROM (SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +
+        SELECT DISTINCT ON (s.id) a.id AS agent_id, )"_s +
                                       storeColumns + uR"(
         FROM due s JOIN served_stores sa ON sa.store_id = s.id JOIN agents a ON a.id = sa.agent_id
         WHERE EXISTS (SELECT FROM due) AND sb_is_online(a) AND NOT jsonb_exists(sa.report, 'trouble')
           AND (sa.reported_name <> '' OR jsonb_exists(a.abilities, 'discover_unnamed'))
-          AND NOT EXISTS (SELECT FROM served_stores own JOIN sync_jobs j ON j.discover_target = 'store:' || own.store_id
-                          WHERE own.agent_id = a.id AND j.status IN ('queued', 'claimed'))
-        ORDER BY s.id, a.last_seen_at DESC) AS ready
-        ORDER BY (SELECT max(j.created_at) FROM sync_jobs j WHERE j.discover_target = 'store:' || ready.id) NULLS FIRST)"_s;
+          AND a.id NOT IN (SELECT own.agent_id FROM sync_jobs j
+                           JOIN served_stores own ON split_part(j.discover_target, '/', 1) = 'store:' || own.store_id
+                           WHERE j.job_type = 'discover' AND j.status IN ('queued', 'claimed')
+                             AND (j.store_troubles = 0 OR j.discover_target = 'store:' || own.store_id))
+        ORDER BY s.id, a.last_seen_at DESC)"_s;
 
     std::vector<DueStore> due;
-    for (const Row &row : tx.query(listStores, {jsonText(ids)})) {
-        const QUuid agentId = row.uuid("agent_id"_L1);
-        if (std::ranges::find(due, agentId, &DueStore::agentId) == due.end())
-            due.push_back({.store = objectFrom<api::Store>(row), .agentId = agentId});
-    }
+    for (const Row &row : tx.query(listStores, {jsonText(ids)}))
+        due.push_back({.store = objectFrom<api::Store>(row), .agentId = row.uuid("agent_id"_L1)});
     return due;
 }
 

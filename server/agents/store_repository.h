@@ -29,12 +29,19 @@ struct StoreRow : api::Store
     /// failed.
     int lastFound = 0;
     domain::NamingFacts naming = {};
+    /// For each additional mount whose last automatic discovery failed, the error by mount name.
+    QJsonObject mountErrors = {};
 };
 
-/// A store that has automatic discoveries switched on, and no such discovery queued or running.
-struct IdleStore
+/// An automatic discovery that is turned on and has no job queued or running. A store has one for
+/// its default mount, and one for each additional mount that an environment's target names.
+struct IdleDiscovery
 {
-    QUuid id = {};
+    QUuid storeId = {};
+    /// Unset if the store has no mounts, or its default mount is not known yet.
+    std::optional<QString> mount = {};
+    /// The `discover_target` of its jobs: `store:ID`, or `store:ID/MOUNT` for an additional mount.
+    QString target = {};
     std::optional<int> ownIntervalSeconds = {};
     /// As in StoreRow.
     int lastFound = 0;
@@ -78,8 +85,9 @@ namespace stores {
 /// Counts the stores for each word of api::StoreHealth, without forgotten stores. Unlike `listAll`,
 /// this function counts no secrets.
 [[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
-[[nodiscard]] std::vector<IdleStore> listIdle(Transaction &tx);
-/// Returns those of the stores `ids` that an agent can list now, at most one for each agent.
+/// Least recently queued first.
+[[nodiscard]] std::vector<IdleDiscovery> listIdle(Transaction &tx);
+/// Returns those of the stores `ids` that an agent can list now.
 [[nodiscard]] std::vector<DueStore> listDue(Transaction &tx, const QStringList &ids);
 
 void setDiscovery(Transaction &tx, const QUuid &id, bool isOn, std::optional<int> intervalSeconds);

@@ -12,6 +12,8 @@
 #include "shared/api/literal_names.h"
 #include "shared/core/uuid_text.h"
 
+#include <algorithm>
+
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -106,19 +108,30 @@ std::vector<AuditEvent> discoverDueStores(Transaction &tx,
     for (const QUuid &id : storage::discovery_jobs::expireAutomatic(tx, maxWait))
         events.push_back(
             {.action = u"job.expire"_s, .resource = jobResource(id), .correlationId = id});
-    QStringList due;
-    for (const storage::IdleStore &store : storage::stores::listIdle(tx)) {
-        if (!store.idleFor || *store.idleFor >= domain::discoveryInterval(store.ownIntervalSeconds,
-                                                                          setting, store.lastFound))
-            due.append(core::toText(store.id));
-    }
-    for (const auto &[store, agentId] : storage::stores::listDue(tx, due)) {
+    auto due = storage::stores::listIdle(tx);
+    std::erase_if(due, [&](const storage::IdleDiscovery &idle) {
+        return idle.idleFor && *idle.idleFor < domain::discoveryInterval(idle.ownIntervalSeconds,
+                                                                         setting, idle.lastFound);
+    });
+    QStringList storeIds;
+    for (const storage::IdleDiscovery &discovery : due)
+        storeIds.append(core::toText(discovery.storeId));
+    const auto available = storage::stores::listDue(tx, storeIds);
+    QSet<QUuid> busyAgents;
+    for (const storage::IdleDiscovery &discovery : due) {
+        const auto found =
+            std::ranges::find(available, discovery.storeId,
+                              [](const storage::DueStore &each) { return each.store.id; });
+        if (found == available.end() || busyAgents.contains(found->agentId))
+            continue;
+        const auto &[store, agentId] = *found;
+        busyAgents.insert(agentId);
         const api::Job job = discoveryOf(store.id,
                                          {.providerType = store.providerType,
                                           .clusterName = unlessEmpty(store.name),
-                                          .kvMount = unlessEmpty(store.defaultMount)},
+                                          .kvMount = discovery.mount},
                                          agentId);
-        const QString target = u"store:"_s + core::toText(store.id);
+        const QString &target = discovery.target;
         if (storage::jobs::insertScheduled(tx, job, {.target = target}))
             events.push_back(
                 {.action = u"job.enqueue"_s,

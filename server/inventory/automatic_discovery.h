@@ -14,8 +14,8 @@
 
 namespace sb::services {
 
-/// Queues a discovery of each store that has had none within its interval. `setting` is
-/// SB_WORKER_DISCOVER_INTERVAL.
+/// Queues a discovery of each store that has had none within its interval, and likewise of each
+/// additional mount that a target names. `setting` is SB_WORKER_DISCOVER_INTERVAL.
 [[nodiscard]] std::vector<AuditEvent>
 discoverDueStores(storage::Transaction &tx, std::optional<std::chrono::milliseconds> setting);
 

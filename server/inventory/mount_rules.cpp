@@ -34,4 +34,15 @@ void judgeMounts(api::Store &store, QStringList agentMounts)
     }
 }
 
+QString mountErrorsText(const QJsonObject &errors)
+{
+    QStringList sentences;
+    for (auto error = errors.begin(); error != errors.end(); ++error) {
+        const QString text = u"Discovery of mount %1 failed: %2"_s.arg(core::quoted(error.key()),
+                                                                       error.value().toString());
+        sentences.append(text.endsWith(u'.') ? text : QString(text + u'.'));
+    }
+    return sentences.join(u' ');
+}
+
 } // namespace sb::domain

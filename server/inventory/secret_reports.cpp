@@ -176,8 +176,6 @@ std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::Finished
             std::ranges::move(storage::secret_states::markUnlisted(tx, finished),
                               std::back_inserter(gone));
     }
-    storage::stores::noteDiscovery(tx, finished.store.id, true,
-                                   domain::notListedText(finished.notListed));
     return gone;
 }
 
@@ -237,6 +235,8 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
         finishDiscovery(
             tx, {.store = *store, .kvMount = mountOf(report), .notListed = report.notListed},
             domain::placesOfDiscovery(payload, report.listedOnly));
+        storage::stores::noteDiscovery(tx, store->id, true,
+                                       domain::notListedText(report.notListed));
     }
     return Audited<std::map<QString, QUuid>>(std::move(taken.ids), std::move(events));
 }
@@ -260,12 +260,23 @@ api::DiscoveryResult resultOf(const storage::Listing &listing, int missing)
             .text = sentences.join(u' ')};
 }
 
+/// The result of such a discovery must neither set nor clear a failure of the store itself.
+bool isForAdditionalMount(const api::Job &job, const api::JobPayload &payload,
+                          const api::Store &store)
+{
+    return job.isAutomatic &&
+           payload.providerConfig.value("kvMount"_L1).toString(store.defaultMount) !=
+               store.defaultMount;
+}
+
 AuditEvents endDiscovery(Transaction &tx, const api::Job &job, const JobReport &report)
 {
     const api::JobPayload payload = api::jobPayloadFrom(job.payload).value();
     if (!report.hasSucceeded) {
-        if (const auto storeId = storage::discovery_jobs::findStore(tx, job.id))
-            storage::stores::noteDiscovery(tx, *storeId, false,
+        const auto storeId = storage::discovery_jobs::findStore(tx, job.id);
+        const auto store = storeId ? storage::stores::lock(tx, *storeId) : std::nullopt;
+        if (store && !isForAdditionalMount(job, payload, *store))
+            storage::stores::noteDiscovery(tx, store->id, false,
                                            domain::failedDiscoveryNote(report.error));
         return {};
     }
@@ -279,6 +290,9 @@ AuditEvents endDiscovery(Transaction &tx, const api::Job &job, const JobReport &
                                        .notListed = listing->notListed,
                                        .startedAt = listing->startedAt},
                                       domain::placesOfDiscovery(payload, listing->listedOnly));
+    if (!isForAdditionalMount(job, payload, *store))
+        storage::stores::noteDiscovery(tx, store->id, true,
+                                       domain::notListedText(listing->notListed));
     storage::discovery_jobs::setResult(tx, job.id,
                                        resultOf(*listing, static_cast<int>(gone.size())));
     AuditEvents events = noticeOutsideChanges(tx, gone, job.id);

@@ -140,6 +140,9 @@ api::Store StoreAdmin::withNotes(const storage::StoreRow &row) const
     store.nameNote = domain::nameNoteOf(row.naming);
     store.lockText = domain::lockText(locks);
     store.lockNote = domain::lockNote(locks);
+    store.discoveryNote = QStringList{domain::mountErrorsText(row.mountErrors), row.discoveryNote}
+                              .join(u' ')
+                              .trimmed();
     if (store.autoDiscover && store.agentCount > 0 && !row.canBeDiscovered)
         store.discoveryNote =
             u"Its agents cannot list a store without a name. Upgrade them, or name the store."_s;

@@ -19,7 +19,8 @@ void giveWay(Transaction &tx, const QUuid &idle, const QUuid &served)
     // A store has one automatic discovery at a time, and this one may wait for a former agent.
     static const QString endService = uR"(
         WITH links AS (UPDATE store_agents SET is_current = false WHERE store_id = :idle::uuid)
-        UPDATE sync_jobs SET discover_target = NULL WHERE discover_target = 'store:' || :idle::uuid AND status IN ('queued', 'claimed'))"_s;
+        UPDATE sync_jobs SET discover_target = NULL
+        WHERE job_type = 'discover' AND split_part(discover_target, '/', 1) = 'store:' || :idle::uuid AND status IN ('queued', 'claimed'))"_s;
 
     tx.execute(dropTwins, {{"idle", idle}, {"served", served}});
     tx.execute(endService, {{"idle", idle}});
@@ -34,14 +35,15 @@ void takeOverService(Transaction &tx, const QUuid &from, const QUuid &into)
             discover_interval_seconds = o.discover_interval_seconds, last_discovery_at = o.last_discovery_at,
             discovery_note = o.discovery_note, is_forgotten = o.is_forgotten
         FROM stores o WHERE o.id = ? AND s.id = ?)"_s;
-    static const QString moveSchedule =
-        u"UPDATE sync_jobs SET discover_target = 'store:' || ?::uuid WHERE discover_target = 'store:' || ?::uuid"_s;
+    static const QString moveSchedule = uR"(
+        UPDATE sync_jobs SET discover_target = replace(discover_target, 'store:' || :from::uuid, 'store:' || ?::uuid)
+        WHERE job_type = 'discover' AND split_part(discover_target, '/', 1) = 'store:' || :from::uuid)"_s;
     static const QString moveListings = uR"(
         UPDATE sync_jobs SET listing = listing || jsonb_build_object('store_id', ?::uuid)
         WHERE status = 'claimed' AND job_type = 'discover' AND (listing ->> 'store_id')::uuid = ?::uuid)"_s;
 
     tx.execute(copySettings, {from, into});
-    tx.execute(moveSchedule, {into, from});
+    tx.execute(moveSchedule, {{"from", from}, into});
     tx.execute(moveListings, {into, from});
 }
 

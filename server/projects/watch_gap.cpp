@@ -37,8 +37,9 @@ QString gapCauseText(const WatchGap &gap)
         "agents and the discovery of each store."_s;
     return gap.kvMount.isEmpty()
                ? cause
-               : QString(cause +
-                         u" Other mounts than the default need SB_DISCOVER_TARGETS_JSON."_s);
+               : QString(
+                     cause +
+                     u" Automatic discovery covers the default mount and any mount that a target names."_s);
 }
 
 QString unwatchedText(const UnwatchedEnvironments &unwatched)

@@ -404,6 +404,14 @@ void TestInit::doctorMissesAgents()
     QVERIFY2(!stored.contains("have waited"), stored.constData());
     runSql(database, "UPDATE sync_jobs SET is_automatic = false");
     QVERIFY(runServer({u"doctor"_s}, settings).out.contains("1 jobs have waited"));
+    runSql(database, R"(
+        UPDATE stores SET default_mount = 'kv';
+        INSERT INTO projects (name) VALUES ('net');
+        INSERT INTO environments (project_id, name) SELECT id, 'live' FROM projects;
+        INSERT INTO environment_targets (environment_id, provider_type, kv_mount, secret_ref_prefix)
+        SELECT id, 'vault', 'infra', '' FROM environments;
+        UPDATE sync_jobs SET status = 'failed', error = 'Denied', discover_target = (SELECT 'store:' || id || '/infra' FROM stores))");
+    QVERIFY(runServer({u"doctor"_s}, settings).out.contains("mount “infra” failed: Denied."));
     runSql(database, "DELETE FROM sync_jobs");
 
     runSql(database, R"(

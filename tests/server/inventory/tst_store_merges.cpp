@@ -157,6 +157,27 @@ private Q_SLOTS:
         QCOMPARE(split.schedule(), 0);
     }
 
+    void anAdditionalMountKeepsItsSchedule()
+    {
+        SplitStore split;
+        split.watchShop({});
+        split.sql("UPDATE environment_targets SET kv_mount = 'infra'");
+        QCOMPARE(split.schedule(), 2);
+        split.former->complete(split.former->claim(u"discover"_s));
+        split.current->complete(split.current->claim(u"discover"_s));
+        QCOMPARE(split.schedule(), 2);
+        const QJsonObject job = split.current->claim(u"discover"_s);
+        split.revokeFormer();
+        split.merge();
+
+        QCOMPARE(
+            split.value(
+                "SELECT string_agg(id::text, ' ') FROM sync_jobs WHERE discover_target = 'store:" +
+                split.olderId.toUtf8() + "/infra'"),
+            job[u"id"].toString());
+        QCOMPARE(split.schedule(), 0);
+    }
+
     void noJobIsScheduledForTheStoreThatIsGone()
     {
         SplitStore split;

@@ -1,4 +1,6 @@
 // Stores, their default mounts and their discoveries.
+#include "server/inventory/automatic_discovery.h"
+#include "server/platform/database/database.h"
 #include "tests/support/broker/secret_fixture.h"
 
 #include <QTest>
@@ -34,6 +36,47 @@ void withQuickDiscoveries(config::ServerConfig &config)
     config.sweeps.discover = std::chrono::milliseconds(200);
 }
 
+/// A Vault with the default mount `secret`, and a watched folder in the mount `infra`.
+struct TwoMounts : SecretFixture
+{
+    TwoMounts()
+    {
+        watchShop({{u"outside_changes"_s, true}});
+        sql("UPDATE environment_targets SET kv_mount = 'infra', cluster_name = 'eu'");
+    }
+
+    /// Runs the scheduler and claims the next job. Returns its mount, or "none" without a job.
+    QString claimNext()
+    {
+        storage::Transaction tx(scheduler.connection(), storage::Access::ReadWrite);
+        (void)services::discoverDueStores(tx, std::nullopt);
+        tx.commit();
+        const QJsonValue claimed = agent.claim();
+        if (claimed[u"id"].isUndefined())
+            return u"none"_s;
+        job = claimed.toObject();
+        return claimed[u"payload"][u"target_provider_config"][u"kvMount"].toString();
+    }
+
+    void succeed(int version = 1)
+    {
+        agent.list(
+            job, {{u"shop/db"_s, version}},
+            {{u"provider_config"_s, QJsonValue(job)[u"payload"][u"target_provider_config"]}});
+        agent.complete(job);
+    }
+
+    void skipInterval()
+    {
+        sql("UPDATE sync_jobs SET created_at = created_at - interval '1 hour' WHERE finished_at IS "
+            "NOT NULL");
+    }
+
+    storage::Database scheduler{{.url = db.url}};
+    PlayedAgent agent{*this, servedVault(u"eu"_s, u"secret"_s)};
+    QJsonObject job;
+};
+
 } // namespace
 
 class TestStoreRoutes : public QObject
@@ -54,6 +97,8 @@ private Q_SLOTS:
     void onlyAFinishedDiscoveryMakesSecretsMissing();
     void whatAnAgentMayNotListIsANote();
     void anAgentListsOneStoreAtATime();
+    void mountsNamedByTargetsAreDiscovered();
+    void mountsFailIndependently();
     void filesThatOlderAgentsSkipAreNotMissing();
 };
 
@@ -363,6 +408,78 @@ void TestStoreRoutes::anAgentListsOneStoreAtATime()
     QCOMPARE(fixture.count("sync_jobs"), 2);
     agent.complete(first);
     QTRY_COMPARE(fixture.value("SELECT count(DISTINCT scope_cluster) FROM sync_jobs"), u"3"_s);
+}
+
+void TestStoreRoutes::mountsNamedByTargetsAreDiscovered()
+{
+    TwoMounts vault;
+    for (const int version : {1, 2}) {
+        QCOMPARE(vault.claimNext(), u"secret"_s);
+        QCOMPARE(vault.claimNext(), u"none"_s);
+        vault.succeed();
+        QCOMPARE(vault.claimNext(), u"infra"_s);
+        vault.succeed(version);
+        QCOMPARE(vault.claimNext(), u"none"_s);
+        vault.skipInterval();
+    }
+    QCOMPARE(vault.count("audit_events WHERE action = 'secret.changed_outside'"), 1);
+    QCOMPARE(vault.count("secrets WHERE status = 'present'"), 2);
+    QCOMPARE(vault.count("watch_gaps"), 0);
+
+    vault.sql("UPDATE stores SET auto_discover = false");
+    QCOMPARE(vault.claimNext(), u"none"_s);
+    vault.sql("UPDATE stores SET auto_discover = true");
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.succeed();
+
+    vault.sql("UPDATE environment_targets SET cluster_name = 'us'");
+    QCOMPARE(vault.claimNext(), u"none"_s);
+    vault.sql("UPDATE environment_targets SET cluster_name = NULL, kv_mount = 'secret'");
+    QCOMPARE(vault.claimNext(), u"none"_s);
+    vault.sql("UPDATE environment_targets SET kv_mount = 'teams/net'");
+    QCOMPARE(vault.claimNext(), u"teams/net"_s);
+    // The default mount is due again, but the agent is busy.
+    vault.skipInterval();
+    QCOMPARE(vault.claimNext(), u"none"_s);
+}
+
+void TestStoreRoutes::mountsFailIndependently()
+{
+    TwoMounts vault;
+    const auto state = [&] {
+        const QJsonObject store = firstStore(vault);
+        return u"%1: %2"_s.arg(store[u"health"].toString(), store[u"discovery_note"].toString());
+    };
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.succeed();
+    QCOMPARE(vault.claimNext(), u"infra"_s);
+    vault.agent.fail(vault.job, u"Permission denied"_s);
+    QCOMPARE(state(), u"working: Discovery of mount “infra” failed: Permission denied."_s);
+    QCOMPARE(vault.claimNext(), u"none"_s);
+
+    vault.skipInterval();
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.agent.fail(vault.job, u"No such mount."_s);
+    QCOMPARE(vault.claimNext(), u"infra"_s);
+    vault.succeed();
+    QCOMPARE(state(), u"failing: The last discovery has failed: No such mount."_s);
+
+    // A mount that keeps being retried doesn't hold up the default mount.
+    vault.skipInterval();
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.succeed();
+    QCOMPARE(vault.claimNext(), u"infra"_s);
+    QCOMPARE(vault.agent.call(vault.job, u"release"_s, {{u"store_trouble"_s, u"Too many calls."_s}})
+                 .status,
+             204);
+    vault.sql(
+        "UPDATE sync_jobs SET not_before = now() + interval '1 hour' WHERE status = 'queued'");
+    vault.skipInterval();
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.succeed();
+    vault.sql("UPDATE sync_jobs SET created_at = created_at - interval '30 minutes'");
+    QCOMPARE(vault.claimNext(), u"none"_s);
+    QCOMPARE(state(), u"working: Discovery of mount “infra” failed: Too many calls."_s);
 }
 
 void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()
