@@ -34,6 +34,7 @@ QString labelOfMember(const QString &member)
         {u"because"_s, u"Reason"_s},
         {u"cause"_s, u"Reason"_s},
         {u"cluster_name"_s, u"Store"_s},
+        {u"effective_ref"_s, u"Path"_s},
         {u"email"_s, u"E-mail"_s},
         {u"email_length"_s, u"Length of the e-mail address"_s},
         {u"external_id"_s, u"External ID"_s},
@@ -207,7 +208,8 @@ void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList t
     told += {u"approves"_s,        u"became_approved"_s, u"change"_s,       u"comment_id"_s,
              u"deletes_secret"_s,  u"effect"_s,          u"email_length"_s, u"job_id"_s,
              u"job_status"_s,      u"job_type"_s,        u"request_type"_s, u"required"_s,
-             u"restores_secret"_s, u"session_id"_s,      u"target"_s,       u"token_id"_s};
+             u"restores_secret"_s, u"session_id"_s,      u"store_id"_s,     u"target"_s,
+             u"token_id"_s};
     for (const QString &option : {u"anyway"_s, u"fail_if_weaker"_s, u"weaken"_s}) {
         if (!data.value(option).toBool())
             told.append(option);

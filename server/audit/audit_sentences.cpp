@@ -267,12 +267,13 @@ private:
     {
         const QString own =
             m_data.value("target_secret_ref"_L1).toString(m_data.value("secret_ref"_L1).toString());
-        return m_object.name.isEmpty() ? own : m_object.name;
+        return m_object.name.isEmpty() ? m_data.value("effective_ref"_L1).toString(own)
+                                       : m_object.name;
     }
 
     void addSecret()
     {
-        told += {u"target_secret_ref"_s, u"secret_ref"_s};
+        told += {u"effective_ref"_s, u"target_secret_ref"_s, u"secret_ref"_s};
         if (secretName().isEmpty())
             text += u"a secret"_s;
         else if (m_object.kind == "secret"_L1)

@@ -50,11 +50,11 @@ AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds)
             .correlationId = wrap.requestId};
 }
 
-AuditEvent approvedWithoutVotes(const QUuid &requestId)
+AuditEvent approvedWithoutVotes(const api::AccessRequest &request)
 {
-    AuditEvent approved =
-        requestEvent(u"request.approve"_s, requestId,
-                     {{u"approves"_s, 0}, {u"required"_s, 0}, {u"became_approved"_s, true}});
+    const QJsonObject votes{{u"approves"_s, 0}, {u"required"_s, 0}, {u"became_approved"_s, true}};
+    AuditEvent approved = requestEvent(u"request.approve"_s, request.id,
+                                       withSecretLocation(withDeleteFlag(votes, request), request));
     approved.actor = u"system"_s;
     return approved;
 }

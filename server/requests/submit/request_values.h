@@ -6,6 +6,7 @@
 #include "server/platform/database/transaction.h"
 #include "server/platform/transactions/audit_log.h"
 #include "server/requests/values/secret_wrap.h"
+#include "shared/api/access_request.h"
 
 namespace sb::services {
 
@@ -24,6 +25,6 @@ inline constexpr int secondsUntilRoom = 60;
 [[nodiscard]] AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds);
 
 /// For a request whose workflow needs no approver.
-[[nodiscard]] AuditEvent approvedWithoutVotes(const QUuid &requestId);
+[[nodiscard]] AuditEvent approvedWithoutVotes(const api::AccessRequest &request);
 
 } // namespace sb::services

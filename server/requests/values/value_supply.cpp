@@ -215,7 +215,7 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
     if (!domain::approvesItself(request.snapshot))
         storage::open_asks::tellApprovers(tx, request.id);
     else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request))
-        events.insert(events.end(), {approvedWithoutVotes(request.id), *enqueued});
+        events.insert(events.end(), {approvedWithoutVotes(request), *enqueued});
     return events;
 }
 

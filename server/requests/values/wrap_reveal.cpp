@@ -41,8 +41,7 @@ struct WrapReveal::Revealable
 {
     SecretWrap wrap = {};
     domain::RevealKind kind = domain::RevealKind::First;
-    bool hasAccess = false;
-    bool isSealed = false;
+    domain::AccessRequest request = {};
 };
 
 Result<domain::AccessRequest> WrapReveal::visibleRequest(Transaction &tx,
@@ -96,10 +95,7 @@ Result<WrapReveal::Revealable> WrapReveal::revealable(Transaction &tx,
         if (const auto fresh = domain::checkFreshLogin(call, request->snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
-        return Revealable{.wrap = std::move(*wrap),
-                          .kind = *allowed,
-                          .hasAccess = request->accessSeconds.has_value(),
-                          .isSealed = request->isSigned()};
+        return Revealable{.wrap = std::move(*wrap), .kind = *allowed, .request = *request};
     }
     // Attempts on spent values and on values of other users are audited. Missing values and values
     // that are not ready are not.
@@ -122,7 +118,7 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
         const auto found = revealable(tx, call, requestId, wrapId, mark, Lock::Row);
         if (!found)
             return failure(found);
-        if (found->isSealed && !isSealed)
+        if (found->request.isSigned() && !isSealed)
             return failure(domain::signatureRequired());
         const SecretWrap *wrap = &found->wrap;
         const bool isFirst = found->kind == domain::RevealKind::First;
@@ -139,9 +135,9 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
                                    .message = u"This value has expired and was deleted."_s},
                                   retrieve, wrapResource(wrapId), requestId);
 
-        QJsonObject told{{u"key_name"_s, wrap->keyName}};
+        QJsonObject told = withSecretLocation({{u"key_name"_s, wrap->keyName}}, found->request);
         // The database has started the access with the first reveal.
-        const auto end = found->hasAccess
+        const auto end = found->request.accessSeconds
                              ? storage::requests::find(tx, requestId).value().accessEndsAt
                              : std::nullopt;
         if (end)

@@ -4,7 +4,7 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/audit_action.h"
 #include "tests/architecture/source_tree.h"
-#include "tests/support/broker/played_agent.h"
+#include "tests/support/broker/secret_fixture.h"
 
 #include <QJsonDocument>
 #include <QRegularExpression>
@@ -287,6 +287,42 @@ private Q_SLOTS:
         ends(u"trail"_s, u"secret.changed_outside"_s, u"a secret was changed outside."_s);
         // The event itself has this path.
         ends(u"trail"_s, u"request.submit"_s, u"asked to change 1 key of app/db."_s);
+    }
+
+    void requestEventsIdentifyTheSecret()
+    {
+        test::SecretFixture fixture;
+        test::PlayedAgent vault(fixture, test::servedVault(u"eu"_s, u"kv"_s));
+        fixture.watchShop({});
+        fixture.sql(R"(UPDATE environments SET type = 'prod';
+                       INSERT INTO roles (name, permissions) VALUES ('trail', '["audit.read"]'))");
+        fixture.addUser(u"trail"_s, {u"trail"_s});
+        // The request names neither the store nor the mount.
+        const QJsonObject read = test::SecretFixture::readOf(
+            u"db"_s, {u"K"_s},
+            {{u"target_provider_config"_s, QJsonObject{{u"kvPrefix"_s, u"shop/prod"_s}}}});
+        const QString id = fixture.submitApproved(read);
+        const QJsonObject job = vault.claim(u"read"_s);
+        vault.sendValue(job, u"K"_s);
+        vault.complete(job);
+        const QString wrap = fixture.value("SELECT id FROM secret_wraps");
+        QCOMPARE(
+            fixture.get(u"/api/v1/requests/%1/wraps/%2"_s.arg(id, wrap), u"developer"_s).status,
+            200);
+        fixture.sql("UPDATE workflow_definitions SET min_approvers = 0");
+        fixture.submit(read);
+
+        QCOMPARE(
+            fixture.value(R"(
+            SELECT string_agg(concat_ws(':', action, metadata ->> 'target_secret_ref'), ' ' ORDER BY seq) FROM audit_events
+            WHERE metadata ->> 'store_id' = (SELECT id::text FROM stores)
+              AND metadata @> '{"target_provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv",
+                                "effective_ref": "shop/prod/db", "environment_type": "prod"}')"),
+            u"request.submit:db request.approve:db wrap.retrieve request.submit:db request.approve"_s);
+        const QJsonValue reveal = eventsOf(fixture, u"action=wrap.retrieve"_s, u"trail"_s).at(0);
+        QVERIFY(reveal[u"text"].toString().endsWith(u"saw K of shop/prod/db."));
+        QCOMPARE(test::eachOf(reveal[u"facts"], u"label"_s),
+                 (QStringList{u"Store"_s, u"Environment type"_s, u"KV mount"_s, u"Provider"_s}));
     }
 
     void theServerMakesTheIdOfACall()
