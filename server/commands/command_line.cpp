@@ -49,7 +49,9 @@ const std::vector<Syntax> &syntaxes()
                      {u"--listen"_s, &CommandLine::listen},
                      {u"--ready-file"_s, &CommandLine::readyFile}},
          .required = {u"--data-dir"_s}},
-        {.words = {u"serve"_s}, .command = Command::Serve},
+        {.words = {u"serve"_s},
+         .command = Command::Serve,
+         .options = {{u"--env-file"_s, &CommandLine::envFile}}},
         {.words = {u"migrate"_s},
          .command = Command::Migrate,
          .options = withServiceOptions({{u"--app-role"_s, &CommandLine::appRole}})},
@@ -151,6 +153,8 @@ Result<void> checkCombination(const Syntax &syntax, const CommandLine &line,
             return failure(ErrorCode::InvalidValue, u"The command %1 needs the option %2."_s.arg(
                                                         syntax.words.join(u' '), name));
     }
+    if (line.command == Command::Serve && seen.contains(u"--env-file"_s) && line.envFile.isEmpty())
+        return failure(ErrorCode::InvalidValue, u"The option --env-file needs a value."_s);
     const bool isTrial = seen.contains(u"--trial"_s);
     if (isTrial && (line.trialEmail.isEmpty() || line.trialEmail.startsWith("--"_L1) ||
                     seen.contains(u"--admin-email"_s)))
@@ -187,7 +191,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
     CommandLine line{.command = syntax->command};
     if (line.command == Command::Init)
         line.appRole = u"sb_app"_s;
-    else if (syntax->options.contains(u"--env-file"_s))
+    else if (line.command != Command::Serve && syntax->options.contains(u"--env-file"_s))
         line.envFile = packagedEnvFile;
     QStringList seen;
     for (qsizetype at = syntax->words.size(); at < arguments.size(); ++at) {
@@ -220,8 +224,9 @@ static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
       when it is ready. Ctrl+C stops it. If DATABASE_URL is set, it uses that database
       instead.
 
-  sb-server serve
+  sb-server serve [--env-file FILE]
       Runs the server. Environment variables configure it (docs/configuration.md).
+      With --env-file, the settings come from FILE instead. No file is read by default.
 
   sb-server migrate [--app-role ROLE] [--env-file FILE] [--service-user USER]
       Updates the database at DATABASE_URL to the schema of this version. If the

@@ -171,8 +171,19 @@ int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
     return tls ? exit_codes::done : exit_codes::failed;
 }
 
-int runServe()
+int runServe(const CommandLine &line)
 {
+    if (!line.envFile.isEmpty()) {
+        const auto ignored = loadSettingsFile(line.envFile);
+        if (!ignored) {
+            complain(ignored.error().message);
+            return exitCodeBeforeServing(core::failure(ignored));
+        }
+        if (!ignored->isEmpty())
+            complain(
+                u"warning: Ignoring %1 from the environment, because the settings come from %2."_s
+                    .arg(core::enumeration(*ignored), line.envFile));
+    }
     auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;

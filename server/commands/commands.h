@@ -51,7 +51,7 @@ void complain(const QString &text);
 /// Prints one line to standard output.
 void say(const QString &text);
 
-[[nodiscard]] int runServe();
+[[nodiscard]] int runServe(const CommandLine &line);
 [[nodiscard]] int runDev(const CommandLine &line);
 [[nodiscard]] int runMigrate(const CommandLine &line);
 [[nodiscard]] int runCheckConfig(const CommandLine &line);

@@ -361,11 +361,15 @@ void sayNext(const CommandLine &line)
         config.publicUrl.isEmpty()
             ? u"https://…, with a name of its certificate and the port of API_ADDR."_s
             : config.publicUrl;
+    // The packaged service only reads the default file.
+    const QString start =
+        file.isEmpty() ? u"systemctl enable --now sb-server"_s
+                       : u"sb-server serve%1 (as the service's user, not as root)"_s.arg(file);
     QStringList steps;
     if (!config.tls && !config.tlsTerminated)
         steps << u"Set API_ADDR, SB_TLS_CERT_FILE and SB_TLS_KEY_FILE in %1."_s.arg(line.envFile);
     steps
-        << u"sb-server doctor%1%2"_s.arg(file, user) << u"systemctl enable --now sb-server"_s
+        << u"sb-server doctor%1%2"_s.arg(file, user) << start
         << u"export SB_SERVER=%1\n     Set SB_CA_FILE, too, if the system does not trust the issuer."_s
                .arg(address)
         << u"sbctl login %1, sbctl passwd, and sbctl login %1 with the new password"_s.arg(

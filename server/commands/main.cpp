@@ -25,7 +25,7 @@ int run(const CommandLine &line)
     case Command::Dev:
         return runDev(line);
     case Command::Serve:
-        return runServe();
+        return runServe(line);
     case Command::Migrate:
         return runMigrate(line);
     case Command::CheckConfig:

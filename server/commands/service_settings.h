@@ -17,4 +17,9 @@ namespace sb::app {
 [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const CommandLine &line,
                                                                        const QString &needed);
 
+/// Replaces the settings in this environment with those of the file, without switching users.
+/// Returns the names of the settings that lost their value. Fails with Unavailable if the file
+/// can't be read, and with InvalidValue if it is malformed.
+[[nodiscard]] core::Result<QStringList> loadSettingsFile(const QString &path);
+
 } // namespace sb::app

@@ -1,5 +1,6 @@
 // `sb-server init` creates a working configuration from a PostgreSQL and a key service. `sb-server
 // doctor` finds later problems.
+#include "server/commands/command_line.h"
 #include "server/platform/database/conninfo.h"
 #include "server/platform/database/database.h"
 #include "tests/support/fakes/fake_vault.h"
@@ -37,6 +38,8 @@ private Q_SLOTS:
     void givenSettingsAreKept();
     void asksAtTheTerminal();
     void serverStarts();
+    void serveReadsNoFileByDefault();
+    void serveRejectsAnUnusableFile();
     void doctorFindsFaults_data();
     void doctorFindsFaults();
     void doctorLooksAtWhoReadsTheSettings();
@@ -120,7 +123,8 @@ void TestInit::firstRun()
     QFile file(m_envFile);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().startsWith("# Settings of sb-server\n#API_ADDR=:8080\n"));
-    for (const char *told : {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE", "Add an agent"})
+    for (const char *told : {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE",
+                             "sb-server serve --env-file", "Add an agent"})
         QVERIFY2(ended.out.contains(told), ended.out.constData());
     struct stat facts = {};
     QCOMPARE(::stat(QFile::encodeName(m_envFile).constData(), &facts), 0);
@@ -285,13 +289,35 @@ void TestInit::serverStarts()
          {"configuration", "database", "clock", "schema", "sweepers", "agents", "kms", "disk"})
         QVERIFY2(doctor.out.contains(check), doctor.out.constData());
     QProcess server;
-    server.setProcessEnvironment(environmentOf(settings));
-    server.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-    server.start(programPath(u"sb-server"_s), {u"serve"_s});
+    // Either of these would stop the server if the file didn't replace them.
+    server.setProcessEnvironment(environmentOf(
+        {{u"DATABASE_URL"_s, u"postgresql:///x?host=/nowhere"_s}, {u"SB_JOB_LEASE"_s, u"soon"_s}}));
+    server.start(programPath(u"sb-server"_s), {u"serve"_s, u"--env-file"_s, m_envFile});
     HttpCaller http(QUrl(u"http://"_s + settings.at(u"API_ADDR"_s)));
     QTRY_COMPARE(http.send({.path = u"/readyz"_s}).status, 200);
     server.terminate();
     QVERIFY(server.waitForFinished(deadlineMs));
+    const QByteArray errors = server.readAllStandardError();
+    QVERIFY2(errors.contains("Ignoring DATABASE_URL and SB_JOB_LEASE"), errors.constData());
+}
+
+void TestInit::serveReadsNoFileByDefault()
+{
+    QCOMPARE(app::commandLineFrom({u"serve"_s}).value().envFile, QString());
+}
+
+void TestInit::serveRejectsAnUnusableFile()
+{
+    const auto rejects = [](const QString &path, int exitCode, const char *message) {
+        const Ended ended = runServer({u"serve"_s, u"--env-file"_s, path}, {});
+        QVERIFY2(ended.error.contains(message), ended.error.constData());
+        QCOMPARE(ended.exitCode, exitCode);
+    };
+    rejects(u""_s, 2, "needs a value");
+    rejects(m_dir.filePath(u"missing.env"_s), 1, "missing.env: No such file");
+    for (const QByteArray &content :
+         {"export SB_ENV=dev\n"_ba, "\xef\xbb\xbfSB_ENV=dev\n"_ba, "\xff\xfeS\0=\0x\0"_ba})
+        rejects(writeFile(m_dir.path(), u"malformed.env"_s, content), 2, "invalid variable name");
 }
 
 void TestInit::doctorFindsFaults_data()
