@@ -73,7 +73,9 @@ spec:
               persistentVolumeClaim: {claimName: secret-broker-backups}
             - name: secrets
               secret:
-                # server.secretName of the chart. If the URL names a file, such as a CA, mount that too.
+                # server.secretName of the chart. If the URL names another file, mount that too.
                 secretName: broker
-                items: [{key: DATABASE_URL, path: DATABASE_URL}]
+                items: [{key: DATABASE_URL, path: DATABASE_URL}, {key: db-ca.crt, path: db-ca.crt}]
+                # The pod also starts if the Secret has no db-ca.crt.
+                optional: true
                 defaultMode: 0440

@@ -62,7 +62,9 @@ spec:
       persistentVolumeClaim: {claimName: secret-broker-backups}
     - name: secrets
       secret:
-        # migration.secretName and migration.secretKey of the chart. If the URL names a file, such as a CA, mount that too.
+        # migration.secretName and migration.secretKey of the chart. If the URL names another file, mount that too.
         secretName: broker-owner
-        items: [{key: DATABASE_URL, path: DATABASE_URL}]
+        items: [{key: DATABASE_URL, path: DATABASE_URL}, {key: db-ca.crt, path: db-ca.crt}]
+        # The pod also starts if the Secret has no db-ca.crt.
+        optional: true
         defaultMode: 0440

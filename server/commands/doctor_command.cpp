@@ -405,6 +405,11 @@ QString checkStorage(CheckReport &report, const config::ServerConfig &config)
     std::optional<storage::Database> database;
     QString files;
     if (!config.databaseUrl.isEmpty()) {
+        if (storage::hasUnverifiedRemoteHost(config.databaseUrl))
+            report.warn(
+                u"database TLS"_s,
+                u"The remote database's identity is not verified, so the connection could be "
+                "intercepted. Set sslmode=verify-full and sslrootcert=CA_FILE in DATABASE_URL."_s);
         try {
             database.emplace(storage::DatabaseOptions{.url = config.databaseUrl,
                                                       .applicationName = u"sb-server doctor"_s});

@@ -6,6 +6,7 @@
 #include <libpq-fe.h>
 #include <memory>
 
+#include <QHostAddress>
 #include <QStringList>
 
 namespace sb::storage {
@@ -49,6 +50,13 @@ QString quoted(QString value)
 {
     value.replace(u'\\', u"\\\\"_s).replace(u'\'', u"\\'"_s);
     return u'\'' + value + u'\'';
+}
+
+/// An empty host, or one that starts with `/` or `@`, is a Unix socket.
+bool isLocalDatabaseHost(const QString &host)
+{
+    return host.isEmpty() || host.startsWith(u'/') || host.startsWith(u'@') ||
+           host.toLower() == "localhost"_L1 || QHostAddress(host).isLoopback();
 }
 
 } // namespace
@@ -161,6 +169,23 @@ QString conninfoValue(const QString &url, const QString &keyword)
         return option->envvar ? qEnvironmentVariable(option->envvar) : QString();
     }
     return {};
+}
+
+bool hasUnverifiedRemoteHost(const QString &url)
+{
+    const QString mode = conninfoValue(url, u"sslmode"_s);
+    // Since libpq 16, sslrootcert=system implies verify-full.
+    if (mode == "verify-full"_L1 ||
+        (PQlibVersion() >= 160000 && conninfoValue(url, u"sslrootcert"_s) == "system"_L1))
+        return false;
+    const QStringList hosts = conninfoValue(url, u"host"_s).split(u',');
+    const QStringList addresses = conninfoValue(url, u"hostaddr"_s).split(u',');
+    for (qsizetype at = 0; at < std::max(hosts.size(), addresses.size()); ++at) {
+        const QString address = addresses.value(at);
+        if (!isLocalDatabaseHost(address.isEmpty() ? hosts.value(at) : address))
+            return true;
+    }
+    return false;
 }
 
 QString conninfoWith(const QString &url,

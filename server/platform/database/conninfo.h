@@ -37,6 +37,10 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database);
 /// reads (PGHOST, …). Returns an empty string if neither sets it.
 [[nodiscard]] QString conninfoValue(const QString &url, const QString &keyword);
 
+/// Returns whether `url` may connect to another machine without verifying its certificate and host
+/// name. Settings in a libpq service file are not considered.
+[[nodiscard]] bool hasUnverifiedRemoteHost(const QString &url);
+
 /// Returns `url` in keyword form with some settings replaced. Throws StorageError for an invalid
 /// URL.
 [[nodiscard]] QString conninfoWith(const QString &url,

@@ -288,6 +288,7 @@ void TestInit::serverStarts()
     for (const char *check :
          {"configuration", "database", "clock", "schema", "sweepers", "agents", "kms", "disk"})
         QVERIFY2(doctor.out.contains(check), doctor.out.constData());
+    QVERIFY(!doctor.out.contains("database TLS"));
     QProcess server;
     // Either of these would stop the server if the file didn't replace them.
     server.setProcessEnvironment(environmentOf(
@@ -330,6 +331,9 @@ void TestInit::doctorFindsFaults_data()
     row("setting", {{u"SB_JOB_LEASE"_s, u"soon"_s}}, "SB_JOB_LEASE");
     row("refusal", {{u"SB_ALLOW_USER_ID_PARAM"_s, u"true"_s}}, "SB_ALLOW_USER_ID_PARAM");
     row("database", {{u"DATABASE_URL"_s, u"postgresql:///x?host=/nowhere"_s}}, "FAIL  database");
+    // libpq rejects the misspelled mode before it looks up the host, so nothing is contacted.
+    row("unverified database", {{u"DATABASE_URL"_s, u"host=db.invalid sslmode=verify_full"_s}},
+        "warn  database TLS");
     row("key service", {{u"SB_KMS_VAULT_TOKEN"_s, u"s.wrong"_s}}, "FAIL  kms");
     // This key service works, but it did not encrypt the stored keys.
     row("another key service", {{u"SB_KMS_VAULT_ADDR"_s, m_otherVault->url().toString()}},

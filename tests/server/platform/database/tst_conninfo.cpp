@@ -63,6 +63,27 @@ private Q_SLOTS:
         QCOMPARE(options.filter(option.section(u'=', 0, 0)), QStringList{option});
     }
 
+    void remoteHostsNeedVerification_data()
+    {
+        QTest::addColumn<bool>("isUnverified");
+        for (const char *url :
+             {"postgresql://db.example/app", "host=db.example sslmode=require",
+              "host=db.example sslmode=verify-ca", "postgresql://localhost,db.example/app",
+              "host=localhost hostaddr=192.0.2.1", "hostaddr=::1,192.0.2.1"})
+            QTest::newRow(url) << true;
+        for (const char *url :
+             {"postgresql://db.example/app?sslmode=verify-full", "postgresql:///app",
+              "host=/run/postgresql,@socket", "postgresql://LocalHost,127.0.0.1,[::1]/app",
+              "host=db.example hostaddr=127.0.0.1"})
+            QTest::newRow(url) << false;
+    }
+
+    void remoteHostsNeedVerification()
+    {
+        QTEST(storage::hasUnverifiedRemoteHost(QString::fromUtf8(QTest::currentDataTag())),
+              "isUnverified");
+    }
+
     void noPartOfAPasswordIsTold_data()
     {
         QTest::addColumn<QString>("url");
