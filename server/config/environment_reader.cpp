@@ -43,9 +43,16 @@ core::SecretBytes masterKey(SettingSource &settings, const QString &name)
     const core::SecretBytes text = settings.secret(name);
     if (text.isEmpty())
         return {};
-    auto key = core::bytesFromBase64(text.view());
+    const QByteArrayView encoded = QByteArrayView(text.view()).trimmed();
+    auto key = core::bytesFromBase64(std::string_view(encoded.begin(), encoded.end()));
     if (!key || key->size() != masterKeySize) {
-        settings.addProblem(name, u"must be base64 of exactly %1 bytes"_s.arg(masterKeySize));
+        const QString fileVariable = name + u"_FILE"_s;
+        if (settings.text(fileVariable))
+            settings.addProblem(
+                fileVariable,
+                u"must name a file with exactly %1 bytes encoded as base64"_s.arg(masterKeySize));
+        else
+            settings.addProblem(name, u"must be base64 of exactly %1 bytes"_s.arg(masterKeySize));
         return {};
     }
     return std::move(*key);

@@ -340,6 +340,24 @@ private Q_SLOTS:
         QVERIFY(reading.config.jwtSecret.view() == std::string(40, 's'));
     }
 
+    void whitespaceAroundAMasterKeyIsIgnored()
+    {
+        const QTemporaryDir dir;
+        const QByteArray key(32, 'k');
+        const QString path = writeFile(dir, "\n\t" + key.toBase64() + " \r\n");
+        const EnvironmentReading reading = readOne(u"SB_WRAP_MASTER_KEY_FILE"_s, path);
+        QCOMPARE(reading.problems, QStringList());
+        QCOMPARE(viewOf(reading.config.wrapMasterKey), key);
+    }
+
+    void anInvalidKeyFileNamesItsSetting()
+    {
+        const QTemporaryDir dir;
+        const QString name = u"SB_WRAP_MASTER_KEY_PREVIOUS_FILE"_s;
+        for (const char *content : {"c2hvcnQ=", " "})
+            QVERIFY(readOne(name, writeFile(dir, content)).problems.value(0).startsWith(name));
+    }
+
     /// Older versions take the mark for a part of the secret, and sign with it.
     void aByteOrderMarkIsNotPartOfASecret()
     {
