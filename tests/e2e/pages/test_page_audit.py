@@ -38,9 +38,14 @@ class Audit(DailyUse):
         self.sbctl("ben", "reject", waiting, "--reason", "Not today", "--yes")
         # This export waits for events that are held back.
         whole = [json.loads(line) for line in self.sbctl("ana", "audit", "export").splitlines()]
-        self.type(recipes_of("audit", "Export")[0].commands.splitlines()[1], "ana")
-        with open(f"{self.desk}/audit.ndjson", encoding="utf-8") as file:
-            self.assertEqual([json.loads(line) for line in file][:len(whole)], whole)
+        # The cursor survives log rotation, and a run without new events.
+        for _ in range(3):
+            self.type("cat audit.ndjson >> rotated.ndjson; : > audit.ndjson")
+            self.follow(recipes_of("audit", "Export")[1], "ana")
+        with open(f"{self.desk}/rotated.ndjson", encoding="utf-8") as file:
+            exported = [json.loads(line) for line in file]
+        self.assertEqual(exported[:len(whole)], whole)
+        self.assertEqual(len({event["id"] for event in exported}), len(exported))
         self.follow(recipes_of("audit", "Keep a copy")[0], "ana")
 
 
