@@ -76,7 +76,7 @@ QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &p
                 .arg(domain::someNamesText(accounts.withToken)));
     if (!accounts.unconfirmed.isEmpty())
         warnings.append(
-            u"These accounts get no roles from their former groups, because the identity provider has not confirmed the memberships: %1. A login that names the groups restores the roles. Otherwise push the groups again, or remove each person from them and add those who still belong."_s
+            u"These accounts get no roles from their former groups, because the identity provider has not confirmed the memberships: %1. A login that names the groups restores the roles. Otherwise push the groups again (“Restart provisioning” in Entra ID), or remove each person from them and add those who still belong."_s
                 .arg(domain::someNamesText(accounts.unconfirmed)));
     return warnings;
 }
