@@ -43,6 +43,9 @@ Result<SecretBytes> outputOfLoginProgram(const QString &program, const QStringLi
                                          const std::stop_token &stop)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    // gcloud copies its output, tokens included, to world-readable log files. Other login programs,
+    // such as GKE's kubectl plugin, run it indirectly.
+    environment.insert(u"CLOUDSDK_CORE_DISABLE_FILE_LOGGING"_s, u"true"_s);
     environment.insert(variables);
     QProcess process;
     process.setProcessEnvironment(environment);

@@ -47,6 +47,14 @@ private Q_SLOTS:
         }
     }
 
+    void gcloudFileLoggingIsDisabled()
+    {
+        const auto token =
+            logInAtGoogle(storesWith(u"printenv CLOUDSDK_CORE_DISABLE_FILE_LOGGING"_s).google, {});
+        QVERIFY(token.has_value());
+        QCOMPARE(token->text.view(), "true");
+    }
+
     void withoutATokenTheStoreWaits_data()
     {
         QTest::addColumn<QString>("command");
