@@ -229,10 +229,14 @@ Result<HttpResponse> VaultProvider::getData(VaultChannel &channel, const Entry &
 {
     const QString query = version ? u"?version=%1"_s.arg(*version) : QString();
     auto response = call(channel, {.path = entry.path + query}, stop);
-    if (response && response->status == 403)
-        return lacksCapability(u"read"_s, entry.mount + u"/data/"_s + entry.name,
-                               m_session.namespaceHint());
-    return found(std::move(response));
+    if (!response || response->status != 403)
+        return found(std::move(response));
+    // No policy would help if the mount is wrong. If the lookup itself fails, the denial stands.
+    if (const auto checked = checkMount(channel, entry.mount, stop);
+        !checked && checked.error().code == ErrorCode::InvalidValue)
+        return failure(checked);
+    return lacksCapability(u"read"_s, entry.mount + u"/data/"_s + entry.name,
+                           m_session.namespaceHint());
 }
 
 Result<void> VaultProvider::probe(const std::stop_token &stop)

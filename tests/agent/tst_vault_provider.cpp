@@ -117,6 +117,23 @@ private Q_SLOTS:
         QCOMPARE(provider.read(app, {}).error().message, read.error().message);
     }
 
+    void aDeniedReadReportsAMountThatIsNotKv()
+    {
+        Kv2Server vault;
+        vault.intercept([](const ScriptedRequest &request) -> std::optional<ScriptedResponse> {
+            if (request.target.endsWith("/mounts/database"))
+                return ScriptedResponse{
+                    .body = R"({"data":{"type":"database","path":"database/","options":null}})"};
+            if (request.target.startsWith("/v1/database/"))
+                return ScriptedResponse{.status = 403};
+            return std::nullopt;
+        });
+        VaultProvider provider(settingsFor(vault), m_random);
+        const auto read = provider.read(
+            {.secretRef = u"creds/shop"_s, .config = {{u"kvMount"_s, u"database"_s}}}, {});
+        QCOMPARE(read.error().message, u"The mount “database” is not a KV version 2 engine."_s);
+    }
+
     void whereTheMountsVersionIsHiddenTheAnswerTells()
     {
         Kv2Server vault;
@@ -256,6 +273,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().code, code);
         QVERIFY2(!read.error().message.contains("canary"_L1), qPrintable(read.error().message));
         QVERIFY(!read.error().message.contains("hvs."_L1));
+        QCOMPARE(read.error().message.contains("active node"_L1), answer.status == 307);
     }
 
     /// The denial affects this job only, because other secrets are accessible.

@@ -46,6 +46,9 @@ QString wordsFor(Refusal refusal, int status)
     case Refusal::Denied:
         return u"The policy in Vault does not allow this (403)."_s;
     case Refusal::Away:
+        if (status == 307)
+            return u"This Vault node is a standby (307). If this persists, use the active node's address."_s;
+        break;
     case Refusal::Final:
         break;
     }
