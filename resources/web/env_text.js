@@ -43,17 +43,25 @@ function valueAt(text) {
 
 /**
  * @param {string} text
- * @returns {{keys: DraftKey[], unread: number[]}} `unread` has the numbers of the lines without a key.
+ * @returns {{keys: DraftKey[], unread: number[], wrapped: number[]}} `unread` has the numbers of the lines without a key.
+ *   `wrapped` has those among them that look like the end of a base64 value.
  */
 export function readEnv(text) {
   /** @type {Map<string, DraftKey>} The last line of a key counts. */
   const keys = new Map();
   const unread = [];
+  const wrapped = [];
+  let previous = '';
   let rest = text.replace(/^\ufeff/, '');
   for (let number = 1; rest;) {
     let length = rest.split('\n', 1)[0].length;
     const start = entry.exec(rest);
-    if (start) {
+    // openssl wraps base64 at 64 characters, and base64(1) at 76.
+    const followsBase64 = /^[A-Za-z\d+/]{64}$/.test(previous.trimEnd().slice(-64));
+    if (start && followsBase64 && plainValue(rest.slice(start[0].length, length), '').value === '=') {
+      unread.push(number);
+      wrapped.push(number);
+    } else if (start) {
       const read = valueAt(rest.slice(start[0].length));
       const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value refers to another one with ${…}.' : read.fault;
       keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Type the value.`} : {key: start[1], value: read.value});
@@ -61,10 +69,11 @@ export function readEnv(text) {
     } else if (!/^\s*(#|$)/.test(rest.slice(0, length))) {
       unread.push(number);
     }
-    number += rest.slice(0, length).split('\n').length;
+    previous = rest.slice(0, length);
+    number += previous.split('\n').length;
     rest = rest.slice(length + 1);
   }
-  return {keys: [...keys.values()], unread};
+  return {keys: [...keys.values()], unread, wrapped};
 }
 
 /**

@@ -144,9 +144,13 @@ export function keyRows(first, changed) {
     }, (message) => say(fault, message));
     const fields = [h('div', {}, field('Lines', text, 'KEY=value, one in each line. They replace keys with the same name.'), load), fault];
     return ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
-      const {keys, unread} = readEnv(text.value);
+      const {keys, unread, wrapped} = readEnv(text.value);
       if (keys.length === 0 || unread.length > 0) {
         text.classList.remove('masked');
+        if (wrapped.length > 0) {
+          throw new Slip(text, `Line ${wrapped[0]} looks like the end of a wrapped base64 value. ` +
+            'Join it to the previous line, or quote the value if it really is “=”.');
+        }
         throw new Slip(text, `Line ${unread[0] ?? 1} is not in the form KEY=value. Correct or remove it.`);
       }
       if (keys.length > maxKeys) throw new Slip(text, `These are ${keys.length} keys. A request has at most ${maxKeys}.`);

@@ -12,7 +12,8 @@ export function hiddenText(rows = 1) {
 /** @param {string} value What the dots do not show. */
 function hintFor(value) {
   const lines = value.split('\n').length;
-  return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.'].filter(Boolean).join(' ');
+  return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.',
+    /(?![\t\n\r])[\p{Cc}\p{Cf}]/u.test(value) && 'Contains invisible characters.'].filter(Boolean).join(' ');
 }
 
 /** @param {{value?: string, fault?: string, rows?: number, maxKiB?: number, mayBeEmpty?: boolean}} first */

@@ -29,6 +29,16 @@ std::string_view trimmed(std::string_view text)
     return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
+/// openssl wraps base64 at 64 characters, and base64(1) at 76.
+bool endsWithFullBase64Line(std::string_view line)
+{
+    constexpr std::size_t width = 64;
+    constexpr std::string_view alphabet =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    return line.size() >= width &&
+           line.find_first_not_of(alphabet, line.size() - width) == std::string_view::npos;
+}
+
 /// Removes the `export` prefix. In `export=value`, `export` is the key.
 std::string_view withoutExport(std::string_view line)
 {
@@ -121,7 +131,7 @@ private:
         const std::string_view value = trimmed(rest);
         if (value.starts_with('"') || value.starts_with('\''))
             return readQuoted(key, static_cast<std::size_t>(value.data() - m_text.data()));
-        readPlain(key, rest);
+        readPlain(key, rest, m_text.substr(0, begin == 0 ? 0 : begin - 1));
     }
 
     /// Node's dotenv also accepts a quoted value that starts on a later line.
@@ -132,7 +142,8 @@ private:
                std::string_view("'\"`").find(m_text[next]) != std::string_view::npos;
     }
 
-    void readPlain(const QString &key, std::string_view rest)
+    /// `above` is the text up to the end of the previous line.
+    void readPlain(const QString &key, std::string_view rest, std::string_view above)
     {
         const auto hash = rest.find('#');
         if (hash == 0 || (hash != std::string_view::npos &&
@@ -141,6 +152,11 @@ private:
                           u"The # may start a comment or belong to the value. Put the value in "
                           "quotes."_s);
         const std::string_view value = trimmed(rest.substr(0, hash));
+        // The key would be part of a secret, so it must not be listed among the refused keys.
+        if (value == "=" &&
+            endsWithFullBase64Line(above.substr(0, above.find_last_not_of(blanks) + 1)))
+            return complain(
+                u"This looks like the end of a wrapped base64 value. Join it to the previous line, or quote the value if it really is “=”."_s);
         if (value.starts_with('`'))
             return refuse(key, u"Programs read backquotes differently. Use other quotes."_s);
         if (value.empty() && hash == std::string_view::npos && isQuoteNext())

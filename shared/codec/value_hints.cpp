@@ -40,6 +40,24 @@ bool isPlaceholder(std::string_view text)
             }));
 }
 
+/// Looks for Unicode control and format characters other than tabs and line breaks.
+bool hasInvisibleCharacters(std::string_view utf8)
+{
+    QString text = textFromUtf8(utf8);
+    bool found = false;
+    for (qsizetype at = 0; at < text.size() && !found; ++at) {
+        char32_t code = text.at(at).unicode();
+        if (QChar::isHighSurrogate(code) && at + 1 < text.size())
+            code = QChar::surrogateToUcs4(text.at(at), text.at(at + 1));
+        const QChar::Category category = QChar::category(code);
+        found =
+            category == QChar::Other_Format ||
+            (category == QChar::Other_Control && code != U'\t' && code != U'\n' && code != U'\r');
+    }
+    core::wipe(text);
+    return found;
+}
+
 } // namespace
 
 bool isPlainText(std::string_view bytes)
@@ -79,8 +97,11 @@ QStringList valueHints(const core::SecretBytes &value)
     if (text.back() == '\n' &&
         text.find_first_not_of("\r\n", text.find('\n')) == std::string_view::npos)
         hints.append(tr("ends with a line break"));
-    if (hasBlankEdge(text.starts_with(mark) ? text.substr(mark.size()) : text))
+    const std::string_view withoutMark = text.starts_with(mark) ? text.substr(mark.size()) : text;
+    if (hasBlankEdge(withoutMark))
         hints.append(tr("begins or ends with a space"));
+    if (hasInvisibleCharacters(withoutMark))
+        hints.append(tr("contains invisible characters"));
     if (text.size() > 1 && (text.front() == '"' || text.front() == '\'') &&
         text.back() == text.front())
         hints.append(tr("has quotes around it"));

@@ -532,6 +532,9 @@ void readEnvFiles(Visitor &person, const QString &url)
         {u"A=\"x\nB=y\"\nnonsense\nC="_s, u"A=x\nB=y,C=,?3"_s},
         {u"A=1\nA=2\nB=1\nB=x#y"_s, u"A=2,B!"_s},
         {u"A=\"x\\\"y\"\nB='x' y\nC=`x`\nD=x\u00a0\nE=${A}\nF=\"open"_s, u"A!,B!,C!,D!,E!,F!"_s},
+        {u"A=%1 \nOQ==\nB==\nA=1"_s.arg(QString(64, u'/')), u"A=1,B==,?2"_s},
+        {u"A=%1\nB==\nA=%1x\nC='='\nA=%1x\n\nD==\nA=1"_s.arg(QString(63, u'x')),
+         u"A=1,B==,C==,D=="_s},
         {u"A=\n'x'"_s, u"A!,?2"_s}};
     for (const auto &[text, expected] : rows) {
         const QJsonValue read = person.browser.evaluate(uR"(

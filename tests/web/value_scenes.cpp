@@ -145,15 +145,23 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.press(u"Create request"_s);
     person.see(u"must be UTF-8 text"_s);
     QVERIFY(sentBytes(person, u"key_values_b64?.CERT"_s) == keystoreOf(1024 * 1024));
+    loadFile(person, folder, u"token"_s, u"secret\u200b"_s.toUtf8());
+    person.see(u"Contains invisible characters."_s);
+    loadFile(person, folder, u"table"_s, "a\tb\r\nc");
+    person.see(u"2 lines. Typing replaces it."_s);
     loadFile(person, folder, u"shop.pem"_s, certificate);
     person.see(u"Starts or ends with a space or a line break."_s);
 
     person.press(u"Paste .env…"_s);
     loadFile(person, folder, u"old.env"_s, "A=gr\xfcn");
     person.see(u"“old.env” is not UTF-8 text."_s);
+    loadFile(person, folder, u"wrapped.env"_s, "A=" + QByteArray(64, 'x') + "\nOQ==");
+    person.expect(u"front.querySelector('textarea').value"_s);
+    person.press(u"Add keys"_s);
+    person.see(u"Line 2 looks like the end of a wrapped base64 value."_s);
     // As PowerShell writes it.
     loadFile(person, folder, u"shop.env"_s, "\xff\xfe\x41\0=\0\xfc\0\r\0\n\0"_ba);
-    person.expect(u"front.querySelector('textarea').value"_s);
+    person.expect(u"front.querySelector('textarea').value.includes('ü')"_s);
     person.look(u"env-file"_s);
     person.press(u"Add keys"_s);
     person.press(u"Add key"_s);

@@ -78,6 +78,11 @@ private Q_SLOTS:
         row("the last one counts", "A=1\nA=2", u"A=2"_s);
         row("and not the one before it", "A=1\nB=2\nA=`3`", u"B=2"_s, 1);
         row("an equals sign within", "A=b=c==", u"A=b=c=="_s);
+        row("only an equals sign", "SEPARATOR==", u"SEPARATOR=="_s);
+        const QByteArray almostFull = "A=" + QByteArray(63, 'x');
+        row("= after 63 characters", almostFull + "\nB==\nA=1", u"A=1|B=="_s);
+        row("= after a blank line", almostFull + "x\n\nB==\nA=1", u"A=1|B=="_s);
+        row("quoted = after base64", almostFull + "x\nB='='\nA=1", u"A=1|B=="_s);
         row("no equals sign", "hello\nA=1", u"A=1"_s, 1);
         row("no key", "=x\na b=y", {}, 2);
         row("quotes never closed", "A=\"x\nB=1", u"B=1"_s, 1);
@@ -99,6 +104,18 @@ private Q_SLOTS:
         const EnvText read = envTextFrom({text.constData(), static_cast<std::size_t>(text.size())});
         QCOMPARE(shown(read), values);
         QCOMPARE(read.problems.size(), problems);
+    }
+
+    void wrappedBase64DoesNotBecomeAKey()
+    {
+        const QByteArray text = "A=" + "a+/9"_ba.repeated(16) + " \ncanary==\n";
+        for (const auto &[form, bytes] : test::savedForms(text)) {
+            const EnvText read = envTextFrom(bytes.toStdString());
+            QVERIFY2(read.problems.size() == 1, form.constData());
+            QVERIFY(read.problems[0].startsWith("Line 2: This looks like the end of a wrapped"_L1));
+            QVERIFY(!read.problems[0].contains("canary"_L1) && !shown(read).contains("canary"_L1));
+            QVERIFY(read.refused.empty());
+        }
     }
 
     void problemsNameTheLineWhereTheyBegin()

@@ -27,6 +27,11 @@ private Q_SLOTS:
         QTest::newRow("blank") << " x"_ba << QStringList{u"begins or ends with a space"_s};
         QTest::newRow("from a web page")
             << "x\xc2\xa0"_ba << QStringList{u"begins or ends with a space"_s};
+        const QStringList invisible{u"contains invisible characters"_s};
+        QTest::newRow("zero-width space") << u"secret\u200b"_s.toUtf8() << invisible;
+        QTest::newRow("bracketed paste") << "\x1b[200~secret\x1b[201~"_ba << invisible;
+        QTest::newRow("tag character") << u"a\U000e0041b"_s.toUtf8() << invisible;
+        QTest::newRow("tab and emoji") << u"a\t\U0001f511"_s.toUtf8() << QStringList();
         QTest::newRow("quotes") << "\"x\""_ba << QStringList{u"has quotes around it"_s};
         QTest::newRow("placeholder") << "ChangeMe"_ba << QStringList{u"looks like a placeholder"_s};
         QTest::newRow("brackets") << "<token>"_ba << QStringList{u"looks like a placeholder"_s};
