@@ -33,6 +33,8 @@ class Promises:
     """A store has `arguments` for the script, a `credential`, one secret, and patterns for the calls that read or write a value."""
 
     calls_of_a_write = 1
+    # Variables that must reach the agent.
+    inherited = {}
 
     def setUp(self):
         self.directory = tempfile.mkdtemp(prefix="try-")
@@ -106,6 +108,7 @@ class Promises:
         self.assertNotRegex(commands.read_text(encoding="utf-8"), "token|credentials|flatten")
 
     def test_one_approval_makes_one_write(self):
+        self.shell |= self.inherited
         trial = self.start()
         trial.says(QUESTION)
         trial.type("y\n")
@@ -122,6 +125,8 @@ class Promises:
         ours = [environment for command, environment in running.values() if re.search("sb-(server|agent)", command)]
         self.assertEqual(len(ours), 2)
         self.assertNotIn("/foreign", "".join(ours))
+        for name, value in self.inherited.items():
+            self.assertIn(f"{name}={value}", "".join(ours).split("\0"))
         self.assertEqual([command for command, _ in running.values() if self.credential in command], [])
         self.assertEqual(self.calls(self.reads) + self.calls(self.writes), [])
 
@@ -193,6 +198,11 @@ class InFakeVault(VaultPromises, unittest.TestCase):
                 os.symlink(shutil.which(name), f"{self.directory}/bin/{name}")
         self.shell["PATH"] = f"{self.directory}/bin"
         self.ends_with("“vault”, which is not on your PATH")
+
+    def test_the_agent_ca_setting_is_the_fallback(self):
+        for name in ("SB_VAULT_CA_FILE", "VAULT_CACERT"):
+            self.shell[name] = f"{name}.pem"
+            self.assertIn(f"CA {name}.pem", self.start().says("Store .*\n")[0])
 
     def test_a_busy_port_is_named(self):
         with socket.create_server(("127.0.0.1", 0)) as other:
@@ -309,6 +319,7 @@ class InAws(Promises, unittest.TestCase):
     arguments = ("aws",)
     reads, writes = "GetSecretValue", r"\.(Create|Put|Delete)"
     credential = "the-secret-access-key"
+    export = "configure export-credentials --format process"
 
     def prepare(self):
         self.aws = Aws(f"{BUILD}/tests", self.directory)
@@ -324,6 +335,56 @@ class InAws(Promises, unittest.TestCase):
 
     def stored(self, secret, _):
         return self.aws.value(secret)
+
+    def log_in_temporarily(self, account="111122223333", condition="true", answers=None):
+        """The keys have always expired, so the agent renews them for every call. The fake store still accepts them."""
+        keys = json.dumps({"Version": 1, "AccessKeyId": "ASIAEXAMPLE", "SecretAccessKey": self.credential, "Expiration": "2020-01-01T00:00:00+00:00"})
+        self.shell["AWS_PROFILE"] = "shop"
+        has_settings = f"[ $AWS_PROFILE,$HOME,$AWS_EC2_METADATA_DISABLED = shop,{self.shell['HOME']},true ]"
+        self.imitate("aws", {"configure get region": "echo eu-central-1", "sts get-caller-identity *": f"echo {account}", **(answers or {}),
+                             self.export: f"{has_settings} && {condition} && echo '{keys}'"})
+
+    def test_temporary_keys_are_renewed_for_the_same_account_only(self):
+        self.log_in_temporarily()
+        trial = self.start("--yes", "aws")
+        trial.await_request()
+        self.log_in_temporarily(account="444455556666")
+        trial.sbctl("ben", "approve", trial.request)
+        trial.says("Written|Log in to account 111122223333 again")
+        self.assertEqual(self.calls(self.writes), [])
+        self.assertRegex(trial.said, "works again.*\n.*no AWS credentials")
+        self.log_in_temporarily()
+        trial.says("Written")
+        self.assertNotIn(self.credential, trial.said)
+        print(trial.said)
+
+    def test_keys_that_cannot_be_renewed_are_copied(self):
+        for login in ({"answers": {"configure get mfa_serial": "echo phone"}}, {"condition": '[ -n "$ANYTHING" ]'}):
+            self.log_in_temporarily(**login)
+            trial = self.start("--yes", "aws")
+            trial.await_request()
+            self.assertIn("cannot renew them", trial.said)
+
+    def test_a_container_role_is_not_used(self):
+        names = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "AWS_CONTAINER_CREDENTIALS_FULL_URI", "AWS_WEB_IDENTITY_TOKEN_FILE"
+        self.shell |= dict.fromkeys(names, "/foreign")
+        self.log_in_temporarily(condition="env | grep -q ^AWS_.*/foreign")
+        self.ends_with("container's role")
+
+    def test_the_services_section_overrides_the_profile_endpoint(self):
+        url = self.shell.pop("AWS_ENDPOINT_URL")
+        self.shell["AWS_CONFIG_FILE"] = "~/../config"
+        config = Path(f"{self.directory}/config")
+        config.write_text(f"[services other]\nsecrets_manager =\n  endpoint_url = {url}/other\n"
+                          f"[services  'local'] # note\ns3 =\n  endpoint_url = {url}/s3\nsecrets_manager = \n#old:\n\tendpoint_url={url}/right\n"
+                          f"sts =\n  endpoint_url = {url}/sts\n[services empty]\n", encoding="utf-8", newline="\r\n")
+        for section, expected in (("local", f"at {url}/right\nLogin"), ("empty", f"at {url}/profile\nLogin"), ("missing", "which is not in")):
+            self.log_in_temporarily(answers={"configure get services": f"echo {section}", "configure get endpoint_url": f"echo {url}/profile"})
+            trial = self.start()
+            trial.says(f"{QUESTION}|Nothing was changed")
+            self.assertIn(expected, trial.said)
+        self.shell["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "True"
+        self.start().says("all of eu-central-1\nLogin")
 
 
 class CloudPromises(Promises):
@@ -349,6 +410,7 @@ class CloudPromises(Promises):
 
 class InAzure(CloudPromises, unittest.TestCase):
     cloud, tool = "azure", "az"
+    inherited = {"SB_AZURE_NEW_SECRETS_VALID": "24h", "AZURE_CORE_COLLECT_TELEMETRY": "false"}
     reads, writes = r"/secrets/(?!secret-broker-probe)[\w-]+(?!/versions)[/?]", '"value"'
     token_command = "account get-access-token --subscription 4711 --resource https://vault.azure.net --query accessToken --output tsv"
     answers = {"account show *": """echo '{"id": "4711", "name": "Shop", "user": {"name": "me@example.org"}}'""",
@@ -366,12 +428,17 @@ class InAzure(CloudPromises, unittest.TestCase):
         with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS, context=tls) as answer:
             self.credential = json.load(answer)["access_token"]
 
+    def test_the_agent_ca_setting_is_the_fallback(self):
+        self.shell["SB_AZURE_CA_FILE"] = self.shell.pop("REQUESTS_CA_BUNDLE")
+        self.assertIn("CA ca.pem", self.start().says("Store .*\n")[0])
+
     def test_a_name_becomes_an_address(self):
         self.start("azure", "shop").says(r"Store +https://shop\.vault\.azure\.net,")
 
 
 class InGoogle(CloudPromises, unittest.TestCase):
     cloud, tool = "google", "gcloud"
+    inherited = {"SB_GCP_REPLICAS": "europe-west3", "CLOUDSDK_CORE_DISABLE_USAGE_REPORTING": "true"}
     arguments = "google", "shop-prod"
     reads, writes = ":access", ":addVersion|secretId="
     # Google refuses the first version, because the secret must be created first.
