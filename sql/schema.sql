@@ -268,6 +268,7 @@ CREATE TABLE secrets (
     has_older_value boolean DEFAULT false NOT NULL,
     is_age_exact boolean DEFAULT false NOT NULL,
     other_version_at timestamp with time zone,
+    json_error text,
     CONSTRAINT secrets_form_check CHECK ((form = ANY (ARRAY['keys'::text, 'text'::text, 'binary'::text]))),
     CONSTRAINT secrets_status_check CHECK ((status = ANY (ARRAY['present'::text, 'missing'::text, 'unknown'::text])))
 );
@@ -653,7 +654,7 @@ END $$;
 -- What the server knows of the secret `s`, as JSON for domain::SecretFacts: whether the secret is absent or was changed outside, and
 -- which keys the secret has. Leaves out the keys and `is_absent` if a change may have written since an agent has last seen the secret.
 -- `s` must not be a merged row. `same` is its sb_same_secrets, or NULL to have them read. `keys` is passed to sb_key_times.
--- Last changed in 0121_deletes_and_restores.sql.
+-- Last changed in 0129_malformed_json.sql.
 CREATE FUNCTION sb_known_facts(s secrets, same uuid[], keys jsonb) RETURNS jsonb
     LANGUAGE plpgsql STABLE
     SET plan_cache_mode TO 'force_generic_plan'
@@ -686,6 +687,7 @@ BEGIN
         RETURN facts;
     END IF;
     RETURN facts || jsonb_build_object('form', s.form, 'key_names', s.key_names, 'key_count', s.key_count,
+                                       'json_error', CASE WHEN s.form <> 'keys' THEN s.json_error END,
                                        'known_at', sb_us(s.keys_known_at), 'set_at', sb_key_times(same, keys));
 END $$;
 

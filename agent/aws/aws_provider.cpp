@@ -2,10 +2,10 @@
 
 #include "agent/aws/aws_refusal.h"
 #include "agent/providers/json_parts.h"
+#include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_writer.h"
-#include "shared/codec/object_members.h"
 #include "shared/core/wording.h"
 #include "shared/crypto/sha256.h"
 
@@ -348,10 +348,7 @@ std::optional<Outline> AwsProvider::outlineOf(const Target &target, const Stored
     const auto value = awsValueOf(target, before, content);
     if (!value)
         return std::nullopt;
-    if (codec::membersOf(viewOf(value->bytes)))
-        return Provider::outlineOf(target, before, value->bytes);
-    return Outline{.form = value->isBinary ? u"binary"_s : u"text"_s,
-                   .keys = {api::keyOfPlainSecret.toString()}};
+    return outlineOfBytes(value->bytes, value->isBinary);
 }
 
 WriteStep<QString> AwsProvider::checkFacts(const Target &target, const Facts &facts) const

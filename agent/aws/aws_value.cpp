@@ -35,9 +35,8 @@ constexpr QLatin1Char otherText('t');
 constexpr QLatin1Char jsonBytes('b');
 constexpr QLatin1Char otherBytes('x');
 
-QLatin1Char formOfValue(const AwsValue &value, bool isWhole)
+QLatin1Char formOfValue(const AwsValue &value, bool isJson)
 {
-    const bool isJson = !isWhole && codec::membersOf(viewOf(value.bytes)).has_value();
     if (value.isBinary)
         return isJson ? jsonBytes : otherBytes;
     return isJson ? jsonText : otherText;
@@ -108,9 +107,12 @@ Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &answer)
         return nonsense();
     AwsValue stored{.isBinary = !isText, .bytes = std::move(*value)};
     const bool isWhole = api::isWholeValue(target.config);
-    const QLatin1Char form = formOfValue(stored, isWhole);
-    StoredSecret secret{
-        .exists = true, .version = form + id->toText(), .shownVersion = id->toText()};
+    const Outline outline = outlineOfBytes(stored.bytes, stored.isBinary);
+    const QLatin1Char form = formOfValue(stored, !isWhole && outline.form == "keys"_L1);
+    StoredSecret secret{.exists = true,
+                        .version = form + id->toText(),
+                        .shownVersion = id->toText(),
+                        .jsonError = outline.jsonError};
     if (form == otherText && !isWhole) {
         secret.content = objectWithValue(stored.bytes);
     } else if (isPlainInAws(secret)) {

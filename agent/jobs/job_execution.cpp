@@ -5,6 +5,7 @@
 #include "agent/jobs/job_work.h"
 #include "agent/jobs/patch_job.h"
 #include "agent/providers/bundle.h"
+#include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
 #include "shared/contract/limits.h"
 #include "shared/core/number_text.h"
@@ -142,6 +143,8 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
                        stored->place.isEmpty()
                            ? u"The secret does not exist."_s
                            : u"The secret does not exist %1."_s.arg(stored->place));
+    if (const auto accessible = checkKeysAreAccessible(*stored, work->keys); !accessible)
+        return failure(accessible);
     const auto bundle = Bundle::parse(stored->content, stored->values);
     if (!bundle)
         return explained(u"The secret cannot be read."_s, bundle.error());

@@ -112,8 +112,10 @@ client::SecretState stateOf(const JobTools &tools, const Work &work, const Store
                               .expiresAt = reportableTime(times.expiresAt)};
     if (auto outline = work.provider->outlineOf(work.target, before, content)) {
         state.form = outline->form;
-        if (tools.reportsKeyNames)
+        if (tools.reportsKeyNames) {
             state.keys = reportableKeys(std::move(outline->keys));
+            state.jsonError = outline->jsonError;
+        }
     }
     return state;
 }

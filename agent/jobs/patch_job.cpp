@@ -4,6 +4,7 @@
 #include "agent/jobs/lost_race.h"
 #include "agent/jobs/new_values.h"
 #include "agent/jobs/unchanged_keys.h"
+#include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
 #include "shared/core/wording.h"
 
@@ -195,6 +196,8 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
         return failure(ErrorCode::InvalidValue,
                        u"The secret does not exist%1, so nothing was changed or created."_s.arg(
                            placeText(before)));
+    if (const auto accessible = checkKeysAreAccessible(before, run.work.keys); !accessible)
+        return failure(accessible);
     auto bundle = before.exists ? Bundle::parse(before.content, before.values)
                                 : Result<Bundle>(Bundle(before.values));
     if (!bundle)

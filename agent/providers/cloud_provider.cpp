@@ -5,7 +5,6 @@
 #include "shared/api/store_rules.h"
 #include "shared/client/await.h"
 #include "shared/client/backoff.h"
-#include "shared/codec/object_members.h"
 #include "shared/codec/value_hints.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/number_text.h"
@@ -35,12 +34,14 @@ bool isOneValue(const StoredSecret &secret)
 
 StoredSecret cloudSecretOf(const Target &target, const SecretBytes &bytes, const QString &version)
 {
-    const bool hasKeys = !target.isWhole && codec::membersOf(viewOf(bytes)).has_value();
+    const Outline outline = outlineOfBytes(bytes, !codec::isPlainText(bytes.view()));
+    const bool hasKeys = !target.isWhole && outline.form == "keys"_L1;
     return {.exists = true,
             .content = hasKeys ? bytes.clone() : objectWithBytes(bytes),
             .values = hasKeys ? ValueForm::Text : ValueForm::Base64,
             .version = version,
-            .shownVersion = version};
+            .shownVersion = version,
+            .jsonError = outline.jsonError};
 }
 
 StoredSecret missingInCloud(const Target &target, const QString &place)
@@ -117,16 +118,13 @@ Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
     return bytes;
 }
 
-std::optional<Outline> CloudProvider::outlineOf(const Target &target, const StoredSecret &before,
+std::optional<Outline> CloudProvider::outlineOf(const Target &, const StoredSecret &before,
                                                 const SecretBytes &content) const
 {
     const auto bytes = bytesOf(before, content);
     if (!bytes)
         return std::nullopt;
-    if (codec::membersOf(viewOf(*bytes)))
-        return Provider::outlineOf(target, before, *bytes);
-    return Outline{.form = codec::isPlainText(bytes->view()) ? u"text"_s : u"binary"_s,
-                   .keys = {api::keyOfPlainSecret.toString()}};
+    return outlineOfBytes(*bytes, !codec::isPlainText(bytes->view()));
 }
 
 std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const QString &version,

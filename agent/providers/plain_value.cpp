@@ -1,8 +1,11 @@
 #include "agent/providers/plain_value.h"
 
 #include "shared/api/store_rules.h"
+#include "shared/codec/file_text.h"
 #include "shared/codec/object_members.h"
 #include "shared/core/base64_text.h"
+
+#include <QRegularExpression>
 
 namespace sb::agent {
 
@@ -10,6 +13,57 @@ using namespace Qt::StringLiterals;
 using core::ErrorCode;
 using core::failure;
 using core::SecretBytes;
+
+namespace {
+
+/// A leading brace is not enough: GUIDs, `{SSHA}` hashes, `{{templates}}` and some passwords have
+/// one too. So two of three further signs are required.
+bool looksLikeJsonObject(QByteArrayView text)
+{
+    text = text.trimmed();
+    if (text.size() < 2 || text[0] != '{' || text[1] == '{')
+        return false;
+    const bool opensLikeJson = QByteArrayView("\"' \t\r\n").contains(text[1]);
+    const bool hasColon = text.contains(':');
+    return text.endsWith('}') ? opensLikeJson || hasColon : opensLikeJson && hasColon;
+}
+
+QString jsonErrorOf(const SecretBytes &bytes, QString parserMessage)
+{
+    const auto text = codec::fileTextFrom(viewOf(bytes));
+    if (!looksLikeJsonObject(viewOf(text ? text->utf8 : bytes)))
+        return {};
+    if (text && (text->form.hasMark || text->form.encoding != codec::TextForm::Encoding::Utf8))
+        return u"it must be UTF-8 without a byte order mark"_s;
+    // The column would reveal the length of the values before it.
+    static const QRegularExpression columnAndPeriod(uR"(, column \d+|\.$)"_s);
+    return parserMessage.remove(columnAndPeriod);
+}
+
+} // namespace
+
+Outline outlineOfBytes(const SecretBytes &bytes, bool isBinary)
+{
+    const auto members = codec::membersOf(viewOf(bytes));
+    if (!members)
+        return {.form = isBinary ? u"binary"_s : u"text"_s,
+                .keys = {api::keyOfPlainSecret.toString()},
+                .jsonError = jsonErrorOf(bytes, members.error().message)};
+    Outline outline{.form = u"keys"_s};
+    for (const codec::ObjectMember &member : *members)
+        outline.keys.append(member.name);
+    return outline;
+}
+
+core::Result<void> checkKeysAreAccessible(const StoredSecret &secret, const QStringList &keys)
+{
+    if (secret.jsonError.isEmpty() || keys.count(api::keyOfPlainSecret.toString()) == keys.size())
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"The secret looks like JSON but cannot be parsed (%1). Fix it in the store, or "
+                   "use the key “value” to read and replace the entire JSON document."_s.arg(
+                       secret.jsonError));
+}
 
 SecretBytes objectWithValue(const SecretBytes &text)
 {

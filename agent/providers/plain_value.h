@@ -1,10 +1,19 @@
 // A secret that is one value, as an object with the only key `value`.
 #pragma once
 
+#include "agent/providers/provider.h"
 #include "shared/core/result.h"
 #include "shared/core/secret_bytes.h"
 
 namespace sb::agent {
+
+/// Classifies the content of a secret in a store that accepts arbitrary bytes.
+[[nodiscard]] Outline outlineOfBytes(const core::SecretBytes &bytes, bool isBinary);
+
+/// Returns InvalidValue if the secret is malformed JSON and `keys` includes anything but `value`,
+/// which stays available so that people can repair the secret.
+[[nodiscard]] core::Result<void> checkKeysAreAccessible(const StoredSecret &secret,
+                                                        const QStringList &keys);
 
 [[nodiscard]] core::SecretBytes objectWithValue(const core::SecretBytes &text);
 /// The same with the bytes in base64.

@@ -128,6 +128,8 @@ struct StoredSecret
     VersionTimes times = {};
     /// For a secret that does not exist. Only a read with Target::deleteRequestId must set it.
     std::optional<KeptVersion> kept = {};
+    /// Set if the secret is treated as a single value only because its JSON is malformed.
+    QString jsonError = {};
 };
 
 /// A secret without its values.
@@ -137,6 +139,9 @@ struct Outline
     QString form = {};
     /// The names that a read returns.
     QStringList keys = {};
+    /// Why a single value that looks like a JSON object cannot be parsed. Reveals neither the
+    /// content nor the length of a value.
+    QString jsonError = {};
 };
 
 /// The version of a secret that a patch has replaced.

@@ -168,6 +168,9 @@ QString checkedForm(const Copy &copy)
     const QString to = core::quoted(destination.target.name);
     if (copy.foundKeys.isEmpty())
         return {};
+    if (const auto malformed = api::findWarning(destination.preview, u"malformed_json");
+        malformed && copy.newKeys() != onlyValueKey)
+        stop(harmless(u"Cannot copy keys to %1. %2"_s.arg(to, *malformed)));
     if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
         stop(harmless(
             u"%1 is one value, and takes no keys. To replace that value, name one key, and add --as value."_s

@@ -24,7 +24,8 @@ client::ApiResult<api::RequestPreview> tryPreview(Session &session, const api::R
         if (!preview)
             return preview;
         const api::KeyChanges &changes = preview->keyChanges;
-        const bool isSettled = changes.knownAt && keyDoubts(changes).isEmpty();
+        const bool isSettled = changes.knownAt && keyDoubts(changes).isEmpty() &&
+                               !preview->warnings.contains("malformed_json"_L1);
         if (isSettled || !changes.isRefreshing || !pausesForKeys(end))
             return preview;
     }

@@ -4,6 +4,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/request_warnings.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
@@ -42,6 +43,8 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
         const QString others = nearSecretsText(session, target.name);
         cause = u"Agents have seen no secret %1."_s.arg(name) +
                 (others.isEmpty() ? u" If it is new, name its keys with --key KEY."_s : others);
+    } else if (const auto malformed = api::findWarning(preview, u"malformed_json")) {
+        cause = *malformed;
     } else if (hidesKeys(preview)) {
         cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
     } else if (known.isEmpty() && !preview.keyChanges.knownAt) {

@@ -57,6 +57,7 @@ std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView memb
         .exists = reader.boolean(u"exists").value_or(false),
         .version = domain::failureReason(reader.text(u"version").value_or(QString())),
         .form = reader.text(u"form").value_or(QString()),
+        .jsonError = domain::failureReason(reader.text(u"json_error").value_or(QString())),
         .keys = reader.textList(u"keys"),
         .versionCreatedAt = reader.time(u"version_created_at"),
         .expiresAt = reader.time(u"expires_at_source")};

@@ -24,6 +24,8 @@ struct SecretFacts
     bool isOneValue = false;
     /// That value is no text.
     bool isBinary = false;
+    /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
+    QString jsonError = {};
     /// Those that a request can name.
     QStringList keys = {};
     int keyCount = 0;

@@ -40,6 +40,7 @@ domain::SecretFacts secretFactsFrom(const QJsonObject &facts)
                              .isDeleted = facts["is_deleted"_L1].toBool(),
                              .isOneValue = facts["form"_L1].toString(u"keys"_s) != "keys"_L1,
                              .isBinary = facts["form"_L1].toString() == "binary"_L1,
+                             .jsonError = facts["json_error"_L1].toString(),
                              .keys =
                                  facts["key_names"_L1].toString().split(u'\n', Qt::SkipEmptyParts),
                              .keyCount = facts["key_count"_L1].toInt(),

@@ -251,6 +251,7 @@ void takeKeys(KnownState &state, const SecretState &seen)
 {
     const bool areTold = seen.exists && seen.keys;
     state.form = areTold ? seen.form : QString();
+    state.jsonError = areTold ? seen.jsonError : QString();
     state.keys = areTold ? std::optional(requestableKeys(*seen.keys)) : std::nullopt;
     state.keyCount = areTold ? seen.keys->size() : 0;
 }

@@ -22,6 +22,8 @@ struct SecretState
     QString version = {};
     /// `keys`, `text` or `binary`. Empty if the agent tells none.
     QString form = {};
+    /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
+    QString jsonError = {};
     /// Unset if the agent tells none.
     std::optional<QStringList> keys = {};
     /// When the value of this version was written.
@@ -92,6 +94,7 @@ struct KnownState
     std::optional<core::Timestamp> missingAt = {};
     std::optional<core::Timestamp> expiresAt = {};
     QString form = {};
+    QString jsonError = {};
     /// Only the names that a request can have. `keyCount` includes the others.
     std::optional<QStringList> keys = {};
     std::int64_t keyCount = 0;

@@ -94,6 +94,9 @@ QString keysText(const SecretFacts &facts, core::Timestamp now)
                              : QString(u", as of "_s + timePlaceholder(*facts.knownAt));
     if (facts.isAbsent)
         return u"The secret does not exist%1."_s.arg(time);
+    if (!facts.jsonError.isEmpty())
+        return u"The secret is malformed JSON (%1)%2. The key “value” is the entire document."_s
+            .arg(withDoubledBraces(facts.jsonError), time);
     if (facts.isOneValue)
         return u"The secret is one value%1. Requests call it “value”."_s.arg(time);
     const qsizetype hidden = facts.keyCount - facts.keys.size();

@@ -216,7 +216,8 @@ void writeState(JsonWriter &json, QStringView member, const std::optional<Secret
         .fieldIfPresent(u"version", state->version)
         .fieldIfPresent(u"version_created_at", state->versionCreatedAt, codec::TimeFormat::Tn)
         .fieldIfPresent(u"expires_at_source", state->expiresAt, codec::TimeFormat::Tn)
-        .fieldIfPresent(u"form", state->form);
+        .fieldIfPresent(u"form", state->form)
+        .fieldIfPresent(u"json_error", state->jsonError);
     if (state->keys)
         json.field(u"keys", *state->keys);
     json.endObject();

@@ -88,6 +88,8 @@ struct SecretState
     QString version = {};
     /// `keys`, `text` or `binary`. Empty if it is not known.
     QString form = {};
+    /// Why a single value that looks like a JSON object cannot be parsed. Otherwise empty.
+    QString jsonError = {};
     /// The names that a read would return. Unset if the agent does not tell them.
     std::optional<QStringList> keys = {};
     std::optional<core::Timestamp> versionCreatedAt = {};

@@ -92,6 +92,9 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
     {u"similar_key", u"danger",
      u"A new key looks like one that the secret has. Check its spelling."},
     {u"absent_key", u"danger", u"The secret does not have one of the keys. Check its spelling."},
+    {u"malformed_json", u"danger",
+     u"The secret looks like JSON but cannot be parsed, so its keys are unavailable. Fix it in the "
+     u"store, or use the key “value” to read and replace the entire JSON document."},
     {u"binary_for_text", u"danger",
      u"The new value is binary, and the secret is text. An agent will not "
      u"write it. Check the file."},

@@ -1,6 +1,7 @@
 // Patches of a bundle: the given keys keep the type of their value if the new one fits, and
 // everything else stays unchanged.
 #include "agent/providers/bundle.h"
+#include "agent/providers/plain_value.h"
 
 #include <QTest>
 
@@ -29,6 +30,32 @@ class TestBundle : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void jsonErrorsRevealNoContentOrLength_data()
+    {
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<QString>("error");
+        const QString noName = u"line 1: Missing a name for object member"_s;
+        QTest::newRow("trailing comma") << "{\"A\":\"canary\",}"_ba << noName;
+        QTest::newRow("single quotes") << " {'A':'canary'}\r\n"_ba << noName;
+        QTest::newRow("quotes lost in a shell") << "{A:canary}"_ba << noName;
+        QTest::newRow("truncated") << "{\n\"A\":canary"_ba << u"line 2: Invalid value"_s;
+        QTest::newRow("Latin-1") << "{\"A\":\"z\xfcrich\"}"_ba
+                                 << u"line 1: Invalid encoding in string"_s;
+        QTest::newRow("duplicate") << "{\"canary\":1,\"canary\":2}"_ba << u"a key is there twice"_s;
+        QTest::newRow("byte order mark")
+            << "\xef\xbb\xbf{\"A\":1}"_ba << u"it must be UTF-8 without a byte order mark"_s;
+        for (const char *other :
+             {"{\"A\":1}", " ", "{", "{SSHA}abc", "{3f2504e0-4f89}", "{{env:A}}", "{x:9!q", "[1,]"})
+            QTest::newRow(other) << QByteArray(other) << QString();
+    }
+
+    void jsonErrorsRevealNoContentOrLength()
+    {
+        QFETCH(QByteArray, content);
+        QFETCH(QString, error);
+        QCOMPARE(agent::outlineOfBytes(secretOf(content), false).jsonError, error);
+    }
 
     void aKeyIsSet_data()
     {

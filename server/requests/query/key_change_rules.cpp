@@ -143,9 +143,7 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
 
 QString oneValueText(const api::AccessRequest &request)
 {
-    const bool fits = request.removedKeys.isEmpty() &&
-                      request.targetKeys == QStringList{api::keyOfPlainSecret.toString()};
-    return request.isPatch() && !fits
+    return request.isPatch() && !targetsOnlyValue(request)
                ? u"The secret is one value, so this change will fail. A request can only set the key “value”. "_s
                : u"The secret is one value, with the key “value”. "_s;
 }
@@ -198,7 +196,34 @@ KeyState expectedStateOf(const api::AccessRequest &request, const SecretFacts &f
     return facts.isOneValue ? KeyState::Absent : KeyState::New;
 }
 
+/// No key is marked as suspicious, because spelling is not the problem.
+KeyChanges changesToMalformedJson(const api::AccessRequest &request, const SecretFacts &facts,
+                                  core::Timestamp now)
+{
+    const bool willFail = !request.targetKeys.isEmpty() && !targetsOnlyValue(request);
+    const QString summary =
+        willFail ? u"The secret is malformed JSON, so this request will fail. "_s
+                 : u"The secret is malformed JSON. The key “value” is the entire document. "_s;
+    KeyChanges changes{.knownAt = facts.knownAt,
+                       .isRefreshing = facts.isRefreshing,
+                       .summaryText = withTimeOfKnowledge(summary, *facts.knownAt, now)};
+    for (const QString &key : request.targetKeys) {
+        const bool isValue = key == api::keyOfPlainSecret;
+        changes.keys.push_back({.keyName = key,
+                                .state = expectedStateOf(request, facts, key, isValue),
+                                .note = isValue ? u"including all keys inside it"_s
+                                                : u"unavailable until the JSON is fixed"_s});
+    }
+    return changes;
+}
+
 } // namespace
+
+bool targetsOnlyValue(const api::AccessRequest &request)
+{
+    return request.removedKeys.isEmpty() &&
+           request.targetKeys == QStringList{api::keyOfPlainSecret.toString()};
+}
 
 bool mayListSecret(const Caller &caller, ScopeTarget place)
 {
@@ -235,6 +260,8 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
     if (sight == KeySight::Result || request.undoesId || request.deletesSecret ||
         api::isWholeValue(request.targetProviderConfig))
         return std::nullopt;
+    if (facts.knownAt && !facts.jsonError.isEmpty())
+        return changesToMalformedJson(request, facts, now);
     if (api::isOfWholeSecret(request))
         return changeOfWholeSecret(request, facts, now);
     if (!facts.knownAt)

@@ -28,6 +28,9 @@ bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &fac
 /// Whether the secret exists and is not binary, as far as the caller may learn that.
 bool isKnownAsText(const SecretFacts &facts, KeySight sight);
 
+/// Whether the request reads or sets the key `value` and nothing else.
+bool targetsOnlyValue(const api::AccessRequest &request);
+
 /// Returns what the open request would do. An undo and a whole value have no such list.
 std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
                                                const SecretFacts &facts, KeySight sight,

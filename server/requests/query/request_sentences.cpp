@@ -277,6 +277,16 @@ void addWarningText(api::AccessRequest &request, const QString &code, const QStr
         {.code = code, .level = model::warningLevel(code), .text = withDoubledBraces(text)});
 }
 
+void warnAboutMalformedJson(api::AccessRequest &request, const QString &jsonError)
+{
+    const QString code = u"malformed_json"_s;
+    if (!targetsOnlyValue(request))
+        addWarningText(request, code,
+                       model::warningText(code) + u" JSON error: %1."_s.arg(jsonError));
+    else if (request.isPatch())
+        addWarning(request, u"replaces_whole_secret"_s);
+}
+
 void warnOfUnseenSecret(api::AccessRequest &request)
 {
     // Whoever has approved the request has accepted the name.
@@ -342,8 +352,11 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
     for (const QString &code : changes ? keyWarnings(*changes) : QStringList())
         addWarning(request, code);
     // Without `changes`, the reader may not learn which keys the secret has.
-    if (changes && !changes->isResult)
+    if (changes && !changes->isResult) {
         warnOfValueInKey(request, facts.keys);
+        if (!facts.jsonError.isEmpty())
+            warnAboutMalformedJson(request, facts.jsonError);
+    }
     // A change from before the delete fails, and so does an undo.
     if (facts.isDeleted && request.isPatch() && !request.undoesId &&
         request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)

@@ -32,6 +32,7 @@ struct ShortWarning
 constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"similar_key", .text = u"similar key"},
     {.code = u"absent_key", .text = u"missing key"},
+    {.code = u"malformed_json", .text = u"malformed JSON"},
     {.code = u"value_in_key", .text = u"“=” in a key"},
     {.code = u"binary_for_text", .text = u"binary value"},
     {.code = u"replaces_whole_secret", .text = u"all keys"},

@@ -301,6 +301,33 @@ private Q_SLOTS:
         }
     }
 
+    void malformedJsonIsExplainedAndCanBeRepaired()
+    {
+        for (const QString &type : {aws, azure, google}) {
+            const Crossing broken{
+                u"file"_s, sources.front(), type, {u"broken"_s, "{\"A\":\"1\",}"}};
+            m_stores->put(type, broken.name(), broken.destination);
+            const auto run = [&](const QString &line, const QByteArray &input = {}) {
+                const SbctlRun sent = m_fixture->runLine(
+                    u"admin"_s,
+                    line.arg(u"my-%1:%2 --reason fix -o json"_s.arg(type, broken.name())), input);
+                if (sent.exitCode != 0 || line.startsWith("read"_L1))
+                    return sent.ending();
+                const SbctlRun done = admin(u"request watch "_s + sent.json()[u"id"].toString());
+                return QString(done.ending() + QString::fromUtf8(done.out + sent.error));
+            };
+            for (const QString &line : {u"change %1 --remove A"_s, u"read %1 --key A"_s})
+                VERIFY_MATCH(run(line),
+                             uR"((?s)^[1-9].*cannot be parsed \(line 1: Missing a name)"_s);
+            VERIFY_MATCH(run(u"read %1 A"_s), u"JSON error: line 1"_s);
+            VERIFY_MATCH(copy(broken).ending(), u"Cannot copy keys.*JSON error"_s);
+            VERIFY_MATCH(run(u"read %1 value"_s), u"^0 "_s);
+            VERIFY_MATCH(run(u"change %1 --value-stdin value"_s, "{\"A\":\"2\"}"),
+                         u"(?s)^0 .*replaces the whole secret"_s);
+            QCOMPARE(m_stores->read(type, broken.name()), (QJsonObject{{u"A"_s, u"2"_s}}));
+        }
+    }
+
     void aValueArrivesAsItWasOrIsNamed_data()
     {
         QTest::addColumn<int>("at");

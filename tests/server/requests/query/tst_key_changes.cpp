@@ -41,6 +41,7 @@ private Q_SLOTS:
     void aNewVersionDoesNotEndTheWarning();
     void aVoterWhoMayListTheSecretGetsItsKeys();
     void aSecretThatIsOneValueTakesNoNewKey();
+    void approversAreWarnedAboutMalformedJson();
     void aBinaryValueForATextIsWarnedOf();
     void agentsAreAskedOnceAMinuteAndOnlyIfAble();
     void aCallerAsksForSixtySecretsAMinute();
@@ -268,6 +269,28 @@ void TestKeyChanges::aSecretThatIsOneValueTakesNoNewKey()
         QCOMPARE(changes["summary_text"_L1].toString().contains("will fail"_L1), fails);
         QCOMPARE(warningsOf(id).contains(u"absent_key"_s), fails);
     }
+}
+
+void TestKeyChanges::approversAreWarnedAboutMalformedJson()
+{
+    QJsonObject state = secretWith(1, {u"value"_s});
+    state.insert(u"form"_s, u"text"_s);
+    state.insert(u"json_error"_s, u"line 2: Invalid value"_s);
+    m_fixture->inspect(*m_agent, m_secret, state);
+    const QString oneKey = submit({u"PASSWORD"_s});
+    const QString whole = submit({u"value"_s});
+    QCOMPARE(warningsOf(oneKey), QStringList{u"malformed_json"_s});
+    QVERIFY(changesOf(oneKey)["summary_text"_L1].toString().contains(
+        "JSON, so this request will fail"_L1));
+    QCOMPARE(warningsOf(whole), QStringList{u"replaces_whole_secret"_s});
+    QVERIFY(m_fixture->details(m_secret)
+                .value("keys_text"_L1)
+                .toString()
+                .contains("malformed JSON (line 2: Invalid value)"_L1));
+
+    state.remove(u"json_error"_s);
+    m_fixture->inspect(*m_agent, m_secret, state);
+    QCOMPARE(warningsOf(whole), QStringList());
 }
 
 void TestKeyChanges::aBinaryValueForATextIsWarnedOf()
