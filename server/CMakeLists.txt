@@ -32,7 +32,7 @@ sb_add_subject(platform MOC PRIVATE sb_migrations_files OpenSSL::Crypto PkgConfi
     PkgConfig::sodium prometheus-cpp::core unistring)
 sb_add_subject(projects)
 sb_add_subject(openapi PRIVATE sb_description_files)
-sb_add_subject(identity PRIVATE sb_qr)
+sb_add_subject(identity PRIVATE sb_qr zxcvbn)
 foreach(subject policies agents audit middleware locks inventory requests)
     sb_add_subject(${subject})
 endforeach()

@@ -165,8 +165,11 @@ int changePassword(Session &session, const Invocation &given)
     refuseTokenFile(session);
     session.confirmLogin();
     const auto change = askPasswords(given);
+    const auto chosenBy =
+        given.has(passwordFromStdin) ? client::ChosenBy::Script : client::ChosenBy::Person;
     session.orStop(session.wait<void>([&](QObject *context, PeopleCallback<void> callback) {
-        session.api().changePassword(change.current, change.wanted, context, std::move(callback));
+        session.api().changePassword(change.current, change.wanted, chosenBy, context,
+                                     std::move(callback));
     }));
     orStop(session.tokens().forget(), exit_codes::refused);
     return reportChange(session, u"Changed your password. Log in again: sbctl login <email>"_s, {},
@@ -226,7 +229,8 @@ std::vector<Command> sessionCommands()
          .options = {{passwordFromStdin,
                       {},
                       u"Read the current and the new password from two lines of standard input"_s}},
-         .help = u"Change your password\n\nThis ends all your logins, also on other machines."_s,
+         .help =
+             u"Change your password\n\nThis ends all your logins, also on other machines. At the prompt, a password that is easy to guess is rejected."_s,
          .examples = {u"sbctl passwd"_s},
          .run = changePassword},
     };

@@ -23,7 +23,7 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
     m_currentField->setToolTip(tr("The password that you sign in with"));
     m_againField->setToolTip(tr("Detects typing errors"));
     addRow(tr("&New password"), m_wantedField,
-           tr("At least %1 characters. Not your e-mail address or current password.")
+           tr("At least %1 characters and hard to guess. Not your current password.")
                .arg(minPasswordCharacters));
     addRow(tr("&Repeat new password"), m_againField);
     addEffect(Tone::Info,
@@ -79,7 +79,7 @@ void ChangePasswordDialog::send()
     QObject *context = call().start();
     m_session.expectEnd(context);
     m_session.people().changePassword(
-        m_current, m_wanted, context,
+        m_current, m_wanted, client::ChosenBy::Person, context,
         call().ending<void>([this, wasUnclear](const client::ApiResult<void> &answer) {
             if (!answer)
                 return refused(answer.error(), wasUnclear);

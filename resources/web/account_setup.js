@@ -24,9 +24,10 @@ const wayOut = (signOut, cancel) => signOut ? button('Sign out', signOut) : butt
 /**
  * @param {string} path
  * @param {object} body
+ * @param {string} [prefer]
  */
-function post(path, body) {
-  return call(path, {method: 'POST', body}).catch((error) => {
+function post(path, body, prefer) {
+  return call(path, {method: 'POST', body, prefer}).catch((error) => {
     // The session has ended. The page begins with the sign-in again.
     if (isProblem(error, 'unauthenticated')) location.reload();
     throw error;
@@ -38,7 +39,7 @@ export function newPasswordFields() {
   const wanted = h('input', {type: 'password', name: 'new', autocomplete: 'new-password', autofocus: true});
   const again = h('input', {type: 'password', name: 'again', autocomplete: 'new-password'});
   return {
-    fields: [field('New password', wanted, 'At least 12 characters.'), field('New password again', again)],
+    fields: [field('New password', wanted, 'At least 12 characters and hard to guess.'), field('New password again', again)],
     read() {
       if ([...wanted.value].length < 12) throw new Slip(wanted, 'The new password is too short. Use at least 12 characters.');
       if (wanted.value !== again.value) throw new Slip(again, 'The two new passwords differ. Type them again.');
@@ -62,7 +63,7 @@ export function choosePassword({user, password, signOut}) {
       others: [wayOut(signOut, () => resolve(''))],
       action: async () => {
         const chosen = wanted.read();
-        await post('auth/password', {current_password: password || current.value, new_password: chosen});
+        await post('auth/password', {current_password: password || current.value, new_password: chosen}, 'strong-password');
         // The change has ended all sessions. If this sign-in fails, the usual one follows and tells why.
         const done = () => resolve(chosen);
         await provePassword('auth/browser-login', {email: user.email, password: chosen}, {done, back: done}).catch(done);

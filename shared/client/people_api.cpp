@@ -259,7 +259,8 @@ void PeopleApi::logout(QObject *context, PeopleCallback<void> callback) const
 }
 
 void PeopleApi::changePassword(const core::SecretBytes &current, const core::SecretBytes &wanted,
-                               QObject *context, PeopleCallback<void> callback) const
+                               ChosenBy chosenBy, QObject *context,
+                               PeopleCallback<void> callback) const
 {
     JsonWriter json;
     json.beginObject()
@@ -268,8 +269,12 @@ void PeopleApi::changePassword(const core::SecretBytes &current, const core::Sec
         .key(u"new_password")
         .utf8(viewOf(wanted))
         .endObject();
+    HttpHeaders headers;
+    if (chosenBy == ChosenBy::Person)
+        headers.emplace_back("Prefer", "strong-password");
     send<void>({.method = "POST"_ba,
                 .path = contract::pathOf(routes::password),
+                .headers = std::move(headers),
                 .body = json.take(),
                 .timeout = passwordTimeout},
                context, std::move(callback), noContent);

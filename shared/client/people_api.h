@@ -29,6 +29,9 @@ struct LoginSession
     QString email = {};
 };
 
+/// The server rejects an easily guessed password only if a person chose it.
+enum class ChosenBy { Person, Script };
+
 struct JsonResponse
 {
     QJsonValue value = {};
@@ -138,7 +141,7 @@ public:
                PeopleCallback<void> callback) const;
     void logout(QObject *context, PeopleCallback<void> callback) const;
     void changePassword(const core::SecretBytes &current, const core::SecretBytes &wanted,
-                        QObject *context, PeopleCallback<void> callback) const;
+                        ChosenBy chosenBy, QObject *context, PeopleCallback<void> callback) const;
 
     /// Sends a GET that returns JSON. `path` is an output of contract::pathOf.
     void get(const QString &path, const Query &query, QObject *context,

@@ -31,8 +31,8 @@ endfunction()
 sb_add_fuzz_target(signed
     PARSERS server/platform/crypto/ca_certificates server/platform/crypto/jwt server/platform/crypto/security_key
         server/platform/crypto/signed_text server/platform/crypto/unicode_form shared/lock/order shared/lock/ssh_signature
-        server/identity/second_factor/security_key_rules server/requests/query/calendar_days
-    LIBS sb_api sb_codec sb_crypto sb_qr OpenSSL::Crypto PkgConfig::cjose PkgConfig::fido2 PkgConfig::sodium unistring)
+        server/identity/login/password_rules server/identity/second_factor/security_key_rules server/requests/query/calendar_days
+    LIBS sb_api sb_codec sb_crypto sb_qr OpenSSL::Crypto PkgConfig::cjose PkgConfig::fido2 PkgConfig::sodium unistring zxcvbn)
 sb_add_fuzz_target(http
     PARSERS server/platform/http/* server/platform/rest/entity_tag server/platform/rest/prefer_header server/middleware/client_address
         server/identity/login/client_program

@@ -1,6 +1,7 @@
 // Tokens, keys, signatures, certificates, and other small formats that a library reads. The first
 // byte chooses the format. The target applies base64 itself, so that mutations reach the inner
 // parsers.
+#include "server/identity/login/password_rules.h"
 #include "server/identity/second_factor/security_key_rules.h"
 #include "server/platform/crypto/ca_certificates.h"
 #include "server/platform/crypto/jwt.h"
@@ -146,6 +147,12 @@ void checkPassword(const QByteArray &input)
     const core::SecretBytes typed = secretOf(input);
     require(inForm(Composed, inForm(Decomposed, typed)).equals(inForm(Composed, typed)),
             "both forms of a password get one hash");
+    const auto passes = [&](domain::PasswordStrength strength) {
+        return domain::checkPassword(typed, QStringLiteral("ada@example.org"), {}, strength)
+            .has_value();
+    };
+    require(!passes(domain::PasswordStrength::Strong) || passes(domain::PasswordStrength::Any),
+            "a strong password also meets the basic rules");
 }
 
 void checkClientData(const QByteArray &input)

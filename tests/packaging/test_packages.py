@@ -151,7 +151,7 @@ class Packages(unittest.TestCase):
             self.assertRegex(self.field(name, "Depends"), r"libc6 \(>= [0-9.]+\)")
             self.assertRegex(self.field(name, "Depends"), rf"libqt6core6{T64} \(>= 6\.")
         server = self.field("server", "Depends")
-        for wanted in ("libqt6sql6-psql", "libqt6httpserver6", "libpq5", "libsodium23", "libssl3", "libfido2-1", "adduser"):
+        for wanted in ("libqt6sql6-psql", "libqt6httpserver6", "libpq5", "libsodium23", "libssl3", "libfido2-1", "libzxcvbn0", "adduser"):
             self.assertRegex(server, rf"\b{wanted}{T64}\b")
         self.assertNotRegex(server, r"\bpostgresql\b")
         self.assertIn("postgresql", self.field("server", "Suggests"))

@@ -549,6 +549,10 @@ private Q_SLOTS:
         person.press(u"Cancel"_s);
         person.press(u"Change password…"_s);
         person.type(u"Current password"_s, QString::fromUtf8(BrokerFixture::password));
+        person.type(u"New password"_s, u"password1234"_s);
+        person.type(u"New password again"_s, u"password1234"_s);
+        person.press(u"Change password"_s);
+        person.see(u"password must be harder to guess."_s);
         person.type(u"New password"_s, own);
         person.type(u"New password again"_s, own);
         person.press(u"Change password"_s);

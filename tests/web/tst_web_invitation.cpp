@@ -46,6 +46,10 @@ private Q_SLOTS:
         person.startAfresh();
         person.open(link);
         person.see(u"admin (admin@example.org) invites you. You sign in as nina@example.org."_s);
+        person.type(u"New password"_s, u"password1234"_s);
+        person.type(u"New password again"_s, u"password1234"_s);
+        person.press(u"Set password"_s);
+        person.see(u"password must be harder to guess."_s);
         person.type(u"New password"_s, own);
         person.type(u"New password again"_s, u"another long password"_s);
         person.look(u"invitation"_s);

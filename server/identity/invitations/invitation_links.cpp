@@ -2,7 +2,6 @@
 
 #include "server/identity/invitations/invitation_repository.h"
 #include "server/identity/login/login_counter_repository.h"
-#include "server/identity/login/password_rules.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/address_block.h"
 #include "server/platform/crypto/password_hash.h"
@@ -44,13 +43,14 @@ Result<api::OpenedInvitation> InvitationLinks::open(const domain::CallContext &c
 
 Result<void> InvitationLinks::accept(const domain::CallContext &call,
                                      const core::SecretBytes &token,
-                                     const core::SecretBytes &password) const
+                                     const core::SecretBytes &password,
+                                     domain::PasswordStrength strength) const
 {
     // Without a link, nobody makes the server hash a password.
     const auto opened = open(call, token);
     if (!opened)
         return failure(opened);
-    if (auto fit = domain::checkPassword(password, opened->email, u"/password"_s); !fit)
+    if (auto fit = domain::checkPassword(password, opened->email, u"/password"_s, strength); !fit)
         return fit;
     const QString hash = crypto::hashPassword(password);
     const QString owner = userResource(opened->userId);

@@ -1,6 +1,7 @@
 // What the holder of an invitation's link can do: see whose account it is, and set its password.
 #pragma once
 
+#include "server/identity/login/password_rules.h"
 #include "server/platform/common/token_buckets.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "server/platform/transactions/unit_of_work.h"
@@ -27,7 +28,8 @@ public:
     /// up. It opens no session. Slow, because it hashes the password.
     [[nodiscard]] core::Result<void> accept(const domain::CallContext &call,
                                             const core::SecretBytes &token,
-                                            const core::SecretBytes &password) const;
+                                            const core::SecretBytes &password,
+                                            domain::PasswordStrength strength) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <cstddef>
 #include <span>
+#include <vector>
+#include <zxcvbn.h>
 
-#include <QByteArray>
+#include <QByteArrayList>
+#include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
 
@@ -14,6 +17,11 @@ namespace {
 
 constexpr std::ptrdiff_t minPasswordCharacters = 12;
 constexpr std::size_t maxPasswordBytes = 1024;
+/// zxcvbn's worst case grows with about the fifth power of the length: “1212…” takes 7 ms at 32
+/// bytes, but almost 2 seconds at 100.
+constexpr std::size_t maxRatedBytes = 32;
+/// 100 million guesses, which is a score of 3 on zxcvbn's scale of 0 to 4.
+constexpr double minEntropyBits = 26.6;
 
 bool isContinuationByte(unsigned char byte)
 {
@@ -34,10 +42,35 @@ bool equalsIgnoringAsciiCase(std::span<const unsigned char> password, const QByt
                       });
 }
 
+/// Words that an attacker would try first for this account.
+QByteArrayList obviousWords(const QString &email)
+{
+    static const QRegularExpression separator(u"[@._+-]"_s);
+    QByteArrayList words{email.toUtf8(), email.section(u'@', 0, 0).toUtf8(), "secret", "broker"};
+    for (const QString &part : email.split(separator, Qt::SkipEmptyParts))
+        words.append(part.toUtf8());
+    return words;
+}
+
+bool isEasyToGuess(std::span<const unsigned char> password, const QString &email)
+{
+    // zxcvbn takes a C string, so an embedded NUL would hide the rest.
+    core::SecretBytes rated(maxRatedBytes + 1);
+    const auto prefix = password.first(std::min(password.size(), maxRatedBytes));
+    std::remove_copy(prefix.begin(), prefix.end(), rated.data(), 0);
+
+    const QByteArrayList words = obviousWords(email);
+    std::vector<const char *> dictionary;
+    for (const QByteArray &word : words)
+        dictionary.push_back(word.constData());
+    dictionary.push_back(nullptr);
+    return ZxcvbnMatch(rated.view().data(), dictionary.data(), nullptr) < minEntropyBits;
+}
+
 } // namespace
 
 core::Result<void> checkPassword(const core::SecretBytes &password, const QString &email,
-                                 const QString &pointer)
+                                 const QString &pointer, PasswordStrength strength)
 {
     const auto refuse = [&](const QString &why) {
         return core::failure(core::ErrorCode::InvalidValue, why, pointer);
@@ -50,6 +83,9 @@ core::Result<void> checkPassword(const core::SecretBytes &password, const QStrin
         return refuse(u"must have at least 12 characters"_s);
     if (equalsIgnoringAsciiCase(bytes, email.toUtf8()))
         return refuse(u"must not be the e-mail address"_s);
+    if (strength == PasswordStrength::Strong && isEasyToGuess(bytes, email))
+        return refuse(
+            u"must be harder to guess. Try several unrelated words, or use a password manager"_s);
     return {};
 }
 

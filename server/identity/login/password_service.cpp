@@ -1,6 +1,5 @@
 #include "server/identity/login/password_service.h"
 
-#include "server/identity/login/password_rules.h"
 #include "server/identity/login/session_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/crypto/password_hash.h"
@@ -319,9 +318,12 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
 
 Result<void> PasswordService::change(const domain::CallContext &call,
                                      const core::SecretBytes &current,
-                                     const core::SecretBytes &wanted) const
+                                     const core::SecretBytes &wanted,
+                                     domain::PasswordStrength strength) const
 {
-    if (const auto fit = domain::checkPassword(wanted, call.actor.email, u"/new_password"_s); !fit)
+    if (const auto fit =
+            domain::checkPassword(wanted, call.actor.email, u"/new_password"_s, strength);
+        !fit)
         return failure(fit);
     if (wanted.equals(current))
         return failure(ErrorCode::InvalidValue, u"must differ from the current password"_s,

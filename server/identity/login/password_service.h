@@ -4,6 +4,7 @@
 #include "server/identity/login/failed_attempts.h"
 #include "server/identity/login/login_guard.h"
 #include "server/identity/login/login_throttle.h"
+#include "server/identity/login/password_rules.h"
 #include "server/identity/login/session_service.h"
 #include "server/identity/second_factor/second_factor_check.h"
 #include "server/platform/common/concurrency_limit.h"
@@ -64,7 +65,8 @@ public:
     /// Slow, and limited like `proveAgain`.
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call,
                                             const core::SecretBytes &current,
-                                            const core::SecretBytes &wanted) const;
+                                            const core::SecretBytes &wanted,
+                                            domain::PasswordStrength strength) const;
 
 private:
     struct Account

@@ -1,5 +1,6 @@
 // Commands for users, tokens, roles and assignments.
 #include "tests/cli/sbctl_fixture.h"
+#include "tests/support/programs/terminal.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -101,6 +102,21 @@ void TestSbctlIdentity::passwords()
     };
     QCOMPARE(login("a given password"), 3);
     QCOMPARE(login("another password"), 0);
+
+    // A weak password is rejected at the prompt, but still works in a script.
+    test::Terminal prompt(test::programPath(u"sbctl"_s), {u"passwd"_s},
+                          m_fixture->environmentOf(u"bob"_s));
+    QVERIFY2(prompt.has("Current password: "), prompt.shown());
+    prompt.type("another password\n");
+    for (const char *question : {"New password: ", "New password again: "}) {
+        QVERIFY2(prompt.has(question), prompt.shown());
+        prompt.type("password1234\n");
+    }
+    QVERIFY2(prompt.exitCode() > 0 && prompt.has("harder to guess"), prompt.shown());
+    const SbctlRun scripted = m_fixture->runLine(u"bob"_s, u"passwd --password-stdin"_s,
+                                                 "another password\npassword1234\n");
+    QCOMPARE(scripted.exitCode, 0);
+
     QCOMPARE(
         admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s}, "another password\n")
             .exitCode,

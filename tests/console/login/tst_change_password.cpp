@@ -131,6 +131,8 @@ private Q_SLOTS:
         type(dialog, u"approver@example.org"_s, u"approver@example.org"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"ust not be the e-mail"_s); }));
+        type(dialog, u"password1234"_s, u"password1234"_s);
+        QTRY_VERIFY(dialog->problem().contains(u"harder to guess"_s));
         QCOMPARE(current->text(), oldPassword());
         current->setText(u"wrong"_s);
         type(dialog, newPassword, newPassword);

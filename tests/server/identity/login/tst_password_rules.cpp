@@ -1,10 +1,23 @@
 #include "server/identity/login/password_rules.h"
 
+#include <ctime>
+
 #include <QTest>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
 using namespace sb::domain;
+
+namespace {
+
+bool passes(const QByteArray &password, PasswordStrength strength)
+{
+    return checkPassword(core::SecretBytes::copyOf(password.toStdString()),
+                         u"ada.wojtkiewycz@qorvexa.example"_s, u"/password"_s, strength)
+        .has_value();
+}
+
+} // namespace
 
 class TestPasswordRules : public QObject
 {
@@ -46,6 +59,42 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.at(0).pointer, u"/password"_s);
         QVERIFY(password.isEmpty() ||
                 !checked.error().message.contains(QString::fromUtf8(password)));
+    }
+
+    void guessablePasswordsAreRejectedOnRequest_data()
+    {
+        QTest::addColumn<QByteArray>("password");
+        QTest::addColumn<bool>("isStrong");
+        for (const char *weak :
+             {"password1234", "111111111111", "123456789012", "P@ssw0rd2027!", "1q2w3e4r5t6y",
+              "SecretBroker2027", "Wojtkiewycz1", "Qorvexa2027!"})
+            QTest::newRow(weak) << QByteArray(weak) << false;
+        QTest::newRow("long repetition") << "12"_ba.repeated(512) << false;
+        QTest::newRow("only NUL bytes") << QByteArray(12, '\0') << false;
+        QTest::newRow("unrelated words") << "walnut tram velvet"_ba << true;
+        QTest::newRow("12 random letters") << "xkqjvmzpwlrt"_ba << true;
+        QTest::newRow("not ASCII") << u"орех трамвай бархат"_s.toUtf8() << true;
+        QTest::newRow("strong after a NUL byte") << "a\0xkqjvmzpwlrt"_ba << true;
+    }
+
+    void guessablePasswordsAreRejectedOnRequest()
+    {
+        QFETCH(QByteArray, password);
+        QFETCH(bool, isStrong);
+        QVERIFY(passes(password, PasswordStrength::Any));
+        QCOMPARE(passes(password, PasswordStrength::Strong), isStrong);
+    }
+
+    void longPasswordsCostNoMoreToRate()
+    {
+        const auto cpuTime = [](const QByteArray &password) {
+            const std::clock_t start = std::clock();
+            for (int round = 0; round < 5; ++round)
+                (void)passes(password, PasswordStrength::Strong);
+            return std::clock() - start;
+        };
+        // Without a limit, the long one costs about 250 times as much.
+        QVERIFY(cpuTime("12"_ba.repeated(512)) < 10 * cpuTime("12"_ba.repeated(16)));
     }
 };
 
