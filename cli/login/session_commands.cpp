@@ -172,8 +172,10 @@ int changePassword(Session &session, const Invocation &given)
                                      std::move(callback));
     }));
     orStop(session.tokens().forget(), exit_codes::refused);
-    return reportChange(session, u"Changed your password. Log in again: sbctl login <email>"_s, {},
-                        u"changed"_s, u"the password is changed; log in again"_s);
+    reportChange(session, u"Changed your password. Log in again: sbctl login <email>"_s, {},
+                 u"changed"_s, u"the password is changed; log in again"_s);
+    printNote(u"Any API tokens you have are still valid. To review them: sbctl token list me"_s);
+    return exit_codes::done;
 }
 
 int showOwnAccount(Session &session, const Invocation &)

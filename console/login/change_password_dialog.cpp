@@ -46,7 +46,8 @@ void ChangePasswordDialog::fillCurrent()
 QString ChangePasswordDialog::news() const
 {
     if (m_isChanged)
-        return tr("Your password was changed. Use the new one from now on.");
+        return tr("Your password was changed. Use the new one from now on. Any API tokens you have "
+                  "are still valid.");
     if (m_isUnclear)
         return tr("The server did not say whether it changed your password. Try the new one "
                   "first.");

@@ -89,7 +89,8 @@ export function accountPage() {
   page.append(h('section', {class: 'card'}, h('p', {}, `You are signed in as ${personText(name, email)}.`),
     !hasPassword && h('p', {class: 'hint'}, 'Your identity provider manages your password and your second factor.'),
     buttons(button('Sign out', () => run(signOut)),
-      hasPassword && button('Change password…', act(async () => await changePassword() && 'Your password is changed. Your other sessions have ended.')),
+      hasPassword && button('Change password…', act(async () => await changePassword() &&
+        'Your password is changed. Your other sessions have ended. Any API tokens you have are still valid.')),
       button('Keyboard shortcuts', showShortcuts, {class: 'with-desktop'}))), factorCard, sessionCard);
   return {title: 'Your account', content: [page], refresh};
 }

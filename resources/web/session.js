@@ -54,7 +54,7 @@ function faultNote(text) {
   return text && h('p', {class: 'note bad', role: 'alert'}, text);
 }
 
-const changedNote = () => h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one.');
+const changedNote = () => h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one. Any API tokens you have are still valid.');
 
 /**
  * Shows every step that is missing until the person can work.

@@ -556,7 +556,8 @@ private Q_SLOTS:
         person.type(u"New password"_s, own);
         person.type(u"New password again"_s, own);
         person.press(u"Change password"_s);
-        person.see(u"Your password is changed. Your other sessions have ended."_s);
+        person.see(
+            u"Your password is changed. Your other sessions have ended. Any API tokens you have are still valid."_s);
 
         person.press(u"Set up second factor…"_s);
         person.type(u"Password"_s, own);

@@ -116,6 +116,8 @@ void TestSbctlIdentity::passwords()
     const SbctlRun scripted = m_fixture->runLine(u"bob"_s, u"passwd --password-stdin"_s,
                                                  "another password\npassword1234\n");
     QCOMPARE(scripted.exitCode, 0);
+    QVERIFY2(scripted.error.contains("API tokens you have are still valid"),
+             scripted.error.constData());
 
     QCOMPARE(
         admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s}, "another password\n")
