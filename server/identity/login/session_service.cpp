@@ -52,6 +52,7 @@ Result<OpenedSession> SessionService::open(const domain::CallContext &call,
                          .metadata = user.metadata,
                          .actor = resource};
         event.metadata.insert(u"email"_s, now->user.email);
+        event.metadata.insert(u"address"_s, call.peerAddress);
         return Audited<api::User>(std::move(now->user), std::move(event));
     });
     if (!opened)

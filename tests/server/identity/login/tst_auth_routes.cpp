@@ -97,7 +97,8 @@ void TestAuthRoutes::answerOfALogin()
     const QByteArray token = object.value("token"_L1).toString().toLatin1();
     QVERIFY(token.startsWith("eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9."));
     QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND status = 'success' AND "
-                           "actor = resource AND metadata->>'email' = 'developer@example.org'"),
+                           "actor = resource AND metadata->>'email' = 'developer@example.org' AND "
+                           "metadata->>'address' = '127.0.0.1'"),
              1);
     QCOMPARE(
         fixture.http->send({.path = u"/api/v1/users/me"_s, .headers = test::bearer(token)}).status,
