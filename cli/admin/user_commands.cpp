@@ -4,8 +4,10 @@
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
 #include "cli/core/report.h"
+#include "cli/terminal/questions.h"
 #include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/name_erasure.h"
 #include "shared/api/user.h"
 #include "shared/client/report_api.h"
 #include "shared/client/server_features.h"
@@ -133,6 +135,29 @@ int disableUser(Session &session, const Invocation &given)
     return exit_codes::done;
 }
 
+int eraseUserName(Session &session, const Invocation &given)
+{
+    session.requireLogin();
+    const QString name = given.argument(userName);
+    const QString id = lookUpUser(session, name);
+    const bool asks = canAsk() && !given.has(u"--yes"_s);
+    if (asks) {
+        printError(api::nameErasureLimits());
+        if (!askYesNo(
+                harmless(u"Permanently erase the name and email address of “%1”?"_s.arg(name)),
+                Usual::No))
+            stop(u"Nothing was changed."_s, exit_codes::refused);
+    }
+    const QJsonValue erasure = session.post(contract::pathOf(routes::userEraseName, {id})).value;
+    reportChange(session,
+                 u"Erased the name. The account is now “%1”."_s.arg(erasure[u"email"].toString()),
+                 id, u"erased"_s);
+    if (const QString limits = erasure[u"not_erased"].toString();
+        !asks || limits != api::nameErasureLimits())
+        printNote(harmless(limits));
+    return exit_codes::done;
+}
+
 } // namespace
 
 // NOLINTNEXTLINE(readability-function-size): a table with one row for each command
@@ -190,6 +215,14 @@ std::vector<Command> userCommands()
                         .route = routes::userEnabled,
                         .body = {{u"enabled"_s, true}},
                         .result = u"enabled"_s}),
+        {.words = {u"user"_s, u"erase-name"_s},
+         .positionals = {userName},
+         .options = {{u"--yes"_s, {}, u"Skip the confirmation prompt"_s}},
+         .help =
+             u"Erase a disabled user's name and email address\n\nThe account and its history stay, under a placeholder address. This can't be undone. "_s +
+             api::nameErasureLimits(),
+         .examples = {u"sbctl user erase-name ada@example.org"_s},
+         .run = eraseUserName},
         {.words = {u"user"_s, u"set-password"_s},
          .positionals = {userName},
          .options = {passwordOption},

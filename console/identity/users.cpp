@@ -8,6 +8,7 @@
 #include "console/pages/name_order.h"
 #include "console/tables/columns.h"
 #include "shared/api/grant_end.h"
+#include "shared/api/name_erasure.h"
 #include "shared/model/permission.h"
 
 #include <functional>
@@ -297,6 +298,15 @@ std::function<QString(const User &)> about(const QString &text)
     return [text](const User &user) { return text.arg(oneLine(user.email)); };
 }
 
+Confirmation nameErasure(const User &user)
+{
+    return {.title = tr("Erase the name of %1?").arg(oneLine(user.email)),
+            .what = tr("The name and email address will be replaced with a placeholder. This can't "
+                       "be undone. %1")
+                        .arg(api::nameErasureLimits()),
+            .action = tr("&Erase name")};
+}
+
 /// Returns the actions for the ways in which a user signs in.
 std::vector<RecordAction<User>> signInActions(Session &session)
 {
@@ -403,6 +413,14 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                      .isDangerous = true}}};
     const auto more = signInActions(session);
     record.actions.insert(record.actions.end(), more.begin(), more.end());
+    record.actions.push_back({.name = u"eraseUserName"_s,
+                              .text = tr("Erase name…"),
+                              .what = tr("Replaces the name and email address with a placeholder"),
+                              .question = nameErasure,
+                              .call = callById(session, &BrokerApis::users, &UserApi::eraseName),
+                              .notice = about(tr("The name of %1 was erased from the account.")),
+                              .isShown = [](const User &user) { return !user.enabled; },
+                              .place = ActionPlace::Menu});
     return record;
 }
 

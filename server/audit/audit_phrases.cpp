@@ -176,6 +176,7 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"user.deprovision", u"removed|remove the user {it}"},
     {u"user.disable", u"disabled|disable {it}"},
     {u"user.enable", u"enabled|enable {it}"},
+    {u"user.erase_name", u"erased|erase the name of {it}"},
     {u"user.invite", u"invited|invite {it}"},
     {u"user.link", u"linked|link {it} to an identity at the provider"},
     {u"user.provision", u"updated|update the user {it}"},

@@ -18,6 +18,7 @@
 #include "shared/api/job.h"
 #include "shared/api/kms.h"
 #include "shared/api/known_value.h"
+#include "shared/api/name_erasure.h"
 #include "shared/api/overview.h"
 #include "shared/api/placed_draft.h"
 #include "shared/api/policy_approver.h"
@@ -155,6 +156,7 @@ QJsonObject objectSchemas()
         {u"RequestReport"_s, answerSchema<api::Report<api::RequestReportRow>>()},
         {u"RequestReportRow"_s, answerSchema<api::RequestReportRow>()},
         {u"ResolvedSecret"_s, answerSchema<api::ResolvedSecret>()},
+        {u"NameErasure"_s, answerSchema<api::NameErasure>()},
         {u"RevokedTokens"_s, answerSchema<api::RevokedAccess>()},
         {u"Rewrapped"_s, answerSchema<api::Rewrapped>()},
         {u"Role"_s, answerSchema<api::Role>()},

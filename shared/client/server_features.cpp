@@ -98,6 +98,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.7.0", "checking a change before a copy", {requestsCheck}},
         {"0.8.0", "taking a protection back", {protectionsRemove}},
         {"0.8.0", "listing the requests that wait for their requester", {"awaits_me"}},
+        {"0.9.0", "erasing a user's name", {userEraseName}},
     };
     return features;
 }

@@ -91,6 +91,7 @@ UserApi::UserApi(const PeopleApi &people)
                       return call;
                   }),
       unlock(people, callAt(routes::userUnlock, "POST")),
+      eraseName(people, callAt(routes::userEraseName, "POST")),
       invite(people, creationAt(routes::invitations), newInvitationFrom),
       invitation(people, callAt(routes::invitation)),
       invitations(people, PagesAt{routes::invitations}),

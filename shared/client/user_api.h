@@ -48,6 +48,8 @@ public:
     const Method<void, QUuid, core::SecretBytes> setPassword;
     /// Resets the counter of failed logins.
     const Method<void, QUuid> unlock;
+    /// Replaces a disabled user's name and address with a placeholder.
+    const Method<void, QUuid> eraseName;
 
     /// Invites one person, or renews their unused invitation.
     const Method<NewInvitation, api::Invitee, KeyText> invite;

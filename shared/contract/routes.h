@@ -40,6 +40,7 @@ inline constexpr char user[] = "/api/v1/users/{id}";
 inline constexpr char userEnabled[] = "/api/v1/users/{id}/enabled";
 inline constexpr char userPassword[] = "/api/v1/users/{id}/password";
 inline constexpr char userUnlock[] = "/api/v1/users/{id}/unlock";
+inline constexpr char userEraseName[] = "/api/v1/users/{id}/erase-name";
 inline constexpr char userSecondFactor[] = "/api/v1/users/{id}/second-factor";
 inline constexpr char userTokens[] = "/api/v1/users/{id}/tokens";
 inline constexpr char userToken[] = "/api/v1/users/{id}/tokens/{token_id}";

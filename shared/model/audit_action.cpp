@@ -129,6 +129,7 @@ constexpr AuditAction namedActions[] = {
     {u"user.deprovision", u"Remove user over SCIM"},
     {u"user.disable", u"Disable user"},
     {u"user.enable", u"Enable user"},
+    {u"user.erase_name", u"Erase name of user"},
     {u"user.invite", u"Invite user"},
     {u"user.link", u"Link user to identity"},
     {u"user.provision", u"Edit user over SCIM"},

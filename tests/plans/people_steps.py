@@ -69,6 +69,13 @@ def pipeline(stage):
     stage.api(f"DELETE {path}/tokens")
 
 
+@repeated
+def erased_name(stage):
+    path, _ = stage.create("users", email=stage.name() + "@example.org", kind="service")
+    stage.api(f"PUT {path}/enabled", {"enabled": False})
+    stage.api(f"POST {path}/erase-name")
+
+
 @once
 def invitations(stage):
     # With an identity provider, an invitation has no link. With a mail server, only the mail has it.

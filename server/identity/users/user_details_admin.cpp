@@ -4,6 +4,7 @@
 #include "server/identity/oidc/user_identity_repository.h"
 #include "server/identity/scim/scim_token_repository.h"
 #include "server/identity/users/account_takeover.h"
+#include "server/identity/users/name_erasure_repository.h"
 #include "server/platform/common/email_rules.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
@@ -11,6 +12,7 @@
 #include "server/platform/database/storage_error.h"
 #include "server/platform/transactions/change_record.h"
 #include "server/platform/transactions/current_actor.h"
+#include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
 namespace sb::services {
@@ -51,6 +53,12 @@ Result<api::User> withEdit(api::User user, const api::UserEdit &edit)
         user.displayName = *name;
     }
     return user;
+}
+
+/// No email can reach this address (RFC 2606).
+QString erasedAddress(const QUuid &userId)
+{
+    return u"user-%1@erased.invalid"_s.arg(core::toText(userId).section(u'-', 0, 0));
 }
 
 } // namespace
@@ -126,6 +134,55 @@ Result<void> UserDetailsAdmin::change(const domain::CallContext &call, const QUu
         if (!error.isUniqueViolation())
             throw;
         return domain::addressTaken(domain::normalisedEmail(edit.email.value_or(QString())));
+    }
+}
+
+Result<void> UserDetailsAdmin::checkErasable(Transaction &tx, const api::User &user) const
+{
+    if (user.enabled)
+        return failure(ErrorCode::WrongState, u"Disable this user before erasing their name."_s);
+    // Whoever took the freed address would be allowed to log in with a password.
+    if (m_accounts.isForEmergencies(user))
+        return failure(
+            ErrorCode::WrongState,
+            u"This is an emergency account. Remove it from SB_PASSWORD_LOGIN_USERS and restart the server first."_s);
+    const auto provisioned = storage::scim_users::findByAccount(tx, user.id);
+    if (provisioned && provisioned->scim.active && storage::scim_tokens::hasAny(tx))
+        return failure(
+            ErrorCode::WrongState,
+            u"This user is still active at the identity provider, which would restore the name. Deactivate or delete the user there first."_s);
+    return {};
+}
+
+Result<api::NameErasure> UserDetailsAdmin::eraseName(const domain::CallContext &call,
+                                                     const QUuid &id) const
+{
+    const QString email = erasedAddress(id);
+    const auto erase = [&](Transaction &tx) -> Result<Audited<api::NameErasure>> {
+        storage::user_roles::lockChanges(tx);
+        const auto actor = currentActor(tx, call, model::permissions::userEdit);
+        if (!actor)
+            return failure(actor);
+        const auto found = storage::users::findForUpdate(tx, id);
+        if (!found)
+            return notFound(u"user");
+        if (const auto allowed = checkMayTakeOver(tx, *actor, id); !allowed)
+            return failure(allowed);
+        if (const auto erasable = checkErasable(tx, found->user); !erasable)
+            return failure(erasable);
+        storage::users::setDetails(tx, {.id = id, .email = email});
+        storage::name_erasure::overwriteCopies(tx, id, email);
+        // The event outlives older ones that get archived, so it must not repeat the name.
+        return Audited<api::NameErasure>(
+            {.email = email, .notErased = api::nameErasureLimits()},
+            AuditEvent{.action = u"user.erase_name"_s, .resource = userResource(id)});
+    };
+    try {
+        return m_unitOfWork.write(call, erase);
+    } catch (const storage::StorageError &error) {
+        if (!error.isUniqueViolation())
+            throw;
+        return domain::addressTaken(email);
     }
 }
 

@@ -1,8 +1,10 @@
-// Changes the name and the e-mail address of users. The address is the name for the login.
+// Changes or erases the name and the e-mail address of users. The address is the name for the
+// login.
 #pragma once
 
 #include "server/identity/oidc/external_accounts.h"
 #include "server/platform/transactions/unit_of_work.h"
+#include "shared/api/name_erasure.h"
 #include "shared/api/user.h"
 
 namespace sb::services {
@@ -23,7 +25,15 @@ public:
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call, const QUuid &id,
                                             const api::UserEdit &edit) const;
 
+    /// Replaces the name and address of a disabled account with a placeholder. Returns NotFound,
+    /// Escalation as for a new address, and Conflict if another account has the placeholder.
+    /// Returns WrongState if the account is enabled, active in SCIM, or an emergency account.
+    [[nodiscard]] core::Result<api::NameErasure> eraseName(const domain::CallContext &call,
+                                                           const QUuid &id) const;
+
 private:
+    [[nodiscard]] core::Result<void> checkErasable(storage::Transaction &tx,
+                                                   const api::User &user) const;
     [[nodiscard]] core::Result<MaybeAudited<bool>> changeIn(storage::Transaction &tx,
                                                             const domain::CallContext &call,
                                                             const QUuid &id,

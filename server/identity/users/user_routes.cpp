@@ -86,6 +86,12 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
                    return Response::noContent();
                });
 
+    routes.post(paths::userEraseName,
+                {.auth = AuthClass::Session, .permission = permissions::userEdit},
+                [&](const Request &request) {
+                    return respondWith(orRefuse(details.eraseName(request.call, idOf(request))));
+                });
+
     routes.put(paths::userEnabled, userEdit, [&](const Request &request) {
         const QUuid id = idOf(request);
         const bool enabled = changeFrom<api::User>(request).enabled;

@@ -20,6 +20,7 @@ private Q_SLOTS:
     void initTestCase();
     void users();
     void passwords();
+    void erasingANameAsksFirst();
     void roles();
     void grants();
     void tokens();
@@ -123,6 +124,26 @@ void TestSbctlIdentity::passwords()
         admin({u"user"_s, u"set-password"_s, u"me"_s, u"--password-stdin"_s}, "another password\n")
             .exitCode,
         4);
+}
+
+void TestSbctlIdentity::erasingANameAsksFirst()
+{
+    const QString email = u"former@example.org"_s;
+    const QStringList erase{u"user"_s, u"erase-name"_s, email};
+    QCOMPARE(admin({u"user"_s, u"add"_s, email, u"--service"_s}).exitCode, 0);
+    QCOMPARE(admin(erase).exitCode, 6);
+    QCOMPARE(admin({u"user"_s, u"disable"_s, email}).exitCode, 0);
+
+    test::Terminal declined(test::programPath(u"sbctl"_s), erase,
+                            m_fixture->environmentOf(u"admin"_s));
+    QVERIFY2(declined.has("audit trail") && declined.has("[y/N]"), declined.shown());
+    declined.type("\n");
+    QVERIFY2(declined.exitCode() > 0 && declined.has("Nothing was changed."), declined.shown());
+
+    const SbctlRun erased = admin(erase);
+    QVERIFY2(erased.exitCode == 0 && erased.error.contains("audit trail"),
+             erased.error.constData());
+    QVERIFY(!admin({u"user"_s, u"list"_s}).out.contains("former@"));
 }
 
 void TestSbctlIdentity::roles()

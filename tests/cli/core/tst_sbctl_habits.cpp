@@ -160,7 +160,8 @@ const std::vector<Use> addressUses{
     {Kind::Address, "<email>", "login", "@ --password-stdin"},
     {Kind::Address, "--email ADDRESS", "user update", "developer@secret-broker.dev --email @"},
     {Kind::Address, "<user>",
-     "user disable,user enable,user unlock,user unlink,user reset-second-factor,token list,trust "
+     "user disable,user enable,user erase-name,user unlock,user unlink,user "
+     "reset-second-factor,token list,trust "
      "list,session list,report known-values",
      "@"},
     {Kind::Address, "<user>",

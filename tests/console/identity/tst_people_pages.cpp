@@ -284,12 +284,20 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(u"/api/v1/auth/login"_s, {}, body).status, 401);
 
         chooseRow(page, u"nora@example.org"_s);
+        QVERIFY(!test::offers(page, u"eraseUserName"_s));
         test::press(page, u"disableUser"_s);
         auto *confirm = fixture.dialog<console::ConfirmDialog>();
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.count("users WHERE email = 'nora@example.org' AND NOT enabled"), 1);
         QTRY_VERIFY(test::offers(page, u"enableUser"_s));
+
+        test::press(page, u"eraseUserName"_s);
+        confirm = fixture.dialog<console::ConfirmDialog>();
+        clickOn(confirm, u"send"_s);
+        waitUntilClosed(confirm);
+        QCOMPARE(fixture.broker.count("users WHERE email = 'nora@example.org'"), 0);
+        chooseRow(page, fixture.broker.value("SELECT email FROM users WHERE NOT enabled"));
     }
 
     void nameAndAddressChange()

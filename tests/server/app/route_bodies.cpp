@@ -418,6 +418,7 @@ const std::set<QByteArray> &bodiless()
         "POST /api/v1/auth/logout",
         // Its body is a form.
         "POST /api/v1/auth/oidc/logout",
+        "POST /api/v1/users/{id}/erase-name",
         "POST /api/v1/users/{id}/unlock",
         "POST /api/v1/requests/{id}/end-access",
         "POST /api/v1/requests/{id}/remind",

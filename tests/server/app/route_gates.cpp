@@ -41,6 +41,7 @@ const std::map<QByteArray, QString> &gates()
         {"GET /api/v1/users/{id}", u"user.edit"_s},
         {"POST /api/v1/users", u"user.edit"_s},
         {"PUT /api/v1/users/{id}", u"user.edit"_s},
+        {"POST /api/v1/users/{id}/erase-name", u"user.edit"_s},
         {"PUT /api/v1/users/{id}/enabled", u"user.edit"_s},
         {"PUT /api/v1/users/{id}/password", u"user.edit"_s},
         {"POST /api/v1/users/{id}/unlock", u"user.edit"_s},

@@ -27,6 +27,7 @@ const std::set<QByteArray> &sessionsOnly()
         "POST /api/v1/auth/logout",
         "POST /api/v1/auth/password",
         "PUT /api/v1/users/{id}",
+        "POST /api/v1/users/{id}/erase-name",
         "PUT /api/v1/users/{id}/password",
         "POST /api/v1/users/{id}/tokens",
         "POST /api/v1/users/{id}/trusts",

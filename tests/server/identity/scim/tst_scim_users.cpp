@@ -94,6 +94,11 @@ private:
             .status;
     }
 
+    Reply eraseName(const QString &userId) const
+    {
+        return broker().post(contract::pathOf(routes::userEraseName, {userId}), u"admin"_s);
+    }
+
     int enabledOf(const QByteArray &name) const
     {
         return broker().count("users WHERE enabled AND email = '" + name + "@corp.example'");
@@ -590,6 +595,45 @@ private Q_SLOTS:
                  (QStringList{u"id"_s, u"schemas"_s, u"userName"_s}));
         QCOMPARE(page(u"count=0"_s).value("Resources"_L1).toArray().size(), 0);
         QCOMPARE(page(u"startIndex=-1&count=-5"_s).value("startIndex"_L1).toInt(), 1);
+    }
+
+    void erasedUserIsNotConfusedWithANamesake()
+    {
+        const QString id = created(entraUser("oid-e1", "hopper"));
+        const QString account = userOf(logIn(u"oid-e1"_s, u"hopper"_s));
+        QCOMPARE(patch(id, entraPatch("displayName", R"("Grace Hopper")")).status, 200);
+        QCOMPARE(broker().asScim("DELETE", u"/Users/"_s + id).status, 204);
+        QCOMPARE(eraseName(account).status, 200);
+        QCOMPARE(broker().count("scim_users s JOIN users u ON u.id = s.user_id WHERE external_id = "
+                                "'oid-e1' AND concat(s, u) !~* 'hopper|given|family'"),
+                 1);
+        QVERIFY(!errorTextOf(u"oid-e1"_s, u"hopper"_s).isEmpty());
+
+        QVERIFY(created(entraUser("oid-e2", "hopper")) != id);
+        const QString namesake = userOf(logIn(u"oid-e2"_s, u"hopper"_s));
+        QVERIFY(!namesake.isEmpty() && namesake != account);
+        QCOMPARE(broker().asScim("POST", u"/Users"_s, entraUser("oid-e1", "hopper")).status, 409);
+
+        QCOMPARE(created(entraUser("oid-e1", "g.hopper")), id);
+        QCOMPARE(enabledOf("g.hopper"), 1);
+        QCOMPARE(userOf(logIn(u"oid-e1"_s, u"g.hopper"_s)), account);
+    }
+
+    void erasedUserCanBeReactivated()
+    {
+        const QString id = created(entraUser("oid-e3", "noether"));
+        const QString account = userOf(logIn(u"oid-e3"_s, u"noether"_s));
+        QCOMPARE(switchByHand(account, false), 204);
+        QVERIFY(eraseName(account).body.contains("still active at the identity provider"));
+        QCOMPARE(switchByHand(account, true), 204);
+        QCOMPARE(patch(id, leaves).status, 200);
+        QCOMPARE(eraseName(account).status, 200);
+
+        QCOMPARE(patch(id, returns).status, 200);
+        QCOMPARE(userOf(logIn(u"oid-e3"_s, u"noether"_s)), account);
+        // A partial update must not bring the placeholder back.
+        QCOMPARE(patch(id, entraPatch("displayName", R"("Emmy Noether")")).status, 200);
+        QCOMPARE(enabledOf("noether"), 1);
     }
 
     void twoCallsMakeOneUser()

@@ -1,4 +1,4 @@
-// PUT /users/{id}: the name and the e-mail address of users.
+// Changing and erasing the name and the e-mail address of users.
 #include "shared/contract/routes.h"
 #include "tests/support/broker/provider_fixture.h"
 
@@ -27,6 +27,29 @@ int statusOfLogin(BrokerFixture &fixture, const QByteArray &email)
         .status;
 }
 
+Reply eraseName(BrokerFixture &fixture, const QUuid &user)
+{
+    return fixture.post(contract::pathOf(routes::userEraseName, user), u"admin"_s);
+}
+
+int disable(BrokerFixture &fixture, const QUuid &user)
+{
+    return fixture
+        .call("PUT", contract::pathOf(routes::userEnabled, user), u"admin"_s,
+              R"({"enabled":false})")
+        .status;
+}
+
+QString tablesContaining(BrokerFixture &fixture, const QByteArray &text)
+{
+    return fixture.value(
+        "SELECT string_agg(tablename, ' ' ORDER BY tablename) FROM pg_tables "
+        "WHERE schemaname = 'public' AND "
+        "query_to_xml(format('SELECT t::text FROM %I.%I t', schemaname, tablename), false, false, "
+        "'')::text ILIKE '%" +
+        text + "%'");
+}
+
 } // namespace
 
 class TestUserDetails : public QObject
@@ -40,6 +63,7 @@ private Q_SLOTS:
     void ownAddressNeedsAFreshLogin();
     void theProviderKnowsBetter();
     void accountsForEmergenciesStayReachable();
+    void erasingLeavesOnlyHistory();
 };
 
 void TestUserDetails::afterAMarriage()
@@ -166,6 +190,52 @@ void TestUserDetails::accountsForEmergenciesStayReachable()
     QVERIFY(refused.body.contains("SB_PASSWORD_LOGIN_USERS"));
     QCOMPARE(edit(fixture, u"admin"_s, user, R"({"email":"emergency@example.org"})").status, 204);
     QCOMPARE(statusOfLogin(fixture, "emergency@example.org"), 200);
+    QCOMPARE(disable(fixture, user), 204);
+    QVERIFY(eraseName(fixture, user).body.contains("SB_PASSWORD_LOGIN_USERS"));
+}
+
+void TestUserDetails::erasingLeavesOnlyHistory()
+{
+    BrokerFixture fixture;
+    const QUuid user = fixture.idOf(u"nobody"_s);
+    QCOMPARE(edit(fixture, u"admin"_s, user,
+                  R"({"email":"lovelace@example.org","display_name":"Ada Lovelace"})")
+                 .status,
+             204);
+    fixture.sql("INSERT INTO invitations (id, email, user_id, inviter_id) SELECT id, email, id, id "
+                "FROM users;"
+                "INSERT INTO api_tokens (user_id, name, token_hash, expires_at) SELECT id, email, "
+                "uuid_send(id), now() FROM users");
+    const QString request = fixture.submitPatch(
+        R"({"A":{"ask":{"email":"lovelace@example.org"}},"B":{"ask":{"email":"admin@example.org"}}})");
+    fixture.sql(
+        R"(UPDATE access_requests SET asked_values = jsonb_set(asked_values, '{0,name}', '"Ada Lovelace"'))");
+    QCOMPARE(eraseName(fixture, user).error(), u"wrong_state"_s);
+    QCOMPARE(eraseName(fixture, QUuid::createUuid()).status, 404);
+    QCOMPARE(disable(fixture, user), 204);
+    // Editing the account erases nothing.
+    QCOMPARE(edit(fixture, u"admin"_s, user, R"({"email":"lovelace.old@example.org"})").status,
+             204);
+    const QString everywhere = u"access_requests api_tokens audit_events invitations users"_s;
+    QCOMPARE(tablesContaining(fixture, "lovelace"), everywhere);
+    const QString othersBefore = tablesContaining(fixture, "admin@example.org");
+
+    const QJsonObject erased = eraseName(fixture, user).object();
+    QVERIFY(erased[u"not_erased"].toString().contains(u"audit trail"));
+    QCOMPARE(tablesContaining(fixture, "lovelace"), u"audit_events"_s);
+    QCOMPARE(tablesContaining(fixture, "admin@example.org"), othersBefore);
+    QCOMPARE(fixture.count("audit_events WHERE action = 'user.erase_name' AND status = 'success' "
+                           "AND metadata::text NOT ILIKE '%lovelace%'"),
+             1);
+    const QByteArray placeholder = erased[u"email"].toString().toUtf8();
+    QVERIFY(placeholder.endsWith("@erased.invalid"));
+    QVERIFY(
+        fixture.get(u"/api/v1/requests/"_s + request, u"developer"_s).body.contains(placeholder));
+    QCOMPARE(eraseName(fixture, user).object(), erased);
+
+    QCOMPARE(edit(fixture, u"admin"_s, user, R"({"email":"back@example.org"})").status, 204);
+    fixture.sql("INSERT INTO users (email) VALUES ('" + placeholder + "')");
+    QCOMPARE(eraseName(fixture, user).error(), u"conflict"_s);
 }
 
 QTEST_GUILESS_MAIN(TestUserDetails)

@@ -161,6 +161,9 @@ void TestRevokedWhileWaiting::addAccounts()
     add("PUT", "/api/v1/users/{id}", {developer});
     add("PUT", "/api/v1/users/{id}/enabled", {developer}, {{u"enabled"_s, false}});
     add("PUT", "/api/v1/users/{id}/password", {developer});
+    m_fixture->sql("INSERT INTO users (email, enabled) VALUES ('former@example.org', false)");
+    add("POST", "/api/v1/users/{id}/erase-name",
+        {m_fixture->value("SELECT id FROM users WHERE email = 'former@example.org'")});
     // A later login would unlock the account, so this is one that makes no calls.
     const QByteArray wrong = R"({"email":"nobody@example.org","password":"wrong"})";
     QCOMPARE(m_fixture->post(u"/api/v1/auth/login"_s, {}, wrong).status, 401);
@@ -460,7 +463,7 @@ void TestRevokedWhileWaiting::checkTogether(const std::vector<test::Call> &calls
         sendWhileDisabling(calls, haveAllWaited);
         if (QTest::currentTestFailed())
             return;
-        m_fixture->sql("UPDATE users SET enabled = true");
+        m_fixture->sql("UPDATE users SET enabled = true WHERE email LIKE 'boss@%'");
         QCOMPARE(state(), m_stateBefore);
     }
     QVERIFY2(haveAllWaited,

@@ -1,0 +1,28 @@
+#include "server/identity/users/name_erasure_repository.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+void name_erasure::overwriteCopies(Transaction &tx, const QUuid &userId,
+                                   const QString &placeholderEmail)
+{
+    // SCIM's user name must not be an address, or a partial update would copy it to the account of
+    // a returning user.
+    static const QString overwriteNames = uR"(
+        WITH scim AS (
+            UPDATE scim_users
+            SET user_name = 'erased-' || id, display_name = '', given_name = '', family_name = '', formatted_name = '', email = ''
+            WHERE user_id = :user_id::uuid),
+        invitation AS (UPDATE invitations SET email = :email::text WHERE user_id = :user_id::uuid),
+        tokens AS (UPDATE api_tokens SET name = 'erased' WHERE user_id = :user_id::uuid)
+        UPDATE access_requests SET asked_values = (
+            SELECT jsonb_agg(CASE WHEN asked @> jsonb_build_object('user_id', :user_id::uuid)
+                                  THEN (asked - 'name') || jsonb_build_object('email', :email::text) ELSE asked END ORDER BY place)
+            FROM jsonb_array_elements(asked_values) WITH ORDINALITY AS a (asked, place))
+        WHERE asked_values <> '[]' AND asked_values @> jsonb_build_array(jsonb_build_object('user_id', :user_id::uuid)))"_s;
+
+    tx.execute(overwriteNames, {{"user_id", userId}, {"email", placeholderEmail}});
+}
+
+} // namespace sb::storage
