@@ -15,6 +15,7 @@ sb_add_library(sb_client
         env_text.cpp
         event_parser.cpp
         event_stream.cpp
+        expected_response.cpp
         gitops_api.cpp
         group_role_api.cpp
         http_call.cpp

@@ -242,14 +242,6 @@ QByteArray envelopeJson(const QUuid &requestId, const QString &keyName,
     return json.take();
 }
 
-/// For calls that every server confirms with 204. Any other answer is judged as a foreign page.
-ApiResult<void> confirmation(const HttpResponse &response)
-{
-    if (auto error = errorIn({.status = response.status}, "application/json"))
-        return apiFailure(std::move(*error));
-    return {};
-}
-
 } // namespace
 
 AgentApi::AgentApi(HttpClient &client, const QUrl &server, const QUuid &agentId,
@@ -398,7 +390,7 @@ void AgentApi::recordWrite(const JobClaim &claim, const WriteRecord &record, QOb
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), confirmation);
+               context, std::move(callback), noContent);
 }
 
 void AgentApi::release(const JobClaim &claim, const JobRelease &given, QObject *context,
@@ -416,7 +408,7 @@ void AgentApi::release(const JobClaim &claim, const JobRelease &given, QObject *
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), confirmation);
+               context, std::move(callback), noContent);
 }
 
 void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject *context,
@@ -443,7 +435,7 @@ void AgentApi::complete(const JobClaim &claim, const JobReport &report, QObject 
                 .headers = headersFor(claim),
                 .body = json.take(),
                 .timeout = shortCall},
-               context, std::move(callback), confirmation);
+               context, std::move(callback), noContent);
 }
 
 void AgentApi::issueDek(const JobClaim &claim, QObject *context,

@@ -2,6 +2,7 @@
 
 #include "shared/client/base_url.h"
 #include "shared/client/call_series.h"
+#include "shared/client/expected_response.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -31,6 +32,15 @@ void nameUnknownPath(ApiError &error, const QUrl &url)
             u" The call went to %1."_s.arg(url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
 }
 
+std::optional<ApiError> errorInResponse(const QByteArray &method, const QString &path,
+                                        const HttpResponse &response)
+{
+    auto error = errorIn(response, "application/json");
+    if (!error && !isExpectedResponse(method, path, response))
+        error = foreignError(response);
+    return error;
+}
+
 } // namespace
 
 ApiChannel::ApiChannel(HttpClient &client, const QUrl &server)
@@ -49,9 +59,10 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
     m_client.send(request, context,
-                  [requestId, url = request.url, isChange = isChangingCall(call),
+                  [requestId, url = request.url, method = call.method, path = call.path,
+                   isChange = isChangingCall(call),
                    callback = std::move(callback)](ApiResult<HttpResponse> answer) {
-                      auto error = answer ? errorIn(*answer, "application/json")
+                      auto error = answer ? errorInResponse(method, path, *answer)
                                           : std::optional(answer.error());
                       if (!error)
                           return callback(std::move(answer));

@@ -16,7 +16,7 @@ struct ApiCall
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
 };
 
-/// Reads an answer whose body does not matter.
+/// Ignores the body. ApiChannel has already checked that the response confirms the call.
 [[nodiscard]] inline ApiResult<void> noContent(const HttpResponse &)
 {
     return {};
@@ -30,7 +30,8 @@ public:
     ApiChannel(HttpClient &client, const QUrl &server);
 
     /// The callback receives the server's 2xx answers. Anything else is an error, see
-    /// errorIn(). Each call has its own X-Request-Id. `context` works as in HttpClient::send.
+    /// errorIn() and isExpectedResponse(). Each call has its own X-Request-Id. `context` works as
+    /// in HttpClient::send.
     void call(const ApiCall &call, QObject *context, HttpCallback callback) const;
 
 private:

@@ -116,19 +116,6 @@ QString adviceOnForeign(const HttpResponse &response)
     return u"Check that the server runs, and that its address is right."_s;
 }
 
-ApiError foreignError(const HttpResponse &response)
-{
-    ApiError foreign{
-        .kind = ApiError::Kind::Foreign,
-        .error = {.code = ErrorCode::Unavailable,
-                  .message = u"A proxy or another service has answered in place of the server, "
-                             "with the status %1. %2"_s.arg(QString::number(response.status),
-                                                            adviceOnForeign(response))},
-        .foreignStatus = response.status};
-    foreign.error.retryAfterSeconds = response.retryAfterSeconds();
-    return foreign;
-}
-
 /// Returns the status of an answer that says no, whoever has sent it. Otherwise returns 0.
 int refusingStatusOf(const ApiError &error)
 {
@@ -223,6 +210,19 @@ ApiError ApiError::cancelled()
 {
     return {.kind = Kind::Cancelled,
             .error = {.code = ErrorCode::Unavailable, .message = u"The call was cancelled."_s}};
+}
+
+ApiError foreignError(const HttpResponse &response)
+{
+    ApiError foreign{
+        .kind = ApiError::Kind::Foreign,
+        .error = {.code = ErrorCode::Unavailable,
+                  .message = u"A proxy or another service has answered in place of the server, "
+                             "with the status %1. %2"_s.arg(QString::number(response.status),
+                                                            adviceOnForeign(response))},
+        .foreignStatus = response.status};
+    foreign.error.retryAfterSeconds = response.retryAfterSeconds();
+    return foreign;
 }
 
 ApiError refusalOf(const HttpResponse &response)

@@ -72,6 +72,9 @@ struct ApiError
 /// Reads an error from a 4xx or 5xx answer: from its problem+json body, else from the status alone.
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
 
+/// Returns the error for a response that came from a proxy or another service.
+[[nodiscard]] ApiError foreignError(const HttpResponse &response);
+
 /// Judges an answer from the server's address. Empty for a 2xx of the media type `accepted`, whose
 /// body it does not need.
 [[nodiscard]] std::optional<ApiError> errorIn(const HttpResponse &response,

@@ -2,6 +2,7 @@
 
 #include "shared/api/object_json.h"
 #include "shared/client/effect_listener.h"
+#include "shared/client/expected_response.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -29,10 +30,6 @@ namespace {
 /// The server hashes two passwords at a time, so a login may have to wait.
 constexpr std::chrono::seconds passwordTimeout(60);
 
-/// Limit for JSON values in an answer. A page of 1,000 requests has tens of thousands. HttpClient
-/// limits the bytes.
-constexpr qsizetype maxValues = 2'000'000;
-
 tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
 {
     return apiFailure(ApiError::malformed(
@@ -55,7 +52,7 @@ ApiResult<JsonResponse> jsonResponse(const HttpResponse &response)
                         .isReplayed = response.header("idempotency-replayed") == "true"_ba};
     if (response.status == 204)
         return answer;
-    const auto body = JsonDocument::parse(response.text(), maxValues);
+    const auto body = JsonDocument::parse(response.text(), maxResponseValues);
     if (!body)
         return malformed(response, body.error());
     answer.value = body->root().toQJson();
@@ -69,7 +66,7 @@ ApiResult<DocumentResponse> documentResponse(const HttpResponse &response)
                             .entityTag = response.header("etag").value_or(QByteArray())};
     if (response.status == 204)
         return answer;
-    auto body = JsonDocument::parse(response.text(), maxValues);
+    auto body = JsonDocument::parse(response.text(), maxResponseValues);
     if (!body)
         return malformed(response, body.error());
     answer.document = std::move(*body);

@@ -1,5 +1,6 @@
 #include "shared/client/server_features.h"
 
+#include "shared/client/expected_response.h"
 #include "shared/contract/routes.h"
 
 #include <algorithm>
@@ -106,12 +107,7 @@ const std::vector<Feature> &newerFeatures()
 const Feature *findFeature(const QString &name)
 {
     const QByteArrayList segments = name.toUtf8().split('/');
-    const auto matches = [&](const QByteArray &pattern) {
-        return std::ranges::equal(pattern.split('/'), segments,
-                                  [](const QByteArray &wanted, const QByteArray &segment) {
-                                      return wanted.startsWith('{') || wanted == segment;
-                                  });
-    };
+    const auto matches = [&](const QByteArray &pattern) { return matchesRoute(pattern, segments); };
     for (const Feature &feature : newerFeatures()) {
         if (std::ranges::any_of(feature.names, matches))
             return &feature;

@@ -205,7 +205,7 @@ class Server(Service):
             self.posted[body["key_name"]] = AESGCM(self.data_key).decrypt(nonce, sealed, None)
             return 201, {"wrap_id": str(uuid.uuid4())}
         if word == "bulk":
-            return 200, {"count": 0}
+            return 200, {"upserted_ids": [], "count": 0}
         if word in ("complete", "release"):
             self.ends.put({"status": "released", **body})
         if word == "lock":

@@ -41,7 +41,8 @@ class Relay(http.server.BaseHTTPRequestHandler):
         headers = {key.lower(): value for key, value in response.getheaders()}
         for ending, lie in list(self.server.lies.items()):
             if name.endswith(ending):
-                status, answer = 200, json.dumps(lie(json.loads(answer))).encode()
+                status = 201 if name in ("POST /requests", "POST /requests/signed") else 200
+                answer = json.dumps(lie(json.loads(answer))).encode()
                 headers["content-type"] = "application/json"
         if name in self.server.failures:
             # sbctl does not wait so long.

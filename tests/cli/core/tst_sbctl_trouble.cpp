@@ -113,8 +113,10 @@ private Q_SLOTS:
             const int call = ++calls;
             if (call == 1)
                 return ScriptedResponse{.cut = true};
-            return call == 2 ? ScriptedResponse{.status = 503, .body = "{}"}
-                             : ScriptedResponse{.status = 201, .body = request};
+            return call == 2
+                       ? ScriptedResponse{.status = 503, .body = "{}"}
+                       : ScriptedResponse{.status = asked.target.endsWith("/approve") ? 200 : 201,
+                                          .body = request};
         });
         const Run done = run(server, words);
         QVERIFY2(done.exitCode == 0, done.error.constData());
@@ -126,6 +128,21 @@ private Q_SLOTS:
         for (const ScriptedRequest &each : all) {
             QCOMPARE(each.header("idempotency-key"), all[0].header("idempotency-key"));
             QCOMPARE(each.body, all[0].body);
+        }
+    }
+
+    void gatewayJsonDoesNotConfirmARevocation()
+    {
+        const ScriptedHttpServer gateway([](const ScriptedRequest &) {
+            return ScriptedResponse{.body = R"({"status":"maintenance"})"};
+        });
+        for (const QString &line :
+             {u"user disable %1"_s, u"agent revoke %1"_s, u"token revoke %1 %1"_s,
+              u"scim-token revoke %1"_s, u"grant remove %1"_s}) {
+            const Run done = run(gateway, line.arg(requestId).split(u' '));
+            QVERIFY2(done.exitCode == 7 && done.out.isEmpty() && done.error.contains("A proxy"),
+                     (line.toUtf8() + ": " + done.out + done.error).constData());
+            QVERIFY(gateway.requests().back().method != "GET");
         }
     }
 
@@ -159,7 +176,10 @@ private Q_SLOTS:
             else if (asked.target.startsWith(path))
                 body = R"([{"id":")" + id +
                        R"(","key_name":"K","consumed":false,"expires_at":"2097-01-10T00:00:00Z"}])";
-            return ScriptedResponse{.body = body};
+            else if (asked.target.endsWith("/preview"))
+                body = R"({"is_locked":false})";
+            return ScriptedResponse{.status = asked.target.endsWith("/read") ? 201 : 200,
+                                    .body = body};
         });
         const Run ended = run(server, {u"read"_s, u"eu:db"_s, u"--reason"_s, u"x"_s});
         QVERIFY2(ended.exitCode == 0, ended.error.constData());

@@ -334,6 +334,7 @@ private Q_SLOTS:
         const ScriptedHttpServer server([](const ScriptedRequest &asked) {
             if (asked.target.endsWith("/undo"))
                 return ScriptedResponse{
+                    .status = asked.method == "POST" ? 201 : 200,
                     .body = asked.method == "POST"
                                 ? oldRequest()
                                 : R"({"warnings":["changed_since"],"overwrite_newer":true})"_ba};
@@ -445,8 +446,9 @@ private Q_SLOTS:
 
     void namesMayHaveBlanksAround()
     {
-        const ScriptedHttpServer server([](const ScriptedRequest &) {
-            return ScriptedResponse{.body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
+        const ScriptedHttpServer server([](const ScriptedRequest &call) {
+            return ScriptedResponse{.status = call.method == "POST" ? 201 : 200,
+                                    .body = R"([{"id":"00000000-0000-4000-8000-00000000000a",
                                                "email":"ada@example.org","name":"ops"}])"};
         });
         const Run done =

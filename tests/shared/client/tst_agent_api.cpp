@@ -174,7 +174,6 @@ private Q_SLOTS:
         QTest::newRow("zero") << 200 << R"({"next_heartbeat_seconds":0})"_ba << 0;
         QTest::newRow("a text") << 200 << R"({"next_heartbeat_seconds":"5"})"_ba << 0;
         QTest::newRow("far off") << 200 << R"({"next_heartbeat_seconds":999999})"_ba << 3600;
-        QTest::newRow("no JSON") << 200 << "ok"_ba << 0;
     }
 
     void aHeartbeatMayNameTheNext()

@@ -1,6 +1,11 @@
 // Errors from problem+json and from other replies.
 #include "shared/client/api_error.h"
+#include "shared/client/expected_response.h"
 
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -15,6 +20,20 @@ client::HttpResponse responseOf(int status, std::string_view body, client::HttpH
         .status = status, .headers = std::move(headers), .body = core::SecretBytes::copyOf(body)};
 }
 
+/// Merges one section from all files of the API description.
+QVariantMap described(QStringView section)
+{
+    QVariantMap merged;
+    const QDir folder(qEnvironmentVariable("SB_SOURCE_DIR") + u"/server/openapi/description"_s);
+    for (const QFileInfo &entry : folder.entryInfoList({u"*.json"_s})) {
+        QFile file(entry.filePath());
+        if (!file.open(QIODevice::ReadOnly))
+            qFatal("Cannot read %s", qPrintable(file.fileName()));
+        merged.insert(QJsonDocument::fromJson(file.readAll())[section].toObject().toVariantMap());
+    }
+    return merged;
+}
+
 } // namespace
 
 class TestApiError : public QObject
@@ -22,6 +41,34 @@ class TestApiError : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void onlyDocumentedResponsesConfirmACall()
+    {
+        const QJsonObject schemas = QJsonObject::fromVariantMap(described(u"schemas"));
+        const QJsonObject operations = QJsonObject::fromVariantMap(described(u"operations"));
+        QVERIFY(operations.size() > 100);
+        for (const QString &route : operations.keys()) {
+            // The last two are called only by identity providers.
+            if (route.startsWith(u"GET") || route.contains(u"/scim/") ||
+                route.endsWith(u"/oidc/logout"))
+                continue;
+            const auto accepts = [&](int status, const QByteArray &body) {
+                return client::isExpectedResponse(route.section(u' ', 0, 0).toLatin1(),
+                                                  route.section(u' ', 1) + u"?a=b/c"_s,
+                                                  responseOf(status, body.toStdString()));
+            };
+            for (const int status : {200, 201, 202, 204}) {
+                const QJsonValue schema = operations[route][u"answers"][QString::number(status)];
+                const QJsonDocument example(schemas[schema.toString()][u"examples"][0].toObject());
+                QVERIFY2(accepts(status, example.toJson()) == schema.isString(),
+                         qPrintable(u"%1: %2"_s.arg(route).arg(status)));
+            }
+            // The agent validates a claimed job itself.
+            for (const char *body :
+                 {"{}", "[]", R"({"status":"maintenance"})", R"({"id":"maintenance"})"})
+                QVERIFY2(!accepts(200, body) || route.endsWith(u"/claim"), qPrintable(route));
+        }
+    }
 
     void aProblemIsRead()
     {

@@ -234,7 +234,7 @@ ScriptedResponse ScriptedControlPlane::answer(const ScriptedRequest &request)
         return dek();
     if (path[0] == "secrets") {
         m_reports.push_back(QJsonDocument::fromJson(request.body).object());
-        return jsonResponse(200, {});
+        return jsonResponse(200, {{u"upserted_ids"_s, QJsonArray()}});
     }
     if (path[0] == "wraps")
         return path.size() == 2 ? wrap(request, QUuid(QString::fromLatin1(path[1])))
