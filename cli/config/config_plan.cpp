@@ -493,7 +493,15 @@ private:
     void planStores()
     {
         const ByName before = storesOf(m_current.stores);
-        for (const auto &[name, wanted] : storesOf(m_wanted.stores)) {
+        const ByName after = storesOf(m_wanted.stores);
+        for (const QJsonValue &store : m_wanted.stores.value_or(QJsonArray())) {
+            const QString name = storeName(store.toObject());
+            if (after.at(name) != store.toObject())
+                fault(
+                    StepObject::Store, name, {},
+                    u"This store is listed under two of its names, with different settings. Remove one of the entries."_s);
+        }
+        for (const auto &[name, wanted] : after) {
             const auto there = before.find(name);
             if (there == before.end())
                 fault(StepObject::Store, name, {},

@@ -151,7 +151,8 @@ void ConfigSource::add(std::size_t file, const ConfigDocument &document)
 void ConfigSource::rename(const ConfigDocument &renamed)
 {
     m_document = renamed;
-    // Reports nothing new, except for a project that is written by name and by id.
+    // Reports nothing new, except for a project that is written by name and by id, or a store by
+    // name and by alias.
     (void)findObjects();
 }
 

@@ -158,6 +158,15 @@ ConfigDocument ConfigState::named(ConfigDocument wanted) const
             value = object;
         }
     }
+    if (wanted.stores) {
+        for (QJsonValueRef value : *wanted.stores) {
+            QJsonObject store = value.toObject();
+            const QString key = storeName(store);
+            if (idOf(StepObject::Store, key).isEmpty() && m_storeAliases.contains(key))
+                store.insert(u"name"_s, m_storeAliases.value(key));
+            value = store;
+        }
+    }
     return spelledAsIn(m_document, std::move(wanted));
 }
 
@@ -333,6 +342,9 @@ void ConfigState::fetchStores(Session &session)
     QJsonArray stores;
     for (const QJsonValue &one : fetchAll(session, contract::pathOf(routes::stores))) {
         remember(StepObject::Store, storeName(one.toObject()), one["id"_L1].toString());
+        for (const QJsonValue &alias : one["aliases"_L1].toArray())
+            m_storeAliases.insert(joined(one["provider_type"_L1].toString(), alias.toString()),
+                                  one["name"_L1].toString());
         stores.append(fromServer(StepObject::Store, one.toObject()));
     }
     m_document.stores = stores;

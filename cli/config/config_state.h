@@ -41,7 +41,7 @@ public:
     [[nodiscard]] const QHash<QString, QString> &users() const { return m_users; }
 
     /// Returns the file's document with names as the server has them: projects by name instead of
-    /// id, and accents in the server's form.
+    /// id, stores by name instead of alias, and accents in the server's form.
     [[nodiscard]] ConfigDocument named(ConfigDocument wanted) const;
 
     /// Ends the command if the server is too old for a part of the file. Otherwise the other parts
@@ -80,6 +80,8 @@ private:
     QHash<QString, QString> m_names;
     QHash<QString, QString> m_endpoints;
     QHash<QString, QString> m_users;
+    /// Current names of stores, by the `joined` type and alias.
+    QHash<QString, QString> m_storeAliases;
     /// E-mail addresses of users by id.
     QHash<QString, QString> m_emails;
     /// Names of members that this server is too old for.

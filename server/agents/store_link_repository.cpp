@@ -225,17 +225,21 @@ void store_links::dropAlias(Transaction &tx, const QUuid &storeId, const QString
     tx.execute(dropName, {storeId, alias});
 }
 
-std::optional<QString> store_links::findAgentUsing(Transaction &tx, const QUuid &storeId,
-                                                   const QString &name)
+std::optional<AliasUser> store_links::findAgentUsing(Transaction &tx, const QUuid &storeId,
+                                                     const QString &name)
 {
     static const QString findAgent = uR"(
-        SELECT a.name FROM store_agents l JOIN agents a ON a.id = l.agent_id
+        SELECT a.name, (:name = ANY (a.scope_clusters) AND s.name <> ALL (a.scope_clusters)) IS TRUE AS must_be_replaced
+        FROM store_agents l JOIN agents a ON a.id = l.agent_id JOIN stores s ON s.id = l.store_id
         WHERE l.store_id = ? AND l.is_current AND a.status <> 'revoked'
           AND (l.meant_name = :name OR :name = ANY (a.scope_clusters) AND l.meant_name <> ALL (a.scope_clusters))
         ORDER BY a.name LIMIT 1)"_s;
 
     const auto row = tx.queryRow(findAgent, {storeId, {"name", name}});
-    return row ? std::optional(row->text("name"_L1)) : std::nullopt;
+    if (!row)
+        return std::nullopt;
+    return AliasUser{.agentName = row->text("name"_L1),
+                     .mustBeReplaced = row->flag("must_be_replaced"_L1)};
 }
 
 std::optional<QUuid> store_links::findHolder(Transaction &tx, const QString &providerType,

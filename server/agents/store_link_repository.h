@@ -42,6 +42,14 @@ struct StoreAlias
     QString name = {};
 };
 
+/// An agent that still depends on an alias.
+struct AliasUser
+{
+    QString agentName = {};
+    /// Its scope has the alias but not the current name, so reporting that name would not help.
+    bool mustBeReplaced = false;
+};
+
 struct LinkState
 {
     /// Taking the agent's report would change none of the agent's links to stores.
@@ -83,10 +91,10 @@ void rename(Transaction &tx, const QUuid &storeId, const QString &name);
 /// Returns the aliases among these names, in all types.
 [[nodiscard]] std::vector<StoreAlias> listAliases(Transaction &tx, const QStringList &names);
 void dropAlias(Transaction &tx, const QUuid &storeId, const QString &alias);
-/// Returns the name of an agent that serves the store under `name`: the agent reports that name, or
+/// Returns an agent that serves the store under `name`: the agent reports that name, or
 /// has the store through that name in its scope.
-[[nodiscard]] std::optional<QString> findAgentUsing(Transaction &tx, const QUuid &storeId,
-                                                    const QString &name);
+[[nodiscard]] std::optional<AliasUser> findAgentUsing(Transaction &tx, const QUuid &storeId,
+                                                      const QString &name);
 /// Returns the store that has `name` as its name or alias, even a forgotten store. Otherwise
 /// returns the store that the name means (sb_store_called).
 [[nodiscard]] std::optional<QUuid> findHolder(Transaction &tx, const QString &providerType,

@@ -299,11 +299,14 @@ Result<api::Store> StoreAdmin::dropAlias(const domain::CallContext &call, const 
                            u"This store has no alias %1."_s.arg(core::quoted(alias)));
         if (const auto free = checkNoRuleUses(tx, *store, {alias}); !free)
             return failure(free);
-        if (const auto agent = storage::store_links::findAgentUsing(tx, id, alias))
-            return failure(
-                ErrorCode::Conflict,
-                u"The agent %1 still reports this alias, or was created for it. Give the "
-                "agent the name of the store, or replace the agent."_s.arg(core::quoted(*agent)));
+        if (const auto agent = storage::store_links::findAgentUsing(tx, id, alias)) {
+            const QString advice =
+                agent->mustBeReplaced
+                    ? u"Agent %1 was created for this alias, and that cannot be changed. Replace it with an agent created with --store %2, then revoke %1."_s
+                    : u"Agent %1 still reports this alias. Change the name to %2 in its SB_CLUSTER_NAME or stores file, then restart it."_s;
+            return failure(ErrorCode::Conflict,
+                           advice.arg(core::quoted(agent->agentName), core::quoted(store->name)));
+        }
         storage::store_links::dropAlias(tx, id, alias);
         return Audited<api::Store>(
             findStore(tx, id).value(),

@@ -276,6 +276,37 @@ private Q_SLOTS:
         QCOMPARE(admin(u"store drop-alias aws-sm one"_s).out, "dropped\n"_ba);
         QCOMPARE(store(u"aws-sm"_s)[u"aliases"], QJsonArray{u"two"_s});
     }
+
+    void aFileCanNameAStoreByItsAlias()
+    {
+        report(u"moved"_s, R"({"provider_type":"gcp-sm","cluster_name":"old"})");
+        const QByteArray exported = admin(u"export --stores"_s).out;
+        QCOMPARE(admin(u"store rename gcp-sm old new"_s).exitCode, 0);
+        QCOMPARE(admin(u"diff -f -"_s, exported).ending(), u"0 "_s);
+
+        const QByteArray off =
+            "stores:\n- {provider_type: gcp-sm, name: old, auto_discover: false}\n";
+        QCOMPARE(admin(u"apply --yes -f -"_s, off).ending(), u"0 "_s);
+        QCOMPARE(store(u"gcp-sm new"_s)[u"auto_discover"], false);
+        const QByteArray both = off + "- {provider_type: gcp-sm, name: new, auto_discover: true}";
+        VERIFY_MATCH(admin(u"diff -f -"_s, both).ending(), u"^2 .*:2: .*under two of its names"_s);
+    }
+
+    void anAgentCreatedForAnAliasMustBeReplaced()
+    {
+        const auto start = [&](const QString &agent, const QString &name) {
+            m_agents[agent] =
+                admin(u"agent create -o json %1 --store %2"_s.arg(agent, name)).json().toObject();
+            report(agent, R"({"provider_type":"file","cluster_name":")" + name.toUtf8() + "\"}");
+        };
+        const QString drop = u"store drop-alias file north"_s;
+        start(u"first"_s, u"north"_s);
+        QCOMPARE(admin(u"store rename file north south"_s).exitCode, 0);
+        VERIFY_MATCH(admin(drop).ending(), u"^6 .*“first” was created for .*--store “south”"_s);
+        start(u"second"_s, u"south"_s);
+        QCOMPARE(admin(u"agent revoke first"_s).exitCode, 0);
+        QCOMPARE(admin(drop).ending(), u"0 "_s);
+    }
 };
 
 QTEST_GUILESS_MAIN(TestSbctlStores)
