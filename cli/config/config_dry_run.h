@@ -26,10 +26,12 @@ struct Trial
     std::optional<api::Effect> effect = {};
     /// Absent in the same cases, and if no step removes anything.
     std::optional<std::vector<api::AccessLoss>> losses = {};
+    /// Absent unless requested, and if the server could not list them.
+    std::optional<std::vector<api::PolicyTie>> policyTies = {};
 };
 
 /// Nothing is changed. A server that is older than dry runs tries no steps.
 [[nodiscard]] Trial trySteps(Session &session, const ConfigState &state,
-                             const std::vector<ConfigStep> &steps);
+                             const std::vector<ConfigStep> &steps, bool wantsTies);
 
 } // namespace sb::cli

@@ -2,6 +2,7 @@
 
 #include "cli/admin/workflow_roles.h"
 #include "cli/config/config_dry_run.h"
+#include "cli/config/policy_order.h"
 #include "cli/terminal/suggestion.h"
 #include "shared/contract/routes.h"
 #include "shared/core/wording.h"
@@ -50,8 +51,10 @@ public:
         for (const PlanFault &fault : m_plan.faults)
             addError(fault.object, fault.name, fault.member, fault.text);
         checkNames();
-        if (!m_plan.steps.empty()) {
-            const auto trial = trySteps(m_session, m_state, m_plan.steps);
+        const std::set<int> outOfOrder =
+            prioritiesOutOfOrder(m_state.document(), m_source.document());
+        if (!m_plan.steps.empty() || !outOfOrder.empty()) {
+            const auto trial = trySteps(m_session, m_state, m_plan.steps, !outOfOrder.empty());
             m_review.checkedSteps = trial.steps;
             for (const StepResponse &each : trial.answers)
                 addAnswer(each, trial);
@@ -63,6 +66,8 @@ public:
             if (m_review.effect)
                 m_review.losses = trial.losses;
             addFindings(trial.findings);
+            if (!outOfOrder.empty() && m_review.errors.empty())
+                addOrderWarnings(trial, outOfOrder);
         }
         std::stable_sort(
             m_review.errors.begin(), m_review.errors.end(),
@@ -269,6 +274,15 @@ private:
                 m_review.warnings.push_back(
                     findingOf(StepObject::Policy, finding.policyName, {}, finding.detail));
         }
+    }
+
+    void addOrderWarnings(const Trial &trial, const std::set<int> &priorities)
+    {
+        if (trial.policyTies && trial.steps == m_plan.steps.size() && !m_review.isForbidden())
+            std::ranges::move(orderWarnings(m_source, *trial.policyTies),
+                              std::back_inserter(m_review.warnings));
+        else
+            m_review.warnings.push_back(uncheckedOrderWarning(priorities));
     }
 
     /// Returns the policies that the plan sets, and those of the workflows that it sets.

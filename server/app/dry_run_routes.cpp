@@ -1,6 +1,7 @@
 #include "server/app/dry_run_routes.h"
 
 #include "server/app/inner_calls.h"
+#include "server/platform/rest/prefer_header.h"
 
 #include <algorithm>
 
@@ -15,10 +16,13 @@ api::DryRunResponse answerFrom(const Response &response)
     return {.status = response.status, .body = QJsonDocument::fromJson(response.body).object()};
 }
 
-void addFindings(const DryRunParts &parts, const Request &outer, api::DryRun &result)
+void addFindings(const DryRunParts &parts, const Request &outer, api::DryRunWithLosses &result)
 {
-    if (outer.call.actor.holdsGlobally(permissions::policyEdit))
-        result.findings = orRefuse(parts.policies.lint(outer.call));
+    if (!outer.call.actor.holdsGlobally(permissions::policyEdit))
+        return;
+    result.findings = orRefuse(parts.policies.lint(outer.call));
+    if (preferenceOf(outer, "policy-ties"))
+        result.policyTies = orRefuse(parts.policies.ties());
 }
 
 /// Returns false if the time is over before the last call.

@@ -143,6 +143,7 @@ QJsonObject objectSchemas()
         {u"PolicyApprover"_s, answerSchema<api::PolicyApprover>()},
         {u"PolicyEdit"_s, replacementSchema<api::WrittenPolicy>()},
         {u"PolicyInput"_s, creationSchema<api::WrittenPolicy>()},
+        {u"PolicyTie"_s, answerSchema<api::PolicyTie>()},
         {u"Project"_s, answerSchema<api::Project>()},
         {u"ProjectInput"_s, creationSchema<api::Project>()},
         {u"ProjectStatusEdit"_s, changeSchema<api::Project>()},

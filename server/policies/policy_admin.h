@@ -5,6 +5,7 @@
 #include "server/platform/common/revision_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/policies/policy_findings.h"
+#include "shared/api/policy_tie.h"
 
 namespace sb::services {
 
@@ -38,6 +39,8 @@ public:
     /// Returns what is worth knowing, but no mistake.
     [[nodiscard]] core::Result<std::vector<api::LintFinding>>
     lintNotes(const domain::CallContext &call) const;
+    /// Returns nullopt if there are too many ties to list.
+    [[nodiscard]] core::Result<std::optional<std::vector<api::PolicyTie>>> ties() const;
     /// Returns who can approve requests of the policy, at most maxApproversNamed people. Returns
     /// NotFound for an unknown ID.
     [[nodiscard]] core::Result<std::vector<api::PolicyApprover>> approvers(const QUuid &id,

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/dry_run.h"
+#include "shared/api/policy_tie.h"
 
 namespace sb::api {
 
@@ -35,10 +36,14 @@ struct DryRunWithLosses : DryRun
     /// Absent without `effect`, and unless a call deletes something, edits a role or sets a
     /// project's status.
     std::optional<std::vector<AccessLoss>> losses = {};
+    /// After the calls. Present only with `findings` and `Prefer: policy-ties`.
+    std::optional<std::vector<PolicyTie>> policyTies = {};
 
     static constexpr auto fields()
     {
-        return DryRun::fields().with(field("losses", &DryRunWithLosses::losses).readableIfSet());
+        return DryRun::fields().with(
+            field("losses", &DryRunWithLosses::losses).readableIfSet(),
+            field("policy_ties", &DryRunWithLosses::policyTies).readableIfSet());
     }
 };
 

@@ -294,6 +294,44 @@ private Q_SLOTS:
         QCOMPARE(admin(u"diff -f -"_s, smallest).out, "nothing to do\n"_ba);
     }
 
+    void aRecreatedPolicyThatLosesItsTieGetsAWarning()
+    {
+        const QByteArray head =
+            "workflows: [{name: one}, {name: two, min_approvers: 2}]\npolicies:\n";
+        const QByteArray shop =
+            "- {name: shop, workflow: two, selector: {project: shop, environment: dev}}\n";
+        const QByteArray reads =
+            "- {name: reads, workflow: one, selector: {type: read, secret_ref_prefix: shop/}}\n";
+        const QByteArray apart =
+            "- {name: apart, workflow: one, selector: {secret_ref_prefix: blog/}}\n";
+        const QByteArray file = head + shop + reads + apart;
+        const auto diff = [&](const QByteArray &text) {
+            return admin(u"diff -f -"_s, text).ending();
+        };
+        const QString warning =
+            u"input:3: policy “shop”: This policy is listed before “reads”.*Raise"_s;
+        apply(file);
+        QCOMPARE(diff(file), u"0 "_s);
+
+        QCOMPARE(admin(u"policy delete shop"_s).exitCode, 0);
+        VERIFY_MATCH(admin(u"apply --yes -f -"_s, file).ending(), u"(?s)^0 .*"_s + warning);
+        VERIFY_MATCH(diff(file), u"^0 .*"_s + warning);
+        apply("grants: [{role: devs, users: [developer@secret-broker.dev]}]");
+        VERIFY_MATCH(m_fixture->runLine(u"developer"_s, u"diff -f -"_s, file).ending(),
+                     u"^0 .*priority 100 may not rank in the order listed"_s);
+        const SbctlRun lint = admin(u"policy lint"_s);
+        QVERIFY(lint.error.contains("Rules “reads” and “shop” overlap") &&
+                !lint.out.contains("overlap"));
+
+        // Both remedies work, and the order of policies that do not overlap is irrelevant.
+        QCOMPARE(diff(head + reads + shop + apart), u"0 "_s);
+        const QByteArray raised =
+            QByteArray(file).replace("name: shop,", "name: shop, priority: 101,");
+        apply(raised);
+        QCOMPARE(diff(raised), u"0 "_s);
+        VERIFY_MATCH(diff(file), u"(?s)^1 .*"_s + warning);
+    }
+
     void aDescriptionByHandIsReset()
     {
         QCOMPARE(admin(u"role set-description devs \"On duty\""_s).ending(), u"0 "_s);

@@ -1,4 +1,5 @@
 #include "server/policies/policy_lint.h"
+#include "server/policies/policy_ties.h"
 #include "tests/server/policies/rule_sets.h"
 
 #include <QTest>
@@ -102,6 +103,65 @@ class TestPolicyLint : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void findsTies_data()
+    {
+        QTest::addColumn<LintInput>("input");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *what, std::vector<Policy> policies, const char *expected) {
+            LintInput input = typedWorld(std::move(policies));
+            input.stores = {sb::test::storeNamed({u"europe"_s, u"eu"_s}),
+                            sb::test::storeNamed({u"us"_s})};
+            QTest::newRow(what) << sb::test::withClaims(input) << QString::fromLatin1(expected);
+        };
+        const auto folder = [](const QString &path) {
+            return Selector{{u"secret_ref_prefix"_s, path}};
+        };
+        const auto store = [](const QString &name) { return Selector{{u"cluster_name"_s, name}}; };
+        row("overlap", {rule(2, reads, lax), rule(1, app, strict)}, "1>2");
+        row("subfolder first", {rule(1, folder(u"app/a/"_s), lax), rule(2, app, strict)}, "1>2");
+        row("subfolder last", {rule(1, app, lax), rule(2, folder(u"app/a/"_s), strict)}, "1>2");
+        row("inside a target", {rule(1, prod, strict), rule(2, folder(u"prod/a/"_s), lax)}, "1>2");
+        row("outside a target", {rule(1, prod, strict), rule(2, app, lax)}, "");
+        row("environment without targets", {rule(1, dev, strict), rule(2, app, lax)}, "1>2");
+        row("alias", {rule(1, store(u"eu"_s), strict), rule(2, store(u"europe"_s), lax)}, "1>2");
+        row("different stores", {rule(1, store(u"eu"_s), strict), rule(2, store(u"us"_s), lax)},
+            "");
+        row("different types", {rule(1, reads, strict), rule(2, patches, lax)}, "");
+        row("different priorities", {rule(1, app, strict, 101), rule(2, reads, lax)}, "");
+        row("same workflow", {rule(1, app, lax), rule(2, app, lax), rule(3, prod, strict)}, "");
+        row("disabled workflow", {rule(1, app, strict), rule(2, reads, off)}, "");
+        row("overlap decided by a higher rule",
+            {rule(1, app, strict), rule(2, reads, lax), rule(3, app, lax, 200)}, "");
+        row("two winners", {rule(1, app, strict), rule(2, prod, strict), rule(3, reads, lax)},
+            "1>3 2>3");
+    }
+
+    void findsTies()
+    {
+        QFETCH(const LintInput, input);
+        QFETCH(const QString, expected);
+        const auto ties = findTies(input);
+        QStringList pairs;
+        for (const PolicyTie &tie : ties.value())
+            pairs.append(tie.winner.mid(5) + u'>' + tie.loser.mid(5));
+        QCOMPARE(pairs.join(u' '), expected);
+        QCOMPARE(findTieNotes(input).size(), expected.isEmpty() ? 0U : 1U);
+    }
+
+    void theNumberOfReportedTiesIsLimited()
+    {
+        constexpr int count = 45;
+        LintInput input = world({});
+        for (int at = 0; at < count; ++at) {
+            input.policies.push_back(
+                rule(at, {{u"secret_ref_prefix"_s, u"f%1/"_s.arg(at)}}, strict));
+            input.policies.push_back(rule(
+                count + at, {{u"project_id"_s, idOf(at + 1).toString(QUuid::WithoutBraces)}}, lax));
+        }
+        QCOMPARE(std::ssize(findTieNotes(input)), count);
+        QVERIFY(!findTies(input));
+    }
 
     void finds_data()
     {

@@ -1,0 +1,90 @@
+#include "cli/config/policy_order.h"
+
+#include "shared/core/wording.h"
+
+#include <map>
+
+#include <QHash>
+#include <QSet>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QHash<QString, qsizetype> positionsByName(const QJsonArray &policies)
+{
+    QHash<QString, qsizetype> positions;
+    for (qsizetype at = 0; at < policies.size(); ++at)
+        positions.insert(policies[at]["name"_L1].toString(), at);
+    return positions;
+}
+
+} // namespace
+
+std::set<int> prioritiesOutOfOrder(const ConfigDocument &current, const ConfigDocument &wanted)
+{
+    struct Tier
+    {
+        qsizetype lastRank = -1;
+        bool isInOrder = true;
+        QSet<QString> workflows = {};
+    };
+
+    const QJsonArray existing = current.policies.value_or(QJsonArray());
+    const auto ranks = positionsByName(existing);
+    const qsizetype rankOfNew = existing.size();
+    std::map<int, Tier> tiers;
+    std::set<int> priorities;
+    for (const QJsonValue &policy : wanted.policies.value_or(QJsonArray())) {
+        if (!policy["enabled"_L1].toBool())
+            continue;
+        const int priority = policy["priority"_L1].toInt();
+        const qsizetype rank = ranks.value(policy["name"_L1].toString(), rankOfNew);
+        // A policy keeps its age when its priority changes, so it can land anywhere in the tier.
+        const bool isMoved = rank != rankOfNew && existing[rank]["priority"_L1].toInt() != priority;
+        Tier &tier = tiers[priority];
+        tier.isInOrder = tier.isInOrder && !isMoved && rank >= tier.lastRank;
+        tier.lastRank = rank;
+        tier.workflows.insert(policy["workflow"_L1].toString());
+        if (!tier.isInOrder && tier.workflows.size() > 1)
+            priorities.insert(priority);
+    }
+    return priorities;
+}
+
+std::vector<ConfigFinding> orderWarnings(const ConfigSource &source,
+                                         const std::vector<api::PolicyTie> &ties)
+{
+    const auto positions = positionsByName(source.document().policies.value_or(QJsonArray()));
+    std::vector<ConfigFinding> warnings;
+    QSet<QString> reported;
+    for (const auto &[winner, loser] : ties) {
+        if (!positions.contains(loser) || positions.value(winner, -1) < positions.value(loser) ||
+            reported.contains(loser))
+            continue;
+        reported.insert(loser);
+        warnings.push_back(
+            {.place = source.placeOf(StepObject::Policy, loser),
+             .subject = subjectOf(StepObject::Policy, loser),
+             .text = u"This policy is listed before %1 but loses to it where they overlap: they "
+                     "have the same priority, and existing policies keep their rank. Raise this "
+                     "policy's priority to make it win, or list it after %1."_s.arg(
+                         core::quoted(winner))});
+    }
+    return warnings;
+}
+
+ConfigFinding uncheckedOrderWarning(const std::set<int> &priorities)
+{
+    QStringList numbers;
+    for (const int priority : priorities)
+        numbers.append(QString::number(priority));
+    return {.text = u"Policies with priority %1 may not rank in the order listed, and the server "
+                    "did not check whether they overlap. Give overlapping policies different "
+                    "priorities, or list them in the order of “sbctl policy list”, with new ones "
+                    "last."_s.arg(core::alternatives(numbers))};
+}
+
+} // namespace sb::cli

@@ -1,0 +1,141 @@
+#include "server/policies/policy_ties.h"
+
+#include "server/policies/coverage/places.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+#include <map>
+
+#include <QSet>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+using api::Policy;
+
+namespace {
+
+/// Returns the active policies that share their priority with another workflow, in rank order.
+std::vector<const Policy *> tieCandidates(const RuleSet &rules)
+{
+    QSet<QUuid> enabledWorkflows;
+    for (const api::Workflow &workflow : rules.workflows) {
+        if (workflow.enabled)
+            enabledWorkflows.insert(workflow.id);
+    }
+    std::vector<const Policy *> candidates;
+    std::map<int, QSet<QUuid>> workflowsByPriority;
+    for (const Policy &policy : rules.policies) {
+        if (policy.enabled && enabledWorkflows.contains(policy.workflowId)) {
+            candidates.push_back(&policy);
+            workflowsByPriority[policy.priority].insert(policy.workflowId);
+        }
+    }
+    std::erase_if(candidates, [&](const Policy *policy) {
+        return workflowsByPriority.at(policy->priority).size() == 1;
+    });
+    std::ranges::sort(candidates, [](const Policy *left, const Policy *right) {
+        return ranksBefore(*left, *right);
+    });
+    return candidates;
+}
+
+/// Indexes the areas that policies match, so that policies far apart are never compared.
+class TieFinder
+{
+public:
+    explicit TieFinder(const RuleSet &rules) : m_places(rules) {}
+
+    /// Returns up to `limit` policies that win a tie against this one. Add policies in rank order.
+    std::vector<const Policy *> add(const Policy &policy, std::size_t limit)
+    {
+        std::vector<const Policy *> winners;
+        const auto isTied = [&](const Policy &other) { return other.priority == policy.priority; };
+        const auto isItself = [&](const Policy &other) { return &other == &policy; };
+        for (const Area &area : m_places.areasOf(policy.selector)) {
+            const bool decides = isDecidedBy(policy, area, isItself);
+            if (!decides && !isDecidedBy(policy, area, isTied))
+                continue;
+            Tier &tier = m_tiers[{policy.priority, area.kind}];
+            for (const std::size_t at : tier.areas.find(area.bounds)) {
+                if (winners.size() == limit)
+                    break;
+                const Policy *earlier = tier.policies[at];
+                if (earlier->workflowId != policy.workflowId &&
+                    std::ranges::count(winners, earlier) == 0 &&
+                    isDecidedBy(policy, {area.kind, area.bounds.within(tier.areas.at(at))},
+                                [&](const Policy &other) { return &other == earlier; }))
+                    winners.push_back(earlier);
+            }
+            if (decides) {
+                tier.areas.add(area.bounds);
+                tier.policies.push_back(&policy);
+            }
+        }
+        return winners;
+    }
+
+private:
+    /// Where the policies of one priority decide. Both members use the same positions.
+    struct Tier
+    {
+        BoundsIndex areas;
+        std::vector<const Policy *> policies;
+    };
+
+    /// Whether `policy` matches a request in the area whose deciding policy passes `test`.
+    [[nodiscard]] bool isDecidedBy(const Policy &policy, const Area &area,
+                                   const std::function<bool(const Policy &)> &test) const
+    {
+        return m_places.any(area, {}, [&](const ScopeTarget &place) {
+            return std::ranges::any_of(ruledTypes, [&](api::RequestType type) {
+                if (!selectorMatches(policy.selector, place, type))
+                    return false;
+                const Policy *winner = m_places.index().choiceAt(place, type).policy;
+                return winner && test(*winner);
+            });
+        });
+    }
+
+    Places m_places;
+    std::map<std::pair<int, Area::Kind>, Tier> m_tiers;
+};
+
+} // namespace
+
+std::vector<api::LintFinding> findTieNotes(const RuleSet &rules)
+{
+    std::vector<api::LintFinding> notes;
+    TieFinder finder(rules);
+    for (const Policy *policy : tieCandidates(rules)) {
+        for (const Policy *winner : finder.add(*policy, 1))
+            notes.push_back(
+                {.code = api::LintCode::Shadowed,
+                 .policyId = policy->id,
+                 .policyName = policy->name,
+                 .otherPolicyId = winner->id,
+                 .detail =
+                     u"Rules %1 and %2 overlap and both have priority %3. %1 currently wins "
+                     "the tie. Give them different priorities to make the order explicit."_s.arg(
+                         core::quoted(winner->name), core::quoted(policy->name),
+                         QString::number(policy->priority))});
+    }
+    return notes;
+}
+
+std::optional<std::vector<api::PolicyTie>> findTies(const RuleSet &rules)
+{
+    // The number of ties can grow with the square of the number of policies.
+    constexpr std::size_t maxTies = 2'000;
+    std::vector<api::PolicyTie> ties;
+    TieFinder finder(rules);
+    for (const Policy *policy : tieCandidates(rules)) {
+        for (const Policy *winner : finder.add(*policy, maxTies + 1))
+            ties.push_back({.winner = winner->name, .loser = policy->name});
+        if (ties.size() > maxTies)
+            return std::nullopt;
+    }
+    return ties;
+}
+
+} // namespace sb::domain

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "shared/api/field.h"
+
+namespace sb::api {
+
+/// The names of two policies with the same priority and different workflows. Some request matches
+/// both, and `winner` decides it.
+struct PolicyTie
+{
+    static constexpr QLatin1StringView schemaName{"PolicyTie"};
+
+    QString winner = {};
+    QString loser = {};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("winner", &PolicyTie::winner).readable(),
+                         field("loser", &PolicyTie::loser).readable()};
+    }
+};
+
+} // namespace sb::api
