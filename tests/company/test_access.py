@@ -81,6 +81,7 @@ def main():
         return 0
     finally:
         foundation.database.drop()
+        foundation.empty_database.drop()
 
 
 if __name__ == "__main__":

@@ -27,6 +27,7 @@ PROMISES = {
     "shortage": "Rules do as said: the lint and “doctor” find too few approvers exactly if no request of a rule can be approved.",
     "local": "Rules do as said: a note of the lint names the environments in which a rule has too few approvers.",
     "approvers": "Rules do as said: “policy approvers” names exactly those who can approve a request of the rule.",
+    "export": "Rules do as said: an export applied to an empty server with the same stores gives each secret the same rule.",
     "project": "Rules do as said: a project's access report has the grants that work in its environments, and no others.",
 }
 

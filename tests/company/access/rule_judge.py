@@ -52,6 +52,13 @@ def judge(scene, rows):
         report_is_true(scene, rows, project)
 
 
+def copy_has_same_rules(scene, copy):
+    original, copied = ({way: (trial.rule, trial.workflow["name"], trial.approvals, trial.environment) for way, trial in trials.results.items()}
+                        for trials in (scene.trials, Trials(copy, set())))
+    for way in original | copied:
+        require(original.get(way) == copied.get(way), "export", f"On the new server, {way} gets {copied.get(way)} instead of {original.get(way)}.")
+
+
 def innermost(secret, rows, key):
     return max((row for row in rows if secret.startswith(row[key])), key=lambda row: len(row[key]), default=None)
 

@@ -4,8 +4,9 @@ from dataclasses import dataclass
 
 from access import rule_judge
 from access.grants import AddGrant
-from access.model import FOLDER_ROLE, FOLDER_RULE, ON_CALL, RULES, SECURITY, STORE_NAMES
+from access.model import FOLDER_ROLE, FOLDER_RULE, NO_PROVIDER, ON_CALL, RULES, SECURITY, STORE_NAMES
 from access.projects import change, set_targets
+from access.scene import Scene
 from access.steps import Step, repeated
 
 USUAL, ABOVE_PROTECTION = 100, 2000
@@ -151,4 +152,22 @@ class MoveFolder(RuleStep):
         set_targets(scene, "shop/prod", *scene.model.folders_of_shop)
 
 
-KINDS = [CreateRule, MoveRule, RemoveRule, SetFurtherGroup, SetEmergencyRole, Appoint, RenameStore, MoveFolder]
+@dataclass
+class CopyToNewServer(RuleStep):
+    """Exports the configuration and applies it to an empty server with the same store, including its aliases."""
+    weight = 3
+    reaches_server = False
+
+    def act(self, scene):
+        exported = scene.sbctl("export", "--stores").output
+        scene.tell("On a new server:")
+        with Scene(scene.foundation, NO_PROVIDER, scene.story) as copy:
+            copy.open_empty()
+            while copy.model.store_name != scene.model.store_name:
+                RenameStore().act(copy)
+            copy.sbctl("apply", "--yes", "-f", copy.write("exported.yaml", exported))
+            rule_judge.copy_has_same_rules(scene, copy)
+        scene.tell("Back on the first server.")
+
+
+KINDS = [CreateRule, MoveRule, RemoveRule, SetFurtherGroup, SetEmergencyRole, Appoint, RenameStore, MoveFolder, CopyToNewServer]

@@ -60,6 +60,16 @@ def agreeing_terminal():
         os.close(keyboard)
 
 
+def connect_store(server):
+    # One heartbeat makes the store known, which `protect` needs.
+    agent = server.ask("admin", "POST /agents", {"name": "files"})
+    secrets = {"provider_type": "file", "cluster_name": "", "items": [{"secret_ref": secret} for secret in KNOWN_SECRETS]}
+    for route, body in (("heartbeat", {"stores": [{"provider_type": "file"}]}), ("secrets/bulk", secrets)):
+        status, answer = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
+        if status >= 300:
+            raise Trouble(f"The agent's {route} was refused: {answer}")
+
+
 class Foundation:
     """The provider, and the database from which each run starts: accounts without roles, one store, and an environment for each folder."""
 
@@ -69,6 +79,8 @@ class Foundation:
         for name in ("admin", *WITH_PASSWORD):
             self.database.run_command("user", "add", "--email", address(name), "--password-stdin", "--role", "admin", typed=PASSWORD + "\n")
         cheapen_passwords(self.database)
+        # A new installation, with only its first accounts.
+        self.empty_database = Database(self.database)
         with tempfile.TemporaryDirectory() as folder:
             server = Server(self.database, folder, self.tokens, SETTINGS)
             try:
@@ -94,13 +106,7 @@ class Foundation:
         server.tokens[REQUESTER] = ask(f"POST /users/{requester}/tokens", {"name": "trials", "expires_in_seconds": 86400})["token"]
         for workflow in ask("GET /workflows"):
             ask(f"PUT /workflows/{workflow['id']}", workflow | {"min_approvers": APPROVALS})
-        # One heartbeat makes the store known, which `protect` needs.
-        agent = ask("POST /agents", {"name": "files"})
-        secrets = {"provider_type": "file", "cluster_name": "", "items": [{"secret_ref": secret} for secret in KNOWN_SECRETS]}
-        for route, body in (("heartbeat", {"stores": [{"provider_type": "file"}]}), ("secrets/bulk", secrets)):
-            status, answer = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
-            if status >= 300:
-                raise Trouble(f"The agent's {route} was refused: {answer}")
+        connect_store(server)
         for folder, kind in zip(FOLDERS, ("other", "prod")):
             project = ask("POST /projects", {"name": folder.split("/")[0]})
             environment = ask("POST /environments", {"project_id": project["id"], "name": "prod", "type": kind})
@@ -125,10 +131,20 @@ class Scene(contextlib.ExitStack):
         self.trials = None
 
     def open(self):
+        self.start_server(self.foundation.database, self.foundation.tokens)
+
+    def open_empty(self):
+        """Starts a new installation that has only the store. The administrator also makes the requests of the trials."""
+        self.start_server(self.foundation.empty_database, {})
+        token = self.call({}, "POST /auth/login", {"email": address("admin"), "password": PASSWORD})["token"]
+        self.server.tokens |= {"admin": token, REQUESTER: token}
+        connect_store(self.server)
+
+    def start_server(self, template, tokens):
         self.folder = self.enter_context(tempfile.TemporaryDirectory())
-        database = Database(self.foundation.database)
+        database = Database(template)
         self.callback(database.drop)
-        self.server = Server(database, self.folder, self.foundation.tokens, SETTINGS | (self.provider.settings if self.model.has_provider else {}))
+        self.server = Server(database, self.folder, tokens, SETTINGS | (self.provider.settings if self.model.has_provider else {}))
         self.callback(self.server.kill)
         self.server.start()
 

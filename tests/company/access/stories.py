@@ -4,7 +4,7 @@ from access.accounts import CreateToken, Disable, Enable, EndLogins, Invite, Lin
 from access.directory import DeleteGroup, DeleteUser, Join, Leave, PushGroup, PushMember, PushUser, RenameGroup, Return, StartScim, StopScim
 from access.grants import AddGrant, DeleteRole, MapGroup, Protect, ReachEnd, RemoveGrant, SetRole, UnmapGroup
 from access.projects import ArchiveProject, CreateEnvironment, DeleteEnvironment, MoveBilling, PruneProject, RestoreProject
-from access.rules import Appoint, CreateRule, MoveFolder, MoveRule, RemoveRule, RenameStore, SetEmergencyRole, SetFurtherGroup
+from access.rules import Appoint, CopyToNewServer, CreateRule, MoveFolder, MoveRule, RemoveRule, RenameStore, SetEmergencyRole, SetFurtherGroup
 
 MEMBER = [Join("ana"), LogIn("ana"), MapGroup("leads", "approver")]
 SCIM = [StartScim(), PushUser("ana"), PushGroup()]
@@ -60,6 +60,9 @@ STORIES = [
                      CreateRule("project shop", approvals=2, role="security"), Appoint("ana", "security", scope="billing")]),
     # A project's report listed the grants for other folders, and a move named only the winners.
     ("no provider", [AddGrant("ana", "developer", scope="pay"), AddGrant("ben", "helpers", scope="project billing"), MoveFolder()]),
+    # On a new server, rules with the same priority ranked at random.
+    ("no provider", [CreateRule("pay", approvals=2), CreateRule("billing reads"), CreateRule("billing folder"), CreateRule("billing"),
+                     CopyToNewServer()]),
     # These two have shown no fault. They take access away in the ways that a few seeds would miss.
     ("no provider", [AddGrant("ci", "helpers", scope="production"), CreateToken("ci"), ToggleTrust(), SetRole([], by_file=True),
                      SetRole(["secret.request"]), MoveBilling("staging"), ToggleTrust(), RevokeToken("ci"), SetPassword("ben"), Disable("ben")]),
