@@ -73,7 +73,7 @@ void addIdentityRoutes(handlers::Routes &routes, const ServiceSet &set)
 void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
 {
     const QString &pagesUrl = set.config.pagesUrl;
-    addSubmitRoutes(routes, set.submission, set.undo, pagesUrl);
+    addSubmitRoutes(routes, set.submission, set.undo, set.requestQuery, pagesUrl);
     addSignedSubmitRoutes(routes, set.signedSubmission, pagesUrl);
     addLockRoutes(routes, set.unitOfWork);
     addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, pagesUrl);

@@ -35,7 +35,7 @@ QString entityTagOf(const Response &response)
     return found == response.headers.end() ? QString() : QString::fromLatin1(found->second);
 }
 
-Response responseOf(const services::CallResponse &answer)
+Response responseOf(const services::CallResponse &answer, const http::Request &request)
 {
     Response response = Response::json(answer.body, answer.status);
     response.resourceId = answer.resourceId;
@@ -43,6 +43,8 @@ Response responseOf(const services::CallResponse &answer)
         response.contentType.clear();
     if (!answer.entityTag.isEmpty())
         response.headers.emplace_back(entityTagHeader, answer.entityTag.toLatin1());
+    if (request.route->adaptReplay)
+        response = request.route->adaptReplay(request, response);
     response.headers.emplace_back("Idempotency-Replayed", "true");
     return response;
 }
@@ -185,7 +187,8 @@ Result<Response> Pipeline::runOnce(const http::Request &request, const QByteArra
         if (const auto allowed = resultOf(request.route->replayCheck, request); !allowed)
             return failure(allowed);
     }
-    return responseOf(*answer);
+    return resultOf([&](const http::Request &replay) { return responseOf(*answer, replay); },
+                    request);
 }
 
 Result<QString> Pipeline::checkHead(const http::Request &request) const

@@ -199,6 +199,15 @@ void addSchema(QString &page, const QString &name, const QJsonObject &schema)
 }
 
 const QString generatedClients = uR"(
+## Minimal responses
+
+To submit or approve requests faster, send `Prefer: return=minimal` with `POST /api/v1/requests`, `/requests/read` or
+`/requests/{id}/approve`. The response has the header `Preference-Applied: return=minimal` and contains only `id` and `status`, so you
+won't see any warnings. Don't use it with generated clients, which expect the full schema.
+
+A retry with the same `Idempotency-Key` can add or omit the header. If only the original call had it, the retry returns the full request
+in its current state.
+
 ## Generated clients
 
 openapi-generator (Go, Java, Python, TypeScript) and oapi-codegen (Go) can generate clients from this description. Such clients keep

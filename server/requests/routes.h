@@ -26,7 +26,8 @@ class Routes;
 
 // With an empty `pagesUrl`, requests have no link.
 void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submission,
-                     const services::RequestUndo &undo, const QString &pagesUrl);
+                     const services::RequestUndo &undo, const services::RequestQuery &query,
+                     const QString &pagesUrl);
 void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
                            const services::RequestExplainer &explainer,
                            const services::RequestTimeline &timeline, const QString &pagesUrl);

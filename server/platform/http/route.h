@@ -100,6 +100,8 @@ struct Route
     /// Must still succeed before a stored response is replayed. Absent where `permission` decides
     /// who may see the response.
     Handler replayCheck = {};
+    /// Converts a stored response before it is replayed. May throw Refusal.
+    std::function<Response(const Request &, const Response &)> adaptReplay = {};
     qint64 bodyLimit = 4 * 1024 * 1024;
     bool anyQuery = false;
     /// Value of Cache-Control. Empty means `no-store` under /api/v1.

@@ -214,6 +214,21 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     return request;
 }
 
+Result<AccessRequest> RequestQuery::afterSubmit(Transaction &tx, const domain::CallContext &call,
+                                                AccessRequest request, ResponseDetail detail) const
+{
+    // Only the database knows whether an automatic approval succeeded.
+    if (detail == ResponseDetail::Minimal && !domain::approvesItself(request.snapshot)) {
+        request.status = RequestStatus::Pending;
+        return request;
+    }
+    auto stored = details(tx, call, request.id, storage::RequestExtras::ForRequester);
+    if (stored && stored->accessRequestId && stored->isPending())
+        return failure(core::ErrorCode::WrongState,
+                       u"The access has just ended. Create a new request."_s);
+    return stored;
+}
+
 domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,
                                                   const AccessRequest &request) const
 {

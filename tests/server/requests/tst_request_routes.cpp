@@ -23,7 +23,7 @@ struct HandlerFixture : RequestFixture
 {
     HandlerFixture()
     {
-        addSubmitRoutes(routes, submission, requestUndo, pagesUrl);
+        addSubmitRoutes(routes, submission, requestUndo, query, pagesUrl);
         addRequestQueryRoutes(routes, query, explainer, timeline, pagesUrl);
         addDecisionRoutes(routes, decision, query, pagesUrl);
         addRevealRoutes(routes, reveal);

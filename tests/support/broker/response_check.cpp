@@ -134,6 +134,11 @@ QString successFault(const openapi::Operation &operation, const QString &schema,
         return reply.body.isEmpty() ? QString() : u"there is a body"_s;
     if (media != "application/json"_L1)
         return u"this media type is not documented here"_s;
+    if (reply.header("preference-applied") == "return=minimal")
+        return operation.notes.contains("return=minimal"_L1) &&
+                       reply.object().keys() == QStringList{u"id"_s, u"status"_s}
+                   ? QString()
+                   : u"this minimal response is not documented here"_s;
     return isHead ? QString() : bodyFault(reply.body, schema);
 }
 

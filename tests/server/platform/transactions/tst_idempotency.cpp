@@ -23,6 +23,14 @@ client::HttpHeaders keyed(const QByteArray &key)
     return {{"Idempotency-Key"_ba, key}};
 }
 
+client::HttpHeaders keyed(const QByteArray &key, bool isMinimal)
+{
+    client::HttpHeaders headers = keyed(key);
+    if (isMinimal)
+        headers.emplace_back("Prefer", "return=minimal");
+    return headers;
+}
+
 } // namespace
 
 class TestIdempotency : public QObject
@@ -31,6 +39,8 @@ class TestIdempotency : public QObject
 
 private Q_SLOTS:
     void repeatGetsTheFirstAnswer();
+    void replayFollowsItsOwnPreference();
+    void minimalResponseHasTheSameEffect();
     void otherBodyIsRefused();
     void repeatHasTheFirstTag();
     void repeatWhileTheFirstRuns();
@@ -67,6 +77,77 @@ void TestIdempotency::repeatGetsTheFirstAnswer()
         fixture.count("idempotency_keys WHERE encode(fingerprint, 'escape') LIKE '%idempotent%' "
                       "OR answer LIKE '%v-idempotent%'"),
         0);
+}
+
+void TestIdempotency::replayFollowsItsOwnPreference()
+{
+    BrokerFixture fixture;
+    for (const bool startsMinimal : {true, false}) {
+        const QByteArray key = startsMinimal ? "minimal" : "full";
+        QString id;
+        const auto check = [&](const QString &path, const QString &user, const QByteArray &body,
+                               int code, const QString &status) {
+            QByteArray replayed;
+            for (const bool isMinimal : {startsMinimal, true, false}) {
+                const Reply reply = fixture.post(path, user, body, keyed(key, isMinimal));
+                QCOMPARE(reply.status, code);
+                if (id.isEmpty())
+                    id = reply.object().value("id"_L1).toString();
+                QCOMPARE(reply.object().value("id"_L1).toString(), id);
+                QCOMPARE(reply.object().value("status"_L1).toString(), status);
+                QCOMPARE(reply.object().contains("justification"_L1), !isMinimal);
+                QCOMPARE(reply.header("preference-applied"),
+                         isMinimal ? "return=minimal"_ba : QByteArray());
+                QCOMPARE(reply.header("location").endsWith(id.toLatin1()), code == 201);
+                QCOMPARE(reply.header("idempotency-replayed"), replayed);
+                replayed = "true";
+            }
+        };
+        check(requestsPath, u"developer"_s, patchBody, 201, u"pending"_s);
+        check(requestsPath + u"/%1/approve"_s.arg(id), u"approver"_s, "{}", 200, u"approved"_s);
+        id.clear();
+        check(
+            requestsPath + u"/read"_s, u"developer"_s,
+            R"({"target_provider_type":"file","target_secret_ref":"app/db","justification":"because","target_keys":[]})",
+            201, u"pending"_s);
+    }
+    QCOMPARE(fixture.count("access_requests"), 4);
+    QCOMPARE(fixture.count("approvals"), 2);
+}
+
+void TestIdempotency::minimalResponseHasTheSameEffect()
+{
+    BrokerFixture fixture;
+    fixture.addUser(u"second"_s, {u"approver"_s});
+    // Returns each status until the request is approved, followed by its audit trail.
+    const auto play = [&](bool isMinimal) {
+        const auto headers = keyed(QUuid::createUuid().toByteArray(), isMinimal);
+        const QJsonObject request =
+            fixture.post(requestsPath, u"developer"_s, patchBody, headers).object();
+        const QString id = request.value("id"_L1).toString();
+        QStringList seen{request.value("status"_L1).toString()};
+        for (const QString &voter : {u"approver"_s, u"second"_s, u"admin"_s}) {
+            if (seen.last() != "approved"_L1)
+                seen.append(
+                    fixture.post(requestsPath + u"/%1/approve"_s.arg(id), voter, "{}", headers)
+                        .object()
+                        .value("status"_L1)
+                        .toString());
+        }
+        seen.append(fixture.value("SELECT string_agg(action || metadata::text, ' ' ORDER BY seq) "
+                                  "FROM audit_events WHERE resource = 'request:" +
+                                  id.toLatin1() + "'"));
+        return seen;
+    };
+    for (const char *workflow :
+         {"min_approvers = 0", "min_approvers = 2", R"(min_approvers = 1, further_groups = (
+            SELECT jsonb_build_array(jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1))
+            FROM roles WHERE name = 'admin'))"}) {
+        fixture.sql("UPDATE workflow_definitions SET "_ba + workflow);
+        const QStringList full = play(false);
+        QVERIFY(full.contains(u"approved"_s));
+        QCOMPARE(play(true), full);
+    }
 }
 
 void TestIdempotency::otherBodyIsRefused()
