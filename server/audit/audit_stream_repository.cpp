@@ -111,7 +111,8 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
                    WHEN 'request' THEN (SELECT id FROM access_requests WHERE id = e.resource_id)
                    WHEN 'wrap' THEN (SELECT request_id FROM secret_wraps WHERE id = e.resource_id)
                    WHEN 'job' THEN (SELECT request_id FROM sync_jobs WHERE id = e.resource_id)
-               END AS access_request
+               END AS access_request,
+               CASE WHEN starts_with(e.resource, 'job:') THEN (SELECT secret_id FROM sync_jobs WHERE id = e.resource_id) END AS job_secret
         FROM (SELECT *, api_request_id AS request_id, %1 AS resource_id FROM audit_events e
               WHERE (xid, seq) > ((SELECT ?::xid8), (SELECT ?::bigint)) AND status <> 'denied'
                 AND xid < sb_position(pg_snapshot_xmin(pg_current_snapshot()))
@@ -124,6 +125,7 @@ std::vector<domain::ChangeEvent> audit_stream::listChanges(Transaction &tx,
     for (const Row &row : tx.query(listEvents, {xidText(after), after.seq, limit})) {
         events.push_back(eventFrom(row));
         events.back().accessRequest = row.optionalUuid("access_request"_L1);
+        events.back().secretId = row.optionalUuid("job_secret"_L1);
     }
     return events;
 }

@@ -26,6 +26,8 @@ struct ChangeEvent
     /// The access request of the event: the resource itself, or the request of a wrap or job. Taken
     /// from the resource, not from the correlation id, which clients can choose.
     std::optional<QUuid> accessRequest = {};
+    /// The secret of that request, or the one whose keys a job inspects.
+    std::optional<QUuid> secretId = {};
 };
 
 /// Returns whether the identity may see an event that belongs to no access request. Users always

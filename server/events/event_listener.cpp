@@ -1,6 +1,7 @@
 #include "server/events/event_listener.h"
 
 #include "server/requests/request_visibility.h"
+#include "shared/model/permission.h"
 
 #include <algorithm>
 
@@ -56,6 +57,16 @@ Result<std::vector<SharedEvent>> EventListener::listNew()
     m_position = batch.upTo;
     m_isBehind = batch.events.size() == batchSize;
     return visible;
+}
+
+std::optional<QUuid> EventListener::visibleSecretId(const FeedEvent &event) const
+{
+    // An inspection belongs to no request, but its secret would reveal what somebody just
+    // requested.
+    const bool isVisible = event.accessRequest ||
+                           m_identity.holdsGlobally(model::permissions::requestReadAll) ||
+                           m_identity.holdsGlobally(model::permissions::secretApprove);
+    return isVisible ? event.secretId : std::nullopt;
 }
 
 std::vector<SharedEvent> EventListener::visibleOf(const std::vector<SharedEvent> &events) const

@@ -34,6 +34,9 @@ public:
     /// valid.
     [[nodiscard]] core::Result<std::vector<SharedEvent>> listNew();
 
+    /// Returns the secret ID of an event from `listNew`, if the client may see it.
+    [[nodiscard]] std::optional<QUuid> visibleSecretId(const FeedEvent &event) const;
+
     /// Every event up to this position was delivered or is not visible to this client.
     [[nodiscard]] domain::EventPosition position() const { return m_position; }
 

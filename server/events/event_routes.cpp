@@ -21,7 +21,7 @@ constexpr int retryAfterSeconds = 10;
 /// The stream is never silent for more than 15 s. A wake-up may be 2 s late.
 constexpr std::chrono::seconds heartbeat{12};
 
-QByteArray dataOf(const services::FeedEvent &event)
+QByteArray dataOf(const services::FeedEvent &event, const std::optional<QUuid> &secretId)
 {
     JsonWriter json;
     json.beginObject()
@@ -37,6 +37,8 @@ QByteArray dataOf(const services::FeedEvent &event)
     if (event.audience)
         json.field(u"requester_id", event.audience->requesterId)
             .field(u"effective_ref", event.effectiveRef);
+    if (secretId)
+        json.field(u"secret_id", *secretId);
     json.field(u"data", event.audit.metadata).endObject();
     return json.take();
 }
@@ -110,7 +112,8 @@ http::Piece EventStream::next()
         return {.isLast = true};
     http::Piece piece;
     for (const services::SharedEvent &event : *events)
-        piece.bytes += framed(domain::toText(event->position), event->audit.action, dataOf(*event));
+        piece.bytes += framed(domain::toText(event->position), event->audit.action,
+                              dataOf(*event, m_listener.visibleSecretId(*event)));
     const auto silence = now - m_spoke;
     if (piece.bytes.isEmpty() && silence >= heartbeat)
         piece.bytes = ": heartbeat\n" + positionLine(m_listener.position());

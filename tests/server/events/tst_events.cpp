@@ -3,6 +3,7 @@
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/broker/metric_value.h"
+#include "tests/support/broker/secret_fixture.h"
 #include "tests/support/services/own_cluster.h"
 
 #include <algorithm>
@@ -85,6 +86,7 @@ private Q_SLOTS:
 
     void aRequestIsToldToItsRequester();
     void eachHearsWhatTheyMaySee();
+    void secretIdRequiresAccessToTheRequest();
     void refusalsAreNotTold();
     void objectsAreToldByPermission();
     void theMissedIsDeliveredOnce();
@@ -157,6 +159,34 @@ void TestEvents::eachHearsWhatTheyMaySee()
         while (const auto event = readers[at].next(hears && !heard ? test::deadlineMs : quietTime))
             heard = heard || event->data.value("request_id"_L1).toString() == id;
         QVERIFY2(heard == hears, qPrintable(name));
+    }
+}
+
+void TestEvents::secretIdRequiresAccessToTheRequest()
+{
+    test::SecretFixture fixture;
+    test::PlayedAgent agent(fixture, test::servedVault(u"eu"_s, u"kv"_s));
+    fixture.create(u"/roles"_s,
+                   {{u"name"_s, u"operator"_s}, {u"permissions"_s, QJsonArray{u"agent.list"_s}}});
+    fixture.grant(fixture.addUser(u"outside"_s, {u"operator"_s}), u"approver"_s,
+                  R"({"secret_ref_prefix":"bank/"})");
+    EventReader approver = listen(fixture, u"approver"_s);
+    EventReader outside = listen(fixture, u"outside"_s);
+    QVERIFY(approver.isOpen() && outside.isOpen());
+    const QString secretId = fixture.submit(test::SecretFixture::patchOf(u"app/db"_s, {u"K"_s}))
+                                 .value("secret_id"_L1)
+                                 .toString();
+    agent.complete(agent.claim(), {{u"secret"_s, test::secretWith(1, {u"K"_s})}});
+
+    for (QByteArray type; type != "job.complete";) {
+        const auto event = approver.next().value();
+        type = event.type;
+        QCOMPARE(event.data.value("secret_id"_L1).toString(), secretId);
+    }
+    for (QByteArray type; type != "job.complete";) {
+        const auto event = outside.next().value();
+        type = event.type;
+        QVERIFY(!QJsonDocument(event.data).toJson().contains(secretId.toLatin1()));
     }
 }
 
