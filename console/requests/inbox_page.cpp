@@ -8,6 +8,7 @@
 #include "shared/model/permission.h"
 
 #include <QMenu>
+#include <QScopedValueRollback>
 
 namespace sb::console {
 
@@ -157,6 +158,7 @@ void InboxPage::showView(View view)
 void InboxPage::startView(View view)
 {
     m_view = view;
+    m_counting.cancel();
     m_selected.clear();
     m_apart.clear();
     m_detail->clear();
@@ -364,11 +366,21 @@ void InboxPage::refreshAll()
 void InboxPage::followChange(const HeardEvents &events)
 {
     m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
+    bool isStale = m_waitingList.noteEvents(events);
     // A running call may bring other rows.
-    if (isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows()) : mayChangeList(events))
+    if (!isStale && view() != View::Waiting)
+        isStale = isQueue() && !isFetching() ? mayChangeQueue(events, m_model.rows())
+                                             : mayChangeList(events);
+    if (isStale)
         TablePage::followChange(events);
     if (!isHidden())
         m_detail->followChange(events);
+}
+
+void InboxPage::refreshAfterChange()
+{
+    const QScopedValueRollback following(m_isFollowingEvents, true);
+    TablePage::refresh();
 }
 
 bool InboxPage::needsPolling() const
@@ -391,7 +403,7 @@ void InboxPage::fetch(const client::PageRequest &page)
     wanted.withSummary = m_asksForSummaries;
     QObject *context = callContext();
     const auto take = receiving(m_model, waitsForUser);
-    session().requests().list(wanted, page, context, [this, page, take](auto answer) {
+    const auto done = [this, page, take](client::ApiResult<WaitingList::Rows> answer) {
         if (!answer && client::lacksSummaries(answer.error()) &&
             std::exchange(m_asksForSummaries, false))
             return fetch(page);
@@ -399,7 +411,13 @@ void InboxPage::fetch(const client::PageRequest &page)
             std::exchange(m_asksForReviews, false))
             return fetch(page);
         take(std::move(answer));
-    });
+    };
+    if (page.cursor.isEmpty() && !m_isFollowingEvents)
+        m_waitingList.invalidate();
+    if (view() == View::Waiting)
+        m_waitingList.fetch(wanted, page, context, done);
+    else
+        session().requests().list(wanted, page, context, done);
 }
 
 void InboxPage::received()
@@ -485,12 +503,13 @@ void InboxPage::countWaiting()
         return;
     if (view() == View::Waiting)
         return show(m_model.rowCount());
-    session().requests().list(waiting(), {.limit = largestPage}, m_counting,
-                              [show](const auto &answer) {
-                                  // The list reports errors, and the next refresh counts again.
-                                  if (answer)
-                                      show(static_cast<int>(answer->items.size()));
-                              });
+    QObject *context = m_counting.start();
+    m_waitingList.fetch(waiting(), {.limit = largestPage}, context,
+                        m_counting.ending<WaitingList::Rows>([show](const auto &answer) {
+                            // The list reports errors, and the next refresh counts again.
+                            if (answer)
+                                show(static_cast<int>(answer->items.size()));
+                        }));
 }
 
 void InboxPage::decided(const api::AccessRequest &request)

@@ -7,6 +7,7 @@
 #include "console/requests/inbox_model.h"
 #include "console/requests/request_actions.h"
 #include "console/requests/request_filters.h"
+#include "console/requests/waiting_list.h"
 #include "console/session/name_directory.h"
 
 namespace sb::console {
@@ -51,7 +52,7 @@ protected:
     void received() override;
 
     /// The details follow changes by themselves.
-    void refreshAfterChange() override { TablePage::refresh(); }
+    void refreshAfterChange() override;
 
     /// A full page, so that the counter includes all waiting requests.
     [[nodiscard]] int minRows() const override { return isQueue() ? largestPage : 0; }
@@ -102,6 +103,10 @@ private:
     View m_view;
     RequestFilters *m_filters;
     QPushButton *m_export;
+    /// Supplies the rows of the Waiting tab, or its count while another tab is open.
+    WaitingList m_waitingList{session()};
+    /// Set while events start a refresh. Any other refresh bypasses the cache.
+    bool m_isFollowingEvents = false;
     int m_waiting = 0;
     bool m_hasEmergencies = false;
     /// Requests that the user has taken out of their set.

@@ -155,7 +155,7 @@ export function getWithApprovers(id) {
  * @param {string} path
  * @param {Record<string, string>} query
  * @param {{limit: number, maxPages: number}} bounds
- * @returns {Promise<{items: any[], hasMore: boolean}>}
+ * @returns {Promise<{items: any[], hasMore: boolean, cursor: string}>}
  */
 export async function getFirst(path, query, {limit, maxPages}) {
   const items = [];
@@ -164,7 +164,7 @@ export async function getFirst(path, query, {limit, maxPages}) {
   for (let page = 0; page === 0 || cursor && page < maxPages && items.length < limit; ++page) {
     items.push(...await callSignedIn(`${path}?${new URLSearchParams({...query, limit: String(limit - items.length), ...cursor && {cursor}})}`, {seeHeaders}));
   }
-  return {items, hasMore: Boolean(cursor)};
+  return {items, hasMore: Boolean(cursor), cursor};
 }
 
 /**

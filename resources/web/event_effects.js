@@ -7,6 +7,12 @@ export function isStep({type, actor}) {
   return /^(job\.|wrap\.|request\.gitops)/.test(type) && type !== 'wrap.expire';
 }
 
+/** @param {RequestEvent} event True for agent activity that has no result yet. */
+export const isAgentProgress = ({type}) => ['dek.issue', 'secret.inspect', 'job.enqueue', 'job.claim'].includes(type);
+
+/** @param {RequestEvent} event True if a job that inspects the keys of one secret has ended. That can change the warnings on its requests. */
+export const isInspectionResult = (event) => !event.request_id && Boolean(event.secret_id) && !isAgentProgress(event);
+
 /**
  * True for the submission or the vote for which the person follows a request. Whoever follows a request loads it once after that action.
  * A requester who approves their own request may do so in another program.
@@ -23,6 +29,7 @@ export function isOwnAction({type, actor, requester_id: requester}, userId) {
  * @param {AccessRequest} request
  */
 export function mayChangeRequest(event, request) {
+  if (isInspectionResult(event)) return event.secret_id === request.secret_id;
   return event.request_id === request.id || !isStep(event) && event.effective_ref === request.location.effective_ref;
 }
 

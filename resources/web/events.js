@@ -1,6 +1,7 @@
 // Learns from the server's event stream (docs/events.md) when requests change. EventSource cannot
 // send the header that the cookie needs, so the stream is read with fetch.
 import {send} from './api.js';
+import {isAgentProgress, isInspectionResult} from './event_effects.js';
 import {recover} from './session.js';
 import {onReturn} from './tabs.js';
 
@@ -46,10 +47,10 @@ async function listen(changed) {
       position = lines.filter((each) => each.startsWith('id: ')).pop() ?? position;
       for (const line of lines.filter((each) => each.startsWith('data: '))) {
         const event = JSON.parse(line.slice(6));
-        if (event.request_id) changed(event);
+        if (event.request_id || isInspectionResult(event)) changed(event);
         // A colleague who is asked for a value may not see its request.
         else if (event.type === 'value.ask') changed();
-        else hasOtherNews = true;
+        else if (!isAgentProgress(event)) hasOtherNews = true;
       }
     }
   } finally {

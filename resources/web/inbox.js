@@ -4,7 +4,7 @@ import {wantedValues} from './asked_values.js';
 import {button, fill, h, heading, part, say, tag, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
-import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty} from './open_lists.js';
+import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingCache} from './open_lists.js';
 import {projectName} from './project_names.js';
 import {maxListSize, row, rowLink, section} from './request_rows.js';
 import {isOwn} from './request_text.js';
@@ -86,12 +86,14 @@ export const isListBehind = () => hasOnlyCounted && Boolean(currentLayout());
 
 /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the inbox must be refreshed. */
 export function noteForInbox(event) {
+  const mayChangeWaiting = waitingCache.noteEvent(event);
   if (!event || mayAddEmergency(event)) mayHave.emergency = true;
   if (!event) mayHave.wanted = true;
   if (!event || event.requester_id === me().id && !isStep(event)) {
     mayHave.mine = true;
     return true;
   }
+  if (mayChangeWaiting) return true;
   const showsOnlyQueues = !currentLayout() || view() === 'waiting' || view() === 'emergency';
   return showsOnlyQueues && queued ? mayChangeQueue(event, queued) : !isStep(event);
 }

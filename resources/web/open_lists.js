@@ -3,6 +3,9 @@ import {get, getFirst} from './api.js';
 import {maxListSize, withSummary} from './request_rows.js';
 import {isOpen, isOwn} from './request_text.js';
 import {holds, me} from './session.js';
+import {waitingList} from './waiting_list.js';
+
+export const waitingCache = waitingList(maxListSize);
 
 /** These lists are mostly empty. False while the last load was empty, and no event can have added a row. */
 export const mayHave = {emergency: true, wanted: true, mine: true};
@@ -36,7 +39,8 @@ export async function unlessEmpty(name, load) {
 export function getOpen(name, limit, more) {
   const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...more};
   const load = () => getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
-  return name === 'emergency' && !more?.search ? unlessEmpty(name, load) : load();
+  if (more?.search) return load();
+  return name === 'waiting' ? waitingCache.load(query) : unlessEmpty(name, load);
 }
 
 /**

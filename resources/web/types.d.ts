@@ -11,9 +11,11 @@ type AbortSignalWithTimeout = typeof AbortSignal & {timeout(milliseconds: number
 interface RequestEvent {
   type: string;
   actor: string;
-  request_id: string;
-  requester_id: string;
-  effective_ref: string;
+  /** The result of an inspection has only `secret_id`. */
+  request_id?: string;
+  requester_id?: string;
+  effective_ref?: string;
+  secret_id?: string;
   data: {target?: string};
 }
 

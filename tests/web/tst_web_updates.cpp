@@ -1,4 +1,5 @@
 // When the pages load what. The test takes the place of their timer.
+#include "tests/support/broker/random_requests.h"
 #include "tests/support/deadline.h"
 #include "tests/web/visitor.h"
 #include "tests/web/web_fixture.h"
@@ -22,7 +23,7 @@ const QString spy = uR"(
     window.loadsAll = () => calls.some(({path}) => path.endsWith('/wanted-values'));
     window.fetch = async (url, options) => {
         const isPlainLook = /requests\/[0-9a-f-]{36}$/.test(url.pathname) && !options.headers.has('Prefer');
-        calls.push({path: url.pathname, isPlainLook});
+        calls.push({path: url.pathname, query: url.search, isPlainLook});
         if (isPlainLook && window.holdsLook) await new Promise(() => window.holdsLook = false);
         ++running;
         const reply = await realFetch(url, options).finally(() => --running);
@@ -43,6 +44,23 @@ const QString pollLater = uR"(
     poll();
     Date.now = realNow;
     return document.querySelector('.row time').innerText + ', ' + document.querySelector('.thread time').innerText)"_s;
+
+/// Defines `truncated`, which stands in for an inbox with more requests than fit on a page.
+/// `catchUp()` passes it the new events, and returns whether its rows equal those of a full reload.
+const QString truncatedList = uR"(
+    return Promise.all(['waiting_list.js', 'api.js', 'event_effects.js'].map(load)).then(([{waitingList}, {get}, {isAgentProgress}]) => {
+        const truncated = waitingList(5);
+        const query = {may_decide: 'true', with_reviews: 'true', with_summary: 'true'};
+        let seen = 0;
+        window.asText = (rows) => rows.map((row) => JSON.stringify(row)).sort().join();
+        window.catchUp = async () => {
+            const events = [...heard.matchAll(/^data: (.*)\n/gm)].map(([, data]) => JSON.parse(data));
+            events.slice(seen).filter((event) => !isAgentProgress(event)).forEach(truncated.noteEvent);
+            seen = events.length;
+            window.expected = await get('requests', query);
+            return JSON.stringify((await truncated.load(query)).items) === JSON.stringify(expected.slice(0, 5));
+        };
+    }))"_s;
 
 } // namespace
 
@@ -66,7 +84,7 @@ class TestWebUpdates : public QObject
         person.type(u"E-mail address"_s, u"approver@example.org"_s);
         person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         person.pressKey(u"\uE007"_s);
-        person.see(u"asks to change 1 key of shop/prod/db"_s);
+        person.see(u"asks to change 1 key of "_s);
         person.miss(u"An agent is asked."_s);
         person.expect(u"heard.includes('id: ')"_s);
         return person;
@@ -196,6 +214,22 @@ private Q_SLOTS:
         person.look(u"comment-to-answer"_s);
         QCOMPARE(broker().post(path, u"approver"_s, R"({"text":"It has leaked."})").status, 201);
         person.expect(u'!' + count);
+    }
+
+    void rowsMatchAFullReloadAfterRandomEvents()
+    {
+        test::RandomRequests activity(broker());
+        test::Visitor &person = openRequest();
+        person.browser.evaluate(truncatedList);
+        for (int round = 1; round <= 24 && !QTest::currentTestFailed(); ++round) {
+            activity.play();
+            person.expect(uR"(heard.includes('"id":"%1"'))"_s.arg(activity.lastEventId()));
+            QVERIFY(person.browser.evaluate(u"return catchUp()"_s).toBool());
+            person.expect(
+                u"asText([...new Set((await load('inbox.js')).listedRequests())]) === asText(expected)"_s);
+        }
+        person.expect(
+            u"calls.filter(({query}) => /secret_id=.*limit=1000/.test(query)).length >= 8"_s);
     }
 
     /// init() cannot withdraw the request of this test, so the test is the last.

@@ -6,6 +6,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
+#include "tests/support/broker/random_requests.h"
 
 #include <memory>
 #include <utility>
@@ -13,6 +14,7 @@
 #include <QJsonDocument>
 #include <QNetworkAccessManager>
 #include <QNetworkReply>
+#include <QSignalSpy>
 #include <QTest>
 #include <QTimer>
 
@@ -35,11 +37,12 @@ public:
         connect(&session, &console::Session::refreshDue, this,
                 [this](const console::HeardEvents &events) {
                     for (const client::ChangeNotice &event : events)
-                        m_types.append(event.type);
+                        m_types << event.type << event.id;
                 });
     }
 
-    /// Waits for the event and for all loads. Returns the addresses of the calls since last time.
+    /// Waits for the event with this type or ID, and for all loads. Returns the addresses of the
+    /// calls since last time.
     QStringList callsAfter(const QString &type)
     {
         if (!ConsoleFixture::waitFor([&] { return m_types.contains(type); }))
@@ -123,6 +126,26 @@ public:
     console::InboxPage *inbox = nullptr;
     std::unique_ptr<CallRecorder> recorder;
 };
+
+const client::RequestFilter waitingFilter{
+    .mayDecide = true, .withReviews = true, .withSummary = true};
+
+console::WaitingList::Rows fetchFrom(console::WaitingList &list, const client::PageRequest &page)
+{
+    QObject context;
+    std::optional<console::WaitingList::Rows> rows;
+    list.fetch(waitingFilter, page, &context,
+               [&](const auto &response) { rows = response.value(); });
+    if (!ConsoleFixture::waitFor([&] { return rows.has_value(); }))
+        qFatal("the list did not load");
+    return *rows;
+}
+
+std::vector<api::AccessRequest> fullReload(console::Session &session, int limit)
+{
+    console::WaitingList uncached(session);
+    return fetchFrom(uncached, {.limit = limit}).items;
+}
 
 } // namespace
 
@@ -328,6 +351,81 @@ private Q_SLOTS:
         QCOMPARE(calls.filter(u"/explain"_s), QStringList());
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"details"_s));
         QCOMPARE(recorder.calls().filter(shown + u"/explain"_s).size(), 1);
+    }
+
+    void rowsMatchAFullReloadAfterRandomEvents()
+    {
+        WatchedInbox watched;
+        console::Session &session = watched.fixture.session();
+        const auto *model =
+            static_cast<console::InboxModel *>(watched.inbox->panel().filter().sourceModel());
+        // Stands in for an inbox with more requests than fit on a page.
+        console::WaitingList truncated(session);
+        const QObject listener;
+        connect(&session, &console::Session::refreshDue, &listener,
+                [&](const console::HeardEvents &events) { truncated.noteEvents(events); });
+        test::RandomRequests activity(watched.fixture.broker);
+        qsizetype partialLoads = 0;
+        for (int round = 1; round <= 30; ++round) {
+            activity.play();
+            partialLoads +=
+                watched.recorder->callsAfter(activity.lastEventId()).filter(u"secret_id="_s).size();
+            auto expected = fullReload(session, 1000);
+            QVERIFY(model->rows() == expected);
+
+            auto page = fetchFrom(truncated, {.limit = 5});
+            const bool scrolls = round % 10 == 0 && !page.nextCursor.isEmpty();
+            if (scrolls) {
+                std::ranges::move(fetchFrom(truncated, {.cursor = page.nextCursor}).items,
+                                  std::back_inserter(page.items));
+                truncated.invalidate();
+            } else if (expected.size() > 5) {
+                expected.resize(5);
+            }
+            QVERIFY(page.items == expected);
+            watched.recorder->calls();
+        }
+        QVERIFY(partialLoads >= 10);
+    }
+
+    void onlySomeEventsReloadTheWholeWaitingList()
+    {
+        WatchedInbox watched;
+        console::WaitingList list(watched.fixture.session());
+        const QString secretId = core::toText(fetchFrom(list, {}).items.at(0).secretId.value());
+        const auto note = [&](const QString &type, const QString &secret) {
+            return list.noteEvents(
+                console::HeardEvents(1, {.type = type, .content = {{u"secret_id"_s, secret}}}));
+        };
+        const auto reloadsAll = [&] {
+            watched.recorder->calls();
+            fetchFrom(list, {});
+            const QStringList calls = watched.recorder->calls().filter(u"may_decide"_s);
+            return calls != calls.filter(secretId);
+        };
+        QVERIFY(!note(u"dek.issue"_s, {}));
+        QVERIFY(!note(u"job.claim"_s, secretId));
+        QVERIFY(note(u"job.complete"_s, secretId) && !reloadsAll());
+        QVERIFY(note(u"job.complete"_s, {}) && reloadsAll());
+        QVERIFY(note(u"request.place"_s, secretId) && reloadsAll());
+        QVERIFY(list.noteEvents({}) && reloadsAll());
+
+        // An abandoned fetch must not lose the change.
+        note(u"job.complete"_s, secretId);
+        list.fetch(waitingFilter, {}, std::make_unique<QObject>().get(), [](const auto &) {});
+        QVERIFY(reloadsAll());
+    }
+
+    void theCountOnAnotherTabReloadsOneSecret()
+    {
+        WatchedInbox watched;
+        watched.inbox->showView(console::InboxPage::View::Decided);
+        watched.recorder->calls();
+        const QSignalSpy counts(watched.inbox, &console::Page::countChanged);
+        askForOtherSecret(watched.fixture.broker);
+        const QStringList calls = watched.recorder->callsAfter(u"request.submit"_s);
+        QCOMPARE(calls.filter(u"may_decide"_s), calls.filter(u"secret_id="_s));
+        QTRY_VERIFY(!counts.isEmpty() && counts.last().first() == 2);
     }
 
     void whatTheDetailsHaveToldIsNotFetchedAgain_data()

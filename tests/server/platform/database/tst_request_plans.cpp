@@ -246,6 +246,12 @@ private Q_SLOTS:
         inbox("of a folder", 3, folderApprover());
         inbox("of a store", 3, approverFor("by store7", {{u"cluster_name"_s, u"store-7"_s}}));
         inbox("of another role", 0, approverFor("security", QJsonObject()));
+        check("one secret, searched across the company", [](Transaction &tx) {
+            const storage::RequestFilter filter{
+                .mayDecide = true, .withReviews = true, .secretId = idOf("team7/prod/1")};
+            const RequestViewer viewer = approverFor("by project7", QJsonObject());
+            return storage::requests::list(tx, viewer, filter, {.limit = 1000}).items.size() == 1;
+        });
         check("their summaries", [](Transaction &tx) {
             const auto page =
                 storage::requests::list(tx, folderApprover(), {.mayDecide = true}, {.limit = 1000});

@@ -1,0 +1,88 @@
+// Caches the requests that await the user's decision, so that an event reloads only the requests for its secret.
+// console/requests/waiting_list.cpp follows the same rules.
+import {getFirst} from './api.js';
+import {isInspectionResult, isStep, mayChangeQueue} from './event_effects.js';
+
+/** A call costs the server about as much as this many rows. */
+const rowsPerCallCost = 5;
+const maxSecretsPerUpdate = 20;
+
+/**
+ * @typedef {object} CachedRows
+ * @property {Record<string, string>} query
+ * @property {AccessRequest[]} rows Every row up to the cursor, in the server's order.
+ * @property {string} cursor Empty if `rows` is the whole list.
+ * @property {string} cursorKey
+ */
+
+/**
+ * The server sorts by creation time and ID, descending. Date would lose the microseconds, so times are compared as text.
+ * The fraction varies in length, and a space sorts before its digits.
+ * @param {AccessRequest} request
+ */
+const sortKeyOf = (request) => `${request.created_at.replace('Z', '')} ${request.id}`;
+
+/**
+ * Fetches older rows until there are `size` of them.
+ * @param {CachedRows} cache
+ * @param {number} size
+ * @returns {Promise<CachedRows>}
+ */
+async function fillUp({query, rows, cursor}, size) {
+  const page = await getFirst('requests', {...query, ...cursor && {cursor}}, {limit: size - rows.length, maxPages: 1});
+  const last = page.items[page.items.length - 1];
+  return {query, rows: [...rows, ...page.items], cursor: page.cursor, cursorKey: last ? sortKeyOf(last) : ''};
+}
+
+/**
+ * Returns nothing if a full reload is cheaper.
+ * @param {CachedRows} cache
+ * @param {string[]} secretIds
+ * @param {number} size
+ */
+async function reloadSecrets(cache, secretIds, size) {
+  if (secretIds.length > 1 + cache.rows.length / rowsPerCallCost) return undefined;
+  let {rows} = cache;
+  for (const secretId of secretIds) {
+    const {items, hasMore} = await getFirst('requests', {...cache.query, secret_id: secretId}, {limit: size, maxPages: 1});
+    if (hasMore) return undefined;
+    // A secret can have several IDs, and the server returns the requests for all of them.
+    const returned = new Set(items.map(({id}) => id));
+    rows = [...rows.filter((row) => row.secret_id !== secretId && !returned.has(row.id)),
+      ...items.filter((row) => !cache.cursor || sortKeyOf(row) >= cache.cursorKey)];
+  }
+  rows.sort((one, other) => sortKeyOf(one) < sortKeyOf(other) ? 1 : -1);
+  return cache.cursor && rows.length < size ? fillUp({...cache, rows}, size) : {...cache, rows};
+}
+
+/** @param {number} size The maximum number of rows. */
+export function waitingList(size) {
+  /** @type {CachedRows | undefined} Unset during a load, and after one that failed. */
+  let cache;
+  /** @type {Set<string>} */
+  let staleSecrets = new Set();
+  let needsFullReload = true;
+  let loadCount = 0;
+
+  return {
+    /** @param {RequestEvent} [event] Without one, anything may have changed. Returns whether the list may have changed. */
+    noteEvent(event) {
+      if (event && !isInspectionResult(event) && (cache ? !mayChangeQueue(event, cache.rows) : isStep(event))) return false;
+      // Assigning a store can move a request away from a secret that the event doesn't name.
+      if (!event?.secret_id || event.type === 'request.place' || staleSecrets.size >= maxSecretsPerUpdate) needsFullReload = true;
+      else staleSecrets.add(event.secret_id);
+      return true;
+    },
+
+    /** @param {Record<string, string>} query */
+    async load(query) {
+      const number = ++loadCount;
+      const previous = !needsFullReload && JSON.stringify(query) === JSON.stringify(cache?.query) && cache;
+      const secretIds = [...staleSecrets];
+      [cache, staleSecrets, needsFullReload] = [undefined, new Set(), false];
+      const loaded = previous && await reloadSecrets(previous, secretIds, size) || await fillUp({query, rows: [], cursor: '', cursorKey: ''}, size);
+      if (number === loadCount) cache = loaded;
+      return {items: loaded.rows.slice(0, size), hasMore: loaded.rows.length > size || Boolean(loaded.cursor)};
+    },
+  };
+}
