@@ -2,6 +2,7 @@
 
 import base64
 import contextlib
+import http.client
 import itertools
 import json
 import os
@@ -11,8 +12,8 @@ from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
 from company_rows import MOUNT, id_of
-from large_company import LargeCompany, large_company
-from load import CONNECTIONS, Caller, Headers, encode, post, send, send_all, senders
+from large_company import INBOX, INBOX_ROWS, LargeCompany, approval, large_company
+from load import CONNECTIONS, TIMEOUT_SECONDS, Caller, Headers, drive, encode, next_cursor, post, send, send_all, senders
 from processes import RESTING, Server, psql
 
 SECRETS = 1000
@@ -221,6 +222,52 @@ def empty_inbox(company: LargeCompany, total: int) -> Round:
     return repeated_list(company, company.staff["security"].headers, "may_decide=true&with_reviews=true&with_summary=true&limit=1000", 0)
 
 
+def update_inbox(company: LargeCompany, total: int) -> Round:
+    """Makes a client's calls after a request leaves its inbox. That is the costliest update, because an older row must fill the page."""
+    headers = company.staff["approver"].headers
+    first_page = f"{INBOX}&limit={INBOX_ROWS}"
+    with contextlib.closing(http.client.HTTPConnection("127.0.0.1", company.port, timeout=TIMEOUT_SECONDS)) as connection:
+        connection.request("GET", first_page, headers=headers)
+        page = connection.getresponse()
+        secrets = itertools.cycle([row["secret_id"] for row in json.load(page)])
+        cursor = next_cursor(page.getheader("Link", ""))
+        connection.request("GET", "/api/v1/events", headers=headers)
+        events = connection.getresponse()
+        send(company.port, next(changes_in(company, "dev")))
+        event = next(json.loads(line.removeprefix(b"data: ")) for line in events if b'"type":"request.submit"' in line)
+    if "secret_id" not in event:
+        return rounds_in_series(itertools.repeat(encode("GET", first_page, headers)))
+
+    def client(count: int) -> Caller:
+        for secret in itertools.islice(secrets, count):
+            yield encode("GET", f"{first_page}&secret_id={secret}", headers)
+            if cursor:
+                yield encode("GET", f"{INBOX}&limit=1&cursor={cursor}", headers)
+
+    # A round is too short for each database connection to settle on its plans.
+    drive(company.port, [client(200)])
+    return lambda count: [client(count)]
+
+
+def submit_and_approve_minimal(company: LargeCompany, total: int) -> Round:
+    """A server that doesn't support the preference sends full responses."""
+    def minimal(call: bytes) -> bytes:
+        return call.replace(b"\r\n", b"\r\nPrefer: return=minimal\r\n", 1)
+
+    changes = zip(itertools.cycle(company.teams), changes_in(company, "dev"))
+
+    def client(turns: Iterator[int]) -> Caller:
+        for _, (team, change) in zip(turns, changes):
+            request = json.loads((yield minimal(change)))
+            yield minimal(approval(team.approvers[0], request["id"]))
+
+    def clients(count: int) -> list[Caller]:
+        turns = iter(range(count))
+        return [client(turns) for _ in range(CONNECTIONS)]
+
+    return clients
+
+
 def lint_with_gaps(company: LargeCompany, total: int) -> Round:
     # Each team watches one environment.
     psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
@@ -309,6 +356,8 @@ CASES: list[Case[Any]] = [
     Case("large-read", "the requester's read, with a mail server", 0.9, 200, large, read_with_mail),
     Case("large-groups", "list of 10 requests with two groups", 0.9, 100, large, list_with_two_groups),
     Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
+    Case("large-update", "inbox update after one event, for a company-wide approver", 20, 10, large, update_inbox),
+    Case("large-minimal", "submit and approve with return=minimal", 1.2, 100, large, submit_and_approve_minimal),
     Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.8, 1, large, lint_with_gaps, counted=("database",)),
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,

@@ -3,6 +3,7 @@
     benchmarks/run day                      # 1 request a second, for two minutes
     benchmarks/run day --rate 0             # no requests: what open inboxes and waiting agents cost
     benchmarks/run day --rate 2 --raise     # raises the rate by 50 % in each step, until it no longer holds
+    benchmarks/run day --full-reloads       # inboxes behave as in version 0.8, for comparing with its server
 
 One process makes the calls of the real clients, at the moments at which they make them:
 
@@ -262,7 +263,7 @@ async def run_steps(company: LargeCompany, options: argparse.Namespace) -> list[
     """Returns the steps up to the first whose rate does not hold."""
     steps: list[Step] = []
     async with asyncio.TaskGroup() as tasks:
-        day = Day(company, Traffic(company.port, tasks))
+        day = Day(company, Traffic(company.port, tasks, options.full_reloads))
         print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; {len(day.inboxes)} inboxes, {len(day.agents)} agents\n"
               f"server: PID {company.server.pid}, {resident_mib(company.server.pid):.0f} MiB; generator: PID {os.getpid()}; "
               f"PostgreSQL: PID {company.server.postmaster}, {company.server.owner}", flush=True)
@@ -298,6 +299,7 @@ def main() -> None:
     parser.add_argument("--seconds", type=positive, default=120, help="for each rate, after a warm-up")
     parser.add_argument("--rate", type=not_negative, default=1, help="requests a second; 0 measures what open windows and agents cost")
     parser.add_argument("--raise", dest="raises", action="store_true", help="raises the rate in steps until a call or a request fails")
+    parser.add_argument("--full-reloads", action="store_true", help="inboxes reload every row after an event, as in version 0.8")
     options = parser.parse_args()
     if options.raises and not options.rate:
         parser.error("--raise needs a rate above 0")

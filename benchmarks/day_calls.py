@@ -9,7 +9,7 @@ from collections.abc import AsyncIterator, Coroutine
 from dataclasses import dataclass, field
 from typing import Any
 
-from load import CONTENT_LENGTH
+from load import CONTENT_LENGTH, next_cursor
 
 TIMEOUT_SECONDS = 30
 # That of browsers and of Qt, for one server.
@@ -47,9 +47,10 @@ class Tally:
 class Traffic:
     """What all clients share."""
 
-    def __init__(self, port: int, tasks: asyncio.TaskGroup):
+    def __init__(self, port: int, tasks: asyncio.TaskGroup, full_reloads: bool):
         self.port = port
         self.tasks = tasks
+        self.full_reloads = full_reloads
         self.tally = Tally()
 
     def start(self, work: Coroutine[Any, Any, object]) -> asyncio.Task[None]:
@@ -96,14 +97,18 @@ class Client:
 
     async def send(self, call: bytes, kind: str = "") -> bytes:
         """Returns the body of the response, or raises Failed."""
+        return (await self.get_page(call, kind))[0]
+
+    async def get_page(self, call: bytes, kind: str) -> tuple[bytes, str]:
+        """Like `send`, but also returns the cursor of the next page."""
         async with self.room:
-            body, connection = await self.measure(call, kind or kind_of(call))
+            head, body, connection = await self.measure(call, kind or kind_of(call))
             self.idle.append(connection)
-            return body
+            return body, next_cursor(head.decode())
 
     async def events(self, call: bytes) -> AsyncIterator[bytes]:
         """Yields an empty line once the stream is open, and then each line with a position or data. The end of a stream is a failure."""
-        _, (reader, writer) = await self.measure(call, kind_of(call))
+        _, _, (reader, writer) = await self.measure(call, kind_of(call))
         with contextlib.closing(writer), contextlib.suppress(*BROKEN):
             yield b""
             # A chunk has whole events, so its size is just another line to skip.
@@ -112,7 +117,7 @@ class Client:
                     yield line
         raise self.traffic.tally.fail(kind_of(call), "The server has ended the stream.")
 
-    async def measure(self, call: bytes, kind: str) -> tuple[bytes, Connection]:
+    async def measure(self, call: bytes, kind: str) -> tuple[bytes, bytes, Connection]:
         began = time.monotonic()
         try:
             async with asyncio.timeout(TIMEOUT_SECONDS):
@@ -124,7 +129,7 @@ class Client:
         if not head.startswith(b"HTTP/1.1 2"):
             connection[1].close()
             raise self.traffic.tally.fail(kind, (head.splitlines()[0] + b" " + body[:400]).decode(errors="replace"))
-        return body, connection
+        return head, body, connection
 
     async def exchange(self, call: bytes) -> tuple[bytes, bytes, Connection]:
         while True:

@@ -12,10 +12,10 @@ from typing import Any
 
 from company_rows import KEYS
 from day_calls import Client, Failed, Traffic
+from day_waiting_list import WaitingList
 from large_company import REQUESTS, Agent, Person, Secret, Team
 from load import Headers, encode, post
 
-WAITING = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true&limit=1000"
 EMERGENCIES = REQUESTS + "?may_use_emergency=true"
 CLAIM = "POST agents/{id}/jobs/claim, held"
 MAX_TO_NOTIFY = 50
@@ -139,6 +139,7 @@ class Inbox(abc.ABC):
         # How much of the company the person sees. The lists of each reach have their own row in the results.
         self.reach = reach
         self.client = Client(traffic)
+        self.waiting = WaitingList(self.client, headers, reach)
         self.shown = ""
         # The last answer for the shown request.
         self.request: dict[str, Any] = {}
@@ -214,6 +215,16 @@ class Inbox(abc.ABC):
         finally:
             self.may_have_emergencies |= rows.strip() != b"[]"
 
+    def is_agent_progress(self, event: Event) -> bool:
+        return not self.traffic.full_reloads and event.get("type") in ("dek.issue", "secret.inspect", "job.enqueue", "job.claim")
+
+    def note_for_list(self, event: Event) -> bool:
+        """Returns whether the event may have changed the list."""
+        if self.is_agent_progress(event) or not may_change_queue(event, None if self.is_loading_rows else self.rows):
+            return False
+        self.waiting.note(event)
+        return True
+
     def may_change_shown(self, event: Event) -> bool:
         if event.get("request_id", self.shown) == self.shown:
             return True
@@ -239,7 +250,7 @@ class Inbox(abc.ABC):
         asked_at = time.monotonic()
         self.is_loading_rows = True
         try:
-            rows = await self.get(WAITING, f"GET requests that wait, {self.reach}")
+            rows = await self.waiting.load()
         finally:
             self.is_loading_rows = False
         self.shown = self.shown or first_id(rows)
@@ -267,6 +278,7 @@ class Inbox(abc.ABC):
     async def approve(self, request_id: str, earlier_approvals: int) -> None:
         body = {"approver_id": self.person.id, "comment": "", "approve_count": earlier_approvals}
         self.followed[request_id] = json.loads(await self.client.send(post(f"{REQUESTS}/{request_id}/approve", self.headers, body)))
+        self.waiting.invalidate()
         self.after_vote(request_id)
 
 
@@ -295,9 +307,20 @@ class BrowserInbox(Inbox):
     def is_going_on(self, request: dict[str, Any]) -> bool:
         return is_open(request) or "values_expire_at" in request
 
+    def hear_other(self, event: Event) -> None:
+        if self.is_agent_progress(event):
+            return
+        if self.traffic.full_reloads or "secret_id" not in event:
+            self.has_other_news = True
+            return
+        self.waiting.note(event)
+        self.list.after_change()
+        if event["secret_id"] == self.request.get("secret_id"):
+            self.page.after_change()
+
     def hear(self, event: Event) -> None:
         if event and "request_id" not in event:
-            self.has_other_news = True
+            self.hear_other(event)
             return
         if self.may_change_shown(event):
             self.page.after_change()
@@ -306,7 +329,7 @@ class BrowserInbox(Inbox):
             self.notices.after_change()
         self.may_have_emergencies |= may_add_emergency(event)
         self.may_have_wanted |= not event
-        if may_change_queue(event, None if self.is_loading_rows else self.rows) or may_change_queue(event, self.emergency_rows):
+        if self.note_for_list(event) or may_change_queue(event, self.emergency_rows):
             self.list.after_change()
 
     async def show(self, request_id: str) -> None:
@@ -405,8 +428,9 @@ class ConsoleInbox(Inbox):
         await asyncio.sleep(0.12)
         events, self.gathered = self.gathered, []
         self.may_have_emergencies |= any(map(may_add_emergency, events))
-        if any(may_change_queue(event, None if self.is_loading_rows else self.rows) for event in events):
-            self.list.after_change()
+        for event in events:
+            if self.note_for_list(event):
+                self.list.after_change()
         if any(map(self.may_change_shown, events)):
             self.details.after_change()
             if self.is_deciding:

@@ -34,6 +34,8 @@ from mail_sink import MailSink
 from processes import JWT_SECRET, Server, psql
 
 REQUESTS = "/api/v1/requests"
+INBOX = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true"
+INBOX_ROWS = 1000
 ABILITIES = ["versions", "generate", "remove", "undo", "discover_unnamed", "any_names", "inspect"]
 
 

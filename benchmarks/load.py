@@ -28,6 +28,12 @@ def encode(method: str, path: str, headers: Headers, body: Any = None) -> bytes:
     return "\r\n".join(lines).encode() + b"\r\n\r\n" + content
 
 
+def next_cursor(headers: str) -> str:
+    """Returns the URL-encoded cursor of the Link header, or an empty string on the last page."""
+    found = re.search(r"[?&]cursor=([^&>]+)", headers)
+    return found[1] if found else ""
+
+
 def post(path: str, headers: Headers, body: Any) -> bytes:
     """Returns a call with a new Idempotency-Key, as sbctl, the console and the pages send it."""
     return encode("POST", path, {**headers, "Idempotency-Key": str(uuid.uuid4())}, body)
