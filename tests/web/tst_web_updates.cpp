@@ -113,11 +113,13 @@ class TestWebUpdates : public QObject
     std::unique_ptr<test::Visitor> m_person;
     QString m_id;
     int m_comments = 0;
+    QRandomGenerator m_random;
 
 private Q_SLOTS:
 
     void initTestCase()
     {
+        m_random = test::seededGenerator();
         m_fixture = std::make_unique<test::WebFixture>();
         m_person = std::make_unique<test::Visitor>();
         m_person->browser.command(
@@ -218,11 +220,16 @@ private Q_SLOTS:
 
     void rowsMatchAFullReloadAfterRandomEvents()
     {
-        test::RandomRequests activity(broker());
+        test::RandomRequests activity(broker(), m_random);
         test::Visitor &person = openRequest();
         person.browser.evaluate(truncatedList);
+        QVERIFY(person.browser.evaluate(u"return catchUp()"_s).toBool());
+        // The newest row leaves, so an older one must fill the page.
+        QCOMPARE(broker().post(u"/api/v1/requests/%1/cancel"_s.arg(m_id), u"developer"_s).status,
+                 200);
         for (int round = 1; round <= 24 && !QTest::currentTestFailed(); ++round) {
-            activity.play();
+            if (round > 1)
+                activity.play();
             person.expect(uR"(heard.includes('"id":"%1"'))"_s.arg(activity.lastEventId()));
             QVERIFY(person.browser.evaluate(u"return catchUp()"_s).toBool());
             person.expect(

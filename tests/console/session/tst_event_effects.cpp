@@ -153,6 +153,9 @@ class TestEventEffects : public QObject
 {
     Q_OBJECT
 
+    /// Seeded before any server starts, because a server silences the message with the seed.
+    QRandomGenerator m_random = test::seededGenerator();
+
 private Q_SLOTS:
 
     void anEventChangesOnlySomeViews_data()
@@ -364,7 +367,7 @@ private Q_SLOTS:
         const QObject listener;
         connect(&session, &console::Session::refreshDue, &listener,
                 [&](const console::HeardEvents &events) { truncated.noteEvents(events); });
-        test::RandomRequests activity(watched.fixture.broker);
+        test::RandomRequests activity(watched.fixture.broker, m_random);
         qsizetype partialLoads = 0;
         for (int round = 1; round <= 30; ++round) {
             activity.play();

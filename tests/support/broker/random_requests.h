@@ -13,8 +13,9 @@ class RandomRequests
 public:
     /// The store's default mount is unknown, so requests with and without a mount compete although
     /// their secret IDs differ.
-    explicit RandomRequests(BrokerFixture &broker)
-        : m_broker(broker), m_agent(broker, servedVault(QStringLiteral("random"), {}))
+    RandomRequests(BrokerFixture &broker, const QRandomGenerator &random)
+        : m_broker(broker), m_agent(broker, servedVault(QStringLiteral("random"), {})),
+          m_random(random)
     {
         for (int count = 0; count < 10; ++count)
             submit();
@@ -39,7 +40,7 @@ private:
     {
         using namespace Qt::StringLiterals;
         const int choice = m_random.bounded(10);
-        if (choice < 3 || m_pending.isEmpty())
+        if (choice < 3 || m_pending.size() < 7)
             return submit();
         if (choice < 6 && runJob())
             return;
@@ -92,7 +93,7 @@ private:
 
     BrokerFixture &m_broker;
     PlayedAgent m_agent;
-    QRandomGenerator m_random = seededGenerator();
+    QRandomGenerator m_random;
     /// Paths below /requests.
     QStringList m_pending;
     int m_version = 0;
