@@ -87,7 +87,8 @@ core::Failure lacksGlobally(const QString &permission)
 core::Result<void> checkPermissionList(const QStringList &permissions, const QString &pointer)
 {
     std::vector<core::ErrorDetail> faults;
-    for (qsizetype i = 0; i < permissions.size(); ++i) {
+    for (qsizetype i = 0; i < permissions.size() && faults.size() < core::maxValidationErrors;
+         ++i) {
         const QString place = core::jsonPointer(pointer, QString::number(i));
         if (!model::findPermission(permissions[i]))
             faults.push_back({place, unknownPermission(permissions[i])});

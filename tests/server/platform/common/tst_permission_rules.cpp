@@ -114,6 +114,15 @@ private Q_SLOTS:
         QCOMPARE(told, pointers);
     }
 
+    void stopsAfterTwentyInvalidPermissions()
+    {
+        for (const QString &permission : {u"unknown"_s, u"role.edit"_s}) {
+            const auto checked = checkPermissionList(QStringList(100, permission), {});
+            QVERIFY(!checked);
+            QCOMPARE(std::ssize(checked.error().details), 20);
+        }
+    }
+
     void refusesEscalation_data()
     {
         QTest::addColumn<Caller>("granter");
