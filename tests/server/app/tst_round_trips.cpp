@@ -126,6 +126,7 @@ private Q_SLOTS:
     void oneRequestInEachState();
     void everyReadIsCounted();
     void writes();
+    void aRepeatedApproverIsLookedUpOnce();
 
     void cleanupTestCase() { m_fixture.reset(); }
 
@@ -327,6 +328,21 @@ void TestRoundTrips::writes()
     for (const auto &[what, trips] : expected)
         QVERIFY2(waited[what] == trips,
                  (what + ": " + QByteArray::number(waited[what])).constData());
+}
+
+void TestRoundTrips::aRepeatedApproverIsLookedUpOnce()
+{
+    // The unknown address ends the call right after the lookups.
+    const auto protectWith = [&](const QByteArray &approvers) {
+        const Reply reply = m_fixture->post(u"/api/v1/protections"_s, u"admin"_s,
+                                            R"({"folder":"aws-sm/eu:shop/","approvers":[")" +
+                                                approvers + R"(unknown@example.org"]})");
+        QVERIFY2(reply.body.contains("“unknown@example.org” has no account"),
+                 reply.body.constData());
+    };
+    const int once = during([&] { protectWith("admin@example.org,"); });
+    const QByteArray repeated = "admin@example.org,Admin@example.org,"_ba.repeated(50);
+    QCOMPARE_LE(lowestDuring(once, [&] { protectWith(repeated); }), once);
 }
 
 QTEST_GUILESS_MAIN(TestRoundTrips)
