@@ -1,5 +1,7 @@
 // What a request does to the keys of its secret, and who learns that.
+#include "server/requests/query/key_change_rules.h"
 #include "tests/support/broker/secret_fixture.h"
+#include "tests/support/cpu_time.h"
 #include "tests/support/json_text.h"
 
 #include <QTest>
@@ -34,6 +36,7 @@ private Q_SLOTS:
     void eachKeyIsReplacedNewOrRemoved();
     void similarKeysAreWarnedOf_data();
     void similarKeysAreWarnedOf();
+    void combiningMarksCostNoMoreThanLetters();
     void aReadOfAnAbsentKeyIsWarnedOf();
     void aPreviewRefusesWhatASubmissionWould();
     void otherKeysAreOnlyForWhoMayListTheSecret();
@@ -137,6 +140,15 @@ void TestKeyChanges::similarKeysAreWarnedOf()
     const QString id = submit(keys);
     QCOMPARE(changesOf(id)["keys"_L1][0]["similar_key"_L1].toString(), similar);
     QCOMPARE(warningsOf(id).contains(u"similar_key"_s), !similar.isEmpty());
+}
+
+void TestKeyChanges::combiningMarksCostNoMoreThanLetters()
+{
+    const QString marks = u'a' + QString(4000, u'\u0301') + QString(4000, u'\u0316');
+    const auto compareWith = [](const QString &storedKey) {
+        return domain::doneChanges({u"NEW"_s}, {storedKey}, std::nullopt);
+    };
+    QCOMPARE_LT(test::relativeCost(marks, compareWith), 20);
 }
 
 void TestKeyChanges::aReadOfAnAbsentKeyIsWarnedOf()
