@@ -365,11 +365,20 @@ class InAws(Promises, unittest.TestCase):
             trial.await_request()
             self.assertIn("cannot renew them", trial.said)
 
-    def test_a_container_role_is_not_used(self):
-        names = "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "AWS_CONTAINER_CREDENTIALS_FULL_URI", "AWS_WEB_IDENTITY_TOKEN_FILE"
-        self.shell |= dict.fromkeys(names, "/foreign")
-        self.log_in_temporarily(condition="env | grep -q ^AWS_.*/foreign")
-        self.ends_with("container's role")
+    def test_container_credentials_are_used_and_renewed(self):
+        self.shell |= {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"{self.aws.url}/container", "AWS_CONTAINER_AUTHORIZATION_TOKEN": "canary"}
+        self.log_in_temporarily(condition="[ $(env | grep -c ^AWS_CONTAINER_) = 2 ]")
+        trial = self.start("--yes", "aws")
+        trial.await_request()
+        self.assertNotRegex(trial.said, "cannot renew|canary")
+
+    def test_the_prompt_names_the_login_that_takes_precedence(self):
+        self.shell |= {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"{self.aws.url}/container", "AWS_ROLE_ARN": "deploy"}
+        for token_file, settings, expected in (("", "output", "this container"), ("", "sso_role_name", "the profile “shop”"),
+                                               ("jwt", "sso_role_name", "the role deploy"), ("jwt", "role_arn source_profile", "the profile “shop”")):
+            self.shell["AWS_WEB_IDENTITY_TOKEN_FILE"] = token_file
+            self.log_in_temporarily(answers={f"configure get {name}": "echo set" for name in settings.split()})
+            self.assertIn(expected, self.start().says("Login .*\n")[0])
 
     def test_the_services_section_overrides_the_profile_endpoint(self):
         url = self.shell.pop("AWS_ENDPOINT_URL")
