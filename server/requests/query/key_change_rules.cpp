@@ -196,7 +196,8 @@ KeyState expectedStateOf(const api::AccessRequest &request, const SecretFacts &f
     return facts.isOneValue ? KeyState::Absent : KeyState::New;
 }
 
-/// No key is marked as suspicious, because spelling is not the problem.
+/// Spelling is not the problem, but a read's keys are still marked as suspicious: in a script,
+/// `sbctl read` and `sbctl run` print those keys and skip most of the request's warnings.
 KeyChanges changesToMalformedJson(const api::AccessRequest &request, const SecretFacts &facts,
                                   core::Timestamp now)
 {
@@ -211,8 +212,10 @@ KeyChanges changesToMalformedJson(const api::AccessRequest &request, const Secre
         const bool isValue = key == api::keyOfPlainSecret;
         changes.keys.push_back({.keyName = key,
                                 .state = expectedStateOf(request, facts, key, isValue),
-                                .note = isValue ? u"including all keys inside it"_s
-                                                : u"unavailable until the JSON is fixed"_s});
+                                .isSuspicious = !isValue && !request.isPatch(),
+                                .note = isValue
+                                            ? u"including all keys inside it"_s
+                                            : u"unavailable until the malformed JSON is fixed"_s});
     }
     return changes;
 }

@@ -349,14 +349,14 @@ void addWarning(api::AccessRequest &request, const QString &code)
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes)
 {
-    for (const QString &code : changes ? keyWarnings(*changes) : QStringList())
+    const bool isMalformed = changes && !changes->isResult && !facts.jsonError.isEmpty();
+    for (const QString &code : changes && !isMalformed ? keyWarnings(*changes) : QStringList())
         addWarning(request, code);
     // Without `changes`, the reader may not learn which keys the secret has.
-    if (changes && !changes->isResult) {
+    if (changes && !changes->isResult)
         warnOfValueInKey(request, facts.keys);
-        if (!facts.jsonError.isEmpty())
-            warnAboutMalformedJson(request, facts.jsonError);
-    }
+    if (isMalformed)
+        warnAboutMalformedJson(request, facts.jsonError);
     // A change from before the delete fails, and so does an undo.
     if (facts.isDeleted && request.isPatch() && !request.undoesId &&
         request.targetKeys.size() > request.removedKeys.size() && facts.goneAt <= request.createdAt)

@@ -319,6 +319,7 @@ private Q_SLOTS:
             for (const QString &line : {u"change %1 --remove A"_s, u"read %1 --key A"_s})
                 VERIFY_MATCH(run(line),
                              uR"((?s)^[1-9].*cannot be parsed \(line 1: Missing a name)"_s);
+            VERIFY_MATCH(run(u"read %1 --key A"_s), u"Warning: .*malformed JSON"_s);
             VERIFY_MATCH(run(u"read %1 A"_s), u"JSON error: line 1"_s);
             VERIFY_MATCH(copy(broken).ending(), u"Cannot copy keys.*JSON error"_s);
             VERIFY_MATCH(run(u"read %1 value"_s), u"^0 "_s);

@@ -294,6 +294,9 @@ void TestKeyChanges::approversAreWarnedAboutMalformedJson()
     QCOMPARE(warningsOf(oneKey), QStringList{u"malformed_json"_s});
     QVERIFY(changesOf(oneKey)["summary_text"_L1].toString().contains(
         "JSON, so this request will fail"_L1));
+    const QJsonValue read = m_fixture->submit(SecretFixture::readOf(u"shop/db"_s, {u"USER"_s}));
+    QCOMPARE(textsOf(read["warnings"_L1]), QStringList{u"malformed_json"_s});
+    QVERIFY(read["key_changes"_L1]["keys"_L1][0]["is_suspicious"_L1].toBool());
     QCOMPARE(warningsOf(whole), QStringList{u"replaces_whole_secret"_s});
     QVERIFY(m_fixture->details(m_secret)
                 .value("keys_text"_L1)
