@@ -325,6 +325,35 @@ def apply_policies(company: LargeCompany, total: int) -> Round:
     return rounds_in_series(post("/api/v1/apply", company.staff["admin"].headers, body) for body in series_of_policies(company, 10))
 
 
+def rule_edits(company: LargeCompany) -> tuple[str, list[dict[str, Any]]]:
+    """Creates a rule for one team's folder. Returns its path, and the bodies of a stricter and a weaker version."""
+    admin, team = company.staff["admin"].headers, company.teams[7]
+    rule = {"name": "folder", "enabled": True, "priority": 500, "selector": {"secret_ref_prefix": team.folder + "dev/"}}
+    workflows = (send(company.port, post("/api/v1/workflows", admin, {"name": f"needs {count}", "min_approvers": count})) for count in (2, 3, 1))
+    original, *edits = ({**rule, "workflow_id": workflow["id"]} for workflow in workflows)
+    return "/api/v1/policies/" + send(company.port, post("/api/v1/policies", admin, original))["id"], edits
+
+
+def stricter_and_weaker(company: LargeCompany, calls: list[bytes]) -> Round:
+    weakened = [send(company.port, call)["effect"]["weaker_secrets"] for call in calls]
+    if weakened != (expected := [0, len(company.teams[0].secrets["dev"])]):
+        raise SystemExit(f"The edits weakened {weakened} secrets instead of {expected}.")
+    return rounds_in_series(itertools.cycle(calls))
+
+
+def preview_rule(company: LargeCompany, total: int) -> Round:
+    path, edits = rule_edits(company)
+    headers = {**company.staff["admin"].headers, "Prefer": "lint-once, no-findings"}
+    return stricter_and_weaker(company, [encode("POST", "/api/v1/dry-run", headers, {"calls": [{"method": "PUT", "path": path, "body": edit}]})
+                                         for edit in edits])
+
+
+def save_rule(company: LargeCompany, total: int) -> Round:
+    path, edits = rule_edits(company)
+    headers = {**company.staff["admin"].headers, "Prefer": "return=representation"}
+    return stricter_and_weaker(company, [encode("PUT", path, headers, edit) for edit in edits])
+
+
 AnyCompany = TypeVar("AnyCompany", Company, LargeCompany)
 
 
@@ -342,6 +371,8 @@ class Case(Generic[AnyCompany]):
     prepare_baseline: Callable[[AnyCompany, int], Round] | None = None
     # Whose CPU time the ratio compares.
     counted: tuple[Program, ...] = ("server", "database")
+    # With `prepare_baseline`, the size of the baseline's company relative to ours.
+    baseline_scale: float = 1
 
 
 CASES: list[Case[Any]] = [
@@ -358,10 +389,15 @@ CASES: list[Case[Any]] = [
     Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
     Case("large-update", "inbox update after one event, for a company-wide approver", 20, 10, large, update_inbox),
     Case("large-minimal", "submit and approve with return=minimal", 1.2, 100, large, submit_and_approve_minimal),
-    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.8, 1, large, lint_with_gaps, counted=("database",)),
+    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.9, 1, large, lint_with_gaps, counted=("database",)),
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,
          counted=("database",)),
     Case("large-project", "the tenth and later grants for a project", 0.9, 20, large, grant_for_project),
     Case("large-apply", "apply with 10 policies", 0.9, 1, large, apply_policies),
+    Case("large-preview", "preview a folder's rule", 6, 4, large, preview_rule),
+    Case("large-save", "save a folder's rule", 6, 4, large, save_rule),
+    Case("growth-preview", "preview a folder's rule (baseline: a tenth of the company)", 0.33, 20, large, preview_rule, preview_rule,
+         baseline_scale=0.1),
+    Case("growth-save", "save a folder's rule (baseline: a tenth of the company)", 0.33, 20, large, save_rule, save_rule, baseline_scale=0.1),
 ]

@@ -16,6 +16,8 @@ turns, so a busy machine affects both. A round has a fixed number of calls, so b
     large-…                 calls in the large company with 40,000 requests. Their floors hold only for size 1
     large-discovery         has a company of at most size 0.04, with 6,000 requests
     large-series            a dry run and an `apply` of 100 policies must be complete
+    large-preview, -save    edit the rule for one team's folder as the console does, making it stricter and weaker in turn
+    growth-preview, -save   the same calls. Their baseline is the same server with a tenth of the company
 
 To profile, add `--only submit --alone --rounds 30`. That prints the PIDs of the server and of PostgreSQL for `perf record -p`.
 """
@@ -88,7 +90,9 @@ def compare(case: Case[Any], options: argparse.Namespace) -> bool:
     setups = [(setup_of(options), case.prepare)]
     if not options.alone:
         # The baseline cannot read the tables of a later version, so it seeds the same rows for itself.
-        other = setup_of(options) if case.prepare_baseline else Setup(options.baseline, options.size, os.path.join(options.keep, "baseline"))
+        other = Setup(options.baseline, options.size, os.path.join(options.keep, "baseline"))
+        if case.prepare_baseline:
+            other = Setup(options.programs, options.size * case.baseline_scale, options.keep)
         setups.append((other, case.prepare_baseline or case.prepare))
     # With a fixed number of calls, the tables of both servers grow alike.
     calls = math.ceil(case.rate * options.seconds)
