@@ -20,7 +20,8 @@ void addFindings(const DryRunParts &parts, const Request &outer, api::DryRunWith
 {
     if (!outer.call.actor.holdsGlobally(permissions::policyEdit))
         return;
-    result.findings = orRefuse(parts.policies.lint(outer.call));
+    if (!preferenceOf(outer, "no-findings"))
+        result.findings = orRefuse(parts.policies.lint(outer.call));
     if (preferenceOf(outer, "policy-ties"))
         result.policyTies = orRefuse(parts.policies.ties());
 }
@@ -60,7 +61,7 @@ api::DryRunWithLosses answersTo(const DryRunParts &parts, const Request &outer,
 {
     api::DryRunWithLosses result;
     const auto changes = [&] { return addAnswers(parts, calls, result); };
-    result.effect = parts.coverage.effectOf(outer.call, [&] {
+    result.effect = parts.coverage.effectOf(outer.call, calls.writes(), [&] {
         if (!withLosses)
             return changes();
         result.losses = parts.coverage.lossesOf(outer.call, changes);

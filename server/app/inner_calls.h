@@ -4,6 +4,7 @@
 #include "server/platform/http/router.h"
 #include "server/platform/rest/body_schema.h"
 #include "server/platform/rest/routes.h"
+#include "server/platform/transactions/rule_effect.h"
 #include "shared/api/dry_run.h"
 
 #include <QHash>
@@ -39,6 +40,8 @@ public:
     /// The request has the credential of the outer one, so that the same checks apply. Ends the
     /// outer call if the route has effects outside the database.
     [[nodiscard]] Request requestAt(std::size_t at) const;
+    /// Ends the outer call in the same cases as `requestAt`.
+    [[nodiscard]] services::RuleWrites writes() const;
     /// Later requests then have the real id of the object that this call has created.
     void noteResponse(std::size_t at, const Response &response);
 

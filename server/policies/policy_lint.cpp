@@ -92,10 +92,7 @@ public:
             if (lookForShadow(rule))
                 continue;
             lookForLaxerInProduction(at);
-            // Clients know a closed list of codes. This is the nearest one for a single approver,
-            // too.
-            for (const QString &text : lintApprovers(votersOf(rule)))
-                report(LintCode::QuorumTooLarge, rule, text);
+            lookAtApprovers(rule);
             lookForStricter(rule);
             lookForWayOut(at);
             lookForMissingTargets(at);
@@ -210,6 +207,15 @@ private:
             if (finding.code == LintCode::PrefixWithoutSlash)
                 report(LintCode::PrefixWithoutSlash, rule, finding.detail);
         }
+    }
+
+    void lookAtApprovers(const LiveRule &rule)
+    {
+        if (m_input.subjects && !m_input.subjects->contains(rule.policy->id))
+            return;
+        // Clients know a closed list of codes. This is the nearest one for a single approver, too.
+        for (const QString &text : lintApprovers(votersOf(rule)))
+            report(LintCode::QuorumTooLarge, rule, text);
     }
 
     /// Returns why no request can match the rule. Empty: some request can.

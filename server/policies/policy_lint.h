@@ -9,6 +9,8 @@
 
 #include <vector>
 
+#include <QSet>
+
 namespace sb::domain {
 
 /// A prefix in the scope of grants of a role.
@@ -22,6 +24,8 @@ struct LintInput : RuleSet
 {
     std::vector<PossibleVoter> voters = {};
     std::vector<GrantedPrefix> grantedPrefixes = {};
+    /// If set, `lintPolicies` counts approvers, which is slow, only for these policies.
+    std::optional<QSet<QUuid>> subjects = {};
 };
 
 /// Returns the findings for enabled policies, ordered by rank. Then follow production

@@ -156,7 +156,7 @@ Result<WrittenWorkflow> WorkflowAdmin::create(const domain::CallContext &call,
     if (!workflow)
         return failure(workflow);
     workflow->id = QUuid::createUuid();
-    return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Audited<WrittenWorkflow>> {
+    return m_unitOfWork.writePolicy(call, [&](Transaction &tx) -> Result<Audited<WrittenWorkflow>> {
         if (const auto named = nameGroups(tx, *workflow); !named)
             return failure(named);
         if (const auto sound = checkReferences(tx, *workflow); !sound)
@@ -218,7 +218,7 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
                                               const WorkflowEdit &edit,
                                               const domain::RevisionMatch &match) const
 {
-    return m_unitOfWork.writeRules(
+    return m_unitOfWork.writePolicy(
         call, [&](Transaction &tx) -> Result<MaybeAudited<WrittenWorkflow>> {
             const auto current = storage::workflows::findForUpdate(tx, id);
             if (!current)
@@ -251,7 +251,7 @@ Result<api::EffectAnswer> WorkflowAdmin::remove(const domain::CallContext &call,
                                                 const domain::RevisionMatch &match) const
 {
     using Removed = Audited<api::EffectAnswer>;
-    return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Removed> {
+    return m_unitOfWork.writePolicy(call, [&](Transaction &tx) -> Result<Removed> {
         const auto current = storage::workflows::findForUpdate(tx, id);
         if (!current)
             return notFound(u"workflow");

@@ -1,6 +1,7 @@
 #include "server/projects/environment_repository.h"
 
 #include "server/platform/database/conditions.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/database/scope_text.h"
 #include "shared/core/uuid_text.h"
@@ -109,6 +110,21 @@ std::vector<domain::EnvironmentClaim> environments::listAllClaims(Transaction &t
     return claimsFrom(tx.query(listTargets));
 }
 
+std::vector<domain::EnvironmentClaim> environments::listClaimsForFolder(Transaction &tx,
+                                                                        const QString &folder)
+{
+    static const QString listTargets = selectClaim + uR"(
+        WHERE t.id = ANY (ARRAY(
+            SELECT id FROM environment_targets
+            WHERE starts_with(lower(secret_ref_prefix COLLATE "C"), :folder) OR starts_with(:folder, lower(secret_ref_prefix COLLATE "C"))
+            UNION
+            SELECT min(id::text COLLATE "C")::uuid FROM environment_targets
+            GROUP BY provider_type, kv_mount, CASE WHEN kv_mount IS NOT NULL THEN cluster_name END))
+        ORDER BY t.id)"_s;
+
+    return claimsFrom(tx.query(listTargets, {{"folder", folder.toLower()}}));
+}
+
 EnvironmentTarget environments::withTodaysName(Transaction &tx, EnvironmentTarget target)
 {
     static const QString findName = uR"(
@@ -179,6 +195,15 @@ std::vector<Environment> environments::listAll(Transaction &tx)
             owner->targets.push_back(objectFrom<EnvironmentTarget>(row));
     }
     return environments;
+}
+
+std::vector<Environment> environments::listInProjects(Transaction &tx,
+                                                      const std::vector<QUuid> &projectIds)
+{
+    static const QString listEnvironments =
+        selectEnvironment + u"WHERE e.project_id = ANY (?::uuid[]) ORDER BY e.project_id, e.name"_s;
+
+    return environmentsFrom(tx.query(listEnvironments, {arrayOf(projectIds)}));
 }
 
 domain::KeyPage<Environment> environments::page(Transaction &tx,

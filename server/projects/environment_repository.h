@@ -25,6 +25,10 @@ namespace environments {
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listClaimsOn(Transaction &tx,
                                                                  const QStringList &secretRefs);
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx);
+/// Returns the claims in and above the folder, ignoring ASCII case, in the same order as
+/// `listAllClaims`. Adds the first claim of each store type and mount, which matter in all folders.
+[[nodiscard]] std::vector<domain::EnvironmentClaim> listClaimsForFolder(Transaction &tx,
+                                                                        const QString &folder);
 /// Replaces an alias of a store with its name, as claims have it.
 [[nodiscard]] api::EnvironmentTarget withTodaysName(Transaction &tx, api::EnvironmentTarget target);
 /// Whether both lists have the same targets, apart from using different names for the same stores.
@@ -38,6 +42,9 @@ namespace environments {
 [[nodiscard]] std::optional<api::Environment> findForUpdate(Transaction &tx, const QUuid &id);
 /// Sorted by project and name. Leaves out their watches.
 [[nodiscard]] std::vector<api::Environment> listAll(Transaction &tx);
+/// Sorted by project and name.
+[[nodiscard]] std::vector<api::Environment> listInProjects(Transaction &tx,
+                                                           const std::vector<QUuid> &projectIds);
 /// Lists the environments that at least one scope admits, of one project if `projectId` is
 /// given. Sort keys: project, name.
 [[nodiscard]] domain::KeyPage<api::Environment> page(Transaction &tx,

@@ -44,6 +44,14 @@ std::vector<Project> projects::listAll(Transaction &tx)
     return objectsFrom<Project>(tx.query(listProjects));
 }
 
+std::vector<Project> projects::listByIds(Transaction &tx, const std::vector<QUuid> &ids)
+{
+    static const QString listProjects =
+        selectProject + u"WHERE id = ANY (?::uuid[]) ORDER BY created_at, id"_s;
+
+    return objectsFrom<Project>(tx.query(listProjects, {arrayOf(ids)}));
+}
+
 std::map<QUuid, QString> projects::namesOf(Transaction &tx, const std::vector<QUuid> &ids)
 {
     static const QString findNames = u"SELECT id, name FROM projects WHERE id = ANY (?::uuid[])"_s;

@@ -22,6 +22,8 @@ namespace projects {
 /// Prevents deletion until the transaction ends. Returns false if the project does not exist.
 [[nodiscard]] bool holdForUse(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::vector<api::Project> listAll(Transaction &tx);
+/// In the same order as `listAll`.
+[[nodiscard]] std::vector<api::Project> listByIds(Transaction &tx, const std::vector<QUuid> &ids);
 /// Omits the projects that do not exist.
 [[nodiscard]] std::map<QUuid, QString> namesOf(Transaction &tx, const std::vector<QUuid> &ids);
 /// Lists the projects that at least one scope admits, oldest first.

@@ -13,10 +13,13 @@
 
 namespace sb::services {
 
+/// What a change may write. The effect of policies and workflows alone is much cheaper to compute.
+enum class RuleWrites { Any, PoliciesAndWorkflows };
+
 /// Call it after the change, with its audit events. Returns the effect as the caller may see it.
 using EndRuleChange = std::function<api::Effect(std::vector<AuditEvent> &)>;
 /// Call it before the change.
-using BeginRuleChange = EndRuleChange (*)(storage::Transaction &);
+using BeginRuleChange = EndRuleChange (*)(storage::Transaction &, RuleWrites);
 
 /// Clients of earlier versions show only warnings, so a mount before a path becomes one, too.
 template <typename Answer> void setEffect(Answer &answer, api::Effect effect)

@@ -110,16 +110,24 @@ public:
     /// Like `write`, for a change that can give secrets other rules, or that enters a path. Such
     /// changes run one at a time. The audit events tell the effect, and so does the `effect` of T.
     template <typename Change>
-    auto writeRules(const domain::CallContext &call, Change &&change) const
+    auto writeRules(const domain::CallContext &call, Change &&change,
+                    RuleWrites writes = RuleWrites::Any) const
     {
         return write(call, [&](storage::Transaction &tx) {
             const EndRuleChange end =
-                m_beginRules && !call.isPartOfSeries ? m_beginRules(tx) : EndRuleChange();
+                m_beginRules && !call.isPartOfSeries ? m_beginRules(tx, writes) : EndRuleChange();
             auto outcome = change(tx);
             if (end && outcome && !outcome->events.empty())
                 setEffect(outcome->value, end(outcome->events));
             return outcome;
         });
+    }
+
+    /// Like `writeRules`, if policies and workflows are the only rules that `change` writes.
+    template <typename Change>
+    auto writePolicy(const domain::CallContext &call, Change &&change) const
+    {
+        return writeRules(call, std::forward<Change>(change), RuleWrites::PoliciesAndWorkflows);
     }
 
     /// Runs `work() -> Result<T>`, whose units of work all commit together or not at all. Retries

@@ -43,9 +43,11 @@ api::FolderList CoverageQuery::folders(const domain::CallContext &call, const QS
 }
 
 std::optional<api::Effect> CoverageQuery::effectOf(const domain::CallContext &call,
+                                                   RuleWrites writes,
                                                    const std::function<bool()> &changes) const
 {
-    const RuleChange change = m_unitOfWork.read([](Transaction &tx) { return RuleChange(tx); });
+    const RuleChange change =
+        m_unitOfWork.read([&](Transaction &tx) { return RuleChange(tx, writes); });
     if (!changes())
         return std::nullopt;
     return m_unitOfWork.read([&](Transaction &tx) { return change.effect(tx, call.actor); });

@@ -1,0 +1,159 @@
+#include "server/policies/coverage/folder_slice.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/policies/coverage/rule_index.h"
+
+#include <algorithm>
+
+namespace sb::domain {
+
+using api::Policy;
+
+namespace {
+
+QString prefixOfPolicy(const Policy &policy)
+{
+    return ruleIn(policy.selector, refPrefixKey);
+}
+
+bool overlapsFolder(const QString &prefix, const QString &folder)
+{
+    const qsizetype length = std::min(prefix.size(), folder.size());
+    return prefix.first(length).compare(folder.first(length), Qt::CaseInsensitive) == 0;
+}
+
+/// Stops at the first non-ASCII character, because Qt and PostgreSQL fold those differently.
+QString commonAsciiPrefix(const QStringList &prefixes)
+{
+    constexpr char16_t maxAscii = 0x7f;
+    QString common = prefixes.value(0);
+    for (const QString &prefix : prefixes) {
+        const auto end = std::ranges::mismatch(prefix, common, [](QChar left, QChar right) {
+            return left == right && left.unicode() <= maxAscii;
+        });
+        common.truncate(end.in1 - prefix.begin());
+    }
+    return common;
+}
+
+/// Returns the IDs of the objects that were added, edited or removed.
+template <typename Object>
+QSet<QUuid> changedIds(const std::vector<Object> &before, const std::vector<Object> &after)
+{
+    QHash<QUuid, const Object *> remaining;
+    for (const Object &object : before)
+        remaining.insert(object.id, &object);
+    QSet<QUuid> changed;
+    for (const Object &object : after) {
+        if (const Object *old = remaining.take(object.id); !old || *old != object)
+            changed.insert(object.id);
+    }
+    return changed + QSet<QUuid>(remaining.keyBegin(), remaining.keyEnd());
+}
+
+/// Adds the owners and the mount that RuleIndex learns from the policy, whatever its prefix.
+void addMentions(const Policy &policy, QSet<QStringList> &mentions)
+{
+    const api::Selector &selector = policy.selector;
+    for (const QString &key : {projectKey, environmentKey, environmentTypeKey}) {
+        if (selector.contains(key))
+            mentions.insert({key, selector.at(key)});
+    }
+    if (policy.enabled && selector.contains(mountKey))
+        mentions.insert(
+            {selector.at(mountKey), ruleIn(selector, providerKey), ruleIn(selector, clusterKey)});
+}
+
+/// Places evaluates such a policy for the store types of all targets, in any folder.
+bool awaitsUntypedStore(const RuleSet &rules, const Policy &policy)
+{
+    const QString name = ruleIn(policy.selector, clusterKey);
+    return policy.enabled && !policy.selector.contains(providerKey) &&
+           std::ranges::none_of(rules.stores, [&](const RuleStore &store) {
+               return name.isEmpty() || store.names.contains(name);
+           });
+}
+
+} // namespace
+
+QString commonFolder(const std::vector<Policy> &policies, const QSet<QUuid> &ids)
+{
+    QStringList prefixes;
+    for (const Policy &policy : policies) {
+        if (ids.contains(policy.id))
+            prefixes.append(prefixOfPolicy(policy));
+    }
+    return commonAsciiPrefix(prefixes);
+}
+
+std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after)
+{
+    // A policy can add or remove one of RuleStore::unknownNames, which blocks or unblocks requests
+    // in other folders too.
+    if (before.stores != after.stores)
+        return QString();
+    const QSet<QUuid> workflows = changedIds(before.workflows, after.workflows);
+    const QSet<QUuid> policies = changedIds(before.policies, after.policies);
+    QStringList prefixes;
+    for (const RuleSet *rules : {&before, &after}) {
+        for (const api::Workflow &workflow : rules->workflows) {
+            if (workflow.isDefault && workflows.contains(workflow.id))
+                return QString();
+        }
+        for (const Policy &policy : rules->policies) {
+            if (policies.contains(policy.id) || workflows.contains(policy.workflowId))
+                prefixes.append(prefixOfPolicy(policy));
+        }
+    }
+    return prefixes.isEmpty() ? std::nullopt : std::optional(commonAsciiPrefix(prefixes));
+}
+
+void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
+{
+    QSet<QStringList> mentions;
+    QSet<QUuid> unneeded;
+    for (const Policy &policy : after.policies) {
+        if (overlapsFolder(prefixOfPolicy(policy), folder))
+            continue;
+        const qsizetype known = mentions.size();
+        addMentions(policy, mentions);
+        if (mentions.size() == known)
+            unneeded.insert(policy.id);
+    }
+    const auto isUnneeded = [&](const Policy &policy) { return unneeded.contains(policy.id); };
+    std::erase_if(before.policies, isUnneeded);
+    std::erase_if(after.policies, isUnneeded);
+}
+
+void sliceForLint(RuleSet &rules, const QString &folder)
+{
+    std::erase_if(rules.policies, [&](const Policy &policy) {
+        return !overlapsFolder(prefixOfPolicy(policy), folder);
+    });
+    std::erase_if(rules.claims, [&](const EnvironmentClaim &claim) {
+        return !overlapsFolder(claim.target.secretRefPrefix, folder);
+    });
+}
+
+bool isLintConclusive(const RuleSet &slice, const QString &folder, const QSet<QUuid> &subjects,
+                      const std::vector<api::LintFinding> &findings)
+{
+    QSet<QUuid> broader;
+    for (const Policy &policy : slice.policies) {
+        if (awaitsUntypedStore(slice, policy))
+            return false;
+        if (prefixOfPolicy(policy).size() < folder.size())
+            broader.insert(policy.id);
+    }
+    // Findings about a broader policy also depend on other folders. If it looks dead or shadowed
+    // in the slice, the lint has skipped its other checks, which might have named a subject.
+    return std::ranges::none_of(findings, [&](const api::LintFinding &finding) {
+        const bool skipsChecks =
+            finding.code == api::LintCode::NeverMatches ||
+            (finding.code == api::LintCode::Shadowed && !finding.isOtherWeaker);
+        return broader.contains(finding.policyId) &&
+               (skipsChecks || subjects.contains(finding.otherPolicyId.value_or(QUuid())));
+    });
+}
+
+} // namespace sb::domain
