@@ -27,6 +27,7 @@ client::ApiResult<client::DocumentResponse> sendTrial(Session &session, const QB
     const client::ApiCall trial{
         .method = "POST"_ba,
         .path = contract::pathOf(contract::routes::dryRun),
+        .headers = {{"Prefer"_ba, "lint-once, no-findings"_ba}},
         .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}}).toJson()};
     // Nothing is changed, so the call can be repeated.
     return session.waitWithRetry<client::DocumentResponse>(

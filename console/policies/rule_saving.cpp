@@ -1,5 +1,6 @@
 // Loads, tries and saves the policy and the workflow of a RuleDialog.
 #include "console/policies/rule_dialog.h"
+#include "shared/api/object_json.h"
 #include "shared/client/trial_calls.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -15,12 +16,24 @@ using Kind = NameDirectory::Kind;
 
 namespace {
 
+client::ApiResult<api::WrittenPolicy> writtenPolicyIn(const api::DryRunResponse &response)
+{
+    const QByteArray body = QJsonDocument(response.body).toJson();
+    const auto json = codec::JsonDocument::parseObject(body);
+    const auto policy = json ? api::objectFrom<api::WrittenPolicy>(json->root())
+                             : core::Result<api::WrittenPolicy>(core::failure(json));
+    if (!policy)
+        return client::apiFailure(
+            client::ApiError::malformed(core::textOf(policy.error()), response.status));
+    return *policy;
+}
+
 /// Returns the first finding that says that the policy does not decide its requests, or that it
 /// takes those of another.
-std::optional<api::LintFinding> findingAbout(const QUuid &id, const api::DryRun &trial)
+std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
 {
-    for (const api::LintFinding &finding :
-         trial.findings.value_or(std::vector<api::LintFinding>())) {
+    const QUuid &id = policy.id;
+    for (const api::LintFinding &finding : policy.warnings) {
         const bool isOwn = finding.policyId == id;
         if ((finding.code == api::LintCode::Shadowed && (isOwn || finding.otherPolicyId == id)) ||
             (finding.code == api::LintCode::NeverMatches && isOwn))
@@ -146,7 +159,7 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
     // Without a dry run, the user has chosen to go on anyway.
     if (tried.empty() || m_trial->lacksEffect())
         return done(Found());
-    calls().tryCalls(tried, context, [=, this](const client::ApiResult<api::DryRun> &trial) {
+    calls().tryWithWarnings(tried, context, [=, this](const client::ApiResult<api::DryRun> &trial) {
         // Older servers have no dry run.
         if (!trial && trial.error().status != 404)
             return done(client::apiFailure(trial));
@@ -159,18 +172,29 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
                 return done(Found());
             return done(client::apiFailure(*refusal));
         }
-        const QUuid id = m_policyId->isNull() ? QUuid(trial->answers.back().body[u"id"].toString())
-                                              : *m_policyId;
-        const auto finding = findingAbout(id, *trial);
-        if (finding && finding->policyId != id)
-            return done(Found{
-                .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
-                            .arg(core::quoted(finding->policyName),
-                                 finding->summary.isEmpty() ? finding->detail : finding->summary)});
-        if (!finding || !finding->otherPolicyId)
-            return done(Found{.text = finding.value_or(api::LintFinding()).detail});
-        offerPlaceAbove(*finding, context, done);
+        // Saving will run into the same error and report it.
+        if (trial->answers.back().status >= 400)
+            return done(Found());
+        reviewWarnings(trial->answers.back(), context, done);
     });
+}
+
+void RuleDialog::reviewWarnings(const api::DryRunResponse &saved, QObject *context,
+                                const client::PeopleCallback<Doubt<std::any>> &done)
+{
+    using Found = Doubt<std::any>;
+    const auto policy = writtenPolicyIn(saved);
+    if (!policy)
+        return done(client::apiFailure(policy));
+    const auto finding = findingAbout(*policy);
+    if (finding && finding->policyId != policy->id)
+        return done(Found{
+            .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
+                        .arg(core::quoted(finding->policyName),
+                             finding->summary.isEmpty() ? finding->detail : finding->summary)});
+    if (!finding || !finding->otherPolicyId)
+        return done(Found{.text = finding.value_or(api::LintFinding()).detail});
+    offerPlaceAbove(*finding, context, done);
 }
 
 void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,

@@ -71,12 +71,25 @@ ApiCall applying(const api::ApplyInput &input, const KeyText &key)
     return creation(contract::pathOf(routes::apply), key, json.take());
 }
 
-ApiCall dryRunOfAll(const std::vector<api::DryRunCall> &calls)
+ApiCall dryRunPreferring(const QByteArray &preferences, const std::vector<api::DryRunCall> &calls)
 {
     codec::JsonWriter json;
     writeCalls(json.beginObject(), calls);
     json.endObject();
-    return {.method = "POST", .path = contract::pathOf(routes::dryRun), .body = json.take()};
+    return {.method = "POST",
+            .path = contract::pathOf(routes::dryRun),
+            .headers = {{"Prefer"_ba, preferences}},
+            .body = json.take()};
+}
+
+ApiCall dryRunOfAll(const std::vector<api::DryRunCall> &calls)
+{
+    return dryRunPreferring("lint-once, no-findings"_ba, calls);
+}
+
+ApiCall dryRunWithWarnings(const std::vector<api::DryRunCall> &calls)
+{
+    return dryRunPreferring("no-findings"_ba, calls);
 }
 
 ApiCall dryRunOf(api::DryRunMethod method, const QString &path, const QJsonObject &body)
@@ -187,8 +200,8 @@ RuleApi::RuleApi(const PeopleApi &people)
                                       api::changeBody(changed), tag);
                     }),
       removePolicy(people, deletionAt(routes::policy)), lint(people, callAt(routes::policiesLint)),
-      tryCalls(people, dryRunOfAll), apply(people, applying),
-      coverage(people, callAt(routes::coverage)),
+      tryCalls(people, dryRunOfAll), tryWithWarnings(people, dryRunWithWarnings),
+      apply(people, applying), coverage(people, callAt(routes::coverage)),
       folders(people,
               [](const QString &search) {
                   return ApiCall{.path = contract::pathOf(routes::coverageFolders) +

@@ -35,6 +35,8 @@ public:
     const Method<Page<api::LintFinding>> lint;
     /// Tries the calls and changes nothing. The answer has their effect.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryCalls;
+    /// Like `tryCalls`, but slower: responses for policies and workflows include lint warnings.
+    const Method<api::DryRun, std::vector<api::DryRunCall>> tryWithWarnings;
     /// Saves all calls or none. An error points at its call, as in `/calls/1`.
     const Method<api::EffectAnswer, api::ApplyInput, KeyText> apply;
     const Method<api::Coverage> coverage;

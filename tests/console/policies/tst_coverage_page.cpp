@@ -255,6 +255,8 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"is not known"_s));
         test::settle(shop.session());
         QVERIFY(proxy.requests("PUT ").empty() && proxy.requests("DELETE ").empty());
+        QCOMPARE(proxy.requests("POST /api/v1/dry-run").at(0).header("prefer"),
+                 "lint-once, no-findings"_ba);
 
         ConsoleFixture::click(
             ConsoleFixture::child<console::Banner>(form, u"problem"_s)->findChild<QPushButton *>());

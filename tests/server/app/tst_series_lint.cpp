@@ -111,6 +111,15 @@ private Q_SLOTS:
         QCOMPARE(effectOf(once), effectOf(each));
     }
 
+    void noFindingsKeepsWarningsAndEffect()
+    {
+        Series series;
+        const QJsonObject result = series.tryPolicies(1, "no-findings");
+        QVERIFY(!result.contains(u"findings"));
+        QCOMPARE(series.lintedCalls, 1);
+        QCOMPARE(result[u"effect"][u"decisions"].toArray().size(), 1);
+    }
+
     void aDryRunLintsAHundredPoliciesOnce()
     {
         Series series;
