@@ -5,6 +5,8 @@
 #include "cli/core/yaml_text.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/object_json.h"
+#include "shared/contract/routes.h"
+#include "shared/core/wording.h"
 #include "shared/process/terminal.h"
 
 #include <algorithm>
@@ -257,6 +259,49 @@ void show(const Session &session, const Proposal &proposal)
     showReview(proposal);
 }
 
+/// Returns the `joined` type and name of each store that a selector, target or scope refers to.
+/// The type is empty if the reference has none.
+std::set<QString> storeReferencesIn(const QJsonObject &file)
+{
+    std::set<QString> references;
+    QList<QJsonValue> pending{QJsonValue(file)};
+    while (!pending.isEmpty()) {
+        const QJsonValue value = pending.takeLast();
+        if (const QString name = value["cluster_name"_L1].toString(); !name.isEmpty())
+            references.insert(joined(value["provider_type"_L1].toString(), name));
+        for (const QJsonValue &element : value.toArray())
+            pending.append(element);
+        for (const QJsonValue &member : value.toObject())
+            pending.append(member);
+    }
+    return references;
+}
+
+/// `apply` can't warn about an unknown store name until the new server has stores.
+void warnAboutAliases(Session &session, ConfigState &state, const QJsonObject &file)
+{
+    const std::set<QString> references = storeReferencesIn(file);
+    if (references.empty() || !state.mayListStores())
+        return;
+    if (!state.document().stores) {
+        // The export itself doesn't need the stores, so it must work even if they can't be listed.
+        const auto probe =
+            session.tryGet(contract::pathOf(contract::routes::stores), {{u"limit"_s, u"1"_s}});
+        if (!probe)
+            return printLine(u"Warning: Could not check for former store names: "_s +
+                             probe.error().toText());
+        state.fetchStores(session);
+    }
+    for (const auto &[key, name] : state.storeAliases().asKeyValueRange()) {
+        const QString type = firstOf(key);
+        const QString alias = key.sliced(joined(type, {}).size());
+        if (references.contains(key) || references.contains(joined({}, alias)))
+            printLine(u"Warning: This export refers to the %1 store %2 by its former name %3. "
+                      "Aliases aren't exported, so change cluster_name to %2 before you apply "
+                      "it to another server."_s.arg(type, core::quoted(name), core::quoted(alias)));
+    }
+}
+
 int exportConfig(Session &session, const Invocation &given)
 {
     session.requireLogin();
@@ -269,6 +314,7 @@ int exportConfig(Session &session, const Invocation &given)
     if (given.has(storesOption))
         state.fetchStores(session);
     const QJsonObject file = fileFrom(state.document());
+    warnAboutAliases(session, state, file);
     (void)writeOutput(session.form() == OutputForm::Json
                           ? QJsonDocument(file).toJson(QJsonDocument::Indented)
                           : yamlFrom(file));

@@ -357,7 +357,9 @@ void ConfigState::fetchCaller(Session &session)
         stop(u"The answer is empty."_s, exit_codes::refused);
     m_caller =
         orStop(api::objectFrom<api::SignedInUser>(answer.document->root()), exit_codes::refused);
-    m_mayListUsers = mayList(routes::users, [&] { return answer.document->root().toQJson(); });
+    const auto me = [&] { return answer.document->root().toQJson(); };
+    m_mayListUsers = mayList(routes::users, me);
+    m_mayListStores = mayList(routes::stores, me);
 }
 
 /// A caller who may list users also gets the grants of all users.

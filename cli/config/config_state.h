@@ -8,6 +8,7 @@
 #include <map>
 
 #include <QHash>
+#include <QMap>
 
 namespace sb::cli {
 
@@ -28,11 +29,16 @@ public:
 
     [[nodiscard]] const api::SignedInUser &caller() const { return m_caller; }
 
+    [[nodiscard]] bool mayListStores() const { return m_mayListStores; }
+
     /// System rows, in the form that `planOf` expects.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 
     /// See PlanRules. They are not in the document, because a file would grant them for good.
     [[nodiscard]] const QJsonArray &leftoverGrants() const { return m_leftoverGrants; }
+
+    /// Current names of stores, by the `joined` type and alias. Empty before `fetchStores`.
+    [[nodiscard]] const QMap<QString, QString> &storeAliases() const { return m_storeAliases; }
 
     /// Ids of ArgoCD endpoints by name.
     [[nodiscard]] const QHash<QString, QString> &endpoints() const { return m_endpoints; }
@@ -72,6 +78,7 @@ private:
 
     api::SignedInUser m_caller;
     bool m_mayListUsers = false;
+    bool m_mayListStores = false;
     ConfigDocument m_document;
     QStringList m_kept;
     QJsonArray m_leftoverGrants;
@@ -80,8 +87,7 @@ private:
     QHash<QString, QString> m_names;
     QHash<QString, QString> m_endpoints;
     QHash<QString, QString> m_users;
-    /// Current names of stores, by the `joined` type and alias.
-    QHash<QString, QString> m_storeAliases;
+    QMap<QString, QString> m_storeAliases;
     /// E-mail addresses of users by id.
     QHash<QString, QString> m_emails;
     /// Names of members that this server is too old for.

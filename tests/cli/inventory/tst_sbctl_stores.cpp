@@ -292,6 +292,32 @@ private Q_SLOTS:
         VERIFY_MATCH(admin(u"diff -f -"_s, both).ending(), u"^2 .*:2: .*under two of its names"_s);
     }
 
+    void exportWarnsAboutAliases_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::newRow("policy")
+            << u"policies: [{name: p, workflow: standard, selector: {cluster_name: %1}}]"_s;
+        QTest::newRow("target")
+            << u"projects: [{name: p, environments: [{name: e, type: dev, targets: "
+               "[{provider_type: gcp-sm, cluster_name: %1, secret_ref_prefix: p}]}]}]"_s;
+        QTest::newRow("grant")
+            << u"group_roles: [{role: approver, groups: [g], scope: {cluster_name: %1}}]"_s;
+    }
+
+    void exportWarnsAboutAliases()
+    {
+        QFETCH(const QString, file);
+        for (const auto &[name, expected] :
+             {std::pair(u"old"_s, u"^0 .*gcp-sm store “new” by its former name “old”"_s),
+              std::pair(u"new"_s, u"^0 $"_s)}) {
+            VERIFY_MATCH(admin(u"apply --yes --prune -f -"_s, file.arg(name).toUtf8()).ending(),
+                         u"^0 "_s);
+            const SbctlRun exported = admin(u"export --grants"_s);
+            VERIFY_MATCH(exported.ending(), expected);
+            QVERIFY(!exported.out.contains("stores:"));
+        }
+    }
+
     void anAgentCreatedForAnAliasMustBeReplaced()
     {
         const auto start = [&](const QString &agent, const QString &name) {
