@@ -1,5 +1,6 @@
 #include "server/policies/policy_ties.h"
 
+#include "server/platform/common/selector_keys.h"
 #include "server/policies/coverage/places.h"
 #include "shared/core/wording.h"
 
@@ -40,11 +41,28 @@ std::vector<const Policy *> tieCandidates(const RuleSet &rules)
     return candidates;
 }
 
+/// Policies are indexed by path, so checking a place takes longer when many share a path.
+int placeCostOf(const RuleSet &rules)
+{
+    constexpr int policiesPerUnit = 100;
+    std::map<QString, int> countsByPath;
+    int largest = 0;
+    for (const Policy &policy : rules.policies)
+        largest =
+            std::max(largest, ++countsByPath[ruleIn(policy.selector, refPrefixKey).toLower()]);
+    return 1 + largest / policiesPerUnit;
+}
+
 /// Indexes the areas that policies match, so that policies far apart are never compared.
 class TieFinder
 {
 public:
-    explicit TieFinder(const RuleSet &rules) : m_places(rules) {}
+    TieFinder(const RuleSet &rules, int budget)
+        : m_places(rules), m_placeCost(placeCostOf(rules)), m_budget(budget)
+    {}
+
+    /// Once this is true, `add` misses ties.
+    [[nodiscard]] bool isOutOfBudget() const { return m_budget < 0; }
 
     /// Returns up to `limit` policies that win a tie against this one. Add policies in rank order.
     std::vector<const Policy *> add(const Policy &policy, std::size_t limit)
@@ -54,7 +72,7 @@ public:
         const auto isItself = [&](const Policy &other) { return &other == &policy; };
         for (const Area &area : m_places.areasOf(policy.selector)) {
             const bool decides = isDecidedBy(policy, area, isItself);
-            if (!decides && !isDecidedBy(policy, area, isTied))
+            if (!decides && (winners.size() == limit || !isDecidedBy(policy, area, isTied)))
                 continue;
             Tier &tier = m_tiers[{policy.priority, area.kind}];
             for (const std::size_t at : tier.areas.find(area.bounds)) {
@@ -85,9 +103,12 @@ private:
 
     /// Whether `policy` matches a request in the area whose deciding policy passes `test`.
     [[nodiscard]] bool isDecidedBy(const Policy &policy, const Area &area,
-                                   const std::function<bool(const Policy &)> &test) const
+                                   const std::function<bool(const Policy &)> &test)
     {
+        if (--m_budget < 0)
+            return false;
         return m_places.any(area, {}, [&](const ScopeTarget &place) {
+            m_budget -= m_placeCost;
             return std::ranges::any_of(ruledTypes, [&](api::RequestType type) {
                 if (!selectorMatches(policy.selector, place, type))
                     return false;
@@ -98,15 +119,18 @@ private:
     }
 
     Places m_places;
+    int m_placeCost;
+    /// Checking an area costs 1, plus m_placeCost for each place in it.
+    int m_budget;
     std::map<std::pair<int, Area::Kind>, Tier> m_tiers;
 };
 
 } // namespace
 
-std::vector<api::LintFinding> findTieNotes(const RuleSet &rules)
+std::vector<api::LintFinding> findTieNotes(const RuleSet &rules, int budget)
 {
     std::vector<api::LintFinding> notes;
-    TieFinder finder(rules);
+    TieFinder finder(rules, budget);
     for (const Policy *policy : tieCandidates(rules)) {
         for (const Policy *winner : finder.add(*policy, 1))
             notes.push_back(
@@ -119,20 +143,28 @@ std::vector<api::LintFinding> findTieNotes(const RuleSet &rules)
                      "the tie. Give them different priorities to make the order explicit."_s.arg(
                          core::quoted(winner->name), core::quoted(policy->name),
                          QString::number(policy->priority))});
+        if (finder.isOutOfBudget()) {
+            notes.push_back(
+                {.code = api::LintCode::Shadowed,
+                 .detail = u"Too many rules share a priority to check them all for overlaps. "
+                           "The check stopped at %1 (priority %2)."_s.arg(
+                               core::quoted(policy->name), QString::number(policy->priority))});
+            break;
+        }
     }
     return notes;
 }
 
-std::optional<std::vector<api::PolicyTie>> findTies(const RuleSet &rules)
+std::optional<std::vector<api::PolicyTie>> findTies(const RuleSet &rules, int budget)
 {
     // The number of ties can grow with the square of the number of policies.
     constexpr std::size_t maxTies = 2'000;
     std::vector<api::PolicyTie> ties;
-    TieFinder finder(rules);
+    TieFinder finder(rules, budget);
     for (const Policy *policy : tieCandidates(rules)) {
         for (const Policy *winner : finder.add(*policy, maxTies + 1))
             ties.push_back({.winner = winner->name, .loser = policy->name});
-        if (ties.size() > maxTies)
+        if (ties.size() > maxTies || finder.isOutOfBudget())
             return std::nullopt;
     }
     return ties;

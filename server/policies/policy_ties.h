@@ -9,10 +9,16 @@
 
 namespace sb::domain {
 
-/// Returns one note for each policy that loses a tie, in rank order.
-[[nodiscard]] std::vector<api::LintFinding> findTieNotes(const RuleSet &rules);
+/// Every broad policy is checked in every target, so an unlimited search could take minutes.
+inline constexpr int tieSearchBudget = 100'000;
 
-/// Returns every tie, or nullopt if there are more than 2,000.
-[[nodiscard]] std::optional<std::vector<api::PolicyTie>> findTies(const RuleSet &rules);
+/// Returns one note for each policy that loses a tie, in rank order. If the search runs out of
+/// budget, the last note says so.
+[[nodiscard]] std::vector<api::LintFinding> findTieNotes(const RuleSet &rules,
+                                                         int budget = tieSearchBudget);
+
+/// Returns every tie, or nullopt if there are more than 2,000 or the search runs out of budget.
+[[nodiscard]] std::optional<std::vector<api::PolicyTie>> findTies(const RuleSet &rules,
+                                                                  int budget = tieSearchBudget);
 
 } // namespace sb::domain

@@ -163,6 +163,21 @@ private Q_SLOTS:
         QVERIFY(!findTies(input));
     }
 
+    void anIncompleteTieSearchIsReported()
+    {
+        constexpr int count = 50;
+        constexpr int budget = 40;
+        LintInput input = world({rule(0, reads, strict)});
+        for (int at = 1; at <= count; ++at)
+            input.policies.push_back(rule(at, reads, lax));
+        QCOMPARE(std::ssize(findTies(input).value()), count);
+        QVERIFY(!findTies(input, budget));
+        const auto notes = findTieNotes(input, budget);
+        QCOMPARE_LT(std::ssize(notes), count);
+        QVERIFY(notes.front().detail.contains(u"“rule 0” and “rule 1” overlap"));
+        QVERIFY(notes.back().detail.contains(u"The check stopped at"));
+    }
+
     void finds_data()
     {
         QTest::addColumn<LintInput>("input");
