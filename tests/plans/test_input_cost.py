@@ -13,7 +13,7 @@ import request_steps, rule_steps, people_steps, store_steps  # noqa: E401, E402,
 from access.provider import Provider  # noqa: E402
 from excuses import NOT_PLAYED  # noqa: E402
 from large_company import large_company  # noqa: E402
-from server import BIN  # noqa: E402
+from server import BIN, Trouble  # noqa: E402
 from stage import SETTINGS, STEPS, Stage  # noqa: E402
 from text_fields import Description, Request  # noqa: E402
 
@@ -91,6 +91,8 @@ class Sweep(Stage):
             headers = {"X-Forwarded-For": f"192.0.2.{len(self.tried) % 256}"} | request.headers
             call, before = bytes(request._replace(headers=headers)), self.cpu()
             response, _ = self.send(call, reads_body)
+            if response.status in (413, 414, 429, 431):
+                raise Trouble(f"{field.name}: the server responded with {response.status} before it read the text.")
             return response.status, sum(max(now - then, 0) for now, then in zip(self.cpu(), before))
 
         def is_slow(request, baseline):

@@ -3,7 +3,7 @@
 import json
 import re
 from collections import namedtuple
-from urllib.parse import parse_qsl, quote_plus, urlencode
+from urllib.parse import parse_qsl, quote, urlencode
 
 # `build(text)` returns the request with the text appended to the field's valid value. `is_sent`: the valid request has the field.
 Field = namedtuple("Field", "name is_sent size build")
@@ -115,6 +115,11 @@ class Description:
             return Field(label, name in values, URL_SIZE if place == "query" else HEADER_SIZE,
                          lambda text: request._replace(**{place: values | {name: values.get(name, default) + text}}))
 
+        def path_segment(name):
+            end = len("/".join(request.path.split("/")[:operation.split("/").index("{" + name + "}") + 1]))
+            return Field(f"{operation}: path {name}", True, URL_SIZE,
+                         lambda text: request._replace(path=request.path[:end] + quote(text) + request.path[end:]))
+
         yield from self.body_fields(operation, request)
         about = self.operations[operation]
         # Routes share the code that reads headers, so each kind of route gets each header once.
@@ -128,7 +133,7 @@ class Description:
             elif each["in"] == "query":
                 query[each["name"]] = "a"
             else:
-                yield Field(f"{operation}: path", True, URL_SIZE, lambda text: request._replace(path=request.path + quote_plus(text)))
+                yield path_segment(each["name"])
         yield from (parameter(f"{operation}: query {name}", "query", name, value) for name, value in query.items())
         # Hashing a password would hide the cost of a header.
         if '"password"' not in request.body:

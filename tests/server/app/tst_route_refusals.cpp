@@ -227,18 +227,22 @@ void TestRouteRefusals::slowCallsKeepOutNobodyElse()
          {"POST",
           u"/api/v1/agents/%1/jobs/%1/renew"_s.arg(agent.id),
           {},
-          {{"X-Agent-Secret", agent.secret}}}},
+          {{"X-Agent-Secret", agent.secret}, {"X-Claim-Id", agent.id.toLatin1()}}}},
         {u"login"_s, loginFrom("192.0.2.1", "slow")}};
     const QByteArrayList others{fixture.tokenOf(u"other"_s), fixture.makeToken(u"other"_s)};
 
     storage::Transaction lock(fixture.db.database.connection());
     fixture.db.database.connection().run(u"LOCK sync_jobs"_s);
     (void)lock.query(u"SELECT 1 FROM users WHERE email = 'slow@example.org' FOR UPDATE"_s);
-    test::Call slow = calls.at(sender);
-    slow.headers.emplace_back("Content-Length", QByteArray::number(slow.body.size()));
+    QByteArray padding;
     const QUrl server(fixture.application->url());
     std::array<QTcpSocket, 10> sockets;
     for (QTcpSocket &socket : sockets) {
+        test::Call slow = calls.at(sender);
+        // Identical logins would count as one credential, whatever their address.
+        if (sender == u"login")
+            slow.body += padding.append(' ');
+        slow.headers.emplace_back("Content-Length", QByteArray::number(slow.body.size()));
         socket.connectToHost(server.host(), static_cast<quint16>(server.port()));
         socket.write(bytesOf(slow));
     }
@@ -326,7 +330,11 @@ void TestRouteRefusals::anotherBodyUnderAUsedKey()
 /// Each call waits for the first one until a timeout, so all are sent at the same time.
 void TestRouteRefusals::theSameCallStillRunning()
 {
-    BrokerFixture fixture(gitopsOn);
+    BrokerFixture fixture([](config::ServerConfig &config) {
+        gitopsOn(config);
+        // Enough workers for one user that no call times out in the queue.
+        config.databaseMaxConnections = 19;
+    });
     const auto second = fixture.startAnother();
     const auto third = fixture.startAnother();
     const QString identity = u"user:"_s + fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces);
