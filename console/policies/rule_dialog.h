@@ -71,8 +71,9 @@ private:
     [[nodiscard]] TrialCalls callsOf(const RuleDraft &draft) const;
     void doubt(const RuleDraft &draft, QObject *context,
                const client::PeopleCallback<Doubt<std::any>> &done);
-    void reviewWarnings(const api::DryRunResponse &saved, QObject *context,
+    void reviewWarnings(const api::DryRun &trial, QObject *context,
                         const client::PeopleCallback<Doubt<std::any>> &done);
+    void warnIfNeverMatches(QObject *context, const client::PeopleCallback<Doubt<std::any>> &done);
     void offerPlaceAbove(const api::LintFinding &finding, QObject *context,
                          const client::PeopleCallback<Doubt<std::any>> &done);
 

@@ -5,6 +5,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
+#include <algorithm>
+
 #include <QJsonDocument>
 
 namespace sb::console {
@@ -40,6 +42,14 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
             return finding;
     }
     return std::nullopt;
+}
+
+bool appliesToNoSecret(const QUuid &policyId, const api::DryRun &trial)
+{
+    return trial.effect &&
+           std::ranges::any_of(trial.effect->decisions, [&](const api::RuleDecision &decision) {
+               return decision.policyId == policyId && decision.secrets == 0;
+           });
 }
 
 /// Compares what saving would send, without what only the server sets.
@@ -175,18 +185,20 @@ void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
         // Saving will run into the same error and report it.
         if (trial->answers.back().status >= 400)
             return done(Found());
-        reviewWarnings(trial->answers.back(), context, done);
+        reviewWarnings(*trial, context, done);
     });
 }
 
-void RuleDialog::reviewWarnings(const api::DryRunResponse &saved, QObject *context,
+void RuleDialog::reviewWarnings(const api::DryRun &trial, QObject *context,
                                 const client::PeopleCallback<Doubt<std::any>> &done)
 {
     using Found = Doubt<std::any>;
-    const auto policy = writtenPolicyIn(saved);
+    const auto policy = writtenPolicyIn(trial.answers.back());
     if (!policy)
         return done(client::apiFailure(policy));
     const auto finding = findingAbout(*policy);
+    if (!finding && policy->selector == m_policy.selector && appliesToNoSecret(m_policy.id, trial))
+        return warnIfNeverMatches(context, done);
     if (finding && finding->policyId != policy->id)
         return done(Found{
             .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
@@ -195,6 +207,22 @@ void RuleDialog::reviewWarnings(const api::DryRunResponse &saved, QObject *conte
     if (!finding || !finding->otherPolicyId)
         return done(Found{.text = finding.value_or(api::LintFinding()).detail});
     offerPlaceAbove(*finding, context, done);
+}
+
+/// A dry run doesn't check the path of an unchanged policy. Only the slow company-wide lint reports
+/// that such a path starts with its mount.
+void RuleDialog::warnIfNeverMatches(QObject *context,
+                                    const client::PeopleCallback<Doubt<std::any>> &done)
+{
+    calls().lint(context, [=, this](const auto &findings) {
+        if (!findings)
+            return done(client::apiFailure(findings));
+        for (const api::LintFinding &finding : findings->items) {
+            if (finding.policyId == m_policy.id && finding.code == api::LintCode::NeverMatches)
+                return done(Doubt<std::any>{.text = finding.detail});
+        }
+        done(Doubt<std::any>());
+    });
 }
 
 void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,

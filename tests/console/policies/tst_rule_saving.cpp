@@ -38,11 +38,12 @@ struct RuledCrm : test::ProxiedFixture
                    name + R"(/"}', id FROM workflow_definitions WHERE name = 'careful')");
     }
 
-    template <typename Form = console::EditDialogBase> QPointer<Form> open(const QString &button)
+    template <typename Form = console::EditDialogBase>
+    QPointer<Form> open(const QString &button, const QString &folder = u"crm/"_s)
     {
         signIn(u"admin"_s);
         auto *rules = page<console::TablePage>(u"policies"_s);
-        test::chooseRow(rules, u"Folder crm/"_s);
+        test::chooseRow(rules, u"Folder "_s + folder);
         test::press(rules, button);
         auto *form = dialog<Form>();
         test::settle(session());
@@ -143,6 +144,24 @@ private Q_SLOTS:
             crm.broker.count("audit_events WHERE action = 'policy.update' AND resource = (SELECT "
                              "'policy:' || id FROM policy_rules WHERE name = 'crm')"),
             1);
+    }
+
+    void editingOnlyTheWorkflowWarnsAboutAMountInThePath()
+    {
+        RuledCrm crm;
+        crm.broker.sql("DELETE FROM policy_rules WHERE name = 'crm'");
+        crm.addRule("kv/crm", 100);
+        const auto form = crm.open(u"editPolicy"_s, u"kv/crm/"_s);
+        setApprovals(form, 3);
+        ConsoleFixture::awaitPreview(form);
+        clickOn(form, u"send"_s);
+        const auto *warning = ConsoleFixture::child<console::Banner>(form, u"doubt"_s);
+        QTRY_VERIFY(!form || warning->text().contains(u"“kv” is the mount"_s));
+        QCOMPARE(crm.rules(), u"kv/crm/ careful 2"_s);
+
+        clickOn(form, u"send"_s);
+        test::waitUntilClosed(form.data());
+        QCOMPARE(crm.rules(), u"kv/crm/ careful 3"_s);
     }
 
     void theInputFollowsARuleThatHasGotItsOwnWorkflow()
