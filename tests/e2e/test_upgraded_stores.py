@@ -278,7 +278,8 @@ class ProtectedFolder(DatabaseTest):
             self.sql(f"UPDATE environments SET type = 'prod', revision = revision + 1 WHERE {is_edited}")
             self.move_times("now() - (SELECT max(occurred_at) FROM audit_events)")
             self.migrate(NEW)
-            self.assertEqual(self.sql("SELECT count(*) FROM environment_watches"), "0")
+            # `protect` has added a watch since 0.8.0. An upgrade adds none.
+            self.assertEqual(self.sql("SELECT count(*) FROM environment_watches"), "1" if version == "0.8.0" else "0")
             port = self.start(NEW)
             self.log_in("admin")
             for request in self.sql("SELECT id FROM access_requests JOIN protections ON role_id = approver_role_id WHERE status = 'pending'").split():
