@@ -51,14 +51,6 @@ storage::LoginPlace placeOf(const FingerprintKey &fingerprints, const domain::Ca
             u"session:"_s + core::toText(actor.sessionId.value())};
 }
 
-core::Failure isBusy()
-{
-    return failure(
-        core::Error{.code = ErrorCode::Unavailable,
-                    .message = u"This account is already checking a password. Try again."_s,
-                    .retryAfterSeconds = 1});
-}
-
 core::Error wrongPassword(const QString &pointer)
 {
     const QString message = u"The current password is wrong."_s;
@@ -276,9 +268,6 @@ Result<ProvenUser> PasswordService::proveAgain(const domain::CallContext &call,
     if (!call.actor.hasPasswordLogin)
         return failure(ErrorCode::WrongState,
                        u"You logged in with the identity provider, not with a password."_s);
-    const Slot place = m_places.take(call.actor.id);
-    if (!place)
-        return isBusy();
     const auto attempt = countChange(call);
     if (!attempt)
         return failure(attempt);
@@ -328,9 +317,6 @@ Result<void> PasswordService::change(const domain::CallContext &call,
     if (wanted.equals(current))
         return failure(ErrorCode::InvalidValue, u"must differ from the current password"_s,
                        u"/new_password"_s);
-    const Slot place = m_places.take(call.actor.id);
-    if (!place)
-        return isBusy();
     const auto attempt = countChange(call);
     if (!attempt)
         return failure(attempt);

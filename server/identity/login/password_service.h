@@ -7,7 +7,6 @@
 #include "server/identity/login/password_rules.h"
 #include "server/identity/login/session_service.h"
 #include "server/identity/second_factor/second_factor_check.h"
-#include "server/platform/common/concurrency_limit.h"
 
 namespace sb::services {
 
@@ -53,8 +52,7 @@ public:
     /// must not allow. `ProvenUser::confirm` must run in the transaction of the change. Returns the
     /// errors of `prove` about the password and the code, and WrongState for a login with the
     /// identity provider, which may have asked for more than a password. After five failures this
-    /// session gets LockedOut, but no other session does. Slow, because it hashes the password, so
-    /// each account can do this once at a time. Returns Unavailable beyond that.
+    /// session gets LockedOut, but no other session does. Slow, because it hashes the password.
     [[nodiscard]] core::Result<ProvenUser> proveAgain(const domain::CallContext &call,
                                                       const core::SecretBytes &password,
                                                       const core::SecretBytes &code) const;
@@ -62,7 +60,7 @@ public:
     /// Changes the caller's password and ends all of the caller's sessions, including this one.
     /// Returns InvalidCredentials when `current` is wrong. After five wrong passwords this session
     /// gets LockedOut, but no other session does. Returns InvalidValue for an invalid new password.
-    /// Slow, and limited like `proveAgain`.
+    /// Slow, like `proveAgain`.
     [[nodiscard]] core::Result<void> change(const domain::CallContext &call,
                                             const core::SecretBytes &current,
                                             const core::SecretBytes &wanted,
@@ -102,8 +100,6 @@ private:
     void recordLocks(const domain::CallContext &call, const Account &account) const;
 
     PasswordParts m_parts;
-    /// Accounts whose logged-in owner proves a password. As many as there are threads for it.
-    ConcurrencyLimit m_places{2, 1};
 };
 
 } // namespace sb::services

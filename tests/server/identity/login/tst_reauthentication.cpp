@@ -79,7 +79,7 @@ private Q_SLOTS:
     void olderProgramsKeepTheRule();
     void administratorsNeedOne();
     void proofsAreChecked();
-    void oneProofAtATime();
+    void concurrentProofsWaitTheirTurn();
     void oneCallerCannotTakeAQueue_data();
     void oneCallerCannotTakeAQueue();
     void secondFactorIsAPartOfIt();
@@ -242,27 +242,15 @@ void TestReauthentication::proofsAreChecked()
         u"not_found"_s);
 }
 
-/// Checking a password is slow. The proofs of one account must not keep others from logging in.
-void TestReauthentication::oneProofAtATime()
+void TestReauthentication::concurrentProofsWaitTheirTurn()
 {
     BrokerFixture fixture;
     const test::Call proof{.method = "POST",
                            .path = u"/api/v1/auth/proof"_s,
                            .body = R"({"password":")" + BrokerFixture::password + "\"}",
                            .headers = test::bearer(fixture.tokenOf(u"developer"_s))};
-    // The passwords of tests are checked so fast that six calls do not always meet.
-    int refused = 0;
-    for (int round = 0; round < 50 && refused == 0; ++round) {
-        for (const Reply &reply : fixture.http->sendAll(std::vector<test::Call>(6, proof))) {
-            if (reply.status == 204)
-                continue;
-            ++refused;
-            QCOMPARE(reply.status, 503);
-            QCOMPARE(reply.header("retry-after"), "1"_ba);
-        }
-    }
-    QVERIFY(refused >= 1 && refused < 6);
-    QCOMPARE(fixture.http->send(proof).status, 204);
+    for (const Reply &reply : fixture.http->sendAll(std::vector<test::Call>(6, proof)))
+        QCOMPARE(reply.status, 204);
 }
 
 void TestReauthentication::oneCallerCannotTakeAQueue_data()
