@@ -603,7 +603,11 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
         return callAll(channel, calls, stop);
     };
     VaultListing listing(where, ask, target.leaveOut);
-    return listing.run(stop);
+    auto secrets = listing.run(stop);
+    // A proxy may block only this mount. The next probe shows whether the whole store is affected.
+    if (!secrets && isStoreTrouble(secrets.error()) && place->mount != m_settings.kvMount)
+        return placeTrouble(secrets.error().message);
+    return secrets;
 }
 
 } // namespace sb::agent

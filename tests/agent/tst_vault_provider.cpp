@@ -303,6 +303,20 @@ private Q_SLOTS:
         QVERIFY(provider.probe({}).has_value());
     }
 
+    void aBlockedSecondMountDoesNotPauseTheStore()
+    {
+        Kv2Server vault;
+        vault.intercept([](const ScriptedRequest &request) -> std::optional<ScriptedResponse> {
+            if (request.target.contains("/metadata"))
+                return ScriptedResponse{.status = 404, .body = "default backend - 404"};
+            return std::nullopt;
+        });
+        VaultProvider provider(settingsFor(vault), m_random);
+        const auto second = provider.list({.config = {{u"kvMount"_s, u"infra"_s}}}, {});
+        QVERIFY(isTrouble(second.error()) && !isStoreTrouble(second.error()));
+        QVERIFY(isStoreTrouble(provider.list({}, {}).error()));
+    }
+
     void aFolderIsNoMount()
     {
         Kv2Server vault;
