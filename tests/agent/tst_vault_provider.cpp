@@ -313,8 +313,8 @@ private Q_SLOTS:
         });
         VaultProvider provider(settingsFor(vault), m_random);
         const auto second = provider.list({.config = {{u"kvMount"_s, u"infra"_s}}}, {});
-        QVERIFY(isTrouble(second.error()) && !isStoreTrouble(second.error()));
-        QVERIFY(isStoreTrouble(provider.list({}, {}).error()));
+        QVERIFY(agent::isTrouble(second.error()) && !agent::isStoreTrouble(second.error()));
+        QVERIFY(agent::isStoreTrouble(provider.list({}, {}).error()));
     }
 
     void aFolderIsNoMount()

@@ -1,6 +1,7 @@
 // Errors that all routes have in common: body size, rate limit, malformed headers and reused
 // idempotency keys. Also tests all routes with an unreachable and a broken database.
 #include "server/openapi/api_description.h"
+#include "server/platform/database/connection.h"
 #include "server/platform/http/router.h"
 #include "server/platform/transactions/idempotency_key_repository.h"
 #include "tests/server/app/route_bodies.h"
