@@ -188,7 +188,8 @@ struct Merged
     QString note = {};
 };
 
-Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
+/// Returns the stored keys, or why this patch can't be applied to them.
+Result<Bundle> bundleToPatch(const PatchJob &run, const StoredSecret &before)
 {
     // After a wrong name, a success would say that a key is gone while it is still in use.
     const auto needsSecret = [](const NewValue &value) { return value.asIn != nullptr; };
@@ -206,6 +207,14 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
         if (const auto fit = run.work.provider->checkOnlyValue(before, only.key, only.bytes); !fit)
             return failure(fit);
     }
+    return bundle;
+}
+
+Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
+{
+    auto bundle = bundleToPatch(run, before);
+    if (!bundle)
+        return failure(bundle);
     const QStringList &removed = run.job.payload.removedKeys;
     bool isChanged = !before.exists || before.isDisabled;
     OddKeys odd;
