@@ -14,10 +14,7 @@ from deadline import DEADLINE_SECONDS
 from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, built_release, wait_for
 
 # What differs from the last release on purpose, and why. The changelog names each. A release empties this list.
-INTENDED = {
-    ("delete open/never --reason x", "exit code 6 is now 5"): "0.7.0 had changed the code for an absent secret, which was right",
-    ("copy open/never open/new --reason x", "exit code 1 is now 5"): "the same",
-}
+INTENDED = {}
 
 Step = collections.namedtuple("Step", "person mark command")
 STEPS = [Step(*line.split(None, 2)) for line in pathlib.Path(f"{SOURCE}/tests/e2e/released/commands.txt").read_text("utf-8").splitlines()
