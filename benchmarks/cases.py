@@ -389,7 +389,7 @@ CASES: list[Case[Any]] = [
     Case("large-inbox", "an empty inbox beside the requests for another role", 0.9, 1000, large, empty_inbox),
     Case("large-update", "inbox update after one event, for a company-wide approver", 20, 10, large, update_inbox),
     Case("large-minimal", "submit and approve with return=minimal", 1.2, 100, large, submit_and_approve_minimal),
-    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.9, 1, large, lint_with_gaps, counted=("database",)),
+    Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.8, 1, large, lint_with_gaps, counted=("database",)),
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,
          counted=("database",)),
@@ -397,7 +397,7 @@ CASES: list[Case[Any]] = [
     Case("large-apply", "apply with 10 policies", 0.9, 1, large, apply_policies),
     Case("large-preview", "preview a folder's rule", 6, 4, large, preview_rule),
     Case("large-save", "save a folder's rule", 6, 4, large, save_rule),
-    Case("growth-preview", "preview a folder's rule (baseline: a tenth of the company)", 0.33, 20, large, preview_rule, preview_rule,
+    Case("growth-preview", "preview a folder's rule (baseline: a tenth of the company)", 0.14, 20, large, preview_rule, preview_rule,
          baseline_scale=0.1),
-    Case("growth-save", "save a folder's rule (baseline: a tenth of the company)", 0.33, 20, large, save_rule, save_rule, baseline_scale=0.1),
+    Case("growth-save", "save a folder's rule (baseline: a tenth of the company)", 0.14, 20, large, save_rule, save_rule, baseline_scale=0.1),
 ]
