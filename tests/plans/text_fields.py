@@ -7,8 +7,8 @@ from urllib.parse import parse_qsl, quote, urlencode
 
 # `build(text)` returns the request with the text appended to the field's valid value. `is_sent`: the valid request has the field.
 Field = namedtuple("Field", "name is_sent size build")
-# In bytes. The server accepts 64 KiB of body without a login, 32 KiB of headers and 8 KiB of URL, where a byte can take three.
-BODY_SIZE, HEADER_SIZE, URL_SIZE = 24_000, 24_000, 2_400
+# In bytes. The server accepts 64 KiB of body without a login, 32 KiB of headers and 8 KiB of URL. Percent-encoding can triple a size.
+JSON_SIZE, FORM_SIZE, HEADER_SIZE, URL_SIZE = 24_000, 20_000, 24_000, 2_400
 # The server reads these without listing them under each operation.
 COMMON_HEADERS = {"Accept": "*/*", "Accept-Encoding": "deflate", "Authorization": "Bearer a", "Content-Encoding": "a", "Content-Type": "a/a",
                   "Cookie": "a=a", "Host": "a", "Origin": "https://a", "Sec-Fetch-Site": "a", "User-Agent": "a", "X-Agent-Secret": "a",
@@ -100,14 +100,15 @@ class Description:
 
     def body_fields(self, operation, request):
         if "form" in request.headers.get("Content-Type", ""):
-            body, schema, serialize = dict(parse_qsl(request.body)), {}, form
+            body, schema, serialize, size = dict(parse_qsl(request.body)), {}, form, FORM_SIZE
         else:
-            body, serialize = json.loads(request.body or "null", object_hook=shorten_lists), lambda value: json.dumps(value, ensure_ascii=False)
+            body = json.loads(request.body or "null", object_hook=shorten_lists)
+            serialize, size = json.JSONEncoder(ensure_ascii=False).encode, JSON_SIZE
             schema = self.operations[operation].get("requestBody", {}).get("content", {}).get("application/json", {}).get("schema")
             if body and "schemas" in body:
                 schema = self.scim.get(body["schemas"][0])
         for pointer, is_sent, put in self.texts_in(schema, body):
-            yield Field(f"{operation}: body {pointer}", is_sent, BODY_SIZE, lambda text, put=put: request._replace(body=serialize(put(text))))
+            yield Field(f"{operation}: body {pointer}", is_sent, size, lambda text, put=put: request._replace(body=serialize(put(text))))
 
     def fields(self, operation, request):
         def parameter(label, place, name, default):
