@@ -134,9 +134,9 @@ std::vector<api::AccessRequest> manyRequests(int count)
 int measure(console::TablePanel &panel, const std::function<void()> &last)
 {
     // A real user looks at the list before typing. The console prepares the filter in this time.
-    QElapsedTimer look;
-    look.start();
-    waitFor([&] { return look.elapsed() > 3000; });
+    QElapsedTimer readingTime;
+    readingTime.start();
+    waitFor([&] { return readingTime.elapsed() > 3000; });
     Heartbeat heartbeat;
     const auto timed = [&](const std::function<void()> &act) {
         QElapsedTimer clock;

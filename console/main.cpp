@@ -34,7 +34,7 @@ std::optional<int> handOver(SingleInstance &instance, const QString &message,
                 stderr,
                 u"sb-console: The running console was opened. It ignores --server and --email."_s);
         return 0;
-    case SingleInstance::Role::Unanswered:
+    case SingleInstance::Role::Unresponsive:
         break;
     }
     // The installer has its own message.

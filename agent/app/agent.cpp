@@ -134,8 +134,8 @@ void Agent::announceKey()
 {
     takeNewCertificate();
     m_api.putPublicKey(
-        m_keys.publicKey, m_callContext.get(), [this](const ApiResult<void> &answer) {
-            if (answer) {
+        m_keys.publicKey, m_callContext.get(), [this](const ApiResult<void> &response) {
+            if (response) {
                 keepSecret();
                 logLine(LogLevel::Info, u"sb.agent",
                         u"The server has the public key of this agent.");
@@ -146,11 +146,11 @@ void Agent::announceKey()
                 claim();
                 return;
             }
-            tryOtherSecret(answer.error());
+            tryOtherSecret(response.error());
             noteResponse(u"public-key"_s,
                          u"The server has not accepted the public key of this agent."_s,
-                         answer.error());
-            const int retryAfter = answer.error().error.retryAfterSeconds;
+                         response.error());
+            const int retryAfter = response.error().error.retryAfterSeconds;
             QTimer::singleShot(m_keyBackoff.next(retryAfter), m_callContext.get(),
                                [this] { announceKey(); });
         });
@@ -167,13 +167,13 @@ void Agent::renewSecret()
         return;
     }
     m_api.renewSecret(
-        hashOfSecret(*next), m_callContext.get(), [this](const ApiResult<void> &answer) {
-            if (answer)
+        hashOfSecret(*next), m_callContext.get(), [this](const ApiResult<void> &response) {
+            if (response)
                 adoptSecret();
             else
                 noteResponse(u"secret"_s,
                              u"The server has not accepted the new secret of this agent."_s,
-                             answer.error());
+                             response.error());
         });
 }
 
@@ -229,11 +229,11 @@ void Agent::checkLock()
         return;
     m_reportedLock = file->source;
     m_lockReportEnd.setRemainingTime(lockReportPause);
-    m_api.putLock(m_reportedLock, m_callContext.get(), [this](const ApiResult<void> &answer) {
-        if (answer)
+    m_api.putLock(m_reportedLock, m_callContext.get(), [this](const ApiResult<void> &response) {
+        if (response)
             return;
         m_lockReportEnd.setRemainingTime(m_config.heartbeatInterval);
-        noteResponse(u"lock"_s, u"The server has not accepted the lock file."_s, answer.error());
+        noteResponse(u"lock"_s, u"The server has not accepted the lock file."_s, response.error());
     });
 }
 
@@ -250,24 +250,24 @@ void Agent::beat()
     for (client::ServedStore &store : stores)
         store.trouble = m_lockFault.isEmpty() ? store.trouble : m_lockFault;
     m_api.heartbeat(core::versionWord(), stores, m_callContext.get(),
-                    [this](const ApiResult<std::optional<std::chrono::seconds>> &answer) {
-                        if (answer)
+                    [this](const ApiResult<std::optional<std::chrono::seconds>> &response) {
+                        if (response)
                             keepSecret();
                         else
-                            tryOtherSecret(answer.error());
-                        m_metrics.countHeartbeat(answer ? u"ok"_s : u"error"_s);
+                            tryOtherSecret(response.error());
+                        m_metrics.countHeartbeat(response ? u"ok"_s : u"error"_s);
                         // A rejected agent secret can become valid again after a database restore,
-                        // so the agent keeps running. A missing answer does not change the
-                        // readiness.
-                        if (answer || answer.error().status == 401)
-                            m_isReady = answer.has_value();
-                        if (!answer)
+                        // so the agent keeps running. Readiness stays unchanged if there is no
+                        // response.
+                        if (response || response.error().status == 401)
+                            m_isReady = response.has_value();
+                        if (!response)
                             noteResponse(u"heartbeat"_s,
                                          u"The server has not received the heartbeat."_s,
-                                         answer.error());
+                                         response.error());
                         else
-                            m_beat.start(*answer ? std::chrono::milliseconds(**answer)
-                                                 : m_config.heartbeatInterval);
+                            m_beat.start(*response ? std::chrono::milliseconds(**response)
+                                                   : m_config.heartbeatInterval);
                         m_isBeating = false;
                         if (m_isNextBeatDue)
                             beat();
@@ -319,39 +319,39 @@ void Agent::claim()
     m_isClaiming = true;
     QElapsedTimer since;
     since.start();
-    const auto wish = m_isPlain ? std::nullopt : std::optional(m_watch.leftOut());
+    const auto exclusions = m_isPlain ? std::nullopt : std::optional(m_watch.leftOut());
     QStringList leftOut;
     for (const auto &[name, store] : m_stores) {
         if (m_watch.isPaused(name))
             leftOut.append(name);
     }
-    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, wish, m_callContext.get(),
-                [this, leftOut, since](const ApiResult<std::optional<ClaimedJob>> &answer) {
+    m_api.claim(m_watch.isAnyFaulty() ? shortClaimWait : claimWait, exclusions, m_callContext.get(),
+                [this, leftOut, since](const ApiResult<std::optional<ClaimedJob>> &response) {
                     m_isClaiming = false;
-                    handleClaim(answer, leftOut, std::chrono::milliseconds(since.elapsed()));
+                    handleClaim(response, leftOut, std::chrono::milliseconds(since.elapsed()));
                 });
 }
 
-void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &answer,
+void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
                         const QStringList &leftOut, std::chrono::milliseconds took)
 {
-    if (!answer) {
+    if (!response) {
         m_metrics.countClaim(u"error"_s);
-        m_isReady = m_isReady && answer.error().status != 401;
-        // A server that rejects the wish cannot restrict a claim to the stores that serve.
-        if (!m_isPlain && answer.error().status == 400) {
+        m_isReady = m_isReady && response.error().status != 401;
+        // A server that rejects the exclusions can't limit a claim to the working stores.
+        if (!m_isPlain && response.error().status == 400) {
             m_isPlain = true;
             noteOldServer();
         }
         noteResponse(u"claim"_s, u"The server has not answered the call for new jobs."_s,
-                     answer.error());
-        claimAfter(m_claimBackoff.next(answer.error().error.retryAfterSeconds));
+                     response.error());
+        claimAfter(m_claimBackoff.next(response.error().error.retryAfterSeconds));
         return;
     }
     m_claimBackoff.reset();
-    m_metrics.countClaim(*answer ? u"job"_s : u"idle"_s);
-    if (*answer) {
-        run(**answer, leftOut);
+    m_metrics.countClaim(*response ? u"job"_s : u"idle"_s);
+    if (*response) {
+        run(**response, leftOut);
         claimAfter(0ms);
         return;
     }
@@ -391,8 +391,8 @@ void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
 void Agent::finish(RunningJob *running, JobOutcome outcome, const QString &error)
 {
     const bool isFine = outcome == JobOutcome::Succeeded || outcome == JobOutcome::Released;
-    logJob(isFine ? LogLevel::Info : LogLevel::Warning, toWord(outcome), running->job(), error);
-    m_metrics.countJob(running->job().jobType, toWord(outcome));
+    logJob(isFine ? LogLevel::Info : LogLevel::Warning, toName(outcome), running->job(), error);
+    m_metrics.countJob(running->job().jobType, toName(outcome));
     if (outcome == JobOutcome::Succeeded)
         m_watch.noteSuccess(running->store());
     m_running.remove(running);

@@ -67,7 +67,7 @@ private:
     void beat();
     void claim();
     void claimAfter(std::chrono::milliseconds pause);
-    void handleClaim(const client::ApiResult<std::optional<client::ClaimedJob>> &answer,
+    void handleClaim(const client::ApiResult<std::optional<client::ClaimedJob>> &response,
                      const QStringList &leftOut, std::chrono::milliseconds took);
     void noteStore(const QString &name, bool isWell);
     void noteOldServer();

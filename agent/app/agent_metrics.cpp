@@ -110,8 +110,8 @@ QByteArray AgentMetrics::text(std::optional<core::Timestamp> vaultTokenEnd) cons
                                               : std::numeric_limits<double>::infinity());
     // Adds the lines that were dropped since the last scrape. The lock prevents two concurrent
     // scrapes from adding them twice.
-    static std::mutex look;
-    const std::lock_guard lock(look);
+    static std::mutex scrapeMutex;
+    const std::lock_guard lock(scrapeMutex);
     prometheus::Counter &dropped = m_series->droppedLogLines;
     dropped.Increment(static_cast<double>(process::droppedLogLines()) - dropped.Value());
     return QByteArray::fromStdString(

@@ -37,7 +37,7 @@ void print(std::FILE *stream, const QString &text)
     std::fflush(stream);
 }
 
-void complain(const QString &text)
+void printError(const QString &text)
 {
     print(stderr, u"sb-agent: "_s + text);
 }
@@ -95,14 +95,14 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
         const bool isOfLock = name == lockFlag || name == journalFlag;
         const QString variable = variablesByFlag().value(name);
         if (variable.isEmpty() && !isOfLock) {
-            complain(u"Unknown flag %1. See sb-agent --help."_s.arg(core::quoted(name)));
+            printError(u"Unknown flag %1. See sb-agent --help."_s.arg(core::quoted(name)));
             return std::nullopt;
         }
         const QString value = hasValue ? arguments[at].section(u'=', 1) : arguments.value(++at);
         const bool isMissing = at == arguments.size() || (!hasValue && value.startsWith("--"_L1));
         // An unset variable in a script must not start the agent without its lock.
         if (isMissing || (isOfLock && value.isEmpty())) {
-            complain(u"The flag %1 needs a value.%2"_s.arg(
+            printError(u"The flag %1 needs a value.%2"_s.arg(
                 name, isOfLock ? QString() : u" A switch takes true or false."_s));
             return std::nullopt;
         }
@@ -118,7 +118,7 @@ int printKey(const QProcessEnvironment &environment)
 {
     const AgentReading reading = readKeyConfig(environment);
     if (!reading.problems.isEmpty()) {
-        complain(reading.problems.front());
+        printError(reading.problems.front());
         return wrongUsage;
     }
     const QString &path = reading.config.privateKeyFile;
@@ -126,12 +126,13 @@ int printKey(const QProcessEnvironment &environment)
     crypto::SystemRandom random;
     const auto keys = keyPairFrom(reading.config, random);
     if (!keys) {
-        complain(keys.error().message);
+        printError(keys.error().message);
         return wrongUsage;
     }
     if (isNew)
-        complain(u"Created a new key in %1, because that file did not exist. If the agent already "
-                 "has a key, delete this file and check the path."_s.arg(path));
+        printError(
+            u"Created a new key in %1, because that file did not exist. If the agent already "
+            "has a key, delete this file and check the path."_s.arg(path));
     print(stdout, QString::fromLatin1(keys->publicKey.toBase64()));
     return 0;
 }
@@ -176,19 +177,19 @@ int run(AgentConfig config)
     crypto::SystemRandom random;
     if (!config.enrollmentToken.isEmpty()) {
         if (const auto enrolled = OwnIdentity::enroll(config, random); !enrolled) {
-            complain(enrolled.error().message);
+            printError(enrolled.error().message);
             return wrongUsage;
         }
     }
     const auto keys = keyPairFrom(config, random);
     if (!keys) {
-        complain(keys.error().message);
+        printError(keys.error().message);
         return wrongUsage;
     }
     Stores stores = storesFrom(config, random);
     if (stores.empty()) {
-        complain(u"No provider is configured. Set SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
-                 "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL, SB_GCP_PROJECT or SB_STORES_FILE."_s);
+        printError(u"No provider is configured. Set SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
+                   "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL, SB_GCP_PROJECT or SB_STORES_FILE."_s);
         return wrongUsage;
     }
     process::ProcessSignals signals_;
@@ -198,13 +199,13 @@ int run(AgentConfig config)
     LocalServer local(agent, LocalServer::Paths::All);
     const auto port = local.listen(config.localAddress);
     if (!port) {
-        complain(port.error().message);
+        printError(port.error().message);
         return exitFailed;
     }
     LocalServer metrics(agent, LocalServer::Paths::OnlyMetrics);
     if (config.metricsAddress) {
         if (const auto listening = metrics.listen(*config.metricsAddress); !listening) {
-            complain(listening.error().message);
+            printError(listening.error().message);
             return exitFailed;
         }
     }
@@ -245,9 +246,9 @@ int runAgent(const QStringList &arguments)
     if (given->flags.contains(journalFlag) && !given->flags.contains(lockFlag))
         reading.problems.append(u"The flag --journal needs --lock."_s);
     for (const QString &warning : reading.warnings)
-        complain(u"Warning: "_s + warning);
+        printError(u"Warning: "_s + warning);
     for (const QString &problem : reading.problems)
-        complain(problem);
+        printError(problem);
     if (!reading.problems.isEmpty())
         return wrongUsage;
     for (const char *name :

@@ -93,14 +93,14 @@ void LocalServer::serve(QTcpSocket *socket)
     const bool isWhole = head.contains("\r\n\r\n");
     if (!isWhole && head.size() <= largestHead)
         return;
-    // Unread bytes would reset the connection before the answer arrives.
+    // Unread bytes would reset the connection before the response arrives.
     socket->readAll();
-    socket->write(isWhole ? answerTo(head.first(head.indexOf("\r\n")))
+    socket->write(isWhole ? responseTo(head.first(head.indexOf("\r\n")))
                           : statusResponse("431 Request Header Fields Too Large", "too_large"));
     socket->disconnectFromHost();
 }
 
-QByteArray LocalServer::answerTo(const QByteArray &requestLine) const
+QByteArray LocalServer::responseTo(const QByteArray &requestLine) const
 {
     const QList<QByteArray> words = requestLine.split(' ');
     if (words.size() != 3 || !words[2].startsWith("HTTP/1."))

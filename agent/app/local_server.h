@@ -30,7 +30,7 @@ private:
     void greet();
     void drop(QTcpSocket *socket);
     void serve(QTcpSocket *socket);
-    [[nodiscard]] QByteArray answerTo(const QByteArray &requestLine) const;
+    [[nodiscard]] QByteArray responseTo(const QByteArray &requestLine) const;
 
     const Agent &m_agent;
     Paths m_paths;

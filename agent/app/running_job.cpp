@@ -35,7 +35,7 @@ bool dropKeys(client::JobReport &report)
 
 } // namespace
 
-QString toWord(JobOutcome outcome)
+QString toName(JobOutcome outcome)
 {
     switch (outcome) {
     case JobOutcome::Succeeded:
@@ -176,65 +176,69 @@ JobOutcome RunningJob::carryOut(const std::stop_token &stop, core::Error &error)
     return m_isLost ? JobOutcome::Lost : release(api, isOfStore ? error.message : QString(), stop);
 }
 
-/// Retries until the server answers or the lease ended long ago. Only this agent has the outcome.
+/// Retries until the server responds or the lease is long expired, because only this agent knows
+/// the outcome.
 JobOutcome RunningJob::report(const client::AgentApi &api, const core::Result<JobResult> &result,
                               const std::stop_token &stop)
 {
     m_isReporting = true;
-    client::JobReport told{.succeeded = result.has_value()};
+    client::JobReport jobReport{.succeeded = result.has_value()};
     if (result) {
-        told.note = result->note;
-        told.versionBefore = result->versionBefore;
-        told.versionAfter = result->versionAfter;
-        told.secretBefore = result->secretBefore;
-        told.secret = result->secret;
-        told.unchangedKeys = result->unchangedKeys;
-        told.receipt = result->receipt;
+        jobReport.note = result->note;
+        jobReport.versionBefore = result->versionBefore;
+        jobReport.versionAfter = result->versionAfter;
+        jobReport.secretBefore = result->secretBefore;
+        jobReport.secret = result->secret;
+        jobReport.unchangedKeys = result->unchangedKeys;
+        jobReport.receipt = result->receipt;
     } else {
-        told.error = result.error().message;
-        told.wroteNothing = !m_state.isInDoubt;
-        told.secret = m_state.isInDoubt ? std::nullopt : m_state.lastRead;
+        jobReport.error = result.error().message;
+        jobReport.wroteNothing = !m_state.isInDoubt;
+        jobReport.secret = m_state.isInDoubt ? std::nullopt : m_state.lastRead;
     }
     ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
-        const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
-            api.complete(m_job.claim, told, context, std::move(callback));
-        });
-        if (answer)
-            return told.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
-        const client::ApiError &error = answer.error();
+        const auto response =
+            client::await<void>([&](QObject *context, ApiCallback<void> callback) {
+                api.complete(m_job.claim, jobReport, context, std::move(callback));
+            });
+        if (response)
+            return jobReport.succeeded ? JobOutcome::Succeeded : JobOutcome::Failed;
+        const client::ApiError &error = response.error();
         const bool isTooLate = BootClock::now() > m_leaseEndsAt.load() + completionGrace;
         // The same outage may have caused the failure. Without a report, the job runs again.
-        const bool isInOutage = !told.succeeded && error.isStandIn();
+        const bool isInOutage = !jobReport.succeeded && error.isFromGateway();
         // During a shutdown there is only time for one attempt.
         if (!isTooLate && !isInOutage && retry.allowsRetryAfter(error, stop))
             continue;
         // A firewall or proxy may object to the names of keys. The outcome must still arrive.
-        const bool isRefused = (!error.isTransient() || error.isStandIn()) &&
+        const bool isRefused = (!error.isTransient() || error.isFromGateway()) &&
                                error.error.code != core::ErrorCode::ClaimLost;
-        if (isRefused && dropKeys(told))
+        if (isRefused && dropKeys(jobReport))
             continue;
-        // A success outlasts a stand-in for as long as any other outage.
-        if (isTooLate || isInOutage || !error.isStandIn() || !retry.pauseAfter(error, stop))
+        // Keep reporting a success while a gateway responds in the server's place, for as long as
+        // in any other outage.
+        if (isTooLate || isInOutage || !error.isFromGateway() || !retry.pauseAfter(error, stop))
             return JobOutcome::Lost;
     }
 }
 
-/// Retries until the server answers, the claim is lost, or the program stops. A lease that expires
-/// instead delays the job and counts as a failed attempt.
+/// Retries until the server responds, the claim is lost, or the program stops. Letting the lease
+/// expire instead would delay the job and count as a failed attempt.
 JobOutcome RunningJob::release(const client::AgentApi &api, const QString &storeTrouble,
                                const std::stop_token &stop) const
 {
     ServerRetry retry(m_surroundings.random, {.first = 200ms, .max = 5s});
     for (;;) {
-        const auto answer = client::await<void>([&](QObject *context, ApiCallback<void> callback) {
-            api.release(m_job.claim,
-                        {.storeTrouble = storeTrouble, .wroteNothing = !m_state.isInDoubt}, context,
-                        std::move(callback));
-        });
-        if (answer)
+        const auto response =
+            client::await<void>([&](QObject *context, ApiCallback<void> callback) {
+                api.release(m_job.claim,
+                            {.storeTrouble = storeTrouble, .wroteNothing = !m_state.isInDoubt},
+                            context, std::move(callback));
+            });
+        if (response)
             return JobOutcome::Released;
-        if (!retry.allowsRetryAfter(answer.error(), stop))
+        if (!retry.allowsRetryAfter(response.error(), stop))
             return JobOutcome::Lost;
     }
 }

@@ -100,7 +100,7 @@ private:
     std::jthread m_thread;
 };
 
-/// Returns the word for metrics and logs.
-[[nodiscard]] QString toWord(JobOutcome outcome);
+/// Returns the name used in metrics and logs.
+[[nodiscard]] QString toName(JobOutcome outcome);
 
 } // namespace sb::agent

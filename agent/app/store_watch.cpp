@@ -33,7 +33,7 @@ StoreWatch::Watched::Watched(const Store &watched, crypto::RandomSource &random)
     : store(watched), trouble(storeTrouble(u"It has not responded yet."_s).value()),
       pause(random, {.first = 500ms, .max = 5s})
 {
-    nextLook.setSingleShot(true);
+    nextProbe.setSingleShot(true);
 }
 
 client::Paused StoreWatch::Watched::paused() const
@@ -59,21 +59,21 @@ StoreWatch::StoreWatch(const Stores &stores, crypto::RandomSource &random,
 {
     for (const auto &[name, served] : stores) {
         auto &store = m_stores[name] = std::make_unique<Watched>(served, random);
-        connect(&store->nextLook, &QTimer::timeout, this,
-                [this, &name = name, &store = *store] { lookAt(name, store); });
+        connect(&store->nextProbe, &QTimer::timeout, this,
+                [this, &name = name, &store = *store] { startProbe(name, store); });
     }
 }
 
 StoreWatch::~StoreWatch()
 {
     for (const auto &[name, store] : m_stores)
-        store->look.request_stop();
+        store->probeThread.request_stop();
 }
 
 void StoreWatch::start()
 {
     for (const auto &[name, store] : m_stores)
-        lookAt(name, *store);
+        startProbe(name, *store);
 }
 
 QMap<QString, QString> StoreWatch::troubles() const
@@ -105,15 +105,15 @@ client::LeftOut StoreWatch::leftOut() const
     client::LeftOut leftOut{.stores = served()};
     // An older server can only exclude a whole type. That is right if none of its stores works.
     std::map<QString, client::Paused> byType;
-    auto told = leftOut.stores.begin();
+    auto entry = leftOut.stores.begin();
     for (const auto &[name, store] : m_stores) {
-        told->paused = store->paused();
-        // Heartbeats tell these.
-        told->trouble.clear();
-        told->defaultMount.clear();
-        const auto known = byType.emplace(told->type, told->paused).first;
-        known->second = std::min(known->second, told->paused);
-        ++told;
+        entry->paused = store->paused();
+        // Heartbeats report these.
+        entry->trouble.clear();
+        entry->defaultMount.clear();
+        const auto known = byType.emplace(entry->type, entry->paused).first;
+        known->second = std::min(known->second, entry->paused);
+        ++entry;
     }
     for (const auto &[type, paused] : byType) {
         if (paused != client::Paused::None)
@@ -148,23 +148,23 @@ bool StoreWatch::isAnyServing() const
     });
 }
 
-void StoreWatch::lookAt(const QString &name, Watched &store)
+void StoreWatch::startProbe(const QString &name, Watched &store)
 {
-    if (std::exchange(store.isLooking, true))
+    if (std::exchange(store.isProbing, true))
         return;
-    store.look = std::jthread(
+    store.probeThread = std::jthread(
         [this, name, &store, isToBeWritten = store.isPatchWaiting](const std::stop_token &stop) {
             const auto trouble = troubleOf(*store.store.provider, isToBeWritten, stop);
             QMetaObject::invokeMethod(
-                this, [this, name, &store, trouble] { noteLook(name, store, trouble); },
+                this, [this, name, &store, trouble] { noteProbe(name, store, trouble); },
                 Qt::QueuedConnection);
         });
 }
 
-void StoreWatch::noteLook(const QString &name, Watched &store,
-                          const std::optional<core::Error> &trouble)
+void StoreWatch::noteProbe(const QString &name, Watched &store,
+                           const std::optional<core::Error> &trouble)
 {
-    store.isLooking = false;
+    store.isProbing = false;
     store.isProbed = true;
     if (trouble) {
         pauseStore(name, store, *trouble);
@@ -172,7 +172,7 @@ void StoreWatch::noteLook(const QString &name, Watched &store,
     }
     store.isPatchWaiting = false;
     store.refusedSince.reset();
-    store.nextLook.start(m_pause);
+    store.nextProbe.start(m_pause);
     if (!std::exchange(store.trouble, std::nullopt))
         return;
     logLine(LogLevel::Info, u"sb.agent.store", u"The agent can reach the secret store.",
@@ -188,7 +188,7 @@ void StoreWatch::noteTrouble(const QString &name, const core::Error &trouble)
     if (isStoreTrouble(trouble))
         pauseStore(name, *found->second, trouble);
     else
-        lookAt(name, *found->second);
+        startProbe(name, *found->second);
 }
 
 void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Error &trouble)
@@ -201,8 +201,8 @@ void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Err
         store.refusedSince = BootClock::now();
     const auto before = std::exchange(store.trouble, trouble);
     // The next probe of a store that had no fault is minutes away.
-    if (!before || !store.nextLook.isActive())
-        store.nextLook.start(store.nextPause());
+    if (!before || !store.nextProbe.isActive())
+        store.nextProbe.start(store.nextPause());
     if (before == trouble)
         return;
     logLine(LogLevel::Warning, u"sb.agent.store",

@@ -83,17 +83,17 @@ private:
         client::Backoff pause;
         /// Since when the store has refused all calls. Unset if it works or is only unreachable.
         std::optional<BootClock::time_point> refusedSince;
-        QTimer nextLook;
-        bool isLooking = false;
+        QTimer nextProbe;
+        bool isProbing = false;
         /// The first probe has ended.
         bool isProbed = false;
         /// Declared last, so that its thread ends before the other members are destroyed.
-        std::jthread look;
+        std::jthread probeThread;
     };
 
-    void lookAt(const QString &name, Watched &store);
+    void startProbe(const QString &name, Watched &store);
     void pauseStore(const QString &name, Watched &store, const core::Error &trouble);
-    void noteLook(const QString &name, Watched &store, const std::optional<core::Error> &trouble);
+    void noteProbe(const QString &name, Watched &store, const std::optional<core::Error> &trouble);
 
     const std::chrono::milliseconds m_pause;
     std::map<QString, std::unique_ptr<Watched>> m_stores;

@@ -51,8 +51,8 @@ WriteStep<void> AwsProvider::change(const Target &target, const QByteArray &oper
 {
     if (!maySend(target))
         return notWritten(claimEnded());
-    if (const auto answer = call(operation, std::move(body), stop); !answer)
-        return lostOrRefused(failure(answer));
+    if (const auto response = call(operation, std::move(body), stop); !response)
+        return lostOrRefused(failure(response));
     return {};
 }
 

@@ -174,7 +174,7 @@ ListedSecret awsListedFrom(const JsonNode &secret)
             .updatedAt = timeIn(secret, u"LastChangedDate")};
 }
 
-core::Failure awsNonsense()
+core::Failure awsInvalidResponse()
 {
     return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
 }
@@ -200,27 +200,27 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
                      // The refusal of a second call would hide the effect of the first. A second
                      // delete could also take a version that was written in between.
                      .mustNotRepeat = !isRead};
-    auto answer = m_aws.send(wanted);
+    auto response = m_aws.send(wanted);
     core::wipe(wanted.body);
-    if (!answer)
-        return failure(answer.error().code,
+    if (!response)
+        return failure(response.error().code,
                        u"AWS Secrets Manager in the region %1: "_s.arg(m_region) +
-                           answer.error().message);
-    if (answer->status != 200)
+                           response.error().message);
+    if (response->status != 200)
         return awsRefusal(
-            *answer,
+            *response,
             {.operation = operation, .region = m_region, .now = QDateTime::currentDateTimeUtc()});
-    auto document = JsonDocument::parseObject(answer->body, maxAwsValues);
-    core::wipe(answer->body);
-    return document ? std::move(document) : awsNonsense();
+    auto document = JsonDocument::parseObject(response->body, maxAwsValues);
+    core::wipe(response->body);
+    return document ? std::move(document) : awsInvalidResponse();
 }
 
 Result<AwsProvider::Facts> AwsProvider::describe(const QString &name, const std::stop_token &stop)
 {
-    const auto answer = call("DescribeSecret", bodyFor(name), stop);
-    if (!answer)
-        return failure(answer);
-    const JsonNode secret = answer->root();
+    const auto response = call("DescribeSecret", bodyFor(name), stop);
+    if (!response)
+        return failure(response);
+    const JsonNode secret = response->root();
     return Facts{.current = versionWith(secret, u"VersionIdsToStages", currentLabel),
                  .previous = versionWith(secret, u"VersionIdsToStages", previousLabel),
                  .own = versionWith(secret, u"VersionIdsToStages", ownLabel),
@@ -283,12 +283,12 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
         .field(u"SecretId", target.secretRef)
         .field(u"VersionStage", currentLabel)
         .endObject();
-    const auto answer = call("GetSecretValue", json.take(), stop);
-    auto secret = answer ? awsSecretFrom(target, answer->root()) : absentOr(answer.error());
-    if (answer && secret)
-        secret->times.createdAt = timeIn(answer->root(), u"CreatedDate");
-    // AWS answers the same for a secret that has no value yet.
-    if (!answer && answer.error().code == ErrorCode::NotFound)
+    const auto response = call("GetSecretValue", json.take(), stop);
+    auto secret = response ? awsSecretFrom(target, response->root()) : absentOr(response.error());
+    if (response && secret)
+        secret->times.createdAt = timeIn(response->root(), u"CreatedDate");
+    // AWS sends the same response for a secret that has no value yet.
+    if (!response && response.error().code == ErrorCode::NotFound)
         secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
     if (secret && isPending)
         secret->remark =
@@ -305,14 +305,14 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
         return failure(fit);
     // Without an earlier version, the next one shows that the patch has created this very secret.
     const QString id = version.name.isEmpty() ? version.next : version.name;
-    const auto answer = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
-    if (!answer && answer.error().code == ErrorCode::NotFound)
+    const auto response = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
+    if (!response && response.error().code == ErrorCode::NotFound)
         return failure(ErrorCode::InvalidValue, u"AWS no longer keeps the version %1."_s.arg(id));
-    if (!answer)
-        return failure(answer);
+    if (!response)
+        return failure(response);
     if (version.name.isEmpty())
         return StoredSecret{};
-    auto earlier = awsSecretFrom(target, answer->root());
+    auto earlier = awsSecretFrom(target, response->root());
     const auto now = read(target, stop);
     if (!now)
         return failure(now);
@@ -397,11 +397,11 @@ Result<Settled> AwsProvider::settle(const Target &target, const QString &version
     const QString mark = markOf(target.jobId);
     for (const QString &own : {facts->current, facts->previous}) {
         if (own.startsWith(mark))
-            return Settled{.fate = Fate::Written, .version = own};
+            return Settled{.outcome = WriteOutcome::Written, .version = own};
     }
     // At most one version followed the recorded one, and it is not by this job.
     if (!version.isEmpty() && (facts->current == version || facts->previous == version))
-        return Settled{.fate = Fate::NotWritten};
+        return Settled{.outcome = WriteOutcome::NotWritten};
     // A write first adds a draft after the recorded version. AWS deletes the oldest versions first,
     // so if only the draft is missing, it was never made.
     const auto isKept = [&](const QString &id) -> Result<bool> {
@@ -416,7 +416,7 @@ Result<Settled> AwsProvider::settle(const Target &target, const QString &version
         if (!hasDraft || !hasBefore)
             return failure(hasDraft ? hasBefore : hasDraft);
         if (!*hasDraft && *hasBefore)
-            return Settled{.fate = Fate::NotWritten};
+            return Settled{.outcome = WriteOutcome::NotWritten};
     }
     return Provider::settle(target, version, now, holds, stop);
 }
@@ -596,9 +596,9 @@ void AwsProvider::addVersionTimes(std::vector<ListedSecret> &listed, const std::
         if (version != secret.version && !secret.version.isEmpty() && !end.hasExpired() &&
             !stop.stop_requested()) {
             // Without the time, the server takes the age for a lower bound.
-            if (const auto told = askCreationOf(secret, stop)) {
+            if (const auto creationTime = askCreationOf(secret, stop)) {
                 version = secret.version;
-                createdAt = *told;
+                createdAt = *creationTime;
             }
         }
         if (version == secret.version)
@@ -622,10 +622,10 @@ Result<std::vector<ListedSecret>> AwsProvider::list(const ListTarget &target,
             maxPageRetry);
         if (!page)
             return failure(page);
-        const JsonNode answer = page->root();
-        const auto secrets = answer.member(u"SecretList");
+        const JsonNode response = page->root();
+        const auto secrets = response.member(u"SecretList");
         if (!secrets || !secrets->isArray())
-            return awsNonsense();
+            return awsInvalidResponse();
         for (const JsonNode &secret : secrets->elements()) {
             auto found = awsListedFrom(secret);
             if (!found.secretRef.startsWith(prefix) || !hasTags(found.labels, tags))
@@ -633,7 +633,7 @@ Result<std::vector<ListedSecret>> AwsProvider::list(const ListTarget &target,
             if (const auto added = addListed(listed, std::move(found)); !added)
                 return failure(added);
         }
-        next = textIn(answer, u"NextToken");
+        next = textIn(response, u"NextToken");
     } while (!next.isEmpty());
     addVersionTimes(listed, stop);
     return listed;

@@ -24,9 +24,9 @@ constexpr int awsFirstServerFault = 500;
 /// AWS accepts signatures within five minutes of its own time.
 constexpr qint64 maxSkewSeconds = 270;
 
-QString awsMessageOf(const HttpsResponse &answer)
+QString awsMessageOf(const HttpsResponse &response)
 {
-    const auto body = codec::JsonDocument::parseObject(answer.body);
+    const auto body = codec::JsonDocument::parseObject(response.body);
     if (!body)
         return {};
     const QString message = textIn(body->root(), u"message");
@@ -34,9 +34,9 @@ QString awsMessageOf(const HttpsResponse &answer)
 }
 
 /// Returns by how many seconds this machine's clock is ahead of AWS. Empty without a Date header.
-std::optional<qint64> skewOf(const HttpsResponse &answer, const QDateTime &now)
+std::optional<qint64> skewOf(const HttpsResponse &response, const QDateTime &now)
 {
-    const auto date = answer.header("date");
+    const auto date = response.header("date");
     if (!date)
         return std::nullopt;
     QDateTime theirs =
@@ -140,20 +140,20 @@ bool isAwsDeletion(const core::Error &error)
     return error.code == ErrorCode::WrongState;
 }
 
-core::Failure awsRefusal(const HttpsResponse &answer, const AwsCall &call)
+core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
 {
-    const QString fault = aws::errorTextOf(answer);
-    if (answer.status == awsTooManyCalls)
+    const QString fault = aws::errorTextOf(response);
+    if (response.status == awsTooManyCalls)
         return failure(ErrorCode::Unavailable, u"AWS limits the rate of calls (%1)."_s.arg(fault));
-    if (answer.status >= awsFirstServerFault)
+    if (response.status >= awsFirstServerFault)
         return failure(ErrorCode::Unavailable,
                        u"AWS Secrets Manager has a fault (%1)."_s.arg(fault));
     // AWS names a fault in each refusal. A proxy may reject a single large call.
-    if (fault.startsWith("status "_L1) && answer.status != tooLarge)
+    if (fault.startsWith("status "_L1) && response.status != tooLarge)
         return storeTrouble(u"The endpoint of AWS does not answer like AWS (%1). Check "
                             "SB_AWS_ENDPOINT and the network between."_s.arg(fault));
-    const QString message = awsMessageOf(answer);
-    const auto skew = skewOf(answer, call.now);
+    const QString message = awsMessageOf(response);
+    const auto skew = skewOf(response, call.now);
     const bool isOfTime = fault == "RequestExpired"_L1 || fault == "InvalidSignatureException"_L1;
     if (isOfTime && skew && std::abs(*skew) > maxSkewSeconds)
         return clockTrouble(*skew);

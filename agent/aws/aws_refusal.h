@@ -19,10 +19,11 @@ struct AwsCall
     QDateTime now = {};
 };
 
-/// Converts an answer with an error status. Returns storeTrouble() if AWS rejects the credentials
-/// or the clock, Unavailable if the fault may pass, NotFound if the secret or its value does not
-/// exist, and a final error otherwise.
-[[nodiscard]] core::Failure awsRefusal(const outbound::HttpsResponse &answer, const AwsCall &call);
+/// Converts an error response. Returns storeTrouble() if AWS rejects the credentials or the clock,
+/// Unavailable if the fault may be temporary, NotFound if the secret or its value does not exist,
+/// and a final error otherwise.
+[[nodiscard]] core::Failure awsRefusal(const outbound::HttpsResponse &response,
+                                       const AwsCall &call);
 
 /// Returns the message for a secret that is marked for deletion.
 [[nodiscard]] core::Failure awsDeletion();

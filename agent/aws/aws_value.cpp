@@ -91,20 +91,20 @@ Result<AwsValue> plainValueOf(const Target &target, const StoredSecret &before,
 
 } // namespace
 
-Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &answer)
+Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &response)
 {
-    const auto nonsense = [] {
+    const auto invalidResponse = [] {
         return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
     };
-    const auto id = answer.member(u"VersionId");
-    const auto text = answer.member(u"SecretString");
-    const auto bytes = answer.member(u"SecretBinary");
+    const auto id = response.member(u"VersionId");
+    const auto text = response.member(u"SecretString");
+    const auto bytes = response.member(u"SecretBinary");
     const bool isText = text && text->isString();
     if (!id || !id->isString() || (!isText && !(bytes && bytes->isString())))
-        return nonsense();
+        return invalidResponse();
     auto value = isText ? std::optional(text->toSecret()) : core::bytesFromBase64(bytes->utf8());
     if (!value)
-        return nonsense();
+        return invalidResponse();
     AwsValue stored{.isBinary = !isText, .bytes = std::move(*value)};
     const bool isWhole = api::isWholeValue(target.config);
     const Outline outline = outlineOfBytes(stored.bytes, stored.isBinary);

@@ -14,10 +14,10 @@ struct AwsValue
     core::SecretBytes bytes = {};
 };
 
-/// Reads the answer to GetSecretValue. A value that is not a JSON object becomes an object with the
-/// single key `value`. So does every value if the target means the whole one.
+/// Parses a GetSecretValue response. A value that is not a JSON object becomes an object with the
+/// single key `value`. So does any value if the target is the whole secret.
 [[nodiscard]] core::Result<StoredSecret> awsSecretFrom(const Target &target,
-                                                       const codec::JsonNode &answer);
+                                                       const codec::JsonNode &response);
 
 /// Returns a secret that does not exist. If a patch has only the key `value`, that can have bytes.
 [[nodiscard]] StoredSecret missingInAws(const Target &target);

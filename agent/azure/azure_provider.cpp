@@ -68,7 +68,7 @@ const AzureVersion *onlyNewest(const std::vector<AzureVersion> &versions)
 
 /// `others` were made after the version that the agent had read. Some may be newer than `own`.
 /// Another `current` does not prove that, because Azure does not promise that reads are up to date.
-Aftermath aftermathOf(const AzureVersion &own, std::vector<AzureVersion> others,
+WriteRace writeRaceOf(const AzureVersion &own, std::vector<AzureVersion> others,
                       const QString &current)
 {
     std::erase_if(others, [&](const AzureVersion &other) {
@@ -135,7 +135,7 @@ void logUnchecked(const QString &why)
                      [&](auto &json) { json.field(u"error", why); });
 }
 
-Aftermath raceUnchecked(const QString &why)
+WriteRace raceUnchecked(const QString &why)
 {
     logUnchecked(why);
     return {.note = u"The agent could not check whether somebody else wrote the secret at the same "
@@ -143,12 +143,12 @@ Aftermath raceUnchecked(const QString &why)
                     why};
 }
 
-Settled writtenAs(const AzureVersion &own, Aftermath aftermath)
+Settled writtenAs(const AzureVersion &own, WriteRace race)
 {
-    aftermath.note = (aftermath.note + u' ' + expiryNote(own)).trimmed();
-    return {.fate = Fate::Written,
+    race.note = (race.note + u' ' + expiryNote(own)).trimmed();
+    return {.outcome = WriteOutcome::Written,
             .version = own.version,
-            .aftermath = std::move(aftermath),
+            .race = std::move(race),
             .times = azureTimesOf(own)};
 }
 
@@ -245,12 +245,12 @@ Result<StoredSecret> AzureProvider::readVersion(const Target &target, const Earl
 
 Result<std::optional<AzureProvider::Versions>>
 AzureProvider::versionsOf(const QString &name, const std::stop_token &stop,
-                          std::chrono::seconds patience)
+                          std::chrono::seconds retryTimeout)
 {
     Versions versions;
     for (QUrl next = m_vault.firstPage(name); !next.isEmpty();) {
         auto page = retryProvider<AzureVault::Page>(
-            random(), stop, [&] { return m_vault.page(next, stop); }, patience);
+            random(), stop, [&] { return m_vault.page(next, stop); }, retryTimeout);
         if (!page && page.error().code == ErrorCode::NotFound)
             return std::optional(Versions());
         if (!page && page.error().code != ErrorCode::Forbidden)
@@ -263,7 +263,7 @@ AzureProvider::versionsOf(const QString &name, const std::stop_token &stop,
     return std::optional(std::move(versions));
 }
 
-Aftermath AzureProvider::checkRace(const AzureVersion &own, const std::optional<Versions> &known,
+WriteRace AzureProvider::checkRace(const AzureVersion &own, const std::optional<Versions> &known,
                                    const std::stop_token &stop)
 {
     auto listed = known ? versionsOf(own.name, stop) : std::optional<Versions>();
@@ -281,7 +281,7 @@ Aftermath AzureProvider::checkRace(const AzureVersion &own, const std::optional<
         random(), stop, [&] { return m_vault.get(own.name, {}, stop); });
     if (!current)
         logUnchecked(current.error().message);
-    return aftermathOf(own, std::move(added), current ? current->version : QString());
+    return writeRaceOf(own, std::move(added), current ? current->version : QString());
 }
 
 Result<qint64> AzureProvider::nextExpiryOf(const Target &target, const AzureVersion &current,
@@ -329,11 +329,11 @@ WriteStep<Settled> AzureProvider::addVersion(const Target &target, const StoredS
     const auto own = m_vault.put(target, draft, stop);
     if (!own)
         return WriteFailure(own.error());
-    Aftermath aftermath = checkRace(*own, *known, stop);
+    WriteRace race = checkRace(*own, *known, stop);
     // A list that lags may have lacked it.
-    if (aftermath.replaced == before.shownVersion)
-        aftermath.replaced.reset();
-    return writtenAs(*own, std::move(aftermath));
+    if (race.replaced == before.shownVersion)
+        race.replaced.reset();
+    return writtenAs(*own, std::move(race));
 }
 
 WriteStep<void> AzureProvider::remove(const Target &target, const StoredSecret &before,
@@ -361,16 +361,16 @@ Result<Settled> AzureProvider::findByValues(const Target &target, const Versions
                                             const std::function<Holds(const StoredSecret &)> &holds,
                                             const std::stop_token &stop)
 {
-    Settled settled{.fate = Fate::NotWritten};
+    Settled settled{.outcome = WriteOutcome::NotWritten};
     for (const AzureVersion &candidate : later) {
         const auto stored = readVersion(target, {.name = candidate.version}, stop);
         if (!stored && stored.error().code != ErrorCode::InvalidValue)
             return failure(stored);
         const Holds held = stored ? holds(*stored) : Holds::Unclear;
         if (held == Holds::Yes)
-            return Settled{.fate = Fate::Written, .version = candidate.version};
+            return Settled{.outcome = WriteOutcome::Written, .version = candidate.version};
         if (held == Holds::Unclear)
-            settled.fate = Fate::Unknown;
+            settled.outcome = WriteOutcome::Unknown;
     }
     return settled;
 }
@@ -381,14 +381,14 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
                                       const std::stop_token &stop)
 {
     if (now.shownVersion == version)
-        return Settled{.fate = Fate::NotWritten};
+        return Settled{.outcome = WriteOutcome::NotWritten};
     auto listed = versionsOf(target.secretRef, stop);
     if (!listed)
         return failure(listed);
     if (!*listed) {
         auto guessed = Provider::settle(target, version, now, holds, stop);
-        if (guessed && guessed->fate == Fate::Written)
-            guessed->aftermath = raceUnchecked(versionsUnlisted);
+        if (guessed && guessed->outcome == WriteOutcome::Written)
+            guessed->race = raceUnchecked(versionsUnlisted);
         return guessed;
     }
     Versions later = std::move(**listed);
@@ -409,9 +409,9 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
         return each.tags.value(jobTag) == jobMarkOf(target, version);
     });
     if (own == later.end()) {
-        auto found =
-            hadRoom ? Settled{.fate = Fate::NotWritten} : findByValues(target, later, holds, stop);
-        if (!found || found->fate != Fate::Written)
+        auto found = hadRoom ? Settled{.outcome = WriteOutcome::NotWritten}
+                             : findByValues(target, later, holds, stop);
+        if (!found || found->outcome != WriteOutcome::Written)
             return found;
         own = std::ranges::find(later, found->version, &AzureVersion::version);
     }
@@ -423,8 +423,8 @@ Result<Settled> AzureProvider::settle(const Target &target, const QString &versi
                each.version != now.shownVersion;
     });
     return writtenAs(written, mayBeOlder
-                                  ? Aftermath{.note = unclearRaceNote}
-                                  : aftermathOf(written, std::move(later), now.shownVersion));
+                                  ? WriteRace{.note = unclearRaceNote}
+                                  : writeRaceOf(written, std::move(later), now.shownVersion));
 }
 
 Result<AzureProvider::TimedVersion> AzureProvider::currentVersionOf(const AzureVersion &listed,

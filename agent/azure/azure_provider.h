@@ -62,9 +62,9 @@ private:
     /// Returns nullopt if they are too many, or if the agent may not list them.
     [[nodiscard]] core::Result<std::optional<Versions>>
     versionsOf(const QString &name, const std::stop_token &stop,
-               std::chrono::seconds patience = maxRetry);
+               std::chrono::seconds retryTimeout = maxRetry);
     /// Finds out which version `own` has replaced. `known` are those that were there before it.
-    [[nodiscard]] Aftermath checkRace(const AzureVersion &own, const std::optional<Versions> &known,
+    [[nodiscard]] WriteRace checkRace(const AzureVersion &own, const std::optional<Versions> &known,
                                       const std::stop_token &stop);
     /// Finds the write of a job that had no room for its tag.
     [[nodiscard]] core::Result<Settled>

@@ -20,7 +20,7 @@ using outbound::HttpsResponse;
 
 namespace {
 
-core::Failure azureNonsense()
+core::Failure azureInvalidResponse()
 {
     return failure(ErrorCode::Unavailable, u"The response of Azure is not valid."_s);
 }
@@ -122,7 +122,7 @@ Result<JsonDocument> azureDocument(Result<HttpsResponse> response, const QString
         return azureRefusal(*response, right);
     auto document = JsonDocument::parseObject(response->body);
     core::wipe(response->body);
-    return document ? std::move(document) : azureNonsense();
+    return document ? std::move(document) : azureInvalidResponse();
 }
 
 /// Returns nullopt without a valid ID.
@@ -159,7 +159,7 @@ Result<AzureVersion> azureVersionFrom(const Result<JsonDocument> &document)
     auto version = azureEntryFrom(document->root());
     const auto value = document->root().member(u"value");
     if (!version || version->version.isEmpty() || !value || !value->isString())
-        return azureNonsense();
+        return azureInvalidResponse();
     version->value = value->toSecret();
     return std::move(*version);
 }
@@ -223,7 +223,7 @@ Result<AzureVersion> AzureVault::getDeleted(const QString &name, const std::stop
         return failure(document);
     auto version = azureEntryFrom(document->root());
     if (!version || version->version.isEmpty())
-        return azureNonsense();
+        return azureInvalidResponse();
     return std::move(*version);
 }
 
@@ -254,12 +254,12 @@ Result<AzureVault::Page> AzureVault::page(const QUrl &url, const std::stop_token
         return failure(document);
     const auto entries = document->root().member(u"value");
     if (!entries || !entries->isArray())
-        return azureNonsense();
+        return azureInvalidResponse();
     Page page{.next = QUrl(textIn(document->root(), u"nextLink"))};
     for (const JsonNode &node : entries->elements()) {
         auto entry = azureEntryFrom(node);
         if (!entry)
-            return azureNonsense();
+            return azureInvalidResponse();
         page.entries.push_back(std::move(*entry));
     }
     // The token goes with the next call. Azure adds the usual port to its links.

@@ -32,13 +32,13 @@ SecretBytes makeOwnSecret(crypto::RandomSource &random)
 }
 
 /// The agent has no probes yet, so only the log shows why it waits.
-void noteWaiting(const client::ApiResult<QUuid> &answer)
+void noteWaiting(const client::ApiResult<QUuid> &response)
 {
-    if (!answer && answer.error().isTransient())
+    if (!response && response.error().isTransient())
         process::logLine(
             process::LogLevel::Warning, u"sb.agent",
             u"The server has not enrolled this agent yet. The agent tries again.",
-            [&](codec::JsonWriter &line) { line.field(u"error", answer.error().toText()); });
+            [&](codec::JsonWriter &line) { line.field(u"error", response.error().toText()); });
 }
 
 } // namespace
@@ -153,9 +153,9 @@ Result<void> OwnIdentity::enroll(AgentConfig &config, crypto::RandomSource &rand
         random, {}, [&](QObject *context, client::ApiCallback<QUuid> callback) {
             client::AgentApi::enroll(
                 http, config.endpoint, config.enrollmentToken, hashOfSecret(identity->m_secret),
-                context, [callback = std::move(callback)](client::ApiResult<QUuid> answer) {
-                    noteWaiting(answer);
-                    callback(std::move(answer));
+                context, [callback = std::move(callback)](client::ApiResult<QUuid> response) {
+                    noteWaiting(response);
+                    callback(std::move(response));
                 });
         });
     if (!enrolled && enrolled.error().status == 401)

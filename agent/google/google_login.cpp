@@ -113,16 +113,16 @@ Result<JsonDocument> googleCredentials(const GoogleSettings &settings)
 
 /// OAuth and Google's APIs name the cause in different members. A metadata service uses plain text.
 /// Such a text from a proxy could quote the token that was sent.
-QString causeOfLoginRefusal(const outbound::HttpsResponse &answer, bool isOfMachine)
+QString causeOfLoginRefusal(const outbound::HttpsResponse &response, bool isOfMachine)
 {
     constexpr qsizetype longest = 300;
-    const auto body = JsonDocument::parseObject(answer.body);
+    const auto body = JsonDocument::parseObject(response.body);
     const auto root = body ? std::optional(body->root()) : std::nullopt;
     QStringList parts{textIn(root, u"error"), textIn(root, u"error_description"),
                       textIn(objectIn(root, u"error"), u"message"),
-                      isOfMachine ? outbound::plainCauseIn(answer.body) : QString()};
+                      isOfMachine ? outbound::plainCauseIn(response.body) : QString()};
     parts.removeAll(QString());
-    const QString status = u"status %1"_s.arg(answer.status);
+    const QString status = u"status %1"_s.arg(response.status);
     return parts.isEmpty() ? status
                            : status + u": "_s + parts.join(u": "_s).simplified().left(longest);
 }
@@ -137,15 +137,15 @@ Result<SecretBytes> askForGoogleLogin(const GoogleLogin &login, HttpsRequest req
     request.stop = login.stop;
     request.mayBePlain = true;
     const outbound::HttpsClient client(outbound::everyNetwork());
-    auto answer = body.isEmpty() ? client.get(request) : client.post(request, body);
+    auto response = body.isEmpty() ? client.get(request) : client.post(request, body);
     core::wipe(body);
     const QString what = u"The login for Google at %1 fails"_s.arg(request.url.host());
-    if (!answer)
-        return failure(ErrorCode::Unavailable, what + u": "_s + answer.error().message);
-    if (answer->status == 200)
-        return SecretBytes::takeFrom(answer->body);
-    const QString why = u"%1 (%2)."_s.arg(what, causeOfLoginRefusal(*answer, request.isDirect));
-    if (answer->status == 429 || answer->status >= 500)
+    if (!response)
+        return failure(ErrorCode::Unavailable, what + u": "_s + response.error().message);
+    if (response->status == 200)
+        return SecretBytes::takeFrom(response->body);
+    const QString why = u"%1 (%2)."_s.arg(what, causeOfLoginRefusal(*response, request.isDirect));
+    if (response->status == 429 || response->status >= 500)
         return failure(ErrorCode::Unavailable, why);
     return storeTrouble(
         why + (login.settings.credentialsFile.isEmpty()
@@ -155,16 +155,16 @@ Result<SecretBytes> askForGoogleLogin(const GoogleLogin &login, HttpsRequest req
                      "the clock of this machine."_s));
 }
 
-/// Reads an answer of OAuth, or of generateAccessToken.
-Result<AccessToken> googleTokenIn(const Result<SecretBytes> &answer)
+/// Parses an OAuth or generateAccessToken response.
+Result<AccessToken> googleTokenIn(const Result<SecretBytes> &response)
 {
-    if (!answer)
-        return failure(answer);
-    const auto nonsense =
+    if (!response)
+        return failure(response);
+    const auto invalidResponse =
         failure(ErrorCode::Unavailable, u"The response to the login for Google has no token."_s);
-    const auto body = JsonDocument::parseObject(viewOf(*answer));
+    const auto body = JsonDocument::parseObject(viewOf(*response));
     if (!body)
-        return nonsense;
+        return invalidResponse;
     const JsonNode root = body->root();
     const auto end = core::timestampFromText(textIn(root, u"expireTime"));
     SecretBytes token = googleSecretIn(root, end ? u"accessToken" : u"access_token");
@@ -173,7 +173,7 @@ Result<AccessToken> googleTokenIn(const Result<SecretBytes> &answer)
                            : given ? given->toQJson().toVariant().toLongLong()
                                    : 0;
     if (token.isEmpty())
-        return nonsense;
+        return invalidResponse;
     return AccessToken{.text = std::move(token), .life = std::chrono::seconds(seconds)};
 }
 

@@ -43,16 +43,17 @@ template <typename T> bool hasGoogleError(const Result<T> &result, ErrorCode cod
     return !result && result.error().code == code;
 }
 
-Result<JsonDocument> googleDocumentOf(Result<outbound::HttpsResponse> answer, const QString &right)
+Result<JsonDocument> googleDocumentOf(Result<outbound::HttpsResponse> response,
+                                      const QString &right)
 {
     constexpr qsizetype maxValues = 1'000'000;
-    if (!answer)
-        return failure(answer);
-    if (answer->status != 200)
-        return googleRefusal(*answer, right);
-    auto document = JsonDocument::parseObject(answer->body, maxValues);
-    core::wipe(answer->body);
-    return document ? std::move(document) : googleNonsense();
+    if (!response)
+        return failure(response);
+    if (response->status != 200)
+        return googleRefusal(*response, right);
+    auto document = JsonDocument::parseObject(response->body, maxValues);
+    core::wipe(response->body);
+    return document ? std::move(document) : googleInvalidResponse();
 }
 
 /// Returns the name of a secret or the number of a version. The rest has the project's number.
@@ -80,11 +81,11 @@ core::Failure goneFromGoogle(const QString &version)
 /// The result of a write that began at the version `read`, and has made the version `number`.
 Settled googleWriteOf(const QString &read, qint64 number)
 {
-    Settled written{.fate = Fate::Written, .version = QString::number(number)};
+    Settled written{.outcome = WriteOutcome::Written, .version = QString::number(number)};
     if (number > read.toLongLong() + 1)
-        written.aftermath.replaced = QString::number(number - 1);
+        written.race.replaced = QString::number(number - 1);
     if (number <= read.toLongLong())
-        written.aftermath.note =
+        written.race.note =
             u"Somebody deleted the secret and created it again just before the agent wrote. The "
             "new version has the other keys of the deleted secret. Check it."_s;
     return written;
@@ -137,20 +138,20 @@ Result<JsonDocument> GoogleProvider::describe(const QString &name, const QString
 Result<GoogleProvider::Version> GoogleProvider::access(const QString &name, const QString &version,
                                                        const std::stop_token &stop)
 {
-    const auto answer =
+    const auto response =
         get(u"versions.access"_s, u"/%1/versions/%2:access"_s.arg(name, version), stop);
-    if (hasGoogleError(answer, ErrorCode::NotFound))
+    if (hasGoogleError(response, ErrorCode::NotFound))
         return Version{};
-    if (hasGoogleError(answer, ErrorCode::PreconditionFailed))
-        return Version{.number = version.toLongLong(), .bytes = failure(answer)};
-    if (!answer)
-        return failure(answer);
-    const qint64 number = googleIdOf(answer->root()).toLongLong();
-    const auto payload = objectIn(answer->root(), u"payload");
+    if (hasGoogleError(response, ErrorCode::PreconditionFailed))
+        return Version{.number = version.toLongLong(), .bytes = failure(response)};
+    if (!response)
+        return failure(response);
+    const qint64 number = googleIdOf(response->root()).toLongLong();
+    const auto payload = objectIn(response->root(), u"payload");
     const auto data = payload ? payload->member(u"data") : std::nullopt;
     auto bytes = data && data->isString() ? core::bytesFromBase64(data->utf8()) : std::nullopt;
     if (number < 1 || !bytes)
-        return googleNonsense();
+        return googleInvalidResponse();
     if (const QString sum = textIn(payload, u"dataCrc32c");
         !sum.isEmpty() && sum != crc32cOf(*bytes))
         return failure(ErrorCode::Unavailable, u"The value was damaged on its way from Google."_s);
@@ -185,7 +186,8 @@ Result<GoogleProvider::State> GoogleProvider::stateOf(const QString &name, const
 {
     const auto facts = describe(name, QString::number(version.number), stop);
     if (!facts)
-        return hasGoogleError(facts, ErrorCode::NotFound) ? googleNonsense() : failure(facts);
+        return hasGoogleError(facts, ErrorCode::NotFound) ? googleInvalidResponse()
+                                                          : failure(facts);
     const QString state = textIn(facts->root(), u"state");
     if (state == "DESTROYED"_L1)
         return State::Destroyed;
@@ -295,7 +297,7 @@ Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const Earli
         return failure(next);
     const auto made = googleTimeIn(next->root(), u"createTime");
     if (!made)
-        return googleNonsense();
+        return googleInvalidResponse();
     if ((version.executedAt && *made > version.executedAt->plusSeconds(skewSeconds)) ||
         (version.requestedAt && made->plusSeconds(skewSeconds) < *version.requestedAt))
         return failure(ErrorCode::InvalidValue,
@@ -344,7 +346,7 @@ Settled GoogleProvider::withAliases(const QString &name, Settled written,
         facts ? noteOnAliases(facts->root(), QString::number(replaced))
               : u"The agent could not check whether an alias names the replaced version. "_s +
                     facts.error().message;
-    written.aftermath.note = QString(written.aftermath.note + u' ' + note).trimmed();
+    written.race.note = QString(written.race.note + u' ' + note).trimmed();
     return written;
 }
 
@@ -387,7 +389,7 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
         return writeFailure(added.error(), mayBeAdded);
     const qint64 number = googleIdOf(added->root()).toLongLong();
     if (number < 1)
-        return maybeWritten(googleNonsense());
+        return maybeWritten(googleInvalidResponse());
     Settled written = googleWriteOf(before.version, number);
     written.times = {.createdAt = googleTimeIn(added->root(), u"createTime"),
                      .expiresAt = before.times.expiresAt};
@@ -413,7 +415,7 @@ Result<Settled> GoogleProvider::settle(const Target &target, const QString &vers
             return withAliases(target.secretRef, googleWriteOf(version, number), stop);
         isClear = isClear && found == Holds::No;
     }
-    return Settled{.fate = isClear ? Fate::NotWritten : Fate::Unknown};
+    return Settled{.outcome = isClear ? WriteOutcome::NotWritten : WriteOutcome::Unknown};
 }
 
 Result<std::optional<ListedSecret>> GoogleProvider::withVersion(ListedSecret secret,
@@ -460,7 +462,7 @@ Result<std::vector<ListedSecret>> GoogleProvider::list(const ListTarget &target,
         for (const JsonNode &secret : elementsIn(page->root(), u"secrets")) {
             const QString name = googleIdOf(secret);
             if (!api::validateStoreName(u"gcp-sm", name).isEmpty())
-                return googleNonsense();
+                return googleInvalidResponse();
             if (!name.startsWith(target.scope.value_or(QString())))
                 continue;
             if (!client::pauseFor(std::chrono::milliseconds(turn.remainingTime()), stop))

@@ -53,31 +53,31 @@ core::Failure googleDenial(const std::optional<codec::JsonNode> &error, const QS
 
 } // namespace
 
-core::Failure googleNonsense()
+core::Failure googleInvalidResponse()
 {
     return failure(ErrorCode::Unavailable, u"The response of Google is not valid."_s);
 }
 
-core::Failure googleRefusal(const outbound::HttpsResponse &answer, const QString &right)
+core::Failure googleRefusal(const outbound::HttpsResponse &response, const QString &right)
 {
     constexpr qsizetype longest = 300;
-    const auto body = codec::JsonDocument::parseObject(answer.body);
+    const auto body = codec::JsonDocument::parseObject(response.body);
     const auto error = body ? objectIn(body->root(), u"error") : std::nullopt;
     const QString fault = textIn(error, u"status").left(longest);
-    if (answer.status == 429)
+    if (response.status == 429)
         return failure(ErrorCode::Unavailable, u"Google limits the rate of calls."_s);
-    if (mayBeDone(answer.status) || fault == "ABORTED"_L1)
+    if (mayBeDone(response.status) || fault == "ABORTED"_L1)
         return failure(ErrorCode::Unavailable,
-                       u"Google Secret Manager has a fault (status %1)."_s.arg(answer.status));
+                       u"Google Secret Manager has a fault (status %1)."_s.arg(response.status));
     // A proxy may reject a single large call.
-    if (answer.status == 413)
+    if (response.status == 413)
         return failure(ErrorCode::InvalidValue, u"A proxy rejects the value as too large."_s);
     // Such a 404 says nothing about the secret.
     if (fault.isEmpty())
         return storeTrouble(
             u"The endpoint of Google does not answer like Secret Manager (status %1). Check "
-            "SB_GCP_LOCATION, SB_GCP_ENDPOINT and the network between."_s.arg(answer.status));
-    if (answer.status == 401)
+            "SB_GCP_LOCATION, SB_GCP_ENDPOINT and the network between."_s.arg(response.status));
+    if (response.status == 401)
         return storeTrouble(u"Google rejects a new token of this agent. Check whether its account "
                             "is disabled or deleted."_s);
     if (const QString trouble = troubleOfProject(error); !trouble.isEmpty())

@@ -221,9 +221,9 @@ Result<JobResult> DeleteJob::run(const std::stop_token &stop)
             step = send(*now, stop);
         if (!step)
             return failure(step);
-        const int wished = std::min(m_fault ? m_fault->retryAfterSeconds : 0,
-                                    static_cast<int>(maxWishedPause.count()));
-        if (!client::pauseFor(backoff.next(wished), stop))
+        const int retryAfter = std::min(m_fault ? m_fault->retryAfterSeconds : 0,
+                                        static_cast<int>(maxRetryAfterPause.count()));
+        if (!client::pauseFor(backoff.next(retryAfter), stop))
             return stopped();
         m_isLate = end.hasExpired();
     }

@@ -52,19 +52,19 @@ QString lossText(const JobTools &tools, const Work &work, const QString &read,
 
 } // namespace
 
-JobResult withAftermath(const JobTools &tools, const Work &work, JobResult result,
-                        const Aftermath &aftermath, const std::stop_token &stop)
+JobResult withWriteRace(const JobTools &tools, const Work &work, JobResult result,
+                        const WriteRace &race, const std::stop_token &stop)
 {
     QStringList notes;
-    if (aftermath.replaced && aftermath.replaced != result.versionBefore) {
-        const QString &replaced = *aftermath.replaced;
+    if (race.replaced && race.replaced != result.versionBefore) {
+        const QString &replaced = *race.replaced;
         notes = {u"Somebody else wrote the version %1 just before the agent."_s.arg(replaced),
                  lossText(tools, work, result.versionBefore, replaced, stop)};
         result.versionBefore = replaced;
         result.secretBefore = client::SecretState{.exists = true, .version = replaced};
     }
     // First, because a long note is cut off.
-    notes << aftermath.note << result.note;
+    notes << race.note << result.note;
     notes.removeAll(QString());
     result.note = notes.join(u' ');
     return result;

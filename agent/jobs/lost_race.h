@@ -5,9 +5,9 @@
 
 namespace sb::agent {
 
-/// Adds what the store has told about the write to its result. The write is never repeated to
-/// repair a lost race, because that one could lose a race, too.
-[[nodiscard]] JobResult withAftermath(const JobTools &tools, const Work &work, JobResult result,
-                                      const Aftermath &aftermath, const std::stop_token &stop);
+/// Adds the store's findings about a race to the write's result. The write is never repeated to
+/// repair a lost race, because the repeat could lose a race too.
+[[nodiscard]] JobResult withWriteRace(const JobTools &tools, const Work &work, JobResult result,
+                                      const WriteRace &race, const std::stop_token &stop);
 
 } // namespace sb::agent

@@ -138,13 +138,13 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
     });
     if (!settled)
         return explained(u"The secret cannot be read."_s, settled.error());
-    switch (settled->fate) {
-    case Fate::NotWritten:
+    switch (settled->outcome) {
+    case WriteOutcome::NotWritten:
         state.isInDoubt = false;
         return std::optional<JobResult>();
-    case Fate::Written:
+    case WriteOutcome::Written:
         // A later version is not the work of this job. The next discovery is to notice it.
-        return std::optional(withAftermath(
+        return std::optional(withWriteRace(
             tools, run.work,
             {.note = notesOfStore(run, now).join(u' '),
              .versionBefore = version,
@@ -152,8 +152,8 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
              .secret = settled->version == now.shownVersion
                            ? state.lastRead
                            : client::SecretState{.exists = true, .version = settled->version}},
-            settled->aftermath, run.stop));
-    case Fate::Unknown:
+            settled->race, run.stop));
+    case WriteOutcome::Unknown:
         break;
     }
     return failure(ErrorCode::InvalidValue,
@@ -294,7 +294,7 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
         result.versionAfter = written->version;
         result.secret = stateOf(tools, run.work, before, content, written->version, written->times);
         return std::optional(
-            withAftermath(tools, run.work, std::move(result), written->aftermath, run.stop));
+            withWriteRace(tools, run.work, std::move(result), written->race, run.stop));
     }
     if (written.error().code != ErrorCode::Conflict)
         return explained(u"The secret cannot be written."_s, written.error());

@@ -2,7 +2,7 @@
 
 #include "agent/providers/json_parts.h"
 #include "agent/providers/provider.h"
-#include "agent/providers/store_way.h"
+#include "agent/providers/store_proxy.h"
 #include "shared/client/await.h"
 #include "shared/client/base_url.h"
 #include "shared/core/version.h"
@@ -91,7 +91,7 @@ Result<void> KubernetesChannel::logIn(const std::stop_token &stop)
         .userAgent = QByteArray("sb-agent/") + core::version,
         .settingNames = {.authorities = u"certificate-authority in the kubeconfig"_s,
                          .serverName = u"tls-server-name in the kubeconfig"_s},
-        .wayTo = wayToStore});
+        .proxyRouteTo = proxyRouteToStore});
     return {};
 }
 
@@ -113,16 +113,17 @@ Result<HttpResponse> KubernetesChannel::sendOnce(const KubernetesCall &call,
     if (!m_access.token.isEmpty())
         request.headers.emplace_back("Authorization"_ba,
                                      "Bearer " + viewOf(m_access.token).toByteArray());
-    auto answer = client::await<HttpResponse>(
+    auto response = client::await<HttpResponse>(
         [&](QObject *context, client::HttpCallback callback) {
             m_http->send(request, context, std::move(callback));
         },
         stop);
-    if (answer)
-        return std::move(*answer);
-    const QString why = u"The Kubernetes API server does not respond: "_s + answer.error().toText();
-    return answer.error().refusedCertificate.isEmpty() ? failure(ErrorCode::Unavailable, why)
-                                                       : storeTrouble(why);
+    if (response)
+        return std::move(*response);
+    const QString why =
+        u"The Kubernetes API server does not respond: "_s + response.error().toText();
+    return response.error().refusedCertificate.isEmpty() ? failure(ErrorCode::Unavailable, why)
+                                                         : storeTrouble(why);
 }
 
 Result<HttpResponse> KubernetesChannel::send(const KubernetesCall &call,
@@ -190,7 +191,7 @@ core::Failure kubernetesRefusal(const HttpResponse &response, const QString &act
                        : u"Kubernetes rejects these fields of the Secret: %1."_s.arg(fields));
 }
 
-core::Failure kubernetesNonsense()
+core::Failure kubernetesInvalidResponse()
 {
     return failure(ErrorCode::Unavailable,
                    u"The response of the Kubernetes API server is not valid."_s);

@@ -44,11 +44,11 @@ private:
     std::unique_ptr<client::HttpClient> m_http;
 };
 
-/// Converts an error answer. `action` completes the sentence `Kubernetes denies the agent to …`.
+/// Converts an error response. `action` completes the sentence `Kubernetes denies the agent to …`.
 /// Returns NotFound for 404, Conflict for 409, placeTrouble() if an admission webhook does not
-/// answer, Unavailable if another fault may pass, and a final error otherwise.
+/// respond, Unavailable for other faults that may be temporary, and a final error otherwise.
 [[nodiscard]] core::Failure kubernetesRefusal(const client::HttpResponse &response,
                                               const QString &action);
-[[nodiscard]] core::Failure kubernetesNonsense();
+[[nodiscard]] core::Failure kubernetesInvalidResponse();
 
 } // namespace sb::agent

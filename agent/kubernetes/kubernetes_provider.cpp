@@ -81,7 +81,7 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
     StoredSecret secret{.exists = true, .values = ValueForm::Base64};
     auto members = codec::membersOf(response.text());
     if (!members)
-        return kubernetesNonsense();
+        return kubernetesInvalidResponse();
     std::optional<JsonDocument> metadata;
     QString type;
     bool isImmutable = false;
@@ -99,7 +99,7 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
         }
     }
     if (!metadata || textIn(metadata->root(), u"resourceVersion").isEmpty())
-        return kubernetesNonsense();
+        return kubernetesInvalidResponse();
     if (secret.content.isEmpty())
         secret.content = SecretBytes::copyOf(std::string_view("{}"));
     // The notes are behind the version, for the next write.
@@ -285,11 +285,11 @@ Result<QString> addPage(const HttpResponse &response, const QString &prefix,
 {
     const auto page = JsonDocument::parseObject(response.text(), maxListedValues);
     if (!page || !page->root().member(u"items"))
-        return kubernetesNonsense();
+        return kubernetesInvalidResponse();
     for (const JsonNode &item : elementsIn(page->root(), u"items")) {
         const auto metadata = objectIn(item, u"metadata");
         if (!metadata)
-            return kubernetesNonsense();
+            return kubernetesInvalidResponse();
         auto found = listedSecretFrom(*metadata);
         if (!found.secretRef.startsWith(prefix))
             continue;
@@ -346,12 +346,12 @@ Result<Settled> KubernetesProvider::settle(const Target &target, const QString &
                                            const std::stop_token &stop)
 {
     if (const auto made = versionMadeBy(target.jobId, now))
-        return Settled{.fate = Fate::Written, .version = *made};
+        return Settled{.outcome = WriteOutcome::Written, .version = *made};
     // Only one write can have replaced that version.
     const QStringList writes = notedWrites(now);
     if (std::any_of(writes.begin(), writes.end(),
                     [&](const QString &write) { return replacedIn(write) == version; }))
-        return Settled{.fate = Fate::NotWritten};
+        return Settled{.outcome = WriteOutcome::NotWritten};
     return Provider::settle(target, version, now, holds, stop);
 }
 
@@ -368,7 +368,7 @@ WriteResult KubernetesProvider::write(const Target &target, const StoredSecret &
     const auto changes =
         before.exists ? mergePatchFrom(before.content, content) : std::optional(content.clone());
     if (!changes)
-        return notWritten(kubernetesNonsense());
+        return notWritten(kubernetesInvalidResponse());
     if (const auto fit = checkKeys(*changes); !fit)
         return notWritten(failure(fit));
     if (const auto fit = checkSize(content); !fit)
@@ -493,7 +493,7 @@ Result<void> KubernetesProvider::probe(const std::stop_token &stop)
         const auto body = JsonDocument::parseObject(response->text());
         const auto kind = body ? body->root().member(u"kind") : std::nullopt;
         const bool isOfCluster = kind && kind->isString() && kind->utf8() == "APIVersions";
-        return isOfCluster ? Result<void>() : kubernetesNonsense();
+        return isOfCluster ? Result<void>() : kubernetesInvalidResponse();
     }
     const core::Failure refusal = kubernetesRefusal(*response, u"read /api"_s);
     return refusal.value().code == ErrorCode::Forbidden ? Result<void>() : refusal;

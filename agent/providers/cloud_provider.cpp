@@ -138,10 +138,10 @@ std::optional<Settled> CloudProvider::awaitLostWrite(const Target &target, const
     client::Backoff backoff(m_random, {.first = 100ms, .max = 5s});
     const auto end = std::chrono::steady_clock::now() + lateCloudWrite;
     do {
-        // An error proves nothing. The next claim looks again.
+        // An error proves nothing. The next claim checks again.
         const auto now = readNewest(target, stop);
         auto settled = now ? settle(target, version, *now, holds, stop) : failure(now);
-        if (!settled || settled->fate != Fate::Written)
+        if (!settled || settled->outcome != WriteOutcome::Written)
             continue;
         if (settled->version == now->shownVersion)
             settled->times = now->times;
@@ -166,7 +166,7 @@ WriteResult CloudProvider::write(const Target &target, const StoredSecret &befor
     }
     if (!added)
         return WriteFailure(added.error());
-    return Written{.version = added->version, .aftermath = added->aftermath, .times = added->times};
+    return Written{.version = added->version, .race = added->race, .times = added->times};
 }
 
 } // namespace sb::agent

@@ -121,9 +121,9 @@ core::Result<Settled> Provider::settle(const Target &, const QString &version,
                                        const std::stop_token &)
 {
     if (now.shownVersion == version)
-        return Settled{.fate = Fate::NotWritten};
+        return Settled{.outcome = WriteOutcome::NotWritten};
     if (holds(now) == Holds::Yes)
-        return Settled{.fate = Fate::Written, .version = now.shownVersion};
+        return Settled{.outcome = WriteOutcome::Written, .version = now.shownVersion};
     return Settled{};
 }
 

@@ -18,8 +18,8 @@
 
 namespace sb::agent {
 
-/// What a store without a conditional write can tell only afterwards.
-struct Aftermath
+/// A race with another writer. A store without conditional writes can only detect one afterwards.
+struct WriteRace
 {
     /// The `shownVersion` that the write has replaced, if another writer has made it after the
     /// read.
@@ -164,15 +164,15 @@ enum class Holds {
     Unclear,
 };
 
-/// What became of a write whose answer was lost, or whose claim has ended.
-enum class Fate { NotWritten, Written, Unknown };
+/// The outcome of a write whose response was lost, or whose claim has ended.
+enum class WriteOutcome { NotWritten, Written, Unknown };
 
 struct Settled
 {
-    Fate fate = Fate::Unknown;
-    /// For Written: the version that the write made. Empty if the store does not tell it any more.
+    WriteOutcome outcome = WriteOutcome::Unknown;
+    /// For Written: the version that the write created. Empty if the store no longer reports it.
     QString version = {};
-    Aftermath aftermath = {};
+    WriteRace race = {};
     VersionTimes times = {};
 };
 
@@ -253,7 +253,7 @@ struct Written
 {
     /// The new version, for users.
     QString version = {};
-    Aftermath aftermath = {};
+    WriteRace race = {};
     VersionTimes times = {};
 };
 

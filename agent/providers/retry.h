@@ -24,12 +24,13 @@ public:
     /// Waits and returns true after a transient error, unless `stop` is requested.
     [[nodiscard]] bool allowsRetryAfter(const client::ApiError &error, const std::stop_token &stop)
     {
-        // A firewall may answer only this call with its page, while the lease is renewed for ever.
-        constexpr std::chrono::seconds longestStandIn{15};
-        if (error.isStandIn()) {
+        // A firewall may return its own page for just this call while lease renewals keep
+        // succeeding, so the job would never end without a limit.
+        constexpr std::chrono::seconds maxGatewayRetry{15};
+        if (error.isFromGateway()) {
             const auto now = std::chrono::steady_clock::now();
-            m_firstStandIn = std::min(m_firstStandIn, now);
-            if (now - m_firstStandIn > longestStandIn)
+            m_firstGatewayError = std::min(m_firstGatewayError, now);
+            if (now - m_firstGatewayError > maxGatewayRetry)
                 return false;
         }
         return error.isTransient() && pauseAfter(error, stop);
@@ -42,7 +43,7 @@ public:
 
 private:
     client::Backoff m_backoff;
-    std::chrono::steady_clock::time_point m_firstStandIn =
+    std::chrono::steady_clock::time_point m_firstGatewayError =
         std::chrono::steady_clock::time_point::max();
 };
 
@@ -54,9 +55,9 @@ client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop
     ServerRetry retry(random,
                       {.first = std::chrono::milliseconds(200), .max = std::chrono::seconds(10)});
     for (;;) {
-        auto answer = client::await<T>(start, stop);
-        if (answer || !retry.allowsRetryAfter(answer.error(), stop))
-            return answer;
+        auto response = client::await<T>(start, stop);
+        if (response || !retry.allowsRetryAfter(response.error(), stop))
+            return response;
     }
 }
 
@@ -66,8 +67,8 @@ constexpr std::chrono::seconds maxRetry{5};
 /// The same for a page of a listing. Without it, the whole listing would begin again. Stores count
 /// calls by the minute, so this outlasts two minutes without quota.
 constexpr std::chrono::seconds maxPageRetry{130};
-/// Longest `Retry-After` of a store that the agent heeds.
-constexpr std::chrono::seconds maxWishedPause{30};
+/// Longest `Retry-After` from a store that the agent honors.
+constexpr std::chrono::seconds maxRetryAfterPause{30};
 
 /// Calls a provider and retries Unavailable until `stop` is requested. After `longest` the error
 /// becomes placeTrouble(), so that an approved job is released and not failed. T may be void.
@@ -80,23 +81,24 @@ core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_toke
         random, {.first = std::chrono::milliseconds(250), .max = std::chrono::seconds(8)});
     const auto end = std::chrono::steady_clock::now() + longest;
     for (bool isFirst = true;; isFirst = false) {
-        auto answer = ask();
-        if (answer || answer.error().code != core::ErrorCode::Unavailable || stop.stop_requested())
-            return answer;
+        auto result = ask();
+        if (result || result.error().code != core::ErrorCode::Unavailable || stop.stop_requested())
+            return result;
         const auto left =
             std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now());
         if (left.count() <= 0)
-            return placeTrouble(answer.error().message);
+            return placeTrouble(result.error().message);
         if (isFirst)
             process::logLine(process::LogLevel::Warning, u"sb.agent.job",
                              u"The secret store does not respond. The agent tries again.",
-                             [&](auto &json) { json.field(u"error", answer.error().message); });
-        // A released job may be claimed again at once, so a store's wish for a pause comes first.
-        const std::chrono::milliseconds wished =
-            std::min(std::chrono::seconds(answer.error().retryAfterSeconds), maxWishedPause);
-        const auto pause = backoff.next(answer.error().retryAfterSeconds);
-        if (!client::pauseFor(std::min(pause, std::max(left, wished)), stop))
-            return answer;
+                             [&](auto &json) { json.field(u"error", result.error().message); });
+        // A released job may be claimed again immediately, so wait out the store's Retry-After even
+        // if that passes the deadline.
+        const std::chrono::milliseconds retryAfter =
+            std::min(std::chrono::seconds(result.error().retryAfterSeconds), maxRetryAfterPause);
+        const auto pause = backoff.next(result.error().retryAfterSeconds);
+        if (!client::pauseFor(std::min(pause, std::max(left, retryAfter)), stop))
+            return result;
     }
 }
 

@@ -1,7 +1,7 @@
 #include "agent/vault/vault_channel.h"
 
 #include "agent/providers/provider.h"
-#include "agent/providers/store_way.h"
+#include "agent/providers/store_proxy.h"
 #include "shared/client/await.h"
 #include "shared/client/base_url.h"
 #include "shared/codec/object_members.h"
@@ -28,11 +28,11 @@ constexpr std::chrono::seconds callTimeout(15);
 /// Vault returns all names of a folder in one answer.
 constexpr qint64 largestListing = 32 * 1024 * 1024;
 
-Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> answer)
+Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response)
 {
-    if (answer)
-        return std::move(*answer);
-    const client::ApiError &error = answer.error();
+    if (response)
+        return std::move(*response);
+    const client::ApiError &error = response.error();
     if (!error.refusedCertificate.isEmpty())
         return storeTrouble(u"SB_VAULT_CA_FILE: "_s + error.toText());
     // The answer was too long and would be again.
@@ -46,7 +46,7 @@ Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> answer)
 VaultChannel::VaultChannel(const VaultSettings &settings)
     : m_settings(settings), m_http({.caCertificates = settings.caCertificates,
                                     .userAgent = QByteArray("sb-agent/") + core::version,
-                                    .wayTo = wayToStore})
+                                    .proxyRouteTo = proxyRouteToStore})
 {}
 
 client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const SecretBytes &token) const
@@ -83,25 +83,26 @@ std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultC
                                                         const SecretBytes &token,
                                                         const std::stop_token &stop)
 {
-    std::vector<Result<HttpResponse>> answers;
-    answers.reserve(calls.size());
+    std::vector<Result<HttpResponse>> responses;
+    responses.reserve(calls.size());
     for (std::size_t at = 0; at < calls.size(); ++at)
-        answers.emplace_back(failure(ErrorCode::Unavailable, u"Vault did not respond."_s));
+        responses.emplace_back(failure(ErrorCode::Unavailable, u"Vault did not respond."_s));
     std::size_t open = calls.size();
     // Each call stores its own result, so the outcome of the wait does not matter.
     (void)client::await<void>(
         [&](QObject *context, const auto &done) {
             for (std::size_t at = 0; at < calls.size(); ++at) {
-                m_http.send(requestFor(calls[at], token), context,
-                            [&answers, &open, at, done](client::ApiResult<HttpResponse> answer) {
-                                answers[at] = resultOf(std::move(answer));
-                                if (--open == 0)
-                                    done({});
-                            });
+                m_http.send(
+                    requestFor(calls[at], token), context,
+                    [&responses, &open, at, done](client::ApiResult<HttpResponse> response) {
+                        responses[at] = resultOf(std::move(response));
+                        if (--open == 0)
+                            done({});
+                    });
             }
         },
         stop);
-    return answers;
+    return responses;
 }
 
 vault::Send VaultChannel::sender()
@@ -144,7 +145,7 @@ core::Failure vaultRefusal(const HttpResponse &response)
     return failure(ErrorCode::Forbidden, words);
 }
 
-core::Failure vaultNonsense()
+core::Failure vaultInvalidResponse()
 {
     return failure(ErrorCode::Unavailable, u"The response of Vault is not valid."_s);
 }

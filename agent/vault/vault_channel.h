@@ -63,10 +63,10 @@ private:
 /// Percent-encodes a path but keeps its slashes.
 [[nodiscard]] QString vaultPath(const QString &path);
 
-/// Converts an error answer: Unavailable if the fault may pass, storeTrouble() if Vault is sealed,
-/// and a final error otherwise.
+/// Converts an error response: Unavailable if the fault may be temporary, storeTrouble() if Vault
+/// is sealed, and a final error otherwise.
 [[nodiscard]] core::Failure vaultRefusal(const client::HttpResponse &response);
-[[nodiscard]] core::Failure vaultNonsense();
+[[nodiscard]] core::Failure vaultInvalidResponse();
 
 /// Returns one member of a JSON object as JSON text. Numbers keep all their digits.
 [[nodiscard]] std::optional<core::SecretBytes> memberJson(const core::SecretBytes &object,

@@ -78,11 +78,11 @@ Result<QStringList> namesFrom(const HttpResponse &response)
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     const auto keys = data ? data->member(u"keys") : std::nullopt;
     if (!keys || !keys->isArray())
-        return vaultNonsense();
+        return vaultInvalidResponse();
     QStringList names;
     for (const JsonNode &key : keys->elements()) {
         if (!key.isString())
-            return vaultNonsense();
+            return vaultInvalidResponse();
         names.append(key.toText());
     }
     return names;
@@ -96,14 +96,14 @@ Result<std::optional<ListedSecret>> secretFrom(const QString &ref, const HttpRes
     const auto body = codec::JsonDocument::parseObject(response.text());
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     if (!data)
-        return vaultNonsense();
+        return vaultInvalidResponse();
     codec::ObjectReader reader(*data, codec::Strictness::Lenient);
     ListedSecret secret{.secretRef = ref};
     const auto version = reader.integer(u"current_version");
     secret.createdAt = reader.time(u"created_time");
     secret.updatedAt = reader.time(u"updated_time");
     if (!reader.finish() || !version)
-        return vaultNonsense();
+        return vaultInvalidResponse();
     secret.version = QString::number(*version);
     // Version 0 means that only metadata exists. No value was ever written.
     if (*version == 0 || isDeleted(*data, secret.version))

@@ -265,31 +265,31 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
         m_random, stop, [&] { return m_session.token(send, stop); }, maxPageRetry);
     if (!token)
         return failure(token);
-    std::vector<HttpResponse> answers;
+    std::vector<HttpResponse> responses;
     for (auto &together : channel.sendAll(wanted, *token, stop)) {
         bool isUsed = false;
         const auto ask = [&] {
             auto response = std::exchange(isUsed, true)
-                                ? call(channel, wanted[answers.size()], stop)
+                                ? call(channel, wanted[responses.size()], stop)
                                 : std::move(together);
             // If the token is no longer valid, repeat the call with another one. Otherwise a policy
             // denied it.
             if (response && response->status == 403 &&
                 !m_session.check(*token, mountInfo(m_settings.kvMount), send, stop))
-                response = call(channel, wanted[answers.size()], stop);
+                response = call(channel, wanted[responses.size()], stop);
             return response && response->status == 403 ? std::move(response)
                                                        : found(std::move(response));
         };
-        auto answer = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
-        if (!answer)
-            return failure(answer);
-        if (answer->status == 404) {
-            if (const auto absent = checkIsAbsence(*answer); !absent)
+        auto retried = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
+        if (!retried)
+            return failure(retried);
+        if (retried->status == 404) {
+            if (const auto absent = checkIsAbsence(*retried); !absent)
                 return failure(absent);
         }
-        answers.push_back(std::move(*answer));
+        responses.push_back(std::move(*retried));
     }
-    return answers;
+    return responses;
 }
 
 /// KV version 1 accepts any path. Reads would report every secret as missing, and writes would go
@@ -315,7 +315,7 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
     const auto body = codec::JsonDocument::parseObject(response->text());
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     if (!data || !data->member(u"type"))
-        return vaultNonsense();
+        return vaultInvalidResponse();
     // Vault returns the mount that contains the path. The path itself may be a folder of that
     // mount.
     const auto path = data->member(u"path");
@@ -337,8 +337,8 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
 
 /// Some proxies decode a path before they pass it on. A `?` or `#` then ends the name, and a
 /// backslash may become a slash. Only through such a proxy does Vault find a mount behind them.
-Result<void> VaultProvider::checkWay(VaultChannel &channel, const Entry &entry,
-                                     const std::stop_token &stop)
+Result<void> VaultProvider::checkPathArrives(VaultChannel &channel, const Entry &entry,
+                                             const std::stop_token &stop)
 {
     for (const QString &sign : {u"?"_s, u"#"_s, u"\\"_s}) {
         if (!entry.path.contains(vaultPath(sign)))
@@ -368,8 +368,8 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
         return failure(entry);
     VaultChannel channel(m_settings);
     // Every job begins with a read.
-    if (const auto way = checkWay(channel, *entry, stop); !way)
-        return failure(way);
+    if (const auto intact = checkPathArrives(channel, *entry, stop); !intact)
+        return failure(intact);
     const auto response = getData(channel, *entry, std::nullopt, stop);
     if (!response)
         return failure(response);
@@ -393,7 +393,7 @@ Result<StoredSecret> VaultProvider::read(const Target &target, const std::stop_t
     }
     auto content = memberJson(outer, u"data"_s);
     if (!version || !content)
-        return vaultNonsense();
+        return vaultInvalidResponse();
     return StoredSecret{.exists = true,
                         .content = std::move(*content),
                         .version = QString::number(*version),
@@ -425,7 +425,7 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
                            lossOf(metadataIn(*response)).arg(version.name));
         auto content = memberJson(memberJson(response->body, u"data"_s), u"data"_s);
         if (!content)
-            return vaultNonsense();
+            return vaultInvalidResponse();
         earlier = {.exists = true, .content = std::move(*content)};
     }
     if (version.next.isEmpty())
@@ -464,9 +464,9 @@ Result<Settled> VaultProvider::settle(const Target &target, const QString &versi
         return Provider::settle(target, version, now, holds, stop);
     switch (holds({.exists = true, .content = std::move(*content)})) {
     case Holds::Yes:
-        return Settled{.fate = Fate::Written, .version = QString::number(next)};
+        return Settled{.outcome = WriteOutcome::Written, .version = QString::number(next)};
     case Holds::No:
-        return Settled{.fate = Fate::NotWritten};
+        return Settled{.outcome = WriteOutcome::NotWritten};
     case Holds::Unclear:
         break;
     }

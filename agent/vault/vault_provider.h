@@ -83,8 +83,8 @@ private:
     [[nodiscard]] core::Result<void> checkMount(VaultChannel &channel, const QString &mount,
                                                 const std::stop_token &stop);
     /// Returns InvalidValue if a character of the name does not arrive at Vault as it is.
-    [[nodiscard]] core::Result<void> checkWay(VaultChannel &channel, const Entry &entry,
-                                              const std::stop_token &stop);
+    [[nodiscard]] core::Result<void> checkPathArrives(VaultChannel &channel, const Entry &entry,
+                                                      const std::stop_token &stop);
     /// Repeats the call with another token after a 403. A 403 that remains comes from a policy. An
     /// invalid token is reported as the store's fault.
     [[nodiscard]] core::Result<client::HttpResponse>

@@ -27,7 +27,7 @@ void readVaultLogin(SettingSource &settings, bool isNeeded, vault::Credentials &
     login.appRoleSecretId = settings.secret(u"SB_VAULT_APPROLE_SECRET_ID"_s);
     text(u"SB_VAULT_APPROLE_SECRET_ID_FILE"_s, login.appRoleSecretIdFile);
     text(u"SB_VAULT_APPROLE_MOUNT_PATH"_s, login.appRoleMountPath);
-    if (isNeeded && login.ways() != 1)
+    if (isNeeded && login.methodCount() != 1)
         settings.addProblem(u"SB_VAULT_ADDR"_s,
                             u"needs exactly one of SB_VAULT_TOKEN, SB_VAULT_APPROLE_ROLE_ID and "
                             "SB_VAULT_KUBERNETES_ROLE"_s);

@@ -67,7 +67,7 @@ WriteResult outcomeOf(const HttpResponse &response, const QString &mount)
     const auto metadata = memberJson(response.body, u"data"_s);
     const auto version = integerFrom(memberJson(metadata, u"version"_s));
     if (!version)
-        return maybeWritten(vaultNonsense());
+        return maybeWritten(vaultInvalidResponse());
     return Written{.version = QString::number(*version), .times = versionTimesIn(metadata)};
 }
 

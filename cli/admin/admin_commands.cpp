@@ -29,7 +29,7 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 using client::AgentRegistryApi;
 using client::MintedAgent;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using codec::JsonWriter;
 namespace routes = contract::routes;
 
@@ -87,19 +87,19 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
 [[noreturn]] void explainFailure(const Session &session, const client::ApiError &error,
                                  const Invocation &given)
 {
-    const int code = session.complain(error);
+    const int code = session.reportError(error);
     if (error.error.code == core::ErrorCode::Conflict)
-        printError(
-            harmless(u"A revoked agent keeps its name. If this agent has only lost its identity, "
-                     u"give it a new secret: sbctl "
-                     u"agent rotate %1 --identity-file FILE"_s.arg(given.argument(u"name"_s))));
+        printError(terminalSafe(
+            u"A revoked agent keeps its name. If this agent has only lost its identity, "
+            u"give it a new secret: sbctl "
+            u"agent rotate %1 --identity-file FILE"_s.arg(given.argument(u"name"_s))));
     throw Stop{code};
 }
 
 /// Asks only at a terminal.
 void confirmForAgent(const Invocation &given, const QString &question)
 {
-    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(harmless(question), Usual::No))
+    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(terminalSafe(question), Usual::No))
         stop(u"Nothing was changed."_s, exit_codes::refused);
 }
 
@@ -113,9 +113,9 @@ void confirmUnknownProviders(const Invocation &given)
         const QString advice = provider.endsWith("bao"_L1, Qt::CaseInsensitive)
                                    ? u" For OpenBao, use “vault”."_s
                                    : didYouMean(provider, known);
-        printError(
-            harmless(u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
-                     u"secret store.%2 Types: %3."_s.arg(provider, advice, known.join(u", "_s))));
+        printError(terminalSafe(
+            u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
+            u"secret store.%2 Types: %3."_s.arg(provider, advice, known.join(u", "_s))));
     }
     if (!unknown.isEmpty())
         confirmForAgent(given, u"A name can be used only once. Create “%1” anyway?"_s.arg(
@@ -143,32 +143,32 @@ void printAgentSetup(const Session &session, const Invocation &given, const QStr
                                 .providers = given.options.value(u"--provider"_s)};
     print(u"\nOn the agent's machine, complete these lines in /etc/secret-broker/agent.env:\n"_s);
     for (const QString &line : api::configurationOf(setup).split(u'\n'))
-        print(harmless(line));
+        print(terminalSafe(line));
     print({});
     for (const QString &step : QStringList{advice} + api::preparationsFor(setup))
-        print(harmless(step));
+        print(terminalSafe(step));
     if (setup.providers.contains(u"file"_s))
         print(u"Add the directory as ReadWritePaths with: systemctl edit sb-agent"_s);
     print(u"Start the agent: systemctl enable --now sb-agent"_s);
     const QString store =
         setup.storeName.isEmpty() ? u"STORE"_s : api::settingWord(setup.storeName);
     for (const QString &type : setup.providers.isEmpty() ? QStringList{u"TYPE"_s} : setup.providers)
-        print(harmless(u"Then test it: sbctl job discover %1 --store %2"_s.arg(
+        print(terminalSafe(u"Then test it: sbctl job discover %1 --store %2"_s.arg(
             api::settingWord(type), store)));
 }
 
-/// Writes the secret in `member` of the answer to the option's file, or shows it.
+/// Writes the secret in the response's `member` to the option's file, or shows it.
 int showIssued(Session &session, const Invocation &given, const QString &option,
-               const QByteArray &content, QJsonObject answer, const QString &member,
+               const QByteArray &content, QJsonObject response, const QString &member,
                const std::vector<Column> &columns, const QString &advice)
 {
     if (given.has(option)) {
         orStop(core::writePrivateFile(given.value(option), content), exit_codes::refused);
-        answer.remove(member);
-        return session.showObject(answer, columns);
+        response.remove(member);
+        return session.showObject(response, columns);
     }
     printOnceOnly();
-    const int shown = session.showObject(answer, columns);
+    const int shown = session.showObject(response, columns);
     printError(advice);
     return shown;
 }
@@ -178,7 +178,7 @@ int createWithSecret(Session &session, const Invocation &given)
     orStop(probeFile(given, toIdentityFile), exit_codes::refused);
     const QString key = client::makeIdempotencyKey();
     const auto minted = session.waitWithRetry<MintedAgent>(
-        [&](QObject *context, PeopleCallback<MintedAgent> callback) {
+        [&](QObject *context, ResponseCallback<MintedAgent> callback) {
             AgentRegistryApi(session.api())
                 .mint(given.argument(u"name"_s), given.options.value(u"--provider"_s),
                       given.options.value(u"--store"_s), key, context, std::move(callback));
@@ -287,7 +287,7 @@ Command agentRevocation()
          .method = "POST",
          .route = routes::agentRevoke,
          .result = u"revoked"_s,
-         .said = u"Revoked agent “%1”. Its jobs return to the queue."_s,
+         .successMessage = u"Revoked agent “%1”. Its jobs return to the queue."_s,
          .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
                       MemberForm::TextIfAny}},
          .examples = {u"edge-1 --reason \"the machine is gone\""_s}});
@@ -323,7 +323,7 @@ Command jobList()
         {.filters = {{{.name = u"--status"_s,
                        .valueName = u"STATUS"_s,
                        .help = u"Only jobs with this status"_s,
-                       .words = api::allWords<api::JobStatus>()},
+                       .words = api::allNames<api::JobStatus>()},
                       names::status},
                      {{u"--job-type"_s, u"patch|read|discover"_s, u"Only jobs of this type"_s},
                       names::jobType},

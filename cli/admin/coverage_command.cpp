@@ -31,9 +31,9 @@ QString coverageParagraph(const api::CoverageRow &row, int width)
     if (!row.note.isEmpty())
         facts.append(row.note);
     const QString indent = u"  "_s;
-    QStringList lines = markedRows(harmless(heading), width);
+    QStringList lines = markedRows(terminalSafe(heading), width);
     for (const QString &fact : std::as_const(facts)) {
-        for (const QString &line : wrapped(harmless(fact), width - cellsOf(indent)))
+        for (const QString &line : wrapped(terminalSafe(fact), width - cellsOf(indent)))
             lines.append(indent + line);
     }
     return lines.join(u'\n') + u'\n';
@@ -63,23 +63,23 @@ QString coverageText(const std::vector<api::CoverageRow> &rows)
 int showCoverage(Session &session, const Invocation &given)
 {
     session.requireLogin();
-    const auto answer = session.get(contract::pathOf(contract::routes::coverage));
+    const auto response = session.get(contract::pathOf(contract::routes::coverage));
     if (session.form() == OutputForm::Json)
-        return session.showObject(answer.value, {});
-    const auto coverage = parsed<api::Coverage>(answer.value.toObject());
+        return session.showObject(response.value, {});
+    const auto coverage = parsed<api::Coverage>(response.value.toObject());
     if (given.value(u"-o"_s) != "csv"_L1) {
         (void)writeOutput(coverageText(coverage.rows).toUtf8());
     } else if (terminalWidth()) {
         const QString text = QString::fromUtf8(api::coverageCsv(coverage.rows));
         for (const QString &line : text.split(u"\r\n"_s, Qt::SkipEmptyParts))
-            print(harmless(line));
+            print(terminalSafe(line));
     } else {
         (void)writeOutput(api::coverageCsv(coverage.rows));
     }
     for (const api::PathCheck &path : coverage.paths)
-        printNote(harmless(path.text));
+        printNote(terminalSafe(path.text));
     for (const QString &unlisted : coverage.gaps)
-        printNote(harmless(unlisted));
+        printNote(terminalSafe(unlisted));
     return exit_codes::done;
 }
 

@@ -91,7 +91,7 @@ private:
                                       {u"result"_s, word == "-"_L1 ? u"skipped"_s : word.toLower()},
                                       {u"detail"_s, detail}});
         if (m_session.form() == OutputForm::Table)
-            print(u"%1 %2 %3"_s.arg(word, -5).arg(what + u':', -14).arg(harmless(detail)));
+            print(u"%1 %2 %3"_s.arg(word, -5).arg(what + u':', -14).arg(terminalSafe(detail)));
     }
 
     const Session &m_session;
@@ -105,24 +105,24 @@ ApiResult<HttpResponse> ask(Session &session, const char *route,
                             QByteArrayView type = "application/json")
 {
     const QUrl url(client::baseOf(session.server()) + QLatin1StringView(route));
-    auto answer = client::await<HttpResponse>([&](QObject *context, client::HttpCallback done) {
+    auto response = client::await<HttpResponse>([&](QObject *context, client::HttpCallback done) {
         session.http().send({.url = url, .headers = {{"Accept"_ba, type.toByteArray()}}}, context,
                             std::move(done));
     });
-    const auto error = answer ? client::errorIn(*answer, type) : std::nullopt;
+    const auto error = response ? client::errorIn(*response, type) : std::nullopt;
     if (error && error->kind != client::ApiError::Kind::Refused)
         return client::apiFailure(*error);
-    return answer;
+    return response;
 }
 
-QJsonObject bodyOfProbe(const HttpResponse &answer)
+QJsonObject bodyOfProbe(const HttpResponse &response)
 {
-    return QJsonDocument::fromJson(answer.text().toByteArray()).object();
+    return QJsonDocument::fromJson(response.text().toByteArray()).object();
 }
 
-void checkClock(Report &report, const HttpResponse &answer)
+void checkClock(Report &report, const HttpResponse &response)
 {
-    const QByteArray date = answer.header("date").value_or(QByteArray());
+    const QByteArray date = response.header("date").value_or(QByteArray());
     QDateTime theirs =
         QLocale::c().toDateTime(QString::fromLatin1(date), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
     theirs.setTimeSpec(Qt::UTC);
@@ -162,14 +162,14 @@ void checkCertificate(Report &report, const Session &session)
 
 /// Prints one line for each readiness check that failed on the server. Returns false if that of
 /// the database did.
-bool checkReadiness(Report &report, const ApiResult<HttpResponse> &answer)
+bool checkReadiness(Report &report, const ApiResult<HttpResponse> &response)
 {
     const QString what = u"readiness"_s;
-    if (!answer) {
-        report.bad(what, answer.error().toText());
+    if (!response) {
+        report.bad(what, response.error().toText());
         return true;
     }
-    const QJsonObject body = bodyOfProbe(*answer);
+    const QJsonObject body = bodyOfProbe(*response);
     const QJsonObject failures = body[u"failures"].toObject();
     if (body[u"status"] == "ready"_L1)
         report.good(what, u"Database, schema, audit trail and key service work"_s);
@@ -217,16 +217,16 @@ void checkSweepers(Report &report, const std::map<QByteArray, double> &runs)
         report.good(u"sweepers"_s, u"%1 periodic tasks work"_s.arg(working.size()));
 }
 
-void checkMetrics(Report &report, const ApiResult<HttpResponse> &answer)
+void checkMetrics(Report &report, const ApiResult<HttpResponse> &response)
 {
-    if (!answer || answer->status != 200) {
+    if (!response || response->status != 200) {
         report.pass(
             u"sweepers"_s,
             u"The server does not publish /metrics here. Run “sb-server doctor” on its host."_s);
         return;
     }
-    checkSweepers(report, figuresOf(answer->text(), "sb_sweeper_runs_total"));
-    const auto reloads = figuresOf(answer->text(), "sb_tls_reload_failing");
+    checkSweepers(report, figuresOf(response->text(), "sb_sweeper_runs_total"));
+    const auto reloads = figuresOf(response->text(), "sb_tls_reload_failing");
     if (!reloads.empty() && reloads.begin()->second != 0)
         report.bad(
             u"certificate"_s,
@@ -288,13 +288,13 @@ void checkAccounts(Report &report, Session &session, const QJsonValue &me)
         report.pass(what, u"Not checked, because you may not read the access report"_s);
         return;
     }
-    const auto answer = session.tryGet(contract::pathOf(routes::accessReport),
-                                       {{QString(api::onlyWarningsQuery), u"true"_s}});
-    if (!answer) {
-        report.miss(what, answer.error());
+    const auto response = session.tryGet(contract::pathOf(routes::accessReport),
+                                         {{QString(api::onlyWarningsQuery), u"true"_s}});
+    if (!response) {
+        report.miss(what, response.error());
         return;
     }
-    for (const QJsonValue &warning : answer->value[u"warnings"].toArray())
+    for (const QJsonValue &warning : response->value[u"warnings"].toArray())
         report.warn(what, warning.toString());
 }
 
@@ -384,12 +384,12 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
         report.pass(what, u"Not checked, because you may not list secrets"_s);
         return;
     }
-    const auto answer = session.tryGet(contract::pathOf(routes::coverage));
-    if (!answer) {
-        report.miss(what, answer.error());
+    const auto response = session.tryGet(contract::pathOf(routes::coverage));
+    if (!response) {
+        report.miss(what, response.error());
         return;
     }
-    const auto coverage = parsed<api::Coverage>(answer->value.toObject());
+    const auto coverage = parsed<api::Coverage>(response->value.toObject());
     QStringList warnings;
     for (const api::PathCheck &path : coverage.paths) {
         if (path.isMistake())
@@ -423,13 +423,13 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
     // The notes have the rules that lack approvers only in some environments.
     for (const bool areNotes : {false, true}) {
         const QString path = contract::pathOf(routes::policiesLint);
-        const auto answer =
+        const auto response =
             areNotes ? session.tryGet(path, {{u"notes"_s, u"true"_s}}) : session.tryGet(path);
-        if (!answer) {
-            report.miss(what, answer.error());
+        if (!response) {
+            report.miss(what, response.error());
             return;
         }
-        for (const QJsonValue &each : answer->value.toArray()) {
+        for (const QJsonValue &each : response->value.toArray()) {
             const auto finding = parsed<api::LintFinding>(each.toObject());
             if (finding.code != api::LintCode::QuorumTooLarge)
                 continue;

@@ -34,7 +34,7 @@ SecretBytes tokenFrom(const Invocation &given)
                                     ? readSecretFromFile(given.value(tokenFileOption))
                                     : promptSecret(u"Argo CD token"_s, tokenFileOption)));
     if (!token)
-        stop(harmless(u"Argo CD token: "_s + token.error().message));
+        stop(terminalSafe(u"Argo CD token: "_s + token.error().message));
     return std::move(*token);
 }
 
@@ -58,10 +58,10 @@ int addEndpoint(Session &session, const Invocation &given)
     json.base64(u"token_b64", QByteArrayView(token.data(), static_cast<qsizetype>(token.size())))
         .endObject();
     QByteArray body = json.take();
-    auto answer = session.tryPost(contract::pathOf(routes::argocdEndpoints), body,
-                                  client::makeIdempotencyKey());
+    auto response = session.tryPost(contract::pathOf(routes::argocdEndpoints), body,
+                                    client::makeIdempotencyKey());
     core::wipe(body);
-    const auto made = session.orStop(std::move(answer));
+    const auto made = session.orStop(std::move(response));
     return reportCreation(session, u"Added Argo CD server “%1”."_s.arg(given.argument(u"name"_s)),
                           made.value,
                           {{u"id"_s, u"id"_s}, {u"name"_s, u"name"_s}, {u"url"_s, u"base_url"_s}});
@@ -193,7 +193,8 @@ std::vector<Command> mappingCommands(const Subject &server)
                  u"main shop --prefix shop/"_s,
                  {.word = u"add"_s,
                   .argument = u"application"_s,
-                  .said = u"The server now watches “%1” after matching secrets have changed."_s,
+                  .successMessage =
+                      u"The server now watches “%1” after matching secrets have changed."_s,
                   .owner = server,
                   .ownerMember = u"argocd_endpoint_id"_s,
                   .columns = {{u"id"_s, u"id"_s},

@@ -53,7 +53,7 @@ void awaitMails(const Session &session, const client::UserApi &users,
             auto now = session.tryCall(users.invitation, invitation.id);
             // The invitations exist, so the command still shows them.
             if (!now) {
-                (void)session.complain(now.error());
+                (void)session.reportError(now.error());
                 return;
             }
             invitation = std::move(*now);
@@ -71,7 +71,7 @@ void printInvitation(const NewInvitation &made)
     const QString roles = invitation.userId.isNull()   ? u"roles come from groups"_s
                           : invitation.roles.isEmpty() ? u"no role"_s
                                                        : invitation.roles.join(u", "_s);
-    print(harmless(
+    print(terminalSafe(
         u"%1 (%2): %3"_s.arg(invitation.email, roles,
                              made.url.isEmpty() ? invitation.statusText : core::toText(made.url))));
 }
@@ -140,11 +140,11 @@ InviteesRole confirmInviteesRole(Session &session, const Invocation &given)
 bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitation &invitation)
 {
     if (role.scope.isEmpty()) {
-        tellOfAccess(session, invitation.source, role.shownWarnings);
+        printAccessResult(session, invitation.source, role.shownWarnings);
         return true;
     }
     if (invitation.userId.isNull()) {
-        printError(harmless(
+        printError(terminalSafe(
             u"“%1” has not got the role, because roles come from the groups of your identity provider."_s
                 .arg(invitation.email)));
         return false;
@@ -155,15 +155,15 @@ bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitat
     const auto made = session.tryPost(contract::pathOf(contract::routes::userRoles),
                                       QJsonDocument(grant).toJson(), client::makeIdempotencyKey());
     if (!made) {
-        (void)session.complain(made.error());
+        (void)session.reportError(made.error());
         return false;
     }
-    printNote(harmless(tellOfAccess(session, made->value.toObject(), role.shownWarnings)));
+    printNote(terminalSafe(printAccessResult(session, made->value.toObject(), role.shownWarnings)));
     auto now = session.tryCall(client::UserApi(session.api()).invitation, invitation.id);
     if (now)
         invitation = std::move(*now);
     else
-        (void)session.complain(now.error());
+        (void)session.reportError(now.error());
     return now.has_value();
 }
 
@@ -179,21 +179,22 @@ int inviteUsers(Session &session, const Invocation &given)
     bool isHopeless = false;
     for (const QString &address : inviteesIn(given)) {
         if (!isHopeless) {
-            auto answer = session.tryCall(users.invite, {.email = address, .roleId = roleId},
-                                          client::makeIdempotencyKey());
-            if (answer) {
-                made.push_back(std::move(*answer));
+            auto response = session.tryCall(users.invite, {.email = address, .roleId = roleId},
+                                            client::makeIdempotencyKey());
+            if (response) {
+                made.push_back(std::move(*response));
                 continue;
             }
-            exitCode = session.tellCause(answer.error());
+            exitCode = session.reportCause(response.error());
             // An error that is not about this person would only be repeated.
-            const core::Error &error = answer.error().error;
+            const core::Error &error = response.error().error;
             isHopeless =
                 error.code != core::ErrorCode::Escalation &&
                 std::ranges::count(error.details, u"/email"_s, &core::ErrorDetail::pointer) == 0;
-            if (answer.error().isInDoubt || error.code == core::ErrorCode::AlreadyDone) {
-                printError(harmless(u"Perhaps invited: %1. Check it: sbctl user invitations"_s.arg(
-                    core::quoted(address))));
+            if (response.error().isInDoubt || error.code == core::ErrorCode::AlreadyDone) {
+                printError(
+                    terminalSafe(u"Perhaps invited: %1. Check it: sbctl user invitations"_s.arg(
+                        core::quoted(address))));
                 continue;
             }
         }
@@ -208,7 +209,7 @@ int inviteUsers(Session &session, const Invocation &given)
     const int ofMails = exitCodeOfMails(made);
     if (refused.isEmpty())
         return exitCode == exit_codes::done ? ofMails : exitCode;
-    printError(harmless(u"Not invited: %1."_s.arg(refused.join(u", "_s))));
+    printError(terminalSafe(u"Not invited: %1."_s.arg(refused.join(u", "_s))));
     return exitCode;
 }
 

@@ -113,28 +113,29 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
         if (!policy[u"enabled"].toBool() || found.contains(id) ||
             !needApproval.contains(policy[u"workflow_id"].toString()))
             continue;
-        auto answer = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
+        auto response = session.tryGet(contract::pathOf(routes::policyApprovers, {id}));
         // Older servers do not have this route.
-        if (!answer && answer.error().status == 404)
+        if (!response && response.error().status == 404)
             continue;
-        const QJsonArray people = session.orStop(std::move(answer)).value.toArray();
+        const QJsonArray people = session.orStop(std::move(response)).value.toArray();
         if (people.size() == 1)
-            printLintNote(harmless(
+            printLintNote(terminalSafe(
                 u"Only %1 can approve the requests of the rule “%2”, so they wait when this person is away. Make a second person an approver."_s
                     .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
 }
 
-/// Names rules that have gained reach or cover nothing, and workflows that tell nobody. That need
-/// not be a mistake either.
+/// Lists rules that have gained reach or cover nothing, and workflows that notify nobody. These
+/// aren't necessarily mistakes either.
 void printLintNotes(Session &session)
 {
-    auto answer = session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
+    auto response =
+        session.tryGet(contract::pathOf(routes::policiesLint), {{u"notes"_s, u"true"_s}});
     // Older servers do not know the parameter, and have no default mounts.
-    if (!answer && answer.error().status == 400)
+    if (!response && response.error().status == 400)
         return;
-    for (const QJsonValue &note : session.orStop(std::move(answer)).value.toArray())
-        printLintNote(harmless(note[u"detail"].toString()));
+    for (const QJsonValue &note : session.orStop(std::move(response)).value.toArray())
+        printLintNote(terminalSafe(note[u"detail"].toString()));
 }
 
 int lint(Session &session, const Invocation &)
@@ -178,9 +179,9 @@ int simulate(Session &session, const Invocation &given)
         session.hasFeature(u"/unnamed_store"_s))
         body.insert(u"unnamed_store"_s, true);
     const auto simulated = withProjectId(session, body);
-    const auto told = session.post(contract::pathOf(routes::policiesSimulate),
-                                   QJsonDocument(simulated).toJson(QJsonDocument::Compact));
-    return showExplanation(session, told.value);
+    const auto response = session.post(contract::pathOf(routes::policiesSimulate),
+                                       QJsonDocument(simulated).toJson(QJsonDocument::Compact));
+    return showExplanation(session, response.value);
 }
 
 } // namespace

@@ -90,7 +90,7 @@ Command withLosses(Command command, const Subject &subject, const QByteArray &me
             lossesOfChange(session, method, contract::pathOf(route, {id}), body);
         const int exitCode = change(session, given);
         for (const QString &loss : losses)
-            printError(harmless(u"Warning: "_s + loss));
+            printError(terminalSafe(u"Warning: "_s + loss));
         return exitCode;
     };
     return command;
@@ -208,7 +208,7 @@ std::vector<Command> environmentCommands(const Subject &project)
                           .valueName = u"TYPE"_s,
                           .help = u"Type of the environment (default: other)"_s,
                           .member = u"type"_s,
-                          .words = api::allWords<api::EnvironmentType>()}}),
+                          .words = api::allNames<api::EnvironmentType>()}}),
                  u"Create an environment in a project"_s, u"shop prod --type prod"_s,
                  {.owner = project, .ownerMember = u"project_id"_s}),
         {.words = {u"environment"_s, u"set-targets"_s},
@@ -231,7 +231,7 @@ std::vector<Command> environmentCommands(const Subject &project)
          .options = withEffectOption({Option{.name = u"--type"_s,
                                              .valueName = u"TYPE"_s,
                                              .help = u"New type"_s,
-                                             .words = api::allWords<api::EnvironmentType>()}}),
+                                             .words = api::allNames<api::EnvironmentType>()}}),
          .help = u"Change the type of an environment\n\nPolicies and grants with environment_type "
                  u"follow it. To "
                  u"change prod into another type, you also need the permission policy.edit."_s,

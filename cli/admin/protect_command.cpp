@@ -39,11 +39,11 @@ api::ProtectionInput protectionIn(const Invocation &given)
 void printProtectionPlan(const api::Protection &plan)
 {
     for (const QString &step : plan.steps)
-        print(harmless(step));
+        print(terminalSafe(step));
     if (!plan.steps.isEmpty())
         print({});
     for (const QString &line : plan.effect.lines + plan.notes)
-        print(harmless(line));
+        print(terminalSafe(line));
 }
 
 /// Returns whether the options accept them all.
@@ -51,9 +51,9 @@ bool printObjections(const api::Protection &plan)
 {
     bool areAccepted = true;
     for (const api::Objection &objection : plan.objections) {
-        printError(harmless(objection.isAccepted ? u"Warning: %1"_s.arg(objection.text)
-                                                 : u"%1 To accept that, pass --%2."_s.arg(
-                                                       objection.text, objection.needs)));
+        printError(terminalSafe(objection.isAccepted ? u"Warning: %1"_s.arg(objection.text)
+                                                     : u"%1 To accept that, pass --%2."_s.arg(
+                                                           objection.text, objection.needs)));
         areAccepted = areAccepted && objection.isAccepted;
     }
     return areAccepted;
@@ -67,7 +67,7 @@ void printMountNotes(Session &session)
         return;
     for (const api::Store &store : fetchStores(session)) {
         if (!store.mountNote.isEmpty())
-            printError(harmless(
+            printError(terminalSafe(
                 u"Check the store %1 first. %2"_s.arg(storeTitle(store), mountAdvice(store))));
     }
 }
@@ -99,8 +99,8 @@ int protectFolder(Session &session, const Invocation &given)
     const bool isJson = session.form() == OutputForm::Json;
     auto tried = session.tryCall(rules.protect, input);
     if (!tried && namesNobody(input) && tried.error().error.code == core::ErrorCode::InvalidValue)
-        stop(
-            harmless(u"%1 Use --approver or --approver-group."_s.arg(tried.error().error.message)));
+        stop(terminalSafe(
+            u"%1 Use --approver or --approver-group."_s.arg(tried.error().error.message)));
     const api::Protection plan = session.orStop(std::move(tried));
     if (!isJson)
         printProtectionPlan(plan);
@@ -120,8 +120,8 @@ int protectFolder(Session &session, const Invocation &given)
     // Requests may have come while the person read the plan.
     if (const QString &kept = saved.effect.keptRules;
         !kept.isEmpty() && kept != plan.effect.keptRules)
-        print(harmless(kept));
-    print(harmless(
+        print(terminalSafe(kept));
+    print(terminalSafe(
         u"%1 %2"_s.arg(saved.steps.isEmpty() ? u"Nothing to do."_s : u"Saved."_s, saved.text)));
     return exit_codes::done;
 }
@@ -166,9 +166,9 @@ int unprotectFolder(Session &session, const Invocation &given)
     // Somebody may have edited an object while the person read the plan.
     for (const QString &note : saved.notes) {
         if (!plan.notes.contains(note))
-            print(harmless(note));
+            print(terminalSafe(note));
     }
-    print(harmless(u"Saved. %1"_s.arg(saved.text)));
+    print(terminalSafe(u"Saved. %1"_s.arg(saved.text)));
     return exit_codes::done;
 }
 

@@ -95,13 +95,13 @@ int setPermissions(Session &session, const Invocation &given)
     const auto role = findRole(session, given);
     JsonWriter json;
     json.beginObject().field(u"permissions", permissions).endObject();
-    const QString said =
+    const QString message =
         sendChange(session,
                    {.method = "PUT",
                     .path = contract::pathOf(routes::rolePermissions, {role}),
                     .body = json.take()},
                    u"Set the permissions of role “%1”."_s.arg(given.argument(roleName)));
-    return reportChange(session, said, role, u"set"_s);
+    return reportChange(session, message, role, u"set"_s);
 }
 
 void writeGrantEnd(JsonWriter &json, const Session &session, const QString &until)
@@ -138,7 +138,7 @@ int addGrant(Session &session, const Invocation &given)
     warnOfChange(made.value.toObject(), shown);
     for (const QJsonValue &warning : made.value[u"warnings"].toArray())
         shown.append(warning[u"detail"].toString());
-    const QString result = tellOfAccess(session, made.value.toObject(), shown);
+    const QString result = printAccessResult(session, made.value.toObject(), shown);
     const auto end = core::timestampFromText(made.value["ends_at"_L1].toString());
     if (end && !given.has(u"--until"_s))
         printNote(u"The grant keeps its end. To remove it, add --until never."_s);
@@ -165,7 +165,7 @@ QString findGrant(Session &session, const Invocation &given)
     if (!given.positionals.contains(roleName)) {
         if (!first.contains(u'@') && first != "me"_L1)
             return lookUpId(session, grantRoutes, first);
-        stop(u"Name the role, too: sbctl grant remove %1 <role>"_s.arg(harmless(first)));
+        stop(u"Name the role, too: sbctl grant remove %1 <role>"_s.arg(terminalSafe(first)));
     }
     const auto user = lookUpUser(session, first);
     const auto role = findRole(session, given);
@@ -177,22 +177,22 @@ QString findGrant(Session &session, const Invocation &given)
     }
     if (found.size() == 1)
         return found.first();
-    const QString roleText = harmless(given.argument(roleName));
+    const QString roleText = terminalSafe(given.argument(roleName));
     if (found.isEmpty())
-        stop(u"“%1” does not hold the role “%2”."_s.arg(harmless(first), roleText),
+        stop(u"“%1” does not hold the role “%2”."_s.arg(terminalSafe(first), roleText),
              exit_codes::notFound);
     stop(u"“%1” has %3 grants of the role “%2”. Use one of these IDs: %4"_s.arg(
-        harmless(first), roleText, QString::number(found.size()), found.join(u", "_s)));
+        terminalSafe(first), roleText, QString::number(found.size()), found.join(u", "_s)));
 }
 
 int removeGrant(Session &session, const Invocation &given)
 {
     session.requireLogin();
     const auto grant = findGrant(session, given);
-    const QString said = sendChange(
+    const QString message = sendChange(
         session, {.method = "DELETE", .path = contract::pathOf(routes::userRole, {grant})},
         u"Removed the grant."_s);
-    return reportChange(session, said, grant, u"removed"_s);
+    return reportChange(session, message, grant, u"removed"_s);
 }
 
 Command grantListCommand(const Subject &role)
@@ -242,7 +242,7 @@ std::vector<Command> roleCommands()
                   .help = u"Change the description of a role\n\nAn empty text removes it."_s,
                   .route = routes::role,
                   .result = u"set"_s,
-                  .said = u"Set the description of role “%1”."_s,
+                  .successMessage = u"Set the description of role “%1”."_s,
                   .member = u"description"_s,
                   .sample = u"\"Approves for the shop\""_s}),
         {.words = {u"role"_s, u"set-permissions"_s},

@@ -50,9 +50,9 @@ int showAdded(const Session &session, const codec::JsonNode &user)
         return exit_codes::done;
     }
     const auto id = user.member(u"id");
-    print(u"id        "_s + harmless(id ? id->toText() : QString()));
+    print(u"id        "_s + terminalSafe(id ? id->toText() : QString()));
     if (password) {
-        print(u"password  "_s + harmless(password->toText()));
+        print(u"password  "_s + terminalSafe(password->toText()));
         printError(
             u"The password is shown only once. The user must change it after the first login."_s);
     }
@@ -123,15 +123,15 @@ int disableUser(Session &session, const Invocation &given)
     const QString id = lookUpUser(session, name);
     // Now, because callers who disable themselves lose their login.
     const QJsonValue me = session.get(contract::pathOf(routes::me)).value;
-    const QString said = sendChange(session,
-                                    {.method = "PUT",
-                                     .path = contract::pathOf(routes::userEnabled, {id}),
-                                     .body = R"({"enabled":false})"_ba},
-                                    u"Disabled user “%1”."_s.arg(name));
-    reportChange(session, said, id, u"disabled"_s);
+    const QString message = sendChange(session,
+                                       {.method = "PUT",
+                                        .path = contract::pathOf(routes::userEnabled, {id}),
+                                        .body = R"({"enabled":false})"_ba},
+                                       u"Disabled user “%1”."_s.arg(name));
+    reportChange(session, message, id, u"disabled"_s);
     const QString advice = knownValuesAdvice(session, id, name, me[u"permissions"].toArray());
     if (!advice.isEmpty())
-        printNote(harmless(advice));
+        printNote(terminalSafe(advice));
     return exit_codes::done;
 }
 
@@ -144,7 +144,7 @@ int eraseUserName(Session &session, const Invocation &given)
     if (asks) {
         printError(api::nameErasureLimits());
         if (!askYesNo(
-                harmless(u"Permanently erase the name and email address of “%1”?"_s.arg(name)),
+                terminalSafe(u"Permanently erase the name and email address of “%1”?"_s.arg(name)),
                 Usual::No))
             stop(u"Nothing was changed."_s, exit_codes::refused);
     }
@@ -154,7 +154,7 @@ int eraseUserName(Session &session, const Invocation &given)
                  id, u"erased"_s);
     if (const QString limits = erasure[u"not_erased"].toString();
         !asks || limits != api::nameErasureLimits())
-        printNote(harmless(limits));
+        printNote(terminalSafe(limits));
     return exit_codes::done;
 }
 
@@ -244,7 +244,7 @@ std::vector<Command> userCommands()
                           u"server's log has it."_s,
                   .route = routes::userIdentity,
                   .result = u"linked"_s,
-                  .said = u"Linked “%1” to the identity “%2”."_s,
+                  .successMessage = u"Linked “%1” to the identity “%2”."_s,
                   .member = u"subject"_s,
                   .sample = u"248289761001"_s}),
         changing(
@@ -256,7 +256,7 @@ std::vector<Command> userCommands()
              .method = "DELETE",
              .route = routes::userIdentity,
              .result = u"unlinked"_s,
-             .said = u"Unlinked “%1” from the identity provider."_s}),
+             .successMessage = u"Unlinked “%1” from the identity provider."_s}),
     };
 }
 

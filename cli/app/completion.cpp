@@ -186,13 +186,13 @@ QString completionText(const Completion &completion)
     QString text;
     for (const auto &[value, about] : completion.candidates) {
         // A shell would insert the escaped text, which is not the name.
-        if (harmless(value) != value)
+        if (terminalSafe(value) != value)
             continue;
         text += value;
         if (!about.isEmpty())
             text += u'\t' + (about.size() > maxDescriptionLength
-                                 ? harmless(about.first(maxDescriptionLength - 1)) + u'…'
-                                 : harmless(about));
+                                 ? terminalSafe(about.first(maxDescriptionLength - 1)) + u'…'
+                                 : terminalSafe(about));
         text += u'\n';
     }
     return text;

@@ -194,7 +194,7 @@ int run(const QStringList &words, const QProcessEnvironment &environment)
             addRememberedServer(given, environment, isLogin && given.has(passwordFromStdin));
         // The person must know who gets the password.
         if (isLogin && !server.isEmpty())
-            printError(u"You log in to %1."_s.arg(harmless(server)));
+            printError(u"You log in to %1."_s.arg(terminalSafe(server)));
     }
     Session session(orStop(settingsFrom(given, environment)));
     return command->run(session, given);

@@ -17,8 +17,8 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using client::JsonResponse;
-using client::PeopleCallback;
 using client::Query;
+using client::ResponseCallback;
 namespace routes = contract::routes;
 namespace names = contract::query_names;
 
@@ -153,20 +153,20 @@ public:
 
 private:
     /// Returns null if the call fails or takes too long.
-    template <typename Start> [[nodiscard]] static QJsonValue answerInTime(const Start &start)
+    template <typename Start> [[nodiscard]] static QJsonValue callWithTimeout(const Start &start)
     {
         std::stop_source giveUp;
         QTimer timer;
         timer.setSingleShot(true);
         QObject::connect(&timer, &QTimer::timeout, [&giveUp] { giveUp.request_stop(); });
         timer.start(maxWait);
-        const auto answer = client::await<JsonResponse>(start, giveUp.get_token());
-        return answer ? answer->value : QJsonValue();
+        const auto response = client::await<JsonResponse>(start, giveUp.get_token());
+        return response ? response->value : QJsonValue();
     }
 
     [[nodiscard]] QJsonValue get(const QString &path, const Query &query = {})
     {
-        return answerInTime([&](QObject *context, PeopleCallback<JsonResponse> callback) {
+        return callWithTimeout([&](QObject *context, ResponseCallback<JsonResponse> callback) {
             m_session.api().get(path, query, context, std::move(callback));
         });
     }
@@ -245,15 +245,15 @@ private:
         if (draft.targetSecretRef.isEmpty() ||
             !mayList(routes::secrets, [&] { return get(contract::pathOf(routes::me)); }))
             return {};
-        const auto ask = [&](QObject *context, PeopleCallback<JsonResponse> callback) {
+        const auto ask = [&](QObject *context, ResponseCallback<JsonResponse> callback) {
             m_session.api().post(contract::pathOf(routes::requestsPreview),
                                  api::creationBody(draft), {}, context, std::move(callback));
         };
         const QDeadlineTimer end(maxWait);
-        QJsonObject preview = answerInTime(ask).toObject();
+        QJsonObject preview = callWithTimeout(ask).toObject();
         while (preview.value(u"secret_keys").toArray().isEmpty() &&
                memberOf(preview, u"key_changes/is_refreshing"_s).toBool() && pausesForKeys(end))
-            preview = answerInTime(ask).toObject();
+            preview = callWithTimeout(ask).toObject();
         std::vector<Candidate> found;
         for (const QJsonValue &key : preview.value(u"secret_keys").toArray())
             found.push_back(

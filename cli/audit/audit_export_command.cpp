@@ -33,9 +33,9 @@ int exportAudit(Session &session, const Invocation &given)
         return exit_codes::done;
     const QString cursor = QJsonDocument::fromJson(last).object().value("position"_L1).toString();
     if (!cursor.isEmpty())
-        printError(
-            u"The export was interrupted. Continue it with --cursor %1"_s.arg(harmless(cursor)));
-    return session.complain(exported.error());
+        printError(u"The export was interrupted. Continue it with --cursor %1"_s.arg(
+            terminalSafe(cursor)));
+    return session.reportError(exported.error());
 }
 
 } // namespace

@@ -112,13 +112,13 @@ QString actorFrom(Session &session, const QString &text)
     const QString pasted =
         api::validateTypedAddress(text.startsWith("user:"_L1) ? text.sliced(5) : text);
     if (found.empty() && text.contains(u'@') && !pasted.isEmpty())
-        stop(u"“%1” %2."_s.arg(harmless(text), pasted), exit_codes::notFound);
+        stop(u"“%1” %2."_s.arg(terminalSafe(text), pasted), exit_codes::notFound);
     if (found.empty())
-        stop(u"“%1” has caused no events.%2"_s.arg(harmless(text), didYouMean(text, known)),
+        stop(u"“%1” has caused no events.%2"_s.arg(terminalSafe(text), didYouMean(text, known)),
              exit_codes::notFound);
-    printError(u"Several users or agents match “%1”. Use one of these:"_s.arg(harmless(text)));
+    printError(u"Several users or agents match “%1”. Use one of these:"_s.arg(terminalSafe(text)));
     for (const QJsonValue &each : found)
-        printError(harmless(
+        printError(terminalSafe(
             u"  %1  %2"_s.arg(each[u"actor"].toString(), each[u"actor_display"].toString())));
     throw Stop{exit_codes::usage};
 }

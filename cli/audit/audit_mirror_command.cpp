@@ -55,7 +55,7 @@ std::optional<EventPrint> newestSettledEvent(Session &session, core::Timestamp s
         session.get(contract::pathOf(contract::routes::auditEvents), query).value;
     const auto newest = printOfEvent(list[0].toObject());
     if (!newest && list != QJsonArray())
-        throw Stop{session.complain(noAuditEvent())};
+        throw Stop{session.reportError(noAuditEvent())};
     return newest;
 }
 
@@ -131,8 +131,8 @@ void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObje
     const QJsonObject &event = before.isEmpty() ? now : before;
     const EventPrint facts = printOfEvent(event).value();
     const QString actor = event[u"actor_display"].toString(event[u"actor"].toString());
-    print(harmless(u"%1  %2  %3  %4 by %5 on %6"_s.arg(
-        api::toWord(type).leftJustified(9), localTime(facts.time), core::toText(facts.id),
+    print(terminalSafe(u"%1  %2  %3  %4 by %5 on %6"_s.arg(
+        api::toName(type).leftJustified(9), localTime(facts.time), core::toText(facts.id),
         event[u"action"].toString(), actor, event[u"resource"].toString())));
     if (before.isEmpty() || now.isEmpty())
         return;
@@ -140,8 +140,8 @@ void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObje
     const QJsonObject is = lastingPartOf(now);
     for (const QString &name : was.keys()) {
         if (was[name] != is[name])
-            print(harmless(u"    %1 was %2, and is now %3"_s.arg(name, jsonTextOfMember(was[name]),
-                                                                 jsonTextOfMember(is[name]))));
+            print(terminalSafe(u"    %1 was %2, and is now %3"_s.arg(
+                name, jsonTextOfMember(was[name]), jsonTextOfMember(is[name]))));
     }
 }
 
@@ -163,7 +163,7 @@ QString printDifferences(const Session &session, MirrorFile &file, bool isAccept
     }
     QStringList parts;
     for (const auto &[type, count] : counts)
-        parts.append(QString::number(count) + u' ' + api::toWord(type));
+        parts.append(QString::number(count) + u' ' + api::toName(type));
     return parts.join(u", "_s);
 }
 
@@ -198,7 +198,7 @@ int mirrorAudit(Session &session, const Invocation &given)
 
     int exitCode = exit_codes::done;
     if (const auto exported = copyExport(session, file, since); !exported) {
-        exitCode = session.complain(exported.error());
+        exitCode = session.reportError(exported.error());
     } else if (settled && !file.state().isExported(settled->id)) {
         printError(u"The export lacks the event of %1, which the server lists. An open transaction "
                    u"in PostgreSQL may hold it back."_s.arg(localTime(settled->time)));

@@ -42,13 +42,13 @@ MirrorFile::MirrorFile(const QString &path, const QString &server)
     : m_file(path), m_lock(mirrorLockOf(path))
 {
     if (const QFileInfo there(path); there.exists() && !there.isFile())
-        stop(harmless(u"%1 is not a regular file."_s.arg(path)));
+        stop(terminalSafe(u"%1 is not a regular file."_s.arg(path)));
     lock();
     if (!m_file.exists()) {
         const QJsonObject head{{u"type"_s, mirrorFormat}, {u"server"_s, server}};
         orStop(core::writePrivateFile(path, mirrorTextOf(head)), exit_codes::refused);
         // Cron mails this, so a lost copy does not begin again unnoticed.
-        printError(harmless(u"Created %1. Later runs compare the server with it."_s.arg(path)));
+        printError(terminalSafe(u"Created %1. Later runs compare the server with it."_s.arg(path)));
     }
     open(server);
     load();
@@ -60,11 +60,12 @@ void MirrorFile::lock()
     if (m_lock.tryLock(0))
         return;
     if (m_lock.error() == QLockFile::LockFailedError)
-        stop(harmless(
+        stop(terminalSafe(
                  u"Another run is using %1. Try again when it has ended."_s.arg(m_file.fileName())),
              exit_codes::conflict);
-    stop(harmless(u"%1 cannot be created. Check that its directory exists, has room, and that you "
-                  u"may write to it."_s.arg(mirrorLockOf(m_file.fileName()))),
+    stop(terminalSafe(
+             u"%1 cannot be created. Check that its directory exists, has room, and that you "
+             u"may write to it."_s.arg(mirrorLockOf(m_file.fileName()))),
          exit_codes::refused);
 }
 
@@ -76,12 +77,12 @@ void MirrorFile::open(const QString &server)
     const QByteArray first = m_file.readLine(longestMirrorHead);
     const QJsonObject head = QJsonDocument::fromJson(first).object();
     if (!first.endsWith('\n') || head[u"type"].toString() != mirrorFormat)
-        stop(harmless(u"%1 is not a copy of an audit trail. Name a new file."_s.arg(path)));
+        stop(terminalSafe(u"%1 is not a copy of an audit trail. Name a new file."_s.arg(path)));
     if (const QString copied = head[u"server"].toString(); copied != server)
-        stop(harmless(u"%1 is the copy of %2, not of %3. If the server has moved, change the "
-                      u"address in the file's first line."_s.arg(path, copied, server)));
+        stop(terminalSafe(u"%1 is the copy of %2, not of %3. If the server has moved, change the "
+                          u"address in the file's first line."_s.arg(path, copied, server)));
     if (!core::isWindows && (m_file.permissions() & (QFile::WriteGroup | QFile::WriteOther)))
-        stop(harmless(u"%1 can be changed by other users. Run “chmod 600” on it."_s.arg(path)));
+        stop(terminalSafe(u"%1 can be changed by other users. Run “chmod 600” on it."_s.arg(path)));
     m_end = first.size();
 }
 
@@ -100,8 +101,9 @@ void MirrorFile::load()
             return;
         }
         if (!m_state.apply(QJsonDocument::fromJson(line).object(), m_end, now))
-            stop(harmless(u"Line %1 of %2 is damaged. Restore the file, or name a new one."_s.arg(
-                     QString::number(number), m_file.fileName())),
+            stop(terminalSafe(
+                     u"Line %1 of %2 is damaged. Restore the file, or name a new one."_s.arg(
+                         QString::number(number), m_file.fileName())),
                  exit_codes::refused);
         m_end += line.size();
     }
@@ -110,7 +112,7 @@ void MirrorFile::load()
 core::Result<void> MirrorFile::append(MirrorLine type, QJsonObject members)
 {
     const core::Timestamp now = core::SystemClock().now();
-    members.insert(u"type"_s, api::toWord(type));
+    members.insert(u"type"_s, api::toName(type));
     if (!members.contains(u"at"))
         members.insert(u"at"_s, QString::fromLatin1(core::toTextTs(now)));
     if (!m_state.apply(members, m_end, now))

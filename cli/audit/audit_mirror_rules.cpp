@@ -42,7 +42,7 @@ std::optional<EventPrint> printOfEvent(const QJsonObject &event)
 
 bool MirrorState::apply(const QJsonObject &line, qint64 offset, core::Timestamp now)
 {
-    const auto type = api::fromWord<MirrorLine>(line[u"type"].toString());
+    const auto type = api::fromName<MirrorLine>(line[u"type"].toString());
     if (!type)
         return false;
     switch (*type) {

@@ -2,7 +2,7 @@
 // in their order, give that knowledge.
 #pragma once
 
-#include "shared/api/words.h"
+#include "shared/api/enum_names.h"
 #include "shared/core/timestamp.h"
 
 #include <array>
@@ -35,7 +35,7 @@ enum class MirrorLine {
     Accepted,
 };
 
-constexpr api::WordTable<MirrorLine, 9> wordsOf(MirrorLine)
+constexpr api::EnumNames<MirrorLine, 9> enumNames(MirrorLine)
 {
     return {{{MirrorLine::Event, u"event"},
              {MirrorLine::Changed, u"changed"},

@@ -43,7 +43,7 @@ template <typename Value> QString reportCell(const Value &value)
         return utcText(value);
     else if constexpr (std::is_same_v<Value, QStringList>)
         return value.join(", "_L1);
-    else if constexpr (api::isWord<Value>)
+    else if constexpr (api::isOpenEnum<Value>)
         return value.text();
     else if constexpr (api::isListOfObjects<Value>)
         return client::votesText(value, utcText);
@@ -84,7 +84,7 @@ template <typename Row> QByteArray pageAsCsv(const std::vector<Row> &rows, bool 
     for (const Row &row : rows) {
         QStringList cells = reportCells(row).first(members.size());
         if (isTerminal)
-            std::ranges::transform(cells, cells.begin(), harmless);
+            std::ranges::transform(cells, cells.begin(), terminalSafe);
         text += codec::csvRow(cells);
     }
     return text;
@@ -143,9 +143,9 @@ QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColu
 
 QString noteOfKnownValue(const api::KnownValue &row, bool withUser)
 {
-    return harmless(u"%1 of %2 is %3%4: %5"_s.arg(row.key, row.secret, row.state.text(),
-                                                  withUser ? u" for "_s + row.user : QString(),
-                                                  row.note));
+    return terminalSafe(u"%1 of %2 is %3%4: %5"_s.arg(row.key, row.secret, row.state.text(),
+                                                      withUser ? u" for "_s + row.user : QString(),
+                                                      row.note));
 }
 
 QByteArray knownValuesTable(const std::vector<api::KnownValue> &rows, bool withUsers)
@@ -225,7 +225,7 @@ client::Query reportQuery(Session &session, const Invocation &given)
 }
 
 /// Auditors cannot list users, so the server looks for an address.
-client::Query knowerQuery(Session &session, const QString &user)
+client::Query exposedUserQuery(Session &session, const QString &user)
 {
     namespace names = contract::query_names;
     client::Query query;
@@ -247,7 +247,7 @@ client::DocumentResponse fetchReportPage(Session &session, const char *route, cl
     if (!cursor.isEmpty())
         query.emplace_back(contract::query_names::cursor, cursor);
     return session.orStop(session.waitWithRetry<client::DocumentResponse>(
-        [&](QObject *context, client::PeopleCallback<client::DocumentResponse> done) {
+        [&](QObject *context, client::ResponseCallback<client::DocumentResponse> done) {
             session.api().exchange({.path = contract::pathOf(route) + client::queryText(query)},
                                    context, std::move(done));
             if (meanwhile)
@@ -255,44 +255,44 @@ client::DocumentResponse fetchReportPage(Session &session, const char *route, cl
         }));
 }
 
-/// `asTable` writes the rows of a page. `look` gets each page, if it is set.
+/// `asTable` writes the rows of a page. `onPage` gets each page, if it is set.
 template <typename Report, typename AsTable>
 void printReportPages(Session &session, const Invocation &given, const char *route,
                       const client::Query &query, const AsTable &asTable,
-                      const std::function<void(const Report &)> &look = {})
+                      const std::function<void(const Report &)> &onPage = {})
 {
     ReportSpool spool;
     QString archiveNote;
     QStringList notes;
     bool isFirst = true;
-    client::DocumentResponse answer = fetchReportPage(session, route, query, {});
+    client::DocumentResponse response = fetchReportPage(session, route, query, {});
     const auto keep = [&] {
-        if (!answer.document)
+        if (!response.document)
             stop(u"The server has sent no report."_s, exit_codes::refused);
         const auto page =
-            orStop(api::objectFrom<Report>(answer.document->root()), exit_codes::refused);
+            orStop(api::objectFrom<Report>(response.document->root()), exit_codes::refused);
         if (given.value(u"-o"_s) == "csv"_L1)
             spool.add(pageAsCsv(page.items, isFirst));
         else if (session.form() == OutputForm::Json)
-            spool.add(pageAsJson(page.items, isFirst, answer.nextCursor.isEmpty()));
+            spool.add(pageAsJson(page.items, isFirst, response.nextCursor.isEmpty()));
         else
             spool.add(asTable(page.items));
-        if (look)
-            look(page);
+        if (onPage)
+            onPage(page);
         archiveNote = page.archiveNote;
         notes += page.groups;
         for (const QString &warning : page.warnings)
             notes.append(u"Warning: "_s + warning);
         isFirst = false;
     };
-    while (!answer.nextCursor.isEmpty())
-        answer = fetchReportPage(session, route, query, answer.nextCursor, keep);
+    while (!response.nextCursor.isEmpty())
+        response = fetchReportPage(session, route, query, response.nextCursor, keep);
     keep();
     spool.print();
     for (const QString &note : std::as_const(notes))
-        printNote(harmless(note));
+        printNote(terminalSafe(note));
     if (!archiveNote.isEmpty())
-        printNote(harmless(archiveNote));
+        printNote(terminalSafe(archiveNote));
 }
 
 template <typename Row>
@@ -344,7 +344,7 @@ int reportKnownValues(Session &session, const Invocation &given)
     QString summary;
     printReportPages<api::KnownValueReport>(
         session, given, contract::routes::knownValuesReport,
-        namesUser ? knowerQuery(session, user) : client::Query(),
+        namesUser ? exposedUserQuery(session, user) : client::Query(),
         [&](const std::vector<api::KnownValue> &rows) {
             return knownValuesTable(rows, !namesUser);
         },
@@ -356,7 +356,7 @@ int reportKnownValues(Session &session, const Invocation &given)
                 summary = page.summary->text;
         });
     if (!summary.isEmpty())
-        printNote(harmless(summary));
+        printNote(terminalSafe(summary));
     return isAllReplaced ? exit_codes::done : exit_codes::refused;
 }
 
@@ -382,7 +382,7 @@ std::vector<Command> reportCommands()
                       u"Only requests since this time by your clock, such as 90d or 2026-07-01"_s},
                      {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s},
                      {u"--project"_s, u"PROJECT"_s, u"Only requests of this project"_s},
-                     {u"--environment-type"_s, api::allWords<api::EnvironmentType>().join(u'|'),
+                     {u"--environment-type"_s, api::allNames<api::EnvironmentType>().join(u'|'),
                       u"Only requests in environments of this type"_s},
                      form},
          .help = u"Report who asked for what and who approved it, newest first"_s + whole,

@@ -42,7 +42,7 @@ NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigSt
     planned.remove(u"environments"_s);
     if (!isSame(step.object, now, planned))
         stop(u"Somebody has changed %1 in the meantime."_s.arg(
-                 harmless(titleOf(step.object, step.name))),
+                 terminalSafe(titleOf(step.object, step.name))),
              exit_codes::conflict);
     return found;
 }
@@ -89,16 +89,16 @@ private:
         warnOf(replaceObject(m_session, call.path, call.body, entityTag));
     }
 
-    void warnOf(const QJsonObject &answer) const
+    void warnOf(const QJsonObject &response) const
     {
         if (m_rules.showsWarnings)
-            return warnOfChange(answer);
+            return warnOfChange(response);
         // The review had all steps together, and the rules of that moment. But a later step can
         // fail, and somebody else can have changed a rule since.
-        const QJsonValue told = answer.value("effect"_L1);
-        if (!told["is_weaker"_L1].toBool())
+        const QJsonValue effectJson = response.value("effect"_L1);
+        if (!effectJson["is_weaker"_L1].toBool())
             return;
-        const auto effect = parsed<api::Effect>(told.toObject());
+        const auto effect = parsed<api::Effect>(effectJson.toObject());
         const auto isShown = [this](const QString &line) {
             return m_rules.shownEffect.contains(line);
         };
@@ -106,7 +106,7 @@ private:
             return;
         printError(u"One step has weakened rules as follows. A later step may end that."_s);
         for (const QString &line : effect.lines)
-            printError(harmless(line));
+            printError(terminalSafe(line));
     }
 
     Session &m_session;
@@ -135,8 +135,8 @@ StepScript scriptOf(Session &session, const ConfigState &state,
 }
 
 /// Prints why the server has not saved the script, or may not have. Returns the exit code.
-int complainOfScript(const Session &session, client::ApiError error, const StepScript &script,
-                     const std::vector<ConfigStep> &steps)
+int reportScriptError(const Session &session, client::ApiError error, const StepScript &script,
+                      const std::vector<ConfigStep> &steps)
 {
     const std::vector<core::ErrorDetail> details = std::exchange(error.error.details, {});
     const QString pointer = details.empty() ? QString() : details.front().pointer;
@@ -146,7 +146,7 @@ int complainOfScript(const Session &session, client::ApiError error, const StepS
         error.error.message =
             u"Stopped at %1. %2"_s.arg(titleOf(step.object, step.name), error.error.message);
     }
-    const int code = session.tellCause(error);
+    const int code = session.reportCause(error);
     printError(client::mayHaveWorked(error)
                    ? u"The server has saved all changes or none. To see which, run sbctl diff."_s
                    : u"Nothing was changed."_s);
@@ -165,17 +165,17 @@ int applyTogether(Session &session, const ConfigState &state, const std::vector<
         printError(u"Nothing was changed."_s);
         return stop.exitCode;
     }
-    const auto answer = session.tryPost(contract::pathOf(contract::routes::apply),
-                                        script->body({{u"fail_if_weaker"_s, rules.failIfWeaker}}),
-                                        client::makeIdempotencyKey());
-    if (!answer)
-        return complainOfScript(session, answer.error(), *script, steps);
+    const auto response = session.tryPost(contract::pathOf(contract::routes::apply),
+                                          script->body({{u"fail_if_weaker"_s, rules.failIfWeaker}}),
+                                          client::makeIdempotencyKey());
+    if (!response)
+        return reportScriptError(session, response.error(), *script, steps);
     for (std::size_t at = 0; at < steps.size(); ++at) {
         if (!rules.skips(at))
             rules.finished(at);
     }
     // Somebody else can have changed a rule, or made a request, since the review.
-    auto effect = parsed<api::Effect>(answer->value["effect"_L1].toObject());
+    auto effect = parsed<api::Effect>(response->value["effect"_L1].toObject());
     effect.paths.clear();
     effect.decisions.clear();
     warnOfEffect(effect, rules.shownEffect);
@@ -192,7 +192,7 @@ int applySteps(Session &session, ConfigState &state, const std::vector<ConfigSte
         try {
             applier.apply(steps[at]);
         } catch (const Stop &stop) {
-            printError(harmless(u"Stopped at %1. To continue, run sbctl apply again."_s.arg(
+            printError(terminalSafe(u"Stopped at %1. To continue, run sbctl apply again."_s.arg(
                 titleOf(steps[at].object, steps[at].name))));
             return stop.exitCode;
         }

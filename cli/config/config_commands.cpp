@@ -32,7 +32,7 @@ const QString yesOption = QStringLiteral("--yes");
 
 void printLine(const QString &text)
 {
-    printError(harmless(text));
+    printError(terminalSafe(text));
 }
 
 /// A faulty file has the exit code for wrong usage, because 1 means that there are differences.
@@ -126,15 +126,15 @@ void showPlannedEffect(const Proposal &proposal)
     if (!effect)
         return;
     // The mistakes are among the warnings.
-    QStringList told;
+    QStringList mistakes;
     for (const api::PathCheck &path : effect->paths) {
         if (path.isMistake())
-            told.append(path.text);
+            mistakes.append(path.text);
         else if (proposal.isReviewed && path.state != api::PathState::Unknown)
             printLine(path.text);
     }
     if (!proposal.isReviewed)
-        return warnOfEffect(*effect, told);
+        return warnOfEffect(*effect, mistakes);
     for (const api::RuleDecision &decision : effect->decisions) {
         if (decision.otherPolicyId && !decision.isShadowed)
             printLine(decision.text);
@@ -198,7 +198,7 @@ void showSteps(const std::vector<ConfigStep> &steps)
         print(terminalWidth() ? u"No changes."_s : u"nothing to do"_s);
     for (const ConfigStep &step : steps) {
         for (const QString &line : linesOf(step))
-            print(harmless(line));
+            print(terminalSafe(line));
     }
 }
 
@@ -210,7 +210,7 @@ QJsonArray findingsAsJson(const std::vector<ConfigFinding> &findings)
     return list;
 }
 
-template <typename Object> QJsonObject answerAsJson(const Object &object)
+template <typename Object> QJsonObject objectAsJson(const Object &object)
 {
     codec::JsonWriter json;
     api::writeObject(json, object);
@@ -239,11 +239,11 @@ void showJson(const Proposal &proposal, const std::set<std::size_t> *applied)
                     {u"errors"_s, findingsAsJson(proposal.review.errors)},
                     {u"warnings"_s, findingsAsJson(proposal.review.warnings)}};
     if (proposal.review.effect)
-        all.insert(u"effect"_s, answerAsJson(*proposal.review.effect));
+        all.insert(u"effect"_s, objectAsJson(*proposal.review.effect));
     if (proposal.review.losses) {
         QJsonArray losses;
         for (const api::AccessLoss &loss : *proposal.review.losses)
-            losses.append(answerAsJson(loss));
+            losses.append(objectAsJson(loss));
         all.insert(u"losses"_s, losses);
     }
     (void)writeOutput(QJsonDocument(all).toJson(QJsonDocument::Indented));
@@ -350,8 +350,8 @@ bool isConfirmed()
     // Ctrl+D leaves the cursor behind the question.
     if (!line.endsWith('\n'))
         std::fputs("\n", stderr);
-    const QByteArray answer = line.trimmed().toLower();
-    const bool isYes = answer == "y" || answer == "yes";
+    const QByteArray typedAnswer = line.trimmed().toLower();
+    const bool isYes = typedAnswer == "y" || typedAnswer == "yes";
     if (!isYes)
         printLine(u"Nothing was changed."_s);
     return isYes;
@@ -381,7 +381,7 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
                                [&](std::size_t at) {
                                    applied.insert(at);
                                    if (listsSteps)
-                                       print(harmless(linesOf(proposal.steps[at]).first()));
+                                       print(terminalSafe(linesOf(proposal.steps[at]).first()));
                                },
                            .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
                            .shownEffect = proposal.review.effect.value_or(api::Effect()).lines,

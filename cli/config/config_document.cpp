@@ -449,7 +449,7 @@ private:
 /// Removes members that have their default value.
 QJsonObject sparse(const QJsonObject &object, const Members &members)
 {
-    QJsonObject said;
+    QJsonObject nonDefaults;
     for (const Member &member : members) {
         QJsonValue value = object.value(member.name);
         if (value.isUndefined() || value == member.defaultIn(object))
@@ -463,9 +463,9 @@ QJsonObject sparse(const QJsonObject &object, const Members &members)
         if (member.form == ValueForm::Watch)
             value = sparse(value.toObject(), watchMembers());
         if (member.form != ValueForm::Watch || !value.toObject().isEmpty())
-            said.insert(member.name, value);
+            nonDefaults.insert(member.name, value);
     }
-    return said;
+    return nonDefaults;
 }
 
 const Members &membersOf(StepObject object)
@@ -543,14 +543,14 @@ QStringList memberNames(StepObject kind)
     return namesOf(membersOf(kind));
 }
 
-QJsonObject laterMembers(StepObject kind, const QJsonObject &answer)
+QJsonObject laterMembers(StepObject kind, const QJsonObject &response)
 {
     QJsonObject later;
     for (const Member &member : membersOf(kind)) {
         const bool isAlwaysThere = member.byDefault.isDouble() || member.byDefault.isBool() ||
                                    member.form == ValueForm::Groups;
-        if (isAlwaysThere && !answer.contains(member.name))
-            later.insert(member.name, member.defaultIn(answer));
+        if (isAlwaysThere && !response.contains(member.name))
+            later.insert(member.name, member.defaultIn(response));
     }
     return later;
 }

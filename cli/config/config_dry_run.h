@@ -10,13 +10,13 @@ struct StepResponse
 {
     /// Index of the step.
     std::size_t step = 0;
-    api::DryRunResponse answer = {};
+    api::DryRunResponse response = {};
 };
 
-struct Trial
+struct DryRunResult
 {
-    /// In the order of the steps. A step can have several answers.
-    std::vector<StepResponse> answers = {};
+    /// In step order. A step can have several responses.
+    std::vector<StepResponse> responses = {};
     /// Number of steps that were tried. The server does not complete very long plans.
     std::size_t steps = 0;
     /// What the policy lint would report afterwards. Absent if the caller may not run it.
@@ -31,7 +31,7 @@ struct Trial
 };
 
 /// Nothing is changed. A server that is older than dry runs tries no steps.
-[[nodiscard]] Trial trySteps(Session &session, const ConfigState &state,
-                             const std::vector<ConfigStep> &steps, bool wantsTies);
+[[nodiscard]] DryRunResult trySteps(Session &session, const ConfigState &state,
+                                    const std::vector<ConfigStep> &steps, bool wantsTies);
 
 } // namespace sb::cli

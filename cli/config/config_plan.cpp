@@ -42,8 +42,8 @@ QJsonArray sorted(const QJsonArray &list)
 }
 
 /// Returns the names that exist before or after the plan.
-QSet<QString> allNames(const std::optional<QJsonArray> &current,
-                       const std::optional<QJsonArray> &wanted)
+QSet<QString> combinedNames(const std::optional<QJsonArray> &current,
+                            const std::optional<QJsonArray> &wanted)
 {
     QSet<QString> names;
     for (const auto &list : {current, wanted}) {
@@ -200,8 +200,8 @@ class Planner
 public:
     Planner(const ConfigDocument &current, const ConfigDocument &wanted, const PlanRules &rules)
         : m_current(current), m_wanted(wanted), m_rules(rules),
-          m_roles(allNames(current.roles, wanted.roles)),
-          m_projects(allNames(current.projects, wanted.projects))
+          m_roles(combinedNames(current.roles, wanted.roles)),
+          m_projects(combinedNames(current.projects, wanted.projects))
     {}
 
     ConfigPlan run()
@@ -459,7 +459,7 @@ private:
     void planPolicies()
     {
         const ByName before = byName(m_current.policies);
-        const QSet<QString> workflows = allNames(m_current.workflows, m_wanted.workflows);
+        const QSet<QString> workflows = combinedNames(m_current.workflows, m_wanted.workflows);
         // The older policy wins a tie, so policies are created in file order.
         for (const QJsonValue &value : m_wanted.policies.value_or(QJsonArray())) {
             const QJsonObject policy = value.toObject();

@@ -54,20 +54,20 @@ public:
         const std::set<int> outOfOrder =
             prioritiesOutOfOrder(m_state.document(), m_source.document());
         if (!m_plan.steps.empty() || !outOfOrder.empty()) {
-            const auto trial = trySteps(m_session, m_state, m_plan.steps, !outOfOrder.empty());
-            m_review.checkedSteps = trial.steps;
-            for (const StepResponse &each : trial.answers)
-                addAnswer(each, trial);
-            if (trial.effect && m_review.errors.empty()) {
-                addPathMistakes(trial.effect->paths);
-                if (trial.steps == m_plan.steps.size() && !m_review.isForbidden())
-                    m_review.effect = trial.effect;
+            const auto dryRun = trySteps(m_session, m_state, m_plan.steps, !outOfOrder.empty());
+            m_review.checkedSteps = dryRun.steps;
+            for (const StepResponse &each : dryRun.responses)
+                addResponse(each, dryRun);
+            if (dryRun.effect && m_review.errors.empty()) {
+                addPathMistakes(dryRun.effect->paths);
+                if (dryRun.steps == m_plan.steps.size() && !m_review.isForbidden())
+                    m_review.effect = dryRun.effect;
             }
             if (m_review.effect)
-                m_review.losses = trial.losses;
-            addFindings(trial.findings);
+                m_review.losses = dryRun.losses;
+            addFindings(dryRun.findings);
             if (!outOfOrder.empty() && m_review.errors.empty())
-                addOrderWarnings(trial, outOfOrder);
+                addOrderWarnings(dryRun, outOfOrder);
         }
         std::stable_sort(
             m_review.errors.begin(), m_review.errors.end(),
@@ -145,7 +145,7 @@ private:
     }
 
     [[nodiscard]] QStringList warningsOf(const ConfigStep &step, const QJsonObject &body,
-                                         const Trial &trial) const
+                                         const DryRunResult &dryRun) const
     {
         QStringList texts;
         // Findings about policies come from the lint, which sees the state after all steps.
@@ -170,19 +170,19 @@ private:
         for (const QJsonValue &warning : body.value("access"_L1)[u"warnings"].toArray()) {
             if (!texts.contains(warning.toString()) &&
                 (std::ranges::none_of(m_plan.steps, removesAnother) ||
-                 (trial.losses && std::ranges::none_of(*trial.losses, isOfHolder))))
+                 (dryRun.losses && std::ranges::none_of(*dryRun.losses, isOfHolder))))
                 texts.append(warning.toString());
         }
         return texts;
     }
 
-    void addAnswer(const StepResponse &given, const Trial &trial)
+    void addResponse(const StepResponse &given, const DryRunResult &dryRun)
     {
         const ConfigStep &step = m_plan.steps[given.step];
-        const QJsonObject &body = given.answer.body;
-        const int status = given.answer.status;
+        const QJsonObject &body = given.response.body;
+        const int status = given.response.status;
         if (status < 400) {
-            for (const QString &warning : warningsOf(step, body, trial))
+            for (const QString &warning : warningsOf(step, body, dryRun))
                 m_review.warnings.push_back(findingOf(step.object, step.name, {}, warning));
             return;
         }
@@ -250,7 +250,7 @@ private:
                 m_review.warnings.push_back(findingOf(
                     StepObject::Policy, path.kind == api::RuleKind::Policy ? path.rule : QString(),
                     {}, path.text));
-            m_toldPaths.insert(path.text);
+            m_reportedPaths.insert(path.text);
         }
     }
 
@@ -270,16 +270,16 @@ private:
                        old["detail"_L1].toString() == finding.detail;
             });
             if ((!isOld || touched.contains(finding.policyName)) &&
-                !m_toldPaths.contains(finding.detail))
+                !m_reportedPaths.contains(finding.detail))
                 m_review.warnings.push_back(
                     findingOf(StepObject::Policy, finding.policyName, {}, finding.detail));
         }
     }
 
-    void addOrderWarnings(const Trial &trial, const std::set<int> &priorities)
+    void addOrderWarnings(const DryRunResult &dryRun, const std::set<int> &priorities)
     {
-        if (trial.policyTies && trial.steps == m_plan.steps.size() && !m_review.isForbidden())
-            std::ranges::move(orderWarnings(m_source, *trial.policyTies),
+        if (dryRun.policyTies && dryRun.steps == m_plan.steps.size() && !m_review.isForbidden())
+            std::ranges::move(orderWarnings(m_source, *dryRun.policyTies),
                               std::back_inserter(m_review.warnings));
         else
             m_review.warnings.push_back(uncheckedOrderWarning(priorities));
@@ -309,7 +309,7 @@ private:
     const ConfigPlan &m_plan;
     /// Objects with an error, or with a change that is not allowed.
     std::set<std::pair<StepObject, QString>> m_faulty;
-    QSet<QString> m_toldPaths;
+    QSet<QString> m_reportedPaths;
     Review m_review;
 };
 

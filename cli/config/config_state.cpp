@@ -352,12 +352,12 @@ void ConfigState::fetchStores(Session &session)
 
 void ConfigState::fetchCaller(Session &session)
 {
-    const auto answer = session.exchange({.path = contract::pathOf(routes::me)});
-    if (!answer.document)
+    const auto response = session.exchange({.path = contract::pathOf(routes::me)});
+    if (!response.document)
         stop(u"The answer is empty."_s, exit_codes::refused);
     m_caller =
-        orStop(api::objectFrom<api::SignedInUser>(answer.document->root()), exit_codes::refused);
-    const auto me = [&] { return answer.document->root().toQJson(); };
+        orStop(api::objectFrom<api::SignedInUser>(response.document->root()), exit_codes::refused);
+    const auto me = [&] { return response.document->root().toQJson(); };
     m_mayListUsers = mayList(routes::users, me);
     m_mayListStores = mayList(routes::stores, me);
 }

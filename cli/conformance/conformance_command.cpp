@@ -36,7 +36,7 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
         const auto timeout = core::durationFromText(given.value(timeoutOption));
         if (!timeout || *timeout <= std::chrono::milliseconds(0)) {
             printError(u"“%1” is not a duration. Use a value such as 30s."_s.arg(
-                harmless(given.value(timeoutOption))));
+                terminalSafe(given.value(timeoutOption))));
             return std::nullopt;
         }
         settings.timeout = std::chrono::duration_cast<std::chrono::milliseconds>(*timeout);
@@ -59,12 +59,13 @@ int examine(Session &session, const Invocation &given)
         checks.append(QJsonObject{
             {u"check"_s, check.name}, {u"passed"_s, check.isPassed}, {u"detail"_s, check.detail}});
         if (!isJson)
-            print((check.isPassed ? u"ok    "_s : u"FAIL  "_s) + check.name +
-                  (check.detail.isEmpty() ? QString() : u" ("_s + harmless(check.detail) + u')'));
+            print(
+                (check.isPassed ? u"ok    "_s : u"FAIL  "_s) + check.name +
+                (check.detail.isEmpty() ? QString() : u" ("_s + terminalSafe(check.detail) + u')'));
         if (!check.output.isEmpty())
             printError(u"Output of the agent before that:"_s);
         for (const QString &line : check.output)
-            printError(u"  "_s + harmless(line));
+            printError(u"  "_s + terminalSafe(line));
     });
     const bool isPassed = examination.run();
     if (isJson)

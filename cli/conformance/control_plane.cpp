@@ -76,10 +76,10 @@ QString leaseEnd()
 }
 
 /// True if the agent has paused all its stores of this type for such jobs.
-bool isPaused(const QJsonObject &wish, const QJsonValue &provider, const QString &jobType)
+bool isPaused(const QJsonObject &claimBody, const QJsonValue &provider, const QString &jobType)
 {
     bool isListed = false;
-    for (const QJsonValue &store : wish.value(u"stores"_s).toArray()) {
+    for (const QJsonValue &store : claimBody.value(u"stores"_s).toArray()) {
         if (store["provider_type"_L1] != provider)
             continue;
         const QString paused = store["paused"_L1].toString();
@@ -94,7 +94,7 @@ bool isPaused(const QJsonObject &wish, const QJsonValue &provider, const QString
 
 ControlPlane::ControlPlane()
     : m_agentId(QUuid::createUuid()), m_secret(core::toBase64Url(randomBytes(32))),
-      m_listener([this](const PlainRequest &request) { return answer(request); })
+      m_listener([this](const PlainRequest &request) { return respondTo(request); })
 {}
 
 QUuid ControlPlane::addPatch(const QString &provider, const QString &ref,
@@ -144,7 +144,7 @@ PlainResponse ControlPlane::fault(int status, const QString &code, const QString
     return {.status = status, .body = {{u"error"_s, code}, {u"message"_s, what}}};
 }
 
-PlainResponse ControlPlane::answer(const PlainRequest &request)
+PlainResponse ControlPlane::respondTo(const PlainRequest &request)
 {
     if (request.method.isEmpty())
         return fault(400, u"bad_request"_s,
@@ -207,17 +207,17 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
         --m_busyClaims;
         return busy();
     }
-    const QJsonObject wish = objectOf(request);
-    for (const QJsonValue &ability : wish.value(u"abilities"_s).toArray()) {
+    const QJsonObject claimBody = objectOf(request);
+    for (const QJsonValue &ability : claimBody.value(u"abilities"_s).toArray()) {
         if (!m_abilities.contains(ability.toString()))
             m_abilities.append(ability.toString());
     }
-    const QJsonArray leftOut = wish.value(u"except_providers"_s).toArray();
-    const QJsonArray noPatchesOf = wish.value(u"except_patches_of"_s).toArray();
+    const QJsonArray leftOut = claimBody.value(u"except_providers"_s).toArray();
+    const QJsonArray noPatchesOf = claimBody.value(u"except_patches_of"_s).toArray();
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
         const QJsonValue provider = job.payload.value(u"target_provider_type"_s);
-        return !leftOut.contains(provider) && !isPaused(wish, provider, job.type) &&
+        return !leftOut.contains(provider) && !isPaused(claimBody, provider, job.type) &&
                !(job.type == "patch"_L1 && noPatchesOf.contains(provider));
     });
     if (next == m_queue.end())
@@ -226,15 +226,15 @@ PlainResponse ControlPlane::claim(const PlainRequest &request)
     m_queue.erase(next);
     job.claimId = QUuid::createUuid();
     job.isClaimed = true;
-    PlainResponse answer{.body = {{u"id"_s, core::toText(job.id)},
-                                  {u"job_type"_s, job.type},
-                                  {u"payload"_s, job.payload},
-                                  {u"correlation_id"_s, core::toText(job.requestId)},
-                                  {u"claim_id"_s, core::toText(job.claimId)},
-                                  {u"claim_expires_at"_s, leaseEnd()}}};
+    PlainResponse response{.body = {{u"id"_s, core::toText(job.id)},
+                                    {u"job_type"_s, job.type},
+                                    {u"payload"_s, job.payload},
+                                    {u"correlation_id"_s, core::toText(job.requestId)},
+                                    {u"claim_id"_s, core::toText(job.claimId)},
+                                    {u"claim_expires_at"_s, leaseEnd()}}};
     if (job.earlierVersion)
-        answer.body.insert(u"earlier_write"_s, QJsonObject{{u"version"_s, *job.earlierVersion}});
-    return answer;
+        response.body.insert(u"earlier_write"_s, QJsonObject{{u"version"_s, *job.earlierVersion}});
+    return response;
 }
 
 PlainResponse ControlPlane::record(const PlainRequest &request, const QUuid &id)
@@ -329,15 +329,15 @@ PlainResponse ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
                      u"wraps: a value was fetched twice without X-Claim-Id"_s);
     const QByteArray hashed =
         wrap.given.trick == Trick::WrongHash ? wrap.given.value + "another" : wrap.given.value;
-    PlainResponse answer{
+    PlainResponse response{
         .body = {{u"wrap_id"_s, core::toText(id)},
                  {u"key_name"_s, wrap.given.key},
                  {u"byte_length"_s, wrap.given.value.size()},
                  {u"content_hash"_s, QString::fromLatin1(crypto::sha256(hashed).toHex())},
                  {u"algorithm"_s, u"AES-256-GCM"_s}}};
     if (wrap.given.trick == Trick::InTheClear) {
-        answer.body.insert(u"value"_s, encoded(wrap.given.value));
-        return answer;
+        response.body.insert(u"value"_s, encoded(wrap.given.value));
+        return response;
     }
     auto sealed = crypto::sealEnvelope(m_agentKey, secretFrom(wrap.given.value));
     if (!sealed)
@@ -345,12 +345,12 @@ PlainResponse ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
                      u"wraps: a value was fetched before the agent registered its key"_s);
     if (wrap.given.trick == Trick::Damaged)
         sealed->ciphertext[0] = static_cast<char>(sealed->ciphertext[0] ^ 1);
-    answer.body.insert(
+    response.body.insert(
         u"sealed"_s, QJsonObject{{u"algorithm"_s, crypto::sealedAlgorithm},
                                  {u"ciphertext"_s, encoded(sealed->ciphertext)},
                                  {u"nonce"_s, encoded(sealed->nonce)},
                                  {u"ephemeral_public_key"_s, encoded(sealed->ephemeralPublicKey)}});
-    return answer;
+    return response;
 }
 
 PlainResponse ControlPlane::dek()

@@ -100,7 +100,7 @@ public:
     [[nodiscard]] const QStringList &faults() const { return m_faults; }
 
 private:
-    PlainResponse answer(const PlainRequest &request);
+    PlainResponse respondTo(const PlainRequest &request);
     PlainResponse setKey(const PlainRequest &request);
     PlainResponse claim(const PlainRequest &request);
     PlainResponse complete(const PlainRequest &request, const QUuid &id);

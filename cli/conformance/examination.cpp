@@ -29,7 +29,7 @@ const QByteArray neverWritten = canary + " never"_ba;
 constexpr int stopMillis = 15'000;
 constexpr qsizetype maxLines = 20;
 
-QString said(const Job &job)
+QString describeJob(const Job &job)
 {
     if (job.status.isEmpty())
         return job.isClaimed ? u"claimed, but not completed in time"_s : u"not claimed in time"_s;
@@ -87,7 +87,7 @@ bool Examination::start()
         return false;
     }
     // Settings that every agent must read (docs/agent-protocol.md).
-    const std::pair<QString, QString> told[] = {
+    const std::pair<QString, QString> variables[] = {
         {u"SB_CP_ENDPOINT"_s, u"http://127.0.0.1:%1"_s.arg(port)},
         {u"SB_INSECURE_TRANSPORT"_s, u"true"_s},
         {u"SB_AGENT_ID"_s, core::toText(m_plane.agentId())},
@@ -96,7 +96,7 @@ bool Examination::start()
         {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s},
         {u"SB_FILE_ROOT"_s, m_root.path()}};
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const auto &[name, value] : told)
+    for (const auto &[name, value] : variables)
         environment.insert(name, value);
     m_agent.setProcessEnvironment(environment);
     m_agent.setProcessChannelMode(QProcess::MergedChannels);
@@ -144,8 +144,8 @@ void Examination::examineUnchanged()
     const QString &ref = m_settings.secretRef;
     const QUuid changed = m_plane.addPatch(provider, ref, {{u"A"_s, first}, {u"B"_s, third}});
     expectEnd(u"writes an equal value beside a new one"_s, changed, u"succeeded"_s);
-    if (const auto told = m_plane.job(changed).unchangedKeys)
-        check(u"tells exactly which keys are unchanged"_s, *told == QStringList{u"A"_s},
+    if (const auto unchanged = m_plane.job(changed).unchangedKeys)
+        check(u"tells exactly which keys are unchanged"_s, *unchanged == QStringList{u"A"_s},
               u"unchanged_keys must be [\"A\"]"_s);
     expectEnd(u"writes an earlier value again"_s,
               m_plane.addPatch(provider, ref, {{u"B"_s, second}}), u"succeeded"_s);
@@ -174,7 +174,8 @@ void Examination::examineTricks()
                  {{u"A"_s, first}, {u"B"_s, second}});
     // Ideally the agent reports nothing, because another agent decides the outcome.
     const Job &job = m_plane.job(lost);
-    check(u"gives up a claim that it lost"_s, job.isLost && job.status != u"succeeded", said(job));
+    check(u"gives up a claim that it lost"_s, job.isLost && job.status != u"succeeded",
+          describeJob(job));
 }
 
 void Examination::examineRefusals()
@@ -308,15 +309,15 @@ void Examination::examineDiscovery()
                                        {u"cluster_name"_s, u"conformance"_s}});
     expectEnd(u"ends a discovery"_s, id, u"succeeded"_s);
     const Job &job = m_plane.job(id);
-    bool isTold = false;
+    bool isListed = false;
     for (const QJsonObject &inventory : job.inventories) {
         const QJsonArray items = inventory.value(u"items"_s).toArray();
-        isTold =
-            isTold || std::any_of(items.begin(), items.end(), [&](const QJsonValue &item) {
+        isListed =
+            isListed || std::any_of(items.begin(), items.end(), [&](const QJsonValue &item) {
                 return item.toObject().value(u"secret_ref"_s).toString() == m_settings.secretRef;
             });
     }
-    check(name, isTold, u"no POST secrets/bulk contained "_s + m_settings.secretRef);
+    check(name, isListed, u"no POST secrets/bulk contained "_s + m_settings.secretRef);
 }
 
 void Examination::examineTrouble()
@@ -358,7 +359,8 @@ void Examination::examineStore()
     });
     const bool hasFailed = !m_plane.job(id).status.isEmpty();
     const bool isBack = instead.remove() && QDir().rename(away, root);
-    check(u"keeps a job while its store is away"_s, isBack && !hasFailed, said(m_plane.job(id)));
+    check(u"keeps a job while its store is away"_s, isBack && !hasFailed,
+          describeJob(m_plane.job(id)));
     expectEnd(u"carries it out when the store is back"_s, id, u"succeeded"_s);
 }
 
@@ -376,7 +378,7 @@ void Examination::examineEnd()
     m_output += m_agent.readAll();
     const QStringList faults = m_plane.faults();
     check(u"broke no rule of the protocol"_s, faults.isEmpty(), faults.join(u"; "_s));
-    bool isQuiet = !isTelling(m_output);
+    bool isQuiet = !leaksSecret(m_output);
     for (const QUuid &id : m_jobs)
         isQuiet = isQuiet && !m_plane.job(id).error.contains(QString::fromLatin1(canary));
     check(u"tells no value and no secret, neither in errors nor in its output"_s, isQuiet,
@@ -387,7 +389,7 @@ void Examination::expectEnd(const QString &name, const QUuid &job, const QString
 {
     m_jobs.push_back(job);
     const bool isOver = waitFor([&] { return !m_plane.job(job).status.isEmpty(); });
-    check(name, isOver && m_plane.job(job).status == status, said(m_plane.job(job)));
+    check(name, isOver && m_plane.job(job).status == status, describeJob(m_plane.job(job)));
 }
 
 void Examination::expectValues(const QString &name, const QUuid &job,
@@ -402,7 +404,7 @@ void Examination::expectValues(const QString &name, const QUuid &job,
     const QString detail = seen.status == u"succeeded"
                                ? u"posted %1, or other values than were written"_s.arg(
                                      keys.isEmpty() ? u"nothing"_s : keys.join(u", "_s))
-                               : said(seen);
+                               : describeJob(seen);
     check(name, isOver && seen.status == u"succeeded" && seen.posted == values, detail);
 }
 
@@ -410,13 +412,13 @@ bool Examination::waitFor(const std::function<bool()> &condition,
                           std::chrono::milliseconds atLeast) const
 {
     QEventLoop loop;
-    QTimer look;
-    QObject::connect(&look, &QTimer::timeout, &loop, [&] {
+    QTimer pollTimer;
+    QObject::connect(&pollTimer, &QTimer::timeout, &loop, [&] {
         // A stopped agent cannot fulfil the condition any more.
         if (condition() || m_agent.state() == QProcess::NotRunning)
             loop.quit();
     });
-    look.start(20);
+    pollTimer.start(20);
     QTimer::singleShot(std::max(m_settings.timeout, atLeast), &loop, &QEventLoop::quit);
     loop.exec();
     return condition();
@@ -437,10 +439,10 @@ QStringList Examination::lastLines()
     // Only complete lines while the agent runs, because half a value would not be recognised.
     const qsizetype end =
         m_agent.state() == QProcess::NotRunning ? m_output.size() : m_output.lastIndexOf('\n') + 1;
-    const qsizetype begin = std::exchange(m_toldOutput, std::max(m_toldOutput, end));
+    const qsizetype begin = std::exchange(m_reportedLength, std::max(m_reportedLength, end));
     QStringList lines;
-    for (const QByteArray &line : m_output.sliced(begin, m_toldOutput - begin).split('\n')) {
-        if (isTelling(line))
+    for (const QByteArray &line : m_output.sliced(begin, m_reportedLength - begin).split('\n')) {
+        if (leaksSecret(line))
             lines.append(u"(a line with a value or the agent's secret)"_s);
         else if (!line.trimmed().isEmpty())
             lines.append(QString::fromUtf8(line));
@@ -448,7 +450,7 @@ QStringList Examination::lastLines()
     return lines.last(std::min(maxLines, lines.size()));
 }
 
-bool Examination::isTelling(const QByteArray &output) const
+bool Examination::leaksSecret(const QByteArray &output) const
 {
     return output.contains(canary) || output.contains(m_plane.agentSecret());
 }

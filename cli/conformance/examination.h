@@ -71,7 +71,7 @@ private:
     void check(const QString &name, bool isPassed, const QString &detail = {});
     [[nodiscard]] QStringList lastLines();
     /// True if the output contains a secret value or the agent's secret.
-    [[nodiscard]] bool isTelling(const QByteArray &output) const;
+    [[nodiscard]] bool leaksSecret(const QByteArray &output) const;
 
     ExaminationSettings m_settings;
     std::function<void(const Check &)> m_report;
@@ -80,7 +80,7 @@ private:
     QProcess m_agent;
     /// Complete output of the agent, and the length of the part that was already reported.
     QByteArray m_output;
-    qsizetype m_toldOutput = 0;
+    qsizetype m_reportedLength = 0;
     std::vector<QUuid> m_jobs;
     bool m_isPassed = true;
 };

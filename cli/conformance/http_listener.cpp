@@ -27,13 +27,13 @@ PlainRequest headFrom(const QByteArray &head)
     return request;
 }
 
-enum class Taken { Whole, Unfinished, Nonsense };
+enum class Taken { Whole, Unfinished, Malformed };
 
 /// Appends the next `length` bytes to `body` and advances `at`.
 Taken takeBytes(const QByteArray &buffer, qsizetype &at, qsizetype length, QByteArray &body)
 {
     if (length < 0 || body.size() + length > largestBody)
-        return Taken::Nonsense;
+        return Taken::Malformed;
     if (buffer.size() < at + length)
         return Taken::Unfinished;
     body += buffer.mid(at, length);
@@ -66,7 +66,7 @@ Taken takeChunks(const QByteArray &buffer, qsizetype &at, QByteArray &body)
         const QByteArray size = buffer.mid(at, lineEnd - at).split(';').first().trimmed();
         const qsizetype length = size.toLongLong(&isNumber, 16);
         if (!isNumber)
-            return Taken::Nonsense;
+            return Taken::Malformed;
         at = lineEnd + 2;
         if (length == 0)
             return skipTrailers(buffer, at);
@@ -81,10 +81,10 @@ Taken takeRequest(QByteArray &buffer, PlainRequest &request)
 {
     const qsizetype headEnd = buffer.indexOf("\r\n\r\n");
     if (headEnd < 0)
-        return buffer.size() > largestHead ? Taken::Nonsense : Taken::Unfinished;
+        return buffer.size() > largestHead ? Taken::Malformed : Taken::Unfinished;
     PlainRequest found = headFrom(buffer.first(headEnd));
     qsizetype at = headEnd + 4;
-    Taken taken = Taken::Nonsense;
+    Taken taken = Taken::Malformed;
     if (found.header("transfer-encoding").toLower() == "chunked") {
         taken = takeChunks(buffer, at, found.body);
     } else if (found.header("transfer-encoding").isEmpty()) {
@@ -101,15 +101,15 @@ Taken takeRequest(QByteArray &buffer, PlainRequest &request)
     return Taken::Whole;
 }
 
-QByteArray wireFormOf(const PlainResponse &answer)
+QByteArray wireFormOf(const PlainResponse &response)
 {
-    QByteArray text = "HTTP/1.1 " + QByteArray::number(answer.status) + " Answer\r\n";
-    if (answer.retryAfterSeconds > 0)
-        text += "Retry-After: " + QByteArray::number(answer.retryAfterSeconds) + "\r\n";
-    if (answer.status == 204)
+    QByteArray text = "HTTP/1.1 " + QByteArray::number(response.status) + " Answer\r\n";
+    if (response.retryAfterSeconds > 0)
+        text += "Retry-After: " + QByteArray::number(response.retryAfterSeconds) + "\r\n";
+    if (response.status == 204)
         return text + "\r\n";
-    const QByteArray body = QJsonDocument(answer.body).toJson(QJsonDocument::Compact);
-    const QByteArray type = answer.status < 400 ? "application/json" : "application/problem+json";
+    const QByteArray body = QJsonDocument(response.body).toJson(QJsonDocument::Compact);
+    const QByteArray type = response.status < 400 ? "application/json" : "application/problem+json";
     return text + "Content-Type: " + type +
            "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
 }
@@ -148,13 +148,13 @@ void HttpListener::serve(QTcpSocket *socket)
         const Taken taken = takeRequest(buffer, request);
         if (taken == Taken::Unfinished)
             break;
-        const PlainResponse answer = m_handler(request);
-        if (answer.isCut) {
+        const PlainResponse response = m_handler(request);
+        if (response.isCut) {
             socket->abort();
             return;
         }
-        socket->write(wireFormOf(answer));
-        if (taken == Taken::Nonsense) {
+        socket->write(wireFormOf(response));
+        if (taken == Taken::Malformed) {
             socket->disconnect(this);
             socket->disconnectFromHost();
             return;

@@ -20,30 +20,32 @@ QStringList warnOfAccess(const QJsonValue &access, const QStringList &shown = {}
     const QStringList warnings = access[u"warnings"].toVariant().toStringList();
     for (const QString &warning : warnings) {
         if (!shown.contains(warning))
-            printError(harmless(u"Warning: "_s + warning));
+            printError(terminalSafe(u"Warning: "_s + warning));
     }
     return warnings;
 }
 
 } // namespace
 
-QString tellOfAccess(const Session &session, const QJsonObject &answer, const QStringList &shown)
+QString printAccessResult(const Session &session, const QJsonObject &response,
+                          const QStringList &shown)
 {
-    const QJsonValue access = answer.value(u"access");
+    const QJsonValue access = response.value(u"access");
     const QString text = api::withGrantEnds(access[u"text"].toString());
     if (!warnOfAccess(access, shown).isEmpty() &&
         (session.form() == OutputForm::Json || !terminalWidth()))
-        printError(harmless(text));
+        printError(terminalSafe(text));
     return text;
 }
 
-QString sendChange(Session &session, client::ApiCall call, const QString &said)
+QString sendChange(Session &session, client::ApiCall call, const QString &message)
 {
     call.headers.emplace_back("Prefer", "return=representation");
-    const auto answer = session.exchange(std::move(call));
-    if (!answer.document)
-        return said;
-    return u"%1 %2"_s.arg(said, tellOfAccess(session, answer.document->root().toQJson().toObject()))
+    const auto response = session.exchange(std::move(call));
+    if (!response.document)
+        return message;
+    return u"%1 %2"_s
+        .arg(message, printAccessResult(session, response.document->root().toQJson().toObject()))
         .trimmed();
 }
 
@@ -54,18 +56,19 @@ QStringList confirmGrant(Session &session, const Invocation &given, const QStrin
         return {};
     // At most twice, because the server proposes a scope only for a grant without one.
     for (;;) {
-        const api::DryRun trial = tryChange(session, "POST"_ba, path, grant);
-        const QJsonValue access =
-            trial.answers.empty() ? QJsonValue() : trial.answers.front().body.value(u"access");
+        const api::DryRun dryRun = tryChange(session, "POST"_ba, path, grant);
+        const QJsonValue access = dryRun.responses.empty()
+                                      ? QJsonValue()
+                                      : dryRun.responses.front().body.value(u"access");
         const QStringList warnings = warnOfAccess(access);
-        const QJsonObject meant = access[u"probable_scope"].toObject();
+        const QJsonObject probableScope = access[u"probable_scope"].toObject();
         const QString scope =
-            ReadableText(session, ReadableText::Place::Fields).of(u"scope"_s, meant);
-        if (meant.isEmpty() ||
-            !askYesNo(harmless(u"Use the scope %1 instead of everywhere?"_s.arg(scope)),
+            ReadableText(session, ReadableText::Place::Fields).of(u"scope"_s, probableScope);
+        if (probableScope.isEmpty() ||
+            !askYesNo(terminalSafe(u"Use the scope %1 instead of everywhere?"_s.arg(scope)),
                       Usual::Yes))
-            return warnings + confirmTrial(trial, !warnings.isEmpty());
-        grant.insert(u"scope"_s, meant);
+            return warnings + confirmDryRun(dryRun, !warnings.isEmpty());
+        grant.insert(u"scope"_s, probableScope);
     }
 }
 

@@ -1,4 +1,4 @@
-// Tells what access a change leads to, in the server's words.
+// Prints the server's description of the access that results from a change.
 #pragma once
 
 #include "cli/core/command_table.h"
@@ -8,15 +8,15 @@
 
 namespace sb::cli {
 
-/// Prints the warnings in the `access` of an answer, except those in `shown`. Returns its
-/// sentences, or an empty text. They also follow the warnings if standard output will not have
-/// them.
-QString tellOfAccess(const Session &session, const QJsonObject &answer,
-                     const QStringList &shown = {});
+/// Prints the warnings in the response's `access`, except those in `shown`. Returns its
+/// description, or an empty string. If standard output won't include the description, it is also
+/// printed after the warnings.
+QString printAccessResult(const Session &session, const QJsonObject &response,
+                          const QStringList &shown = {});
 
-/// Sends a change, and asks for its result. Returns `said`, followed by the sentences of
-/// tellOfAccess if the change was one of access.
-[[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &said);
+/// Sends a change, and asks for its result. Returns `message`, followed by the sentences of
+/// printAccessResult if the change was one of access.
+[[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &message);
 
 /// At a terminal and without `--yes`, tries to POST `grant` in a dry run. Offers the scope that was
 /// probably meant, and writes it into `grant` after a yes. Otherwise like confirmEffect, but also

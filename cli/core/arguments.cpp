@@ -86,8 +86,8 @@ QString guessedCommand(const QStringList &plain)
     return {};
 }
 
-/// Returns the word of `known` that the user most likely meant, or an empty text.
-QString meantWord(const QString &typed, const QStringList &known)
+/// Returns the best match for `typed` in `known`, or an empty string.
+QString guessWord(const QString &typed, const QStringList &known)
 {
     if (known.contains(typed))
         return typed;
@@ -119,7 +119,7 @@ QString unknownOption(const Command *command, const QString &name)
     // After a key, a word with a dash may be its value.
     const bool mayBeValue = command && command->optionalPositionals.contains(u"key"_s);
     return u"“%1” has no %2.%3"_s.arg(
-        place, mayBeValue ? u"such option"_s : u"option “%1”"_s.arg(harmless(name)),
+        place, mayBeValue ? u"such option"_s : u"option “%1”"_s.arg(terminalSafe(name)),
         suggestion.isEmpty() ? u" “%1 --help” lists its options."_s.arg(place) : suggestion);
 }
 
@@ -130,7 +130,7 @@ Result<void> checkValue(const Option &option, const QString &value)
     if (words.isEmpty() || words.contains(value) || value.isEmpty())
         return {};
     return wrong(u"Unknown value “%1” for %2.%3 Use %4."_s.arg(
-        harmless(value), option.name, didYouMean(value, words), core::alternatives(words)));
+        terminalSafe(value), option.name, didYouMean(value, words), core::alternatives(words)));
 }
 
 Result<void> addOption(Invocation &invocation, const Command &command, const QString &name,
@@ -167,11 +167,11 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
     if (words.size() < command.positionals.size())
         return wrong(u"The argument <%1> is missing."_s.arg(names[words.size()]) + usage);
     if (words.size() > names.size() && !command.repeatsLast) {
-        // `sbctl audit exprt` fits `sbctl audit`, and `sbctl audit export` is meant.
+        // `sbctl audit exprt` matches `sbctl audit`, but is a typo for `sbctl audit export`.
         const QStringList seconds = secondWords(command.words.first());
-        const QString meant =
-            command.words.size() == 1 ? meantWord(words.first(), seconds) : QString();
-        if (!meant.isEmpty())
+        const QString suggestion =
+            command.words.size() == 1 ? guessWord(words.first(), seconds) : QString();
+        if (!suggestion.isEmpty())
             return wrong(unknownCommand({command.words.first(), words.first()}));
         return wrong(u"There are too many arguments."_s + usage);
     }
@@ -213,23 +213,23 @@ QString unknownCommand(const QStringList &plain)
     for (const Command &command : commandTable())
         groups.append(command.words.first());
     groups.removeDuplicates();
-    const QString group = meantWord(plain.first(), groups);
+    const QString group = guessWord(plain.first(), groups);
     const QStringList subcommands = secondWords(group);
     const bool isGroupKnown = group == plain.first();
-    const QString typed = harmless(plain.mid(0, isGroupKnown ? 2 : 1).join(u' '));
+    const QString typed = terminalSafe(plain.mid(0, isGroupKnown ? 2 : 1).join(u' '));
     if (const QString guess = guessedCommand(plain); !guess.isEmpty())
         return u"Unknown command “%1”.%2"_s.arg(typed, guess);
     if (group.isEmpty())
         return u"Unknown command “%1”. “sbctl help --all” lists all commands."_s.arg(typed);
-    QString meant = group;
+    QString suggestion = group;
     if (plain.size() > 1 && !subcommands.isEmpty()) {
-        const QString second = meantWord(plain[1], subcommands);
+        const QString second = guessWord(plain[1], subcommands);
         if (second.isEmpty() && isGroupKnown)
             return u"Unknown command “%1”. Use %2 %3."_s.arg(typed, group,
                                                              core::alternatives(subcommands));
-        meant += second.isEmpty() ? QString() : u' ' + second;
+        suggestion += second.isEmpty() ? QString() : u' ' + second;
     }
-    return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, meant);
+    return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, suggestion);
 }
 
 SplitWords withCurrentCommand(SplitWords parts)

@@ -19,20 +19,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-client::ApiResult<client::DocumentResponse> sendTrial(Session &session, const QByteArray &method,
-                                                      const QString &path, const QJsonObject &body)
+client::ApiResult<client::DocumentResponse> sendDryRun(Session &session, const QByteArray &method,
+                                                       const QString &path, const QJsonObject &body)
 {
     const QJsonObject call{
         {u"method"_s, QString::fromLatin1(method)}, {u"path"_s, path}, {u"body"_s, body}};
-    const client::ApiCall trial{
+    const client::ApiCall dryRunCall{
         .method = "POST"_ba,
         .path = contract::pathOf(contract::routes::dryRun),
         .headers = {{"Prefer"_ba, "lint-once, no-findings"_ba}},
         .body = QJsonDocument(QJsonObject{{u"calls"_s, QJsonArray{call}}}).toJson()};
     // Nothing is changed, so the call can be repeated.
     return session.waitWithRetry<client::DocumentResponse>(
-        [&](QObject *context, client::PeopleCallback<client::DocumentResponse> callback) {
-            session.api().exchange(trial, context, std::move(callback));
+        [&](QObject *context, client::ResponseCallback<client::DocumentResponse> callback) {
+            session.api().exchange(dryRunCall, context, std::move(callback));
         });
 }
 
@@ -42,17 +42,17 @@ QStringList lossesOfChange(Session &session, const QByteArray &method, const QSt
                            const QJsonObject &body)
 {
     const QString unknown = u"The server has not worked out who loses access."_s;
-    const auto answer = sendTrial(session, method, path, body);
-    if (!answer)
-        return {u"%1 %2"_s.arg(unknown, answer.error().error.message)};
-    if (!answer->document)
+    const auto response = sendDryRun(session, method, path, body);
+    if (!response)
+        return {u"%1 %2"_s.arg(unknown, response.error().error.message)};
+    if (!response->document)
         return {unknown};
-    const auto trial = orStop(api::objectFrom<api::DryRunWithLosses>(answer->document->root()),
-                              exit_codes::refused);
-    if (!trial.losses)
+    const auto dryRun = orStop(api::objectFrom<api::DryRunWithLosses>(response->document->root()),
+                               exit_codes::refused);
+    if (!dryRun.losses)
         return {unknown};
     QStringList texts;
-    for (const api::AccessLoss &loss : *trial.losses)
+    for (const api::AccessLoss &loss : *dryRun.losses)
         texts.append(api::withGrantEnds(loss.text));
     return texts;
 }
@@ -60,11 +60,11 @@ QStringList lossesOfChange(Session &session, const QByteArray &method, const QSt
 api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
                       const QJsonObject &body)
 {
-    auto answer = sendTrial(session, method, path, body);
+    auto response = sendDryRun(session, method, path, body);
     // An older server has no dry run, or none of this call.
-    if (!answer && (answer.error().status == 404 || answer.error().status == 422))
+    if (!response && (response.error().status == 404 || response.error().status == 422))
         return {};
-    const auto tried = session.orStop(std::move(answer));
+    const auto tried = session.orStop(std::move(response));
     if (!tried.document)
         return {};
     return orStop(api::objectFrom<api::DryRun>(tried.document->root()), exit_codes::refused);
@@ -82,12 +82,12 @@ QStringList confirmEffect(Session &session, const Invocation &given, const QByte
 {
     if (!canAsk() || given.has(u"--yes"_s))
         return {};
-    return confirmTrial(tryChange(session, method, path, body), false);
+    return confirmDryRun(tryChange(session, method, path, body), false);
 }
 
-QStringList confirmTrial(const api::DryRun &trial, bool hasWarned)
+QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned)
 {
-    const api::Effect effect = trial.effect.value_or(api::Effect());
+    const api::Effect effect = dryRun.effect.value_or(api::Effect());
     QStringList shown;
     for (const api::PathCheck &check : effect.paths)
         shown.append(check.text);
@@ -97,7 +97,7 @@ QStringList confirmTrial(const api::DryRun &trial, bool hasWarned)
     }
     shown += effect.lines;
     for (const QString &line : std::as_const(shown))
-        printError(harmless(line));
+        printError(terminalSafe(line));
     const bool isDoubtful = hasWarned || effect.isWeaker ||
                             std::ranges::any_of(effect.paths, &api::PathCheck::isMistake);
     if (isDoubtful && !askYesNo(u"Make this change?"_s, Usual::No))
@@ -107,53 +107,53 @@ QStringList confirmTrial(const api::DryRun &trial, bool hasWarned)
 
 void warnOfEffect(const api::Effect &effect, const QStringList &shown)
 {
-    const auto say = [&](const QString &kind, const QString &line) {
+    const auto printIfNew = [&](const QString &kind, const QString &line) {
         if (!shown.contains(line))
-            printError(harmless(kind + line));
+            printError(terminalSafe(kind + line));
     };
     for (const api::PathCheck &check : effect.paths) {
         if (check.state == api::PathState::NearMiss)
-            say(u"Warning: "_s, check.text);
+            printIfNew(u"Warning: "_s, check.text);
         else if (check.state == api::PathState::Empty)
-            say({}, check.text);
+            printIfNew({}, check.text);
     }
     // The lint's warnings have a rule that never decides.
     for (const api::RuleDecision &decision : effect.decisions) {
         if (decision.otherPolicyId && !decision.isShadowed)
-            say({}, decision.text);
+            printIfNew({}, decision.text);
     }
     for (const QString &line : effect.lines) {
         const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::text);
         if (line == effect.keptRules ||
             std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
             std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
-            say({}, line);
+            printIfNew({}, line);
         else if (row == effect.rows.end() ? effect.isWeaker : row->isWeaker)
-            say(u"Warning: "_s, line);
+            printIfNew(u"Warning: "_s, line);
     }
 }
 
-void warnOfChange(const QJsonObject &answer, const QStringList &shown)
+void warnOfChange(const QJsonObject &response, const QStringList &shown)
 {
     QJsonArray warnings;
-    for (const QJsonValue &warning : answer.value("warnings"_L1).toArray()) {
+    for (const QJsonValue &warning : response.value("warnings"_L1).toArray()) {
         if (!shown.contains(warning["detail"_L1].toString()))
             warnings.append(warning);
     }
     warn(warnings);
-    if (const QJsonValue effect = answer.value("effect"_L1); effect.isObject())
+    if (const QJsonValue effect = response.value("effect"_L1); effect.isObject())
         warnOfEffect(parsed<api::Effect>(effect.toObject()), shown);
-    for (const QJsonValue &note : answer.value("notes"_L1).toArray())
-        printError(harmless(note.toString()));
+    for (const QJsonValue &note : response.value("notes"_L1).toArray())
+        printError(terminalSafe(note.toString()));
 }
 
 QJsonObject replaceRule(Session &session, const Invocation &given, const QString &path,
                         const QJsonObject &body, const QByteArray &entityTag)
 {
     const QStringList shown = confirmEffect(session, given, "PUT"_ba, path, body);
-    QJsonObject answer = replaceObject(session, path, body, entityTag);
-    warnOfChange(answer, shown);
-    return answer;
+    QJsonObject response = replaceObject(session, path, body, entityTag);
+    warnOfChange(response, shown);
+    return response;
 }
 
 } // namespace sb::cli

@@ -22,7 +22,7 @@ QStringList confirmEffect(Session &session, const Invocation &given, const QByte
 /// `hasWarned`, the user is asked in any case.
 [[nodiscard]] api::DryRun tryChange(Session &session, const QByteArray &method, const QString &path,
                                     const QJsonObject &body);
-QStringList confirmTrial(const api::DryRun &trial, bool hasWarned);
+QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned);
 
 /// Returns the server's sentences on who would lose access. If the dry run fails, they say that,
 /// because the change itself may still work.
@@ -33,8 +33,8 @@ QStringList confirmTrial(const api::DryRun &trial, bool hasWarned);
 /// cover nothing, except for the sentences in `shown`. The server tells of dead paths in its
 /// warnings.
 void warnOfEffect(const api::Effect &effect, const QStringList &shown = {});
-/// Prints the `warnings` of an answer, and then the above for its `effect`.
-void warnOfChange(const QJsonObject &answer, const QStringList &shown = {});
+/// Prints the response's `warnings`, then calls warnOfEffect for its `effect`.
+void warnOfChange(const QJsonObject &response, const QStringList &shown = {});
 
 /// Like replaceObject, with confirmEffect before it and warnOfChange after it.
 QJsonObject replaceRule(Session &session, const Invocation &given, const QString &path,

@@ -289,9 +289,9 @@ QJsonValue commandsAsJson(const QStringList &words)
     const QString group = words.isEmpty() ? QString() : words.first();
     QJsonArray commands;
     for (const Command &command : commandTable()) {
-        const bool isMeant =
+        const bool isSelected =
             only ? &command == only : commandsOf(group).empty() || command.words.first() == group;
-        if (isMeant)
+        if (isSelected)
             commands.append(
                 QJsonObject{{u"command"_s, command.words.join(u' ')},
                             {u"usage"_s, usageOf(command)},

@@ -59,7 +59,7 @@ int showPage(Session &session, const client::JsonResponse &page, const std::vect
     const int shown =
         hasTotal && isJson ? session.showObject(page.value, {}) : session.showList(list, columns);
     if (hasTotal && !isJson) {
-        const QString note = harmless(page.value[u"note"].toString());
+        const QString note = terminalSafe(page.value[u"note"].toString());
         printNote(u"Total: %1"_s.arg(page.value[u"total"].toInteger()) +
                   (note.isEmpty() ? note : QString(u". "_s + note)));
     }

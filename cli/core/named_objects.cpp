@@ -24,9 +24,9 @@ QByteArray textOf(const QJsonObject &object)
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
-QJsonObject objectOf(const client::DocumentResponse &answer)
+QJsonObject objectOf(const client::DocumentResponse &response)
 {
-    return answer.document ? answer.document->root().toQJson().toObject() : QJsonObject();
+    return response.document ? response.document->root().toQJson().toObject() : QJsonObject();
 }
 
 QString onePath(const ObjectRoutes &routes, const QString &id)
@@ -115,7 +115,7 @@ QString theOnlyOne(const Objects &found, const ObjectRoutes &routes, const QStri
         for (const QString &member : routes.description)
             facts.append(plainText(memberOf(found[at], member)));
         facts.removeAll(QString());
-        printError(u"  "_s + harmless(facts.join(u"  "_s)));
+        printError(u"  "_s + terminalSafe(facts.join(u"  "_s)));
     }
     if (std::ssize(found) > maxListed)
         printError(u"  and %1 more"_s.arg(std::ssize(found) - maxListed));
@@ -150,17 +150,17 @@ QString suggestionFor(Session &session, const QString &path, const ObjectRoutes 
 /// this very path, are to decide. Ends the command if the text can mean either.
 QString idOfSecretName(Session &session, const QString &text, Objects withPath)
 {
-    const auto answer = session.tryGet(contract::pathOf(contract::routes::secretNames),
-                                       {{contract::query_names::secretName, text}});
+    const auto response = session.tryGet(contract::pathOf(contract::routes::secretNames),
+                                         {{contract::query_names::secretName, text}});
     const bool isPlain = api::isPlainPath(text);
-    if (!answer) {
-        if (answer.error().isTransient() || answer.error().isForeign())
-            throw Stop{session.complain(answer.error())};
-        if (answer.error().status == 422 && !isPlain && withPath.empty())
-            stop(harmless(answer.error().error.message), exit_codes::notFound);
+    if (!response) {
+        if (response.error().isTransient() || response.error().isForeign())
+            throw Stop{session.reportError(response.error())};
+        if (response.error().status == 422 && !isPlain && withPath.empty())
+            stop(terminalSafe(response.error().error.message), exit_codes::notFound);
         return {};
     }
-    const QJsonValue &secret = answer->value;
+    const QJsonValue &secret = response->value;
     QString id = secret[u"secret_id"].toString();
     if (id.isEmpty() || withPath.empty())
         return id;
@@ -172,7 +172,7 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
     withPath.emplace_back(QJsonObject{{u"id"_s, id}, {u"secret_name"_s, secret[u"secret_name"]}});
     return theOnlyOne(withPath, secretRoutes,
                       u"“%1” is the name of one secret, and the path of another. Use the ID:"_s.arg(
-                          harmless(text)));
+                          terminalSafe(text)));
 }
 
 } // namespace
@@ -209,7 +209,7 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
     const bool hasNames = !routes.nameMember.isEmpty();
     if (!hasNames && !isIdPart)
         stop(u"“%1” is not the ID of a %2. Type at least its first %3 characters."_s.arg(
-            harmless(text), routes.noun, QString::number(minIdPartLength)));
+            terminalSafe(text), routes.noun, QString::number(minIdPartLength)));
     const QString nouns = pluralOf(routes.noun);
     if (hasNames) {
         const auto found = namedSo(session, path, routes, text);
@@ -220,7 +220,7 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
             return theOnlyOne(
                 found, routes,
                 u"%1 %2 have the name “%3”. Use %4:"_s.arg(
-                    QString::number(found.size()), nouns, harmless(text),
+                    QString::number(found.size()), nouns, terminalSafe(text),
                     routes.hasSecretNames ? u"the whole name or the ID"_s : u"the ID"_s));
     }
     if (isIdPart) {
@@ -228,9 +228,9 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
         if (!found.empty())
             return theOnlyOne(found, routes,
                               u"The IDs of %1 %2 begin with “%3”. Type more characters:"_s.arg(
-                                  QString::number(found.size()), nouns, harmless(text)));
+                                  QString::number(found.size()), nouns, terminalSafe(text)));
     }
-    stop(u"There is no %1 “%2”.%3"_s.arg(routes.noun, harmless(text),
+    stop(u"There is no %1 “%2”.%3"_s.arg(routes.noun, terminalSafe(text),
                                          hasNames ? suggestionFor(session, path, routes, text)
                                                   : QString()),
          exit_codes::notFound);
@@ -258,7 +258,7 @@ QString lookUpEnvironment(Session &session, const QString &text)
         nameless.nameMember.clear();
         if (text.size() < minIdPartLength || !core::uuidsBeginningWith(text))
             stop(u"“%1” is not an environment. Write it as project/environment."_s.arg(
-                harmless(text)));
+                terminalSafe(text)));
         return lookUpId(session, nameless, text);
     }
     const auto project = lookUpId(session, projectRoutes, text.first(slash));
@@ -288,7 +288,7 @@ QString lookUpAskingRequest(Session &session, const QString &text)
         // Older servers do not have this list.
         const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
         if (!wanted && wanted.error().isForeign())
-            throw Stop{session.complain(wanted.error())};
+            throw Stop{session.reportError(wanted.error())};
         for (const QJsonValue &value : wanted ? wanted->value.toArray() : QJsonArray()) {
             if (QString id = value[u"request_id"].toString(); id.startsWith(text.toLower()))
                 return id;
@@ -315,8 +315,8 @@ QJsonObject withProjectId(Session &session, QJsonObject rules)
 NamedObject lookUp(Session &session, const ObjectRoutes &routes, const QString &text)
 {
     const auto id = lookUpId(session, routes, text);
-    const auto answer = session.exchange({.path = onePath(routes, id)});
-    return NamedObject{.object = objectOf(answer), .entityTag = answer.entityTag};
+    const auto response = session.exchange({.path = onePath(routes, id)});
+    return NamedObject{.object = objectOf(response), .entityTag = response.entityTag};
 }
 
 QJsonObject createObject(Session &session, const ObjectRoutes &routes, const QJsonObject &object)
@@ -324,8 +324,8 @@ QJsonObject createObject(Session &session, const ObjectRoutes &routes, const QJs
     client::ApiCall call{
         .method = "POST", .path = contract::pathOf(routes.all), .body = textOf(object)};
     call.headers.emplace_back("Idempotency-Key", client::makeIdempotencyKey().toLatin1());
-    const auto answer = session.exchange(std::move(call));
-    return objectOf(answer);
+    const auto response = session.exchange(std::move(call));
+    return objectOf(response);
 }
 
 QJsonObject replaceObject(Session &session, const QString &path, const QJsonObject &object,
@@ -334,8 +334,8 @@ QJsonObject replaceObject(Session &session, const QString &path, const QJsonObje
     client::ApiCall call{.method = "PUT", .path = path, .body = textOf(object)};
     addMatch(call, entityTag);
     call.headers.emplace_back("Prefer", "return=representation");
-    const auto answer = session.exchange(std::move(call));
-    return objectOf(answer);
+    const auto response = session.exchange(std::move(call));
+    return objectOf(response);
 }
 
 QJsonObject deleteObject(Session &session, const ObjectRoutes &routes, const NamedObject &object)
@@ -351,7 +351,7 @@ void warn(const QJsonValue &findings)
     for (const QJsonValue &finding : findings.toArray()) {
         const QString policy = finding["policy_name"_L1].toString();
         const QString about = policy.isEmpty() ? QString() : u"policy “%1”: "_s.arg(policy);
-        printError(harmless(u"Warning: "_s + about + finding["detail"_L1].toString()));
+        printError(terminalSafe(u"Warning: "_s + about + finding["detail"_L1].toString()));
     }
 }
 

@@ -48,14 +48,14 @@ QString nearSecretsText(Session &session, const QString &name)
     if (names.size() > maxNamed)
         names = names.first(maxNamed) << u"another that “sbctl secrets” finds"_s;
     if (!names.isEmpty())
-        return harmless(u" Did you mean %1?"_s.arg(core::alternatives(names)));
+        return terminalSafe(u" Did you mean %1?"_s.arg(core::alternatives(names)));
     for (const QJsonValue secret :
          secretsForAdvice(session, {{query::status, u"present"_s}, {query::limit, u"1000"_s}}))
         names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
     // The paths of Vault's API have this part after the mount.
     if (const QString rest = plain.section(u'/', 1);
         plain.startsWith("data/"_L1) && names.contains(rest))
-        return harmless(u" Did you mean %1?"_s.arg(core::quoted(rest)));
+        return terminalSafe(u" Did you mean %1?"_s.arg(core::quoted(rest)));
     return didYouMean(name, names);
 }
 
@@ -76,9 +76,9 @@ QString checkedPrefix(Session &session, const QString &prefix)
     const auto me = [&] { return session.get(contract::pathOf(contract::routes::me)).value; };
     if (guesses.empty() || !mayList(contract::routes::secrets, me) || covers(typed))
         return prefix;
-    if (const auto meant = std::ranges::find_if(guesses, covers); meant != guesses.end())
-        printError(harmless(u"Warning: No known path begins with %1. Did you mean %2?"_s.arg(
-            core::quoted(prefix), core::quoted(meant->path))));
+    if (const auto suggestion = std::ranges::find_if(guesses, covers); suggestion != guesses.end())
+        printError(terminalSafe(u"Warning: No known path begins with %1. Did you mean %2?"_s.arg(
+            core::quoted(prefix), core::quoted(suggestion->path))));
     return prefix;
 }
 

@@ -207,9 +207,10 @@ Command changing(const Subject &subject, const Change &change)
 {
     QStringList arguments{subject.argument, change.member};
     arguments.removeAll(QString());
-    const QString said = change.said.isEmpty() ? u"%1 %2 “%3”."_s.arg(withCapital(change.result),
-                                                                      subject.routes.noun, u"%1"_s)
-                                               : change.said;
+    const QString message =
+        change.successMessage.isEmpty()
+            ? u"%1 %2 “%3”."_s.arg(withCapital(change.result), subject.routes.noun, u"%1"_s)
+            : change.successMessage;
     return {.words = {subject.word, change.word},
             .positionals = arguments,
             .options = optionsOf(change.options),
@@ -232,8 +233,8 @@ Command changing(const Subject &subject, const Change &change)
                     {.method = change.method,
                      .path = contract::pathOf(change.route, {id}),
                      .body = bodyOf(body)},
-                    said.contains("%2"_L1) ? said.arg(name, given.argument(change.member))
-                                           : said.arg(name));
+                    message.contains("%2"_L1) ? message.arg(name, given.argument(change.member))
+                                              : message.arg(name));
                 return reportChange(session, sentence, id, change.result);
             }};
 }
@@ -250,32 +251,32 @@ Form formOf(const std::vector<MemberOption> &members)
 Command creating(const Subject &subject, const Form &form, const QString &help,
                  const QString &example, const CreationParts &parts)
 {
-    return {.words = {subject.word, parts.word},
-            .positionals = parts.owner ? QStringList{parts.owner->argument, parts.argument}
-                                       : QStringList{parts.argument},
-            .options = optionsToChange(subject, form.options),
-            .help = help,
-            .examples = {exampleOf(subject, parts.word, example)},
-            .run = [=](Session &session, const Invocation &given) {
-                session.requireLogin();
-                QString name = given.argument(parts.argument);
-                QJsonObject object{{subject.routes.nameMember, name}};
-                if (parts.owner) {
-                    object.insert(parts.ownerMember, idIn(session, *parts.owner, given));
-                    name.prepend(given.argument(parts.owner->argument) + u'/');
-                }
-                object = form.fill(session, object, given);
-                const QStringList shown =
-                    confirmChange(session, subject, given, "POST"_ba,
-                                  contract::pathOf(subject.routes.all), object);
-                const QJsonObject made = createObject(session, subject.routes, object);
-                warnOfChange(made, shown);
-                return reportCreation(session,
-                                      parts.said.isEmpty()
-                                          ? u"Created %1 “%2”."_s.arg(subject.routes.noun, name)
-                                          : parts.said.arg(given.argument(parts.argument)),
-                                      made, parts.columns);
-            }};
+    return {
+        .words = {subject.word, parts.word},
+        .positionals = parts.owner ? QStringList{parts.owner->argument, parts.argument}
+                                   : QStringList{parts.argument},
+        .options = optionsToChange(subject, form.options),
+        .help = help,
+        .examples = {exampleOf(subject, parts.word, example)},
+        .run = [=](Session &session, const Invocation &given) {
+            session.requireLogin();
+            QString name = given.argument(parts.argument);
+            QJsonObject object{{subject.routes.nameMember, name}};
+            if (parts.owner) {
+                object.insert(parts.ownerMember, idIn(session, *parts.owner, given));
+                name.prepend(given.argument(parts.owner->argument) + u'/');
+            }
+            object = form.fill(session, object, given);
+            const QStringList shown = confirmChange(session, subject, given, "POST"_ba,
+                                                    contract::pathOf(subject.routes.all), object);
+            const QJsonObject made = createObject(session, subject.routes, object);
+            warnOfChange(made, shown);
+            return reportCreation(session,
+                                  parts.successMessage.isEmpty()
+                                      ? u"Created %1 “%2”."_s.arg(subject.routes.noun, name)
+                                      : parts.successMessage.arg(given.argument(parts.argument)),
+                                  made, parts.columns);
+        }};
 }
 
 Command updating(const Subject &subject, const Form &form, const QString &help,

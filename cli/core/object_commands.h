@@ -84,9 +84,9 @@ struct Change
     QJsonObject body = {};
     /// Past tense of the word, for scripts.
     QString result = {};
-    /// Tells people the result. %1 is the object, and %2 the other argument. Usually a text such as
-    /// `Unlocked user “%1”.`
-    QString said = {};
+    /// Human-readable result. %1 is the object, and %2 the other argument. Defaults to a message
+    /// like `Unlocked user “%1”.`
+    QString successMessage = {};
     /// Name and example of another argument, which is a member of the body.
     QString member = {};
     QString sample = {};
@@ -116,8 +116,8 @@ struct CreationParts
     QString word = QStringLiteral("create");
     /// Name of the argument that names the new object.
     QString argument = QStringLiteral("name");
-    /// Tells people the result, if not as usual. %1 is that argument.
-    QString said = {};
+    /// Replaces the default human-readable result. %1 is that argument.
+    QString successMessage = {};
     /// The object that the new one is in. It is the first argument, and its id is `ownerMember`.
     std::optional<Subject> owner = {};
     QString ownerMember = {};

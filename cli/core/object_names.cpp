@@ -53,8 +53,8 @@ void ObjectNames::fetch(const Kind &kind, Known &known)
     known.isFetched = true;
     const auto me = [&] {
         if (m_me.isUndefined()) {
-            const auto answer = m_session.tryGet(contract::pathOf(routes::me));
-            m_me = answer ? answer->value : QJsonValue();
+            const auto response = m_session.tryGet(contract::pathOf(routes::me));
+            m_me = response ? response->value : QJsonValue();
         }
         return m_me;
     };

@@ -109,7 +109,7 @@ void printForPeople(Session &session, const QJsonArray &list, std::vector<Column
     QStringList ids;
     for (const QJsonValue &object : list)
         ids.append(object[u"id"].toString());
-    texts.tellApart(ids);
+    texts.disambiguate(ids);
     std::vector<TableColumn> head;
     head.reserve(columns.size());
     for (const Column &column : columns)
@@ -138,7 +138,7 @@ QString indented(const QString &text, int column, int width)
     constexpr int minRoom = 20;
     QStringList lines;
     for (const QString &line : text.split(u'\n'))
-        lines += wrapped(harmless(line), std::max(width - column, minRoom));
+        lines += wrapped(terminalSafe(line), std::max(width - column, minRoom));
     return lines.join(u'\n' + QString(column, u' '));
 }
 
@@ -185,7 +185,7 @@ void printObject(Session &session, const QJsonValue &object, const std::vector<C
         const QJsonValue value = memberOf(object, column.member);
         const QString text = isTerminal
                                  ? indented(texts.of(column.member, value), titleWidth + 1, *width)
-                                 : harmless(plainText(value));
+                                 : terminalSafe(plainText(value));
         if (!text.isEmpty())
             print(u"%1 %2"_s
                       .arg((isTerminal ? readableTitle(column) : column.title) + u':', -titleWidth)

@@ -10,9 +10,9 @@
 namespace sb::cli {
 
 /// Ends the command if the JSON is not such an object.
-template <api::HasFields Object> Object parsed(const QJsonObject &answer)
+template <api::HasFields Object> Object parsed(const QJsonObject &response)
 {
-    const QByteArray json = QJsonDocument(answer).toJson(QJsonDocument::Compact);
+    const QByteArray json = QJsonDocument(response).toJson(QJsonDocument::Compact);
     const auto document =
         orStop(codec::JsonDocument::parse(json, json.size()), exit_codes::refused);
     return orStop(api::objectFrom<Object>(document.root()), exit_codes::refused);

@@ -26,7 +26,7 @@ SecretBytes tokenOfSetting(const QString &name, const core::Result<SecretBytes> 
 {
     auto token = content ? tokenIn(*content) : core::Result<SecretBytes>(core::failure(content));
     if (!token)
-        stop(harmless(u"%1: %2"_s.arg(name, token.error().message)), exit_codes::notLoggedIn);
+        stop(terminalSafe(u"%1: %2"_s.arg(name, token.error().message)), exit_codes::notLoggedIn);
     return std::move(*token);
 }
 
@@ -36,9 +36,9 @@ SecretBytes tokenOfVariable(const QString &name, const QProcessEnvironment &envi
     return tokenOfSetting(name, SecretBytes::takeFrom(text));
 }
 
-ApiResult<SecretBytes> textMemberOf(const codec::JsonNode &answer, QStringView name)
+ApiResult<SecretBytes> textMemberOf(const codec::JsonNode &response, QStringView name)
 {
-    codec::ObjectReader reader(answer, codec::Strictness::Lenient);
+    codec::ObjectReader reader(response, codec::Strictness::Lenient);
     if (auto text = reader.secret(name))
         return std::move(*text);
     return apiFailure(ApiError::malformed(u"The response has no token."_s, 200));
@@ -49,15 +49,16 @@ QString githubFault(const QString &cause)
     return u"GitHub Actions gave no ID token: "_s + cause;
 }
 
-QString githubRefusal(const client::HttpResponse &answer)
+QString githubRefusal(const client::HttpResponse &response)
 {
     constexpr qsizetype maxLength = 300;
-    const auto body = codec::JsonDocument::parseObject(answer.text());
+    const auto body = codec::JsonDocument::parseObject(response.text());
     const auto message = body ? body->root().member(u"message") : std::nullopt;
-    const QString told =
-        message && message->isString() ? harmless(message->toText().left(maxLength)) : QString();
-    return githubFault(u"Its response has the status %1."_s.arg(answer.status)) +
-           (told.isEmpty() ? QString() : u" GitHub says: “%1”"_s.arg(told));
+    const QString reason = message && message->isString()
+                               ? terminalSafe(message->toText().left(maxLength))
+                               : QString();
+    return githubFault(u"Its response has the status %1."_s.arg(response.status)) +
+           (reason.isEmpty() ? QString() : u" GitHub says: “%1”"_s.arg(reason));
 }
 
 /// For a second or two, GitHub refuses a job that has just left a queue. A job without the
@@ -69,10 +70,10 @@ ApiResult<client::HttpResponse> callGithub(const client::HttpRequest &request)
     ApiError tooEarly = ApiError::unreachable({});
     tooEarly.error.retryAfterSeconds = 1;
     for (RetryPolicy policy;;) {
-        auto answer = client::await<client::HttpResponse>(
+        auto response = client::await<client::HttpResponse>(
             [&](QObject *context, auto done) { github.send(request, context, std::move(done)); });
-        if (!answer || answer->status != 403 || !policy.allowsRetryAfter(tooEarly))
-            return answer;
+        if (!response || response->status != 403 || !policy.allowsRetryAfter(tooEarly))
+            return response;
     }
 }
 
@@ -90,15 +91,15 @@ ApiResult<SecretBytes> askGithub(const QProcessEnvironment &environment, const Q
     const QString query = url.hasQuery() ? url.query(QUrl::FullyEncoded) + u'&' : QString();
     url.setQuery(query + u"audience="_s + QString::fromLatin1(QUrl::toPercentEncoding(audience)));
     const SecretBytes bearer = tokenOfVariable(githubTokenVariable, environment);
-    const auto answer = callGithub(
+    const auto response = callGithub(
         {.url = url, .headers = {{"Authorization", "Bearer " + viewOf(bearer).toByteArray()}}});
-    if (!answer)
-        return apiFailure(ApiError::unreachable(githubFault(answer.error().error.message)));
-    if (client::refusalOf(*answer).isTransient())
-        return apiFailure(ApiError::unreachable(githubRefusal(*answer)));
-    const auto body = codec::JsonDocument::parseObject(answer->text());
-    if (answer->status != 200 || !body)
-        stop(githubRefusal(*answer), exit_codes::notLoggedIn);
+    if (!response)
+        return apiFailure(ApiError::unreachable(githubFault(response.error().error.message)));
+    if (client::refusalOf(*response).isTransient())
+        return apiFailure(ApiError::unreachable(githubRefusal(*response)));
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    if (response->status != 200 || !body)
+        stop(githubRefusal(*response), exit_codes::notLoggedIn);
     return textMemberOf(body->root(), u"value");
 }
 
@@ -126,7 +127,7 @@ const QStringList &tokenVariables()
     return names;
 }
 
-ApiResult<SecretBytes> logInAsPipeline(const client::PeopleApi &api, const QUrl &server,
+ApiResult<SecretBytes> logInAsPipeline(const client::BrokerClient &api, const QUrl &server,
                                        const PipelineSettings &settings)
 {
     const auto idToken = idTokenOf(settings, server);
@@ -135,17 +136,17 @@ ApiResult<SecretBytes> logInAsPipeline(const client::PeopleApi &api, const QUrl 
     codec::JsonWriter json;
     json.beginObject().field(u"email", settings.account).key(u"token").utf8(idToken->view());
     json.endObject();
-    const auto answer = client::await<client::DocumentResponse>([&](QObject *context, auto done) {
+    const auto response = client::await<client::DocumentResponse>([&](QObject *context, auto done) {
         api.exchange({.method = "POST",
                       .path = contract::pathOf(contract::routes::trustLogin),
                       .body = json.take()},
                      context, std::move(done));
     });
-    if (!answer)
-        return apiFailure(answer);
-    if (!answer->document)
-        return apiFailure(ApiError::malformed(u"The response is empty."_s, answer->status));
-    return textMemberOf(answer->document->root(), u"token");
+    if (!response)
+        return apiFailure(response);
+    if (!response->document)
+        return apiFailure(ApiError::malformed(u"The response is empty."_s, response->status));
+    return textMemberOf(response->document->root(), u"token");
 }
 
 } // namespace sb::cli

@@ -1,7 +1,7 @@
 // Logs a pipeline in with the token that its own system gives it (docs/pipelines.md).
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <QProcessEnvironment>
 
@@ -22,6 +22,7 @@ struct PipelineSettings
 /// Gets a new ID token, and returns the bearer token of a new login. Ends the command if the
 /// settings give no ID token.
 [[nodiscard]] client::ApiResult<core::SecretBytes>
-logInAsPipeline(const client::PeopleApi &api, const QUrl &server, const PipelineSettings &settings);
+logInAsPipeline(const client::BrokerClient &api, const QUrl &server,
+                const PipelineSettings &settings);
 
 } // namespace sb::cli

@@ -53,7 +53,7 @@ void rememberServer(const QUrl &server)
     const auto written = lock::makeOwnFolder(rememberedFolder).andThen([&](const QString &) {
         return core::writePrivateFile(rememberedPath(), QString(address + u'\n').toUtf8());
     });
-    printError(harmless(
+    printError(terminalSafe(
         written ? u"From now on, commands at a terminal go to %1."_s.arg(address)
                 : u"Warning: The server cannot be remembered. %1"_s.arg(written.error().message)));
 }

@@ -19,7 +19,7 @@ int reportCreation(Session &session, const QString &sentence, const QJsonValue &
 {
     if (session.form() == OutputForm::Json || !terminalWidth())
         return session.showObject(object, columns);
-    print(harmless(sentence));
+    print(terminalSafe(sentence));
     return exit_codes::done;
 }
 
@@ -28,7 +28,7 @@ int reportChange(const Session &session, const QString &sentence, const QString 
 {
     if (session.form() == OutputForm::Table) {
         const QString &inPipe = released.isEmpty() ? result : released;
-        print(harmless(terminalWidth() ? sentence : inPipe));
+        print(terminalSafe(terminalWidth() ? sentence : inPipe));
         return exit_codes::done;
     }
     QJsonObject object{{u"result"_s, result}};
@@ -65,7 +65,7 @@ void reportToken(const Session &session, const codec::JsonNode &made,
         return;
     }
     const auto line = [&](const QString &title, const codec::JsonNode &value) {
-        print(title.leftJustified(width + 2) + harmless(value.toText()));
+        print(title.leftJustified(width + 2) + terminalSafe(value.toText()));
     };
     for (const QLatin1StringView member : members)
         line(headingOf(member), *made.member(QString(member)));

@@ -25,7 +25,7 @@ constexpr int maxAttempts = 4;
 /// If the server requests a longer pause, sbctl fails and the user retries.
 constexpr int maxRetryAfterSeconds = 10;
 
-void sayIfServerIsDefault(const SessionSettings &settings)
+void printIfServerIsDefault(const SessionSettings &settings)
 {
     if (settings.isDefaultServer)
         printError(
@@ -105,13 +105,13 @@ bool Session::hasLogin()
         orStop(renewPipelineLogin());
     auto held = token();
     if (!held) {
-        printError(harmless(held.error().message));
+        printError(terminalSafe(held.error().message));
         return false;
     }
     if (held->isEmpty()) {
         printError(u"You are not logged in to %1. Log in: %2"_s.arg(
             m_settings.server.toDisplayString(), loginCommand()));
-        sayIfServerIsDefault(m_settings);
+        printIfServerIsDefault(m_settings);
         return false;
     }
     m_api.setToken(std::move(*held));
@@ -146,7 +146,7 @@ void Session::requireFeature(const QString &name) const
 ApiResult<JsonResponse> Session::tryGet(const QString &path, const client::Query &query)
 {
     return waitWithRetry<JsonResponse>(
-        [&](QObject *context, client::PeopleCallback<JsonResponse> callback) {
+        [&](QObject *context, client::ResponseCallback<JsonResponse> callback) {
             m_api.get(path, query, context, std::move(callback));
         });
 }
@@ -154,7 +154,7 @@ ApiResult<JsonResponse> Session::tryGet(const QString &path, const client::Query
 ApiResult<JsonResponse> Session::tryPost(const QString &path, const QByteArray &body,
                                          const QString &idempotencyKey)
 {
-    const auto start = [&](QObject *context, client::PeopleCallback<JsonResponse> callback) {
+    const auto start = [&](QObject *context, client::ResponseCallback<JsonResponse> callback) {
         m_api.post(path, body, idempotencyKey, context, std::move(callback));
     };
     return idempotencyKey.isEmpty() ? wait<JsonResponse>(start)
@@ -173,47 +173,47 @@ client::DocumentResponse Session::send(const QByteArray &method, const QString &
 client::DocumentResponse Session::exchange(client::ApiCall call)
 {
     using client::DocumentResponse;
-    const auto start = [&](QObject *context, client::PeopleCallback<DocumentResponse> callback) {
+    const auto start = [&](QObject *context, client::ResponseCallback<DocumentResponse> callback) {
         m_api.exchange(call, context, std::move(callback));
     };
     const bool hasKey = std::any_of(call.headers.begin(), call.headers.end(), [](const auto &each) {
         return each.first == "Idempotency-Key";
     });
-    auto answer = hasKey || call.method == "GET" ? waitWithRetry<DocumentResponse>(start)
-                                                 : wait<DocumentResponse>(start);
+    auto response = hasKey || call.method == "GET" ? waitWithRetry<DocumentResponse>(start)
+                                                   : wait<DocumentResponse>(start);
     // The body may contain a secret.
     core::wipe(call.body);
-    return orStop(std::move(answer));
+    return orStop(std::move(response));
 }
 
 QString Session::loginCommand() const
 {
     using client::DocumentResponse;
     const auto methods = client::await<DocumentResponse>(
-        [&](QObject *context, client::PeopleCallback<DocumentResponse> callback) {
+        [&](QObject *context, client::ResponseCallback<DocumentResponse> callback) {
             m_api.exchange({.path = contract::pathOf(contract::routes::authMethods), .timeout = 3s},
                            context, std::move(callback));
         });
-    // Without an answer, the password is the usual way.
-    const QJsonObject told = methods && methods->document
-                                 ? methods->document->root().toQJson().toObject()
-                                 : QJsonObject();
+    // Fall back to password login if the server doesn't respond.
+    const QJsonObject offered = methods && methods->document
+                                    ? methods->document->root().toQJson().toObject()
+                                    : QJsonObject();
     const QString withPassword = u"sbctl login <email>"_s;
-    if (!told.contains("identity_provider"_L1))
+    if (!offered.contains("identity_provider"_L1))
         return withPassword;
-    return told.value("password"_L1).toBool() ? withPassword + u", or sbctl login --sso"_s
-                                              : u"sbctl login --sso"_s;
+    return offered.value("password"_L1).toBool() ? withPassword + u", or sbctl login --sso"_s
+                                                 : u"sbctl login --sso"_s;
 }
 
-int Session::complain(const client::ApiError &error) const
+int Session::reportError(const client::ApiError &error) const
 {
-    const int exitCode = tellCause(error);
+    const int exitCode = reportCause(error);
     if (error.isInDoubt)
         printError(u"The server may have done this. Check before you repeat it."_s);
     return exitCode;
 }
 
-int Session::tellCause(const client::ApiError &error) const
+int Session::reportCause(const client::ApiError &error) const
 {
     if (client::isMissingFeature(error)) {
         printError(error.error.message);
@@ -221,18 +221,18 @@ int Session::tellCause(const client::ApiError &error) const
     }
     // The code is for scripts and for docs/errors.md.
     const QString code = error.codeName.isEmpty() ? QString() : u" (%1)"_s.arg(error.codeName);
-    printError(harmless(textFor(error.error) + code));
+    printError(terminalSafe(textFor(error.error) + code));
     if (error.kind == client::ApiError::Kind::Unreachable || error.isForeign())
-        sayIfServerIsDefault(m_settings);
+        printIfServerIsDefault(m_settings);
     if (std::max(error.status, error.foreignStatus) >= 500 && !error.correlationId.isEmpty())
-        printError(harmless(u"Correlation ID for the server's log: "_s + error.correlationId));
+        printError(terminalSafe(u"Correlation ID for the server's log: "_s + error.correlationId));
     if (error.error.code == core::ErrorCode::PasswordChangeRequired)
         printError(u"Change your password: sbctl passwd"_s);
     else if (error.error.code == core::ErrorCode::SecondFactorSetupRequired)
         printError(u"Set up a second factor: sbctl second-factor enable"_s);
     else if (error.error.code == core::ErrorCode::Unauthenticated && !isPipeline())
         printError(hasTokenFile()
-                       ? harmless(u"The token is from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
+                       ? terminalSafe(u"The token is from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
                        : u"Your login has ended. Log in again: "_s + loginCommand());
     return exit_codes::of(error);
 }

@@ -71,9 +71,9 @@ class Session
 public:
     explicit Session(const SessionSettings &settings);
 
-    [[nodiscard]] client::PeopleApi &api() { return m_api; }
+    [[nodiscard]] client::BrokerClient &api() { return m_api; }
 
-    [[nodiscard]] const client::PeopleApi &api() const { return m_api; }
+    [[nodiscard]] const client::BrokerClient &api() const { return m_api; }
 
     [[nodiscard]] const client::RequestApi &requests() const { return m_requests; }
 
@@ -117,11 +117,11 @@ public:
     template <typename T, typename Start>
     [[nodiscard]] client::ApiResult<T> wait(Start &&start) const
     {
-        client::ApiResult<T> answer = client::await<T>(start);
+        client::ApiResult<T> response = client::await<T>(start);
         // The server has changed nothing yet, so the same call can follow.
-        if (!answer && provesAgain(answer.error()))
+        if (!response && provesAgain(response.error()))
             return client::await<T>(start);
-        return answer;
+        return response;
     }
 
     /// If the error is that a recent login is needed, asks for one and returns true if it is there.
@@ -135,47 +135,47 @@ public:
     {
         bool wasInDoubt = false;
         for (RetryPolicy policy;;) {
-            client::ApiResult<T> answer = wait<T>(start);
-            if (answer)
-                return answer;
-            client::ApiError &error = answer.error();
+            client::ApiResult<T> response = wait<T>(start);
+            if (response)
+                return response;
+            client::ApiError &error = response.error();
             // Only the server's verdict settles what an earlier attempt has done.
             if (wasInDoubt && (error.isForeign() || error.isTransient()))
                 error.isInDoubt = true;
             wasInDoubt = error.isInDoubt;
             if (!policy.allowsRetryAfter(error))
-                return answer;
+                return response;
         }
     }
 
-    /// Returns the answer. Without one, prints why and ends the command.
-    template <typename T> T orStop(client::ApiResult<T> answer) const
+    /// Returns the response. If the call failed, prints the error and ends the command.
+    template <typename T> T orStop(client::ApiResult<T> response) const
     {
-        if (!answer)
-            throw Stop{complain(answer.error())};
+        if (!response)
+            throw Stop{reportError(response.error())};
         if constexpr (!std::is_void_v<T>)
-            return std::move(*answer);
+            return std::move(*response);
     }
 
     /// Calls a method of a typed client, or ends the command if it fails.
-    template <typename Answered, typename... Given>
-    Answered call(const client::Method<Answered, Given...> &method,
+    template <typename Response, typename... Given>
+    Response call(const client::Method<Response, Given...> &method,
                   const std::type_identity_t<Given> &...given) const
     {
         return orStop(
-            wait<Answered>([&](QObject *context, client::PeopleCallback<Answered> callback) {
+            wait<Response>([&](QObject *context, client::ResponseCallback<Response> callback) {
                 method(given..., context, std::move(callback));
             }));
     }
 
     /// Calls an idempotent method of a typed client, with the retries of waitWithRetry.
-    template <typename Answered, typename... Given>
-    [[nodiscard]] client::ApiResult<Answered>
-    tryCall(const client::Method<Answered, Given...> &method,
+    template <typename Response, typename... Given>
+    [[nodiscard]] client::ApiResult<Response>
+    tryCall(const client::Method<Response, Given...> &method,
             const std::type_identity_t<Given> &...given) const
     {
-        return waitWithRetry<Answered>(
-            [&](QObject *context, client::PeopleCallback<Answered> callback) {
+        return waitWithRetry<Response>(
+            [&](QObject *context, client::ResponseCallback<Response> callback) {
                 method(given..., context, std::move(callback));
             });
     }
@@ -208,9 +208,9 @@ public:
     [[nodiscard]] QString loginCommand() const;
 
     /// Prints why a call failed and returns the exit code for it.
-    [[nodiscard]] int complain(const client::ApiError &error) const;
-    /// The same for a caller that says itself what the server may have done.
-    [[nodiscard]] int tellCause(const client::ApiError &error) const;
+    [[nodiscard]] int reportError(const client::ApiError &error) const;
+    /// The same, for a caller that explains on its own what the server may have done.
+    [[nodiscard]] int reportCause(const client::ApiError &error) const;
 
     /// Print a list or an object in the requested format. Return `done`.
     [[nodiscard]] int showList(const QJsonValue &list, const std::vector<Column> &columns);
@@ -222,7 +222,7 @@ private:
     SessionSettings m_settings;
     client::HttpClient m_http;
     /// Any call may replace the login of a pipeline.
-    mutable client::PeopleApi m_api;
+    mutable client::BrokerClient m_api;
     mutable core::SecretBytes m_pipelineToken;
     client::RequestApi m_requests{m_api};
     TokenStore m_tokens;

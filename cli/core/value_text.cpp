@@ -80,7 +80,7 @@ QString plainText(const QJsonValue &value)
     return {};
 }
 
-void ReadableText::tellApart(const QStringList &ids)
+void ReadableText::disambiguate(const QStringList &ids)
 {
     const auto differ = [&] {
         QSet<QStringView> starts;

@@ -39,7 +39,7 @@ public:
     ReadableText(Session &session, Place place) : m_place(place), m_names(session) {}
 
     /// Makes shortened ids long enough to differ from each other.
-    void tellApart(const QStringList &ids);
+    void disambiguate(const QStringList &ids);
     [[nodiscard]] QString of(const QString &member, const QJsonValue &value);
 
 private:

@@ -54,33 +54,33 @@ std::vector<Column> secretListColumns()
             {u"LABELS"_s, u"labels"_s}};
 }
 
-QJsonObject listedSecretForPeople(QJsonObject told)
+QJsonObject listedSecretForPeople(QJsonObject fields)
 {
-    const auto secret = parsed<api::DiscoveredSecret>(told);
+    const auto secret = parsed<api::DiscoveredSecret>(fields);
     QStringList place{secret.projectName, secret.environment.value_or(QString())};
     place.removeAll(QString());
-    told[u"environment_text"] = place.join(u'/');
-    told[u"detail"] = tagsText(secret.tags);
+    fields[u"environment_text"] = place.join(u'/');
+    fields[u"detail"] = tagsText(secret.tags);
     if (!secret.secretName.isEmpty())
-        return told;
+        return fields;
     // Servers up to version 0.4.0 send neither a name nor tags.
     QStringList state{secret.status.text()};
     if (secret.dueAt)
         state.append(u"due "_s + relativeTime(*secret.dueAt, core::SystemClock().now()));
     if (secret.changedOutsideAt)
         state.append(u"changed outside"_s);
-    told[u"detail"] = state.join(u", "_s);
-    told[u"store_text"] = u"%1 %2 %3"_s
-                              .arg(secret.providerType, secret.clusterName,
-                                   secret.providerConfig.value("kvMount"_L1).toString())
-                              .simplified();
-    return told;
+    fields[u"detail"] = state.join(u", "_s);
+    fields[u"store_text"] = u"%1 %2 %3"_s
+                                .arg(secret.providerType, secret.clusterName,
+                                     secret.providerConfig.value("kvMount"_L1).toString())
+                                .simplified();
+    return fields;
 }
 
-void printWatchNote(const QJsonValue &answer)
+void printWatchNote(const QJsonValue &response)
 {
-    if (const QString note = answer[u"watch_note"].toString(); !note.isEmpty())
-        printNote(harmless(note));
+    if (const QString note = response[u"watch_note"].toString(); !note.isEmpty())
+        printNote(terminalSafe(note));
 }
 
 void printWhatIsNotWatched(Session &session)
@@ -104,7 +104,7 @@ Command withWorkOnTop(Command list)
         if (isWholeList && session.hasFeature(contract::pathOf(routes::secretsSummary))) {
             const QJsonValue summary = session.get(contract::pathOf(routes::secretsSummary)).value;
             if (const QString text = summary[u"text"].toString(); !text.isEmpty())
-                print(harmless(text) + u'\n');
+                print(terminalSafe(text) + u'\n');
         }
         if (given.has(u"--due-within"_s) && !given.has(u"--sort"_s) &&
             session.hasFeature(names::sort))
@@ -171,7 +171,7 @@ int secretHistory(Session &session, const Invocation &given)
     const QJsonValue secret = session.get(contract::pathOf(routes::secretDetails, {id})).value;
     const int shown = showHistory(session, page.value);
     if (const QString note = secret[u"history_note"].toString(); !note.isEmpty())
-        printNote(harmless(note));
+        printNote(terminalSafe(note));
     if (given.value(u"--type"_s) != "read"_L1)
         printWatchNote(secret);
     printHowToContinue(page);
@@ -281,43 +281,43 @@ QByteArray discoverJson(const Invocation &given, const QString &agentId)
     return json.take();
 }
 
-/// Returns the job once it has ended. Until then, it says why the job waits.
+/// Returns the job once it has ended. In the meantime, prints why it is still queued.
 QJsonValue endedDiscovery(Session &session, const QString &id)
 {
-    constexpr std::chrono::milliseconds lookInterval(500);
+    constexpr std::chrono::milliseconds pollInterval(500);
     // An agent that is online and has no other work takes a job at once.
     const QDeadlineTimer timeout(std::chrono::seconds(3));
     const QString path = contract::pathOf(routes::job, {id});
-    for (QString said;;) {
+    for (QString lastReason;;) {
         QJsonValue job = session.get(path).value;
         const bool isQueued = job[u"status"] == "queued"_L1;
         if (!isQueued && job[u"status"] != "claimed"_L1)
             return job;
-        QString why = harmless(job[u"note"].toString());
+        QString why = terminalSafe(job[u"note"].toString());
         if (why.isEmpty())
             why = u"No agent has taken it yet. “sbctl agent list” shows the agents and their "
                   u"stores."_s;
-        if (isQueued && timeout.hasExpired() && why != said) {
+        if (isQueued && timeout.hasExpired() && why != lastReason) {
             printNote(u"The discovery waits. %1 Ctrl+C leaves it in the queue."_s.arg(why));
-            said = why;
+            lastReason = why;
         }
-        (void)client::pauseFor(lookInterval, {});
+        (void)client::pauseFor(pollInterval, {});
     }
 }
 
-int tellDiscovery(Session &session, const QJsonValue &job)
+int showDiscoveryResult(Session &session, const QJsonValue &job)
 {
     if (session.form() == OutputForm::Json)
         (void)session.showObject(job, {});
-    const QString note = harmless(job[u"note"].toString());
+    const QString note = terminalSafe(job[u"note"].toString());
     if (job[u"status"] != "succeeded"_L1) {
-        const QString error = harmless(job[u"error"].toString());
+        const QString error = terminalSafe(job[u"error"].toString());
         const QString end = job[u"status"] == "expired"_L1 ? u"The discovery has expired. "_s
                                                            : u"The discovery has failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
     // Older servers give no result. The agent's note repeats it, and says why a place is left out.
-    QString result = harmless(job[u"result"][u"text"].toString());
+    QString result = terminalSafe(job[u"result"][u"text"].toString());
     if (result.isEmpty())
         result = note.isEmpty() ? u"The discovery has finished."_s : note;
     else if (job[u"result"][u"not_listed"].toInt() > 0 && !note.isEmpty())
@@ -371,7 +371,7 @@ int discover(Session &session, const Invocation &given)
     if (!isJson)
         print(id);
     if (waits)
-        return tellDiscovery(session, endedDiscovery(session, id));
+        return showDiscoveryResult(session, endedDiscovery(session, id));
     printNote(maySee ? u"The discovery is queued. “sbctl job show %1” shows its result, and --wait "
                        u"waits for it."_s.arg(id)
                      : u"The discovery is queued. Only users with the permission agent.list can "

@@ -74,34 +74,34 @@ std::vector<Column> secretColumns(bool isDiscovered)
             read};
 }
 
-QJsonObject secretForPeople(QJsonObject told, const api::SecretDetails &secret)
+QJsonObject secretForPeople(QJsonObject fields, const api::SecretDetails &secret)
 {
     if (terminalWidth() && !api::factsOf(secret.location.providerType).hasReadableVersions)
-        told.remove(u"version");
-    told[u"changed_text"] = api::withLocalTimes(secret.changedText);
-    told[u"due_text"] = api::withLocalTimes(secret.dueText);
-    told[u"change_approval_text"] = api::withLocalTimes(secret.changeApprovalText);
-    told[u"read_approval_text"] = api::withLocalTimes(secret.readApprovalText);
+        fields.remove(u"version");
+    fields[u"changed_text"] = api::withLocalTimes(secret.changedText);
+    fields[u"due_text"] = api::withLocalTimes(secret.dueText);
+    fields[u"change_approval_text"] = api::withLocalTimes(secret.changeApprovalText);
+    fields[u"read_approval_text"] = api::withLocalTimes(secret.readApprovalText);
     const bool isOneRule = secret.changeApprovalText == secret.readApprovalText;
-    told[isOneRule ? u"approval_text"_s : u"own_change_text"_s] =
+    fields[isOneRule ? u"approval_text"_s : u"own_change_text"_s] =
         api::withLocalTimes(secret.changeApprovalText);
     if (!isOneRule)
-        told[u"own_read_text"] = api::withLocalTimes(secret.readApprovalText);
-    told[u"tags_text"] = tagsText(secret.tags);
+        fields[u"own_read_text"] = api::withLocalTimes(secret.readApprovalText);
+    fields[u"tags_text"] = tagsText(secret.tags);
     if (secret.state == api::SecretState::Missing)
-        told[u"state_text"] = secret.state.text();
+        fields[u"state_text"] = secret.state.text();
     if (secret.state == api::SecretState::Unknown)
-        told[u"state_text"] = u"unknown: only a request has named it"_s;
+        fields[u"state_text"] = u"unknown: only a request has named it"_s;
     if (!secret.outsideChanges)
-        told[u"watch_text"] = u"ignored for this secret"_s;
+        fields[u"watch_text"] = u"ignored for this secret"_s;
     QJsonArray keys;
     for (const api::SecretKey &key : secret.keys)
         keys.append(key.name);
-    told[u"key_names"] = keys;
-    return told;
+    fields[u"key_names"] = keys;
+    return fields;
 }
 
-void saySecretKeys(const api::SecretDetails &secret)
+void printSecretKeys(const api::SecretDetails &secret)
 {
     const core::Timestamp now = core::SystemClock().now();
     std::vector<QStringList> rows;
@@ -111,12 +111,12 @@ void saySecretKeys(const api::SecretDetails &secret)
                                                       relativeTime(*key.lastSetAt, now)
                                                 : QString()});
     print(u"\nKeys"_s);
-    sayIndented(alignedLines(rows) << harmless(api::withLocalTimes(secret.keysText)));
+    printIndented(alignedLines(rows) << terminalSafe(api::withLocalTimes(secret.keysText)));
     print(QString());
 }
 
 /// Shows those of the open requests that are, or are not, running accesses.
-void sayOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
+void printOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
 {
     QJsonArray rows;
     for (const QJsonValue &row : open) {
@@ -128,7 +128,7 @@ void sayOpenRequests(Session &session, const QJsonArray &open, bool isRunning)
         return;
     print(isRunning ? u"\nRunning accesses"_s : u"\nOpen requests"_s);
     if (terminalWidth())
-        return sayRequests(rows);
+        return printRequests(rows);
     std::vector<Column> columns = requestListColumns();
     // They would repeat the place of the secret.
     std::erase_if(columns, [](const Column &column) { return column.member.contains(u'/'); });
@@ -178,7 +178,7 @@ int showHistory(Session &session, const QJsonValue &entries)
         const int room = terminalWidth().value_or(0) - static_cast<int>(time.size());
         QStringList lines;
         for (const QString &line : historyLines(entry))
-            lines += wrapped(harmless(line), std::max(room, minTextWidth));
+            lines += wrapped(terminalSafe(line), std::max(room, minTextWidth));
         print(time + lines.join(u'\n' + QString(time.size(), u' ')));
     }
     return exit_codes::done;
@@ -186,13 +186,13 @@ int showHistory(Session &session, const QJsonValue &entries)
 
 int showSecret(Session &session, const QString &id)
 {
-    auto answer = session.tryPost(contract::pathOf(routes::secretRefresh, {id}));
-    if (!answer && client::isMissingFeature(answer.error())) {
+    auto response = session.tryPost(contract::pathOf(routes::secretRefresh, {id}));
+    if (!response && client::isMissingFeature(response.error())) {
         const QJsonValue discovered = session.get(contract::pathOf(routes::secret, {id})).value;
-        printNote(answer.error().error.message);
+        printNote(response.error().error.message);
         return session.showObject(discovered, columnsOf<api::DiscoveredSecret>());
     }
-    QJsonValue details = session.orStop(std::move(answer)).value;
+    QJsonValue details = session.orStop(std::move(response)).value;
     const QDeadlineTimer end(maxWaitForKeys);
     while (details[u"is_refreshing"].toBool() && pausesForKeys(end))
         details = session.get(contract::pathOf(routes::secretDetails, {id})).value;
@@ -214,30 +214,30 @@ int showSecret(Session &session, const QString &id)
     if (session.form() == OutputForm::Json)
         return session.showObject(all, {});
 
-    const QJsonObject told = secretForPeople(all, secret);
+    const QJsonObject fields = secretForPeople(all, secret);
     if (terminalWidth()) {
-        (void)session.showObject(told, {{u"secret"_s, u"secret_name|location/effective_ref"_s},
-                                        {u"state"_s, u"tags_text|state_text"_s}});
-        saySecretKeys(secret);
+        (void)session.showObject(fields, {{u"secret"_s, u"secret_name|location/effective_ref"_s},
+                                          {u"state"_s, u"tags_text|state_text"_s}});
+        printSecretKeys(secret);
     }
-    const int shown = session.showObject(told, secretColumns(!discovered.isEmpty()));
+    const int shown = session.showObject(fields, secretColumns(!discovered.isEmpty()));
     if (!lockText.isEmpty())
         print(u"%1 %2"_s.arg(u"lock:"_s, -18).arg(lockText));
     // The link is not wrapped, so that a terminal can open it.
     if (terminalWidth() && !secret.url.isEmpty())
-        print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(harmless(secret.url)));
-    sayOpenRequests(session, open, false);
-    sayOpenRequests(session, open, true);
+        print(u"%1 %2"_s.arg(u"link:"_s, -18).arg(terminalSafe(secret.url)));
+    printOpenRequests(session, open, false);
+    printOpenRequests(session, open, true);
     if (!history.value.toArray().isEmpty()) {
         print(u"\nHistory"_s);
         (void)showHistory(session, history.value);
     }
     if (!terminalWidth() && secret.state == api::SecretState::Missing)
-        printNote(harmless(api::withLocalTimes(secret.keysText)));
+        printNote(terminalSafe(api::withLocalTimes(secret.keysText)));
     if (!secret.historyNote.isEmpty())
-        printNote(harmless(secret.historyNote));
+        printNote(terminalSafe(secret.historyNote));
     if (terminalWidth() && !secret.watchNote.isEmpty())
-        printNote(harmless(secret.watchNote));
+        printNote(terminalSafe(secret.watchNote));
     if (!history.nextCursor.isEmpty())
         printNote(u"There are older entries: sbctl secret history "_s + ownId);
     return shown;

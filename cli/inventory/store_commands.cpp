@@ -50,16 +50,17 @@ api::Store storeAmong(const std::vector<api::Store> &stores, const Invocation &g
         return found.front();
     const auto named = std::ranges::find(stores, type, &api::Store::name);
     if (found.empty() && others.isEmpty() && named != stores.end())
-        stop(harmless(u"Name the store with its type first: %1."_s.arg(storeTitle(*named))),
+        stop(terminalSafe(u"Name the store with its type first: %1."_s.arg(storeTitle(*named))),
              exit_codes::notFound);
     if (found.empty())
-        stop(harmless(u"There is no store %1.%2 “sbctl store list” shows all stores."_s.arg(
+        stop(terminalSafe(u"There is no store %1.%2 “sbctl store list” shows all stores."_s.arg(
                  hasName ? storeTitle(type, name) : core::quoted(type), didYouMean(name, others))),
              exit_codes::notFound);
-    printError(harmless(u"%1 stores match %2. Use the ID, or add the name (\"\" for none):"_s.arg(
-        QString::number(found.size()), core::quoted(type))));
+    printError(
+        terminalSafe(u"%1 stores match %2. Use the ID, or add the name (\"\" for none):"_s.arg(
+            QString::number(found.size()), core::quoted(type))));
     for (const api::Store &store : found)
-        printError(harmless(u"  %1  %2"_s.arg(core::toText(store.id), storeTitle(store))));
+        printError(terminalSafe(u"  %1  %2"_s.arg(core::toText(store.id), storeTitle(store))));
     throw Stop{exit_codes::usage};
 }
 
@@ -89,7 +90,7 @@ int listStores(Session &session, const Invocation &)
         for (const QString &note : {store.trouble, store.nameNote, mountAdvice(store),
                                     store.discoveryNote, store.lockText, store.lockNote}) {
             if (!note.isEmpty())
-                notes.append(harmless(u"%1: %2"_s.arg(storeTitle(store), note)));
+                notes.append(terminalSafe(u"%1: %2"_s.arg(storeTitle(store), note)));
         }
     }
     const int shown = session.showList(
@@ -122,39 +123,39 @@ int showStore(Session &session, const Invocation &given)
     const api::Store store = namedStore(session, given);
     if (session.form() == OutputForm::Json)
         return session.showObject(store.source, {});
-    QJsonObject told = store.source;
-    told[u"mount_note"] = mountAdvice(store);
+    QJsonObject fields = store.source;
+    fields[u"mount_note"] = mountAdvice(store);
     QStringList aliases = store.aliases;
     std::ranges::replace(aliases, QString(), u"(no name)"_s);
     if (!aliases.isEmpty())
-        told[u"aliases"] = aliases.join(u", "_s);
-    const int shown =
-        session.showObject(told, {{u"id"_s, u"id"_s},
-                                  {u"provider"_s, u"provider_type"_s},
-                                  {u"name"_s, u"name"_s},
-                                  {u"problem"_s, u"trouble"_s},
-                                  {u"secrets"_s, u"secret_count"_s},
-                                  {u"default mount"_s, u"default_mount"_s},
-                                  {u"reported mount"_s, u"reported_mount"_s},
-                                  {u"mount note"_s, u"mount_note"_s},
-                                  {u"hourly discovery"_s, u"auto_discover"_s, Shown::InPipes},
-                                  {u"automatic discovery"_s, u"auto_discover"_s, Shown::AtTerminal},
-                                  {u"discovered every"_s, u"discover_every_seconds"_s},
-                                  {u"own interval"_s, u"discover_interval_seconds"_s},
-                                  {u"last discovery"_s, u"last_discovery_at"_s},
-                                  {u"discovery note"_s, u"discovery_note"_s},
-                                  {u"agents"_s, u"agent_count"_s},
-                                  {u"created"_s, u"created_at"_s},
-                                  {u"lock"_s, u"lock_text"_s},
-                                  {u"lock note"_s, u"lock_note"_s},
-                                  {u"aliases"_s, u"aliases"_s},
-                                  {u"name note"_s, u"name_note"_s},
-                                  {u"health"_s, u"health"_s},
-                                  {u"health note"_s, u"health_text"_s}});
+        fields[u"aliases"] = aliases.join(u", "_s);
+    const int shown = session.showObject(
+        fields, {{u"id"_s, u"id"_s},
+                 {u"provider"_s, u"provider_type"_s},
+                 {u"name"_s, u"name"_s},
+                 {u"problem"_s, u"trouble"_s},
+                 {u"secrets"_s, u"secret_count"_s},
+                 {u"default mount"_s, u"default_mount"_s},
+                 {u"reported mount"_s, u"reported_mount"_s},
+                 {u"mount note"_s, u"mount_note"_s},
+                 {u"hourly discovery"_s, u"auto_discover"_s, Shown::InPipes},
+                 {u"automatic discovery"_s, u"auto_discover"_s, Shown::AtTerminal},
+                 {u"discovered every"_s, u"discover_every_seconds"_s},
+                 {u"own interval"_s, u"discover_interval_seconds"_s},
+                 {u"last discovery"_s, u"last_discovery_at"_s},
+                 {u"discovery note"_s, u"discovery_note"_s},
+                 {u"agents"_s, u"agent_count"_s},
+                 {u"created"_s, u"created_at"_s},
+                 {u"lock"_s, u"lock_text"_s},
+                 {u"lock note"_s, u"lock_note"_s},
+                 {u"aliases"_s, u"aliases"_s},
+                 {u"name note"_s, u"name_note"_s},
+                 {u"health"_s, u"health"_s},
+                 {u"health note"_s, u"health_text"_s}});
     if (store.agents.empty())
         return shown;
     print({});
-    return session.showList(told.value(u"agents"),
+    return session.showList(fields.value(u"agents"),
                             {{u"AGENT"_s, u"name"_s},
                              {u"STATUS"_s, u"status"_s},
                              {u"MOUNT"_s, u"default_mount"_s, Shown::AtTerminal},
@@ -220,11 +221,11 @@ bool confirmMerge(const std::vector<api::Store> &stores, const Invocation &given
     if (other == stores.end())
         return given.has(u"--merge"_s);
     for (const api::Store *one : {&store, &*other})
-        printError(harmless(one->isForgotten
-                                ? u"%1  forgotten"_s.arg(storeTitle(*one))
-                                : u"%1  agents: %2, secrets: %3"_s.arg(
-                                      storeTitle(*one), QString::number(one->agentCount),
-                                      QString::number(one->secretCount))));
+        printError(terminalSafe(one->isForgotten
+                                    ? u"%1  forgotten"_s.arg(storeTitle(*one))
+                                    : u"%1  agents: %2, secrets: %3"_s.arg(
+                                          storeTitle(*one), QString::number(one->agentCount),
+                                          QString::number(one->secretCount))));
     return given.has(u"--merge"_s) ||
            (canAsk() && (store.agentCount == 0 || other->agentCount == 0) &&
             askYesNo(u"Are these one store? Their secrets and histories are merged for good."_s,

@@ -42,16 +42,16 @@ QString agentKeyOf(const lock::LockFile &file)
 }
 
 /// A table would cut keys and names.
-void sayLockFile(const lock::LockFile &file)
+void printLockFile(const lock::LockFile &file)
 {
     const auto names = [](const QStringList &list) {
-        return list.isEmpty() ? u"nobody"_s : harmless(list.join(u", "_s));
+        return list.isEmpty() ? u"nobody"_s : terminalSafe(list.join(u", "_s));
     };
     print(u"Agent "_s + agentKeyOf(file));
     for (const lock::Place &place : file.places) {
         if (!place.isLocked())
             continue;
-        print(u"  Locked: %1*"_s.arg(harmless(lock::placeText(place.where))));
+        print(u"  Locked: %1*"_s.arg(terminalSafe(lock::placeText(place.where))));
         print(u"    request:   "_s + names(place.request));
         print(u"    approve:   %1 of %2"_s.arg(QString::number(place.approvals),
                                                names(place.approve)));
@@ -63,7 +63,7 @@ void confirmLosses(const Invocation &given, const QStringList &losses, const QSt
 {
     const bool asks = !given.has(agreedOption) && canAsk();
     for (const QString &loss : losses)
-        (asks ? print : printError)(harmless(loss));
+        (asks ? print : printError)(terminalSafe(loss));
     if (losses.isEmpty() || given.has(agreedOption))
         return;
     if (!asks)
@@ -78,7 +78,7 @@ int addLockFile(Session &session, const Invocation &given)
     // The last step refuses a file without locked places, so nothing is lost by that.
     if (file.hasLockedPlace()) {
         if (session.form() == OutputForm::Table)
-            sayLockFile(file);
+            printLockFile(file);
         confirmLosses(given, lock::lossesOf(ownLocks(), file), u"Replace your lock file?"_s);
     }
     orRefuse(lock::addOwnLock(file));
@@ -94,7 +94,7 @@ int listLockFiles(Session &session, const Invocation &)
         return session.showList(files, {});
     }
     for (const lock::LockFile &file : ownLocks())
-        sayLockFile(file);
+        printLockFile(file);
     if (ownLocks().empty())
         printNote(u"You have no lock files. Add one: sbctl lock add FILE"_s);
     return exit_codes::done;

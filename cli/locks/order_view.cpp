@@ -14,24 +14,24 @@ using api::AccessRequest;
 
 namespace {
 
-QStringList linesAboutOrder(const AccessRequest &request)
+QStringList linesAboutOrder(const AccessRequest &unverified)
 {
-    if (const auto kept = keptOrderOf(request.id)) {
+    if (const auto kept = keptOrderOf(unverified.id)) {
         QStringList lines = orderLines(u"Order, as you have signed it"_s, kept->order);
         // The server removes the order of an old request together with its justification.
-        if (const auto same = lock::checkSaysSame(request, kept->order);
-            !same && request.isSigned())
+        if (const auto same = lock::checkMatchesOrder(unverified, kept->order);
+            !same && unverified.isSigned())
             lines.append(same.error().message);
         return lines;
     }
-    if (!request.isSigned())
+    if (!unverified.isSigned())
         return {};
-    const auto order = lock::orderFrom(request.order.toUtf8());
+    const auto order = lock::orderFrom(unverified.order.toUtf8());
     if (!order)
-        return {u"The request's order is not valid. "_s + harmless(order.error().message)};
-    const auto known = lock::knownOrderOf(ownLocks(), request);
+        return {u"The request's order is not valid. "_s + terminalSafe(order.error().message)};
+    const auto known = lock::knownOrderOf(ownLocks(), unverified);
     if (!known)
-        return orderLines(u"Order, unchecked"_s, *order) << harmless(known.error().message);
+        return orderLines(u"Order, unchecked"_s, *order) << terminalSafe(known.error().message);
     return orderLines(u"Order, checked with your lock file"_s, *order);
 }
 
@@ -45,13 +45,13 @@ QStringList orderLines(const QString &heading, const lock::Order &order)
     const QStringList own = words.first(words.size() - order.why.size());
     QStringList lines{heading};
     for (const QString &line : words.sliced(own.size()) + own.sliced(1) + own.first(1))
-        lines += markedRows(u"  "_s + harmless(line), terminalWidth());
+        lines += markedRows(u"  "_s + terminalSafe(line), terminalWidth());
     return lines << u"  ID: "_s + lock::idOf(order);
 }
 
-std::optional<OrderExecution> executionOf(const AccessRequest &request)
+std::optional<OrderExecution> executionOf(const AccessRequest &unverified)
 {
-    const auto check = lock::checkExecution(request);
+    const auto check = lock::checkExecution(unverified);
     if (!check)
         return std::nullopt;
     const bool isFine =
@@ -60,9 +60,9 @@ std::optional<OrderExecution> executionOf(const AccessRequest &request)
                           .exitCode = isFine ? exit_codes::done : exit_codes::refused};
 }
 
-void showOrder(const Session &session, const AccessRequest &request)
+void showOrder(const Session &session, const AccessRequest &unverified)
 {
-    const QStringList lines = linesAboutOrder(request);
+    const QStringList lines = linesAboutOrder(unverified);
     if (lines.isEmpty())
         return;
     if (session.form() == OutputForm::Json)
@@ -71,9 +71,9 @@ void showOrder(const Session &session, const AccessRequest &request)
         print(u'\n' + lines.join(u'\n'));
 }
 
-int showExecution(const Session &session, const AccessRequest &request)
+int showExecution(const Session &session, const AccessRequest &unverified)
 {
-    const auto execution = executionOf(request);
+    const auto execution = executionOf(unverified);
     if (!execution)
         return exit_codes::done;
     const bool isForPerson = session.form() == OutputForm::Table && terminalWidth();

@@ -9,7 +9,7 @@
 
 namespace sb::cli {
 
-/// Returns harmless lines: the heading, and below it the order's words and its ID.
+/// Returns terminal-safe lines: the heading, and below it the order's words and its ID.
 [[nodiscard]] QStringList orderLines(const QString &heading, const lock::Order &order);
 
 /// What this machine can say about a patch of a locked secret that the server calls executed.
@@ -20,14 +20,14 @@ struct OrderExecution
 };
 
 /// Returns nullopt for any other request. Its `id` must be the one that the person means.
-[[nodiscard]] std::optional<OrderExecution> executionOf(const api::AccessRequest &request);
+[[nodiscard]] std::optional<OrderExecution> executionOf(const api::AccessRequest &unverified);
 
 /// Shows the order of the request, if it has one. With `-o json`, it goes to standard error.
-void showOrder(const Session &session, const api::AccessRequest &request);
+void showOrder(const Session &session, const api::AccessRequest &unverified);
 /// Prints the text of executionOf() in the same way, and returns its exit code.
-[[nodiscard]] int showExecution(const Session &session, const api::AccessRequest &request);
+[[nodiscard]] int showExecution(const Session &session, const api::AccessRequest &unverified);
 
-/// Returns a harmless sentence, or nothing for a secret that nobody calls locked.
+/// Returns a terminal-safe sentence, or nothing for a secret that nobody calls locked.
 [[nodiscard]] QString lockTextOf(const api::SecretDetails &secret);
 
 } // namespace sb::cli

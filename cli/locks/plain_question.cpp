@@ -7,10 +7,10 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 
-lock::Secrets confirmPlain(const lock::Secrets &secrets, lock::Secrets meant)
+lock::Secrets confirmPlain(const lock::Secrets &secrets, lock::Secrets intended)
 {
     for (const api::Location &secret :
-         orRefuse(lock::secretsToConfirm(ownLocks(), secrets, meant))) {
+         orRefuse(lock::secretsToConfirm(ownLocks(), secrets, intended))) {
         const QString line = lock::notLockedText(secret);
         if (!canAsk())
             stop(
@@ -20,12 +20,12 @@ lock::Secrets confirmPlain(const lock::Secrets &secrets, lock::Secrets meant)
                 exit_codes::refused);
         if (!askYesNo(line + u"\nGo on without a lock?"_s, Usual::No))
             stop(u"Nothing was done."_s, exit_codes::refused);
-        meant.push_back(secret);
+        intended.push_back(secret);
     }
-    return meant;
+    return intended;
 }
 
-void tellIfPlain(const api::Location &secret)
+void warnIfPlain(const api::Location &secret)
 {
     for (const api::Location &open : orRefuse(lock::secretsToConfirm(ownLocks(), {secret}, {})))
         printError(lock::notLockedText(open));

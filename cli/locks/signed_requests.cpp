@@ -27,19 +27,19 @@ namespace {
 const QString undoneHeading = u"Order to undo"_s;
 
 core::Result<lock::NewOrder> orderFor(const lock::LockedSecret &locked, const RequestDraft &draft,
-                                      const lock::OrderWish &wish)
+                                      const lock::OrderOptions &options)
 {
     const auto key = ownSigningKey();
     if (!key)
         return core::failure(key);
     crypto::SystemRandom random;
-    return lock::makeOrder(locked, *key, draft, wish, core::SystemClock().now(), random);
+    return lock::makeOrder(locked, *key, draft, options, core::SystemClock().now(), random);
 }
 
 ApiResult<AccessRequest> sendOrder(Session &session, const lock::LockedSecret &locked,
-                                   const RequestDraft &draft, const lock::OrderWish &wish)
+                                   const RequestDraft &draft, const lock::OrderOptions &options)
 {
-    auto made = orderFor(locked, draft, wish);
+    auto made = orderFor(locked, draft, options);
     if (!made)
         return refusedHere(made.error());
     if (const auto ready = lock::prepareToKeep(core::SystemClock().now()); !ready)
@@ -48,22 +48,22 @@ ApiResult<AccessRequest> sendOrder(Session &session, const lock::LockedSecret &l
     if (!signature)
         return refusedHere(signature.error());
     made->draft.signature = *signature;
-    auto answer =
+    auto response =
         session.tryCall(session.requests().submitSigned, made->draft, client::makeIdempotencyKey());
-    if (!answer)
-        return answer;
-    if (const auto kept = lock::keepOrder(answer->id, made->order, made->down); !kept)
+    if (!response)
+        return response;
+    if (const auto kept = lock::keepOrder(response->id, made->order, made->down); !kept)
         stop(u"The order was sent as request %1, but cannot be kept here. %2"_s.arg(
-                 core::toText(answer->id), harmless(kept.error().message)),
+                 core::toText(response->id), terminalSafe(kept.error().message)),
              exit_codes::refused);
-    return answer;
+    return response;
 }
 
-ApiResult<AccessRequest> withoutOrder(ApiResult<AccessRequest> answer)
+ApiResult<AccessRequest> withoutOrder(ApiResult<AccessRequest> response)
 {
-    if (answer)
-        orRefuse(lock::checkNewId(keptOrderOf(answer->id), std::nullopt));
-    return answer;
+    if (response)
+        orRefuse(lock::checkNewId(keptOrderOf(response->id), std::nullopt));
+    return response;
 }
 
 void refuseOrderOption(const Invocation &given)
@@ -102,13 +102,13 @@ std::optional<lock::Order> confirmUndone(Session &session, const Invocation &giv
     // No delete has an order, and the requester of its restore may not be allowed to see it.
     if (!kept && !draft.isSigned() && (isRestore || ownLocks().empty()))
         return std::nullopt;
-    const AccessRequest undone =
+    const AccessRequest unverified =
         kept ? lock::requestOf(kept->order) : session.orStop(fetchRequest(session, undoneId));
     // A correction undoes the same order as before, whichever request the server names.
     if (draft.isSigned())
         return orRefuse(
-            lock::undoneOrderOf(orRefuse(lock::orderFrom(draft.order.toUtf8())), undone));
-    auto order = orRefuse(lock::orderToUndo(ownLocks(), kept, undone));
+            lock::undoneOrderOf(orRefuse(lock::orderFrom(draft.order.toUtf8())), unverified));
+    auto order = orRefuse(lock::orderToUndo(ownLocks(), kept, unverified));
     if (!order)
         return std::nullopt;
     // Only the server says that the corrected request is an undo, and of which change.
@@ -136,13 +136,13 @@ void announceLocks(RequestDraft draft, const QStringList &secrets,
         const auto locked = lockOf(draft);
         if (!locked)
             continue;
-        printError(harmless(u"Locked: %1. The server cannot see its values."_s.arg(
+        printError(terminalSafe(u"Locked: %1. The server cannot see its values."_s.arg(
             lock::placeText(locked->secret))));
         const auto tried =
             orderFor(*locked, draft, {.values = outline.empty() ? nullptr : &outline});
         if (tried)
             continue;
-        printError(harmless(tried.error().message));
+        printError(terminalSafe(tried.error().message));
         if (std::ranges::any_of(outline, &client::PatchValue::isKept))
             printError(u"Give each value again, such as with --key, or use --without."_s);
         throw Stop{exit_codes::refused};
@@ -152,7 +152,7 @@ void announceLocks(RequestDraft draft, const QStringList &secrets,
 void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
 {
     if (const auto text = api::findWarning(preview, u"not_in_lock"); text && !lockOf(draft))
-        stop(harmless(*text) + u" (not_in_lock)"_s, exit_codes::forbidden);
+        stop(terminalSafe(*text) + u" (not_in_lock)"_s, exit_codes::forbidden);
     if (preview.isLocked && !lockOf(draft))
         stop(u"The server says that this secret is locked. Get its lock file from the agent's "
              "operator, and add it: sbctl lock add FILE"_s,
@@ -160,20 +160,21 @@ void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
 }
 
 ApiResult<AccessRequest> sendRequest(Session &session, const RequestDraft &draft,
-                                     const lock::OrderWish &wish, const lock::Secrets &meant)
+                                     const lock::OrderOptions &options,
+                                     const lock::Secrets &intended)
 {
     const auto locked = lock::findLock(ownLocks(), draft);
     if (!locked)
         return refusedHere(locked.error());
     if (const std::optional<lock::LockedSecret> &found = *locked)
-        return sendOrder(session, *found, draft, wish);
-    if (wish.values && lock::carriesValue(*wish.values))
-        confirmPlain({lock::typedLocationOf(draft)}, meant);
+        return sendOrder(session, *found, draft, options);
+    if (options.values && lock::carriesValue(*options.values))
+        confirmPlain({lock::typedLocationOf(draft)}, intended);
     const client::RequestApi &requests = session.requests();
     const QString key = client::makeIdempotencyKey();
-    return withoutOrder(wish.values
-                            ? session.tryCall(requests.submitPatch, draft, *wish.values, key)
-                            : session.tryCall(requests.submitRead, draft, wish.keys, key));
+    return withoutOrder(options.values
+                            ? session.tryCall(requests.submitPatch, draft, *options.values, key)
+                            : session.tryCall(requests.submitRead, draft, options.keys, key));
 }
 
 ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
@@ -197,18 +198,18 @@ ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, con
     return sendOrder(session, *locked, draft, {.undo = lock::idOf(*undone)});
 }
 
-QString signVote(Session &session, const Invocation &given, const AccessRequest &request,
+QString signVote(Session &session, const Invocation &given, const AccessRequest &unverified,
                  lock::Role role)
 {
-    const auto known = orRefuse(lock::knownOrderOf(ownLocks(), request));
+    const auto known = orRefuse(lock::knownOrderOf(ownLocks(), unverified));
     if (!known) {
         refuseOrderOption(given);
         return {};
     }
     // The server could use the signature even if it refuses the vote.
-    if (!request.isPending())
+    if (!unverified.isPending())
         stop(u"Nothing was signed. The request's status is “%1”."_s.arg(
-                 harmless(request.status.text())),
+                 terminalSafe(unverified.status.text())),
              exit_codes::conflict);
     orStop(lock::checkMaySign(*known, orRefuse(ownSigningKey()), role, core::SystemClock().now()),
            exit_codes::forbidden);
@@ -218,8 +219,9 @@ QString signVote(Session &session, const Invocation &given, const AccessRequest 
                    known->order);
     QString summary = lock::summaryOf(known->order);
     if (!known->order.undo.isEmpty()) {
-        const auto told = session.orStop(fetchRequest(session, request.undoesId.value_or(QUuid())));
-        const lock::Order undone = orRefuse(lock::undoneOrderOf(known->order, told));
+        const auto unverifiedUndone =
+            session.orStop(fetchRequest(session, unverified.undoesId.value_or(QUuid())));
+        const lock::Order undone = orRefuse(lock::undoneOrderOf(known->order, unverifiedUndone));
         lines += orderLines(undoneHeading, undone);
         summary += u'\n' + lock::summaryOfUndone(undone);
     }

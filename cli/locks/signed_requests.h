@@ -16,7 +16,7 @@ inline constexpr QStringView noOrderToCorrectText =
 [[nodiscard]] Option orderOption();
 
 /// Call it before a value is typed. Says which of the secrets are locked, and ends the command if
-/// no order can be made for one. `outline` has stand-ins for the values, and may be empty.
+/// no order can be made for one. `outline` has placeholders for the values, and may be empty.
 void announceLocks(client::RequestDraft draft, const QStringList &secrets,
                    const std::vector<client::PatchValue> &outline);
 /// Ends the command if only the server knows that the secret is locked, or that the agent's lock
@@ -24,11 +24,11 @@ void announceLocks(client::RequestDraft draft, const QStringList &secrets,
 void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft &draft);
 
 /// Sends a patch or a read. For a locked secret, signs an order and keeps it. A plain value leaves
-/// only after confirmPlain() with `meant`.
+/// only after confirmPlain() with `intended`.
 [[nodiscard]] client::ApiResult<api::AccessRequest> sendRequest(Session &session,
                                                                 const client::RequestDraft &draft,
-                                                                const lock::OrderWish &wish,
-                                                                const lock::Secrets &meant);
+                                                                const lock::OrderOptions &options,
+                                                                const lock::Secrets &intended);
 /// The same for an undo. `draft` has the justification, the time and the corrected request.
 [[nodiscard]] client::ApiResult<api::AccessRequest>
 sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
@@ -37,6 +37,6 @@ sendUndo(Session &session, const Invocation &given, const QUuid &undoneId,
 /// Shows the order of the request, asks, and returns the signature of what it has shown. Returns
 /// nothing for a secret that is not locked.
 [[nodiscard]] QString signVote(Session &session, const Invocation &given,
-                               const api::AccessRequest &request, lock::Role role);
+                               const api::AccessRequest &unverified, lock::Role role);
 
 } // namespace sb::cli

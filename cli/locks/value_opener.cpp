@@ -32,33 +32,33 @@ ValueOpener::ValueOpener(const Session &session, const QUuid &requestId)
     // Without a lock file, sbctl trusts the server, which refuses the values of an order.
     if (!m_kept && ownLocks().empty())
         return;
-    const api::AccessRequest told =
+    const api::AccessRequest unverified =
         m_kept ? lock::requestOf(m_kept->order) : session.orStop(fetchRequest(session, requestId));
-    if (const auto may = lock::checkMayReveal(ownLocks(), m_kept, told); !may)
+    if (const auto may = lock::checkMayReveal(ownLocks(), m_kept, unverified); !may)
         stop(may.error(), exitCodeOfReveal(may.error().code));
     // The server may have chosen the request, so the person must see whose values these are.
     if (m_kept) {
         m_unopened = m_kept->order.read;
-        printError(u"Locked: "_s + harmless(lock::linesOf(m_kept->order).first()));
+        printError(u"Locked: "_s + terminalSafe(lock::linesOf(m_kept->order).first()));
     } else {
-        tellIfPlain(lock::shownLocationOf(told));
+        warnIfPlain(lock::shownLocationOf(unverified));
     }
 }
 
 client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
-                                                   client::ApiResult<RevealedValue> answer)
+                                                   client::ApiResult<RevealedValue> response)
 {
-    if (!answer || !m_kept)
-        return answer;
+    if (!response || !m_kept)
+        return response;
     // The seal covers the name, so the value of another key does not open.
-    auto value = lock::openRevealed(*m_kept, wrap.keyName, answer->value);
+    auto value = lock::openRevealed(*m_kept, wrap.keyName, response->value);
     if (!value)
         return refusedHere(value.error());
     m_unopened.removeAll(wrap.keyName);
     return RevealedValue{.wrapId = wrap.id, .keyName = wrap.keyName, .value = std::move(*value)};
 }
 
-void ValueOpener::tellMissing() const
+void ValueOpener::reportMissing() const
 {
     for (const QString &key : m_unopened)
         printError(
@@ -79,7 +79,7 @@ void ValueOpener::finish() const
     // The values cannot be revealed again, so this must not end the command.
     if (const auto dropped = lock::keepOrder(m_requestId, m_kept->order, {}); !dropped)
         printError(u"The key of this read stays on the disk. "_s +
-                   harmless(dropped.error().message));
+                   terminalSafe(dropped.error().message));
 }
 
 } // namespace sb::cli

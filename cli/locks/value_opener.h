@@ -15,15 +15,15 @@ public:
 
     [[nodiscard]] bool isSealed() const { return m_kept.has_value(); }
 
-    /// Returns the value of the wrap's key from the server's answer.
+    /// Returns the value of the wrap's key from the server's response.
     [[nodiscard]] client::ApiResult<client::RevealedValue>
-    open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> answer);
+    open(const api::WrapInfo &wrap, client::ApiResult<client::RevealedValue> response);
 
     /// For a key whose value an earlier command has opened and saved.
     void noteOpened(const QString &key) { m_unopened.removeAll(key); }
 
     /// Names the keys of the order that were not opened.
-    void tellMissing() const;
+    void reportMissing() const;
     /// Deletes the order's key once no value is left.
     void finish() const;
 

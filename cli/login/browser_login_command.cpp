@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 using client::BrowserLogin;
 using client::JsonResponse;
 using client::LoginSession;
-using client::PeopleCallback;
+using client::ResponseCallback;
 
 namespace {
 
@@ -43,7 +43,7 @@ QString codeFromBrowser(BrowserLogin &login)
     });
     loop.exec();
     if (code.isEmpty())
-        printError(harmless(fault));
+        printError(terminalSafe(fault));
     return code;
 }
 
@@ -54,7 +54,7 @@ QString typedCode(const BrowserLogin &login)
     const auto code =
         promptSecret(u"Code from the last page"_s, u"an API token and SB_TOKEN_FILE"_s);
     if (!code)
-        printError(harmless(code.error().message));
+        printError(terminalSafe(code.error().message));
     return code ? core::toText(*code).trimmed() : QString();
 }
 
@@ -76,9 +76,10 @@ QString codeOf(BrowserLogin &login, bool isTyped)
 client::ApiResult<LoginSession> exchanged(Session &session, const BrowserLogin &login,
                                           const QString &code, const core::SecretBytes &password)
 {
-    return session.wait<LoginSession>([&](QObject *context, PeopleCallback<LoginSession> callback) {
-        login.exchange(session.api(), code, password, context, std::move(callback));
-    });
+    return session.wait<LoginSession>(
+        [&](QObject *context, ResponseCallback<LoginSession> callback) {
+            login.exchange(session.api(), code, password, context, std::move(callback));
+        });
 }
 
 } // namespace
@@ -86,12 +87,12 @@ client::ApiResult<LoginSession> exchanged(Session &session, const BrowserLogin &
 bool proveWithBrowser(const Session &session, int maxAgeSeconds)
 {
     const auto methods =
-        client::await<JsonResponse>([&](QObject *context, PeopleCallback<JsonResponse> callback) {
+        client::await<JsonResponse>([&](QObject *context, ResponseCallback<JsonResponse> callback) {
             session.api().get(contract::pathOf(contract::routes::authMethods), {}, context,
                               std::move(callback));
         });
     if (!methods) {
-        (void)session.complain(methods.error());
+        (void)session.reportError(methods.error());
         return false;
     }
     BrowserLogin login(client::browserServer(methods->value, session.server()), u"sbctl"_s);
@@ -100,11 +101,11 @@ bool proveWithBrowser(const Session &session, int maxAgeSeconds)
     const QString code = codeOf(login, isTyped);
     if (code.isEmpty())
         return false;
-    const auto proven = client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
+    const auto proven = client::await<void>([&](QObject *context, ResponseCallback<void> callback) {
         login.prove(session.api(), code, context, std::move(callback));
     });
     if (!proven)
-        (void)session.complain(proven.error());
+        (void)session.reportError(proven.error());
     return proven.has_value();
 }
 
@@ -137,7 +138,7 @@ LoginSession logInWithBrowser(Session &session, const Invocation &given)
         throw Stop{exit_codes::refused};
     auto opened = exchanged(session, login, code, {});
     if (!opened && client::needsPassword(opened.error())) {
-        printError(harmless(opened.error().error.message));
+        printError(terminalSafe(opened.error().error.message));
         const auto password =
             orStop(given.has(passwordFromStdin) ? readLineFromStdin()
                                                 : promptSecret(u"Password"_s, passwordFromStdin));

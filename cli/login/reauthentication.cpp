@@ -10,40 +10,40 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using client::JsonResponse;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using core::SecretBytes;
 
 namespace {
 
 const QString newLogin = QStringLiteral("“sbctl login” first");
 
-client::ApiResult<void> proveWith(const client::PeopleApi &api, const SecretBytes &password,
+client::ApiResult<void> proveWith(const client::BrokerClient &api, const SecretBytes &password,
                                   const SecretBytes &code)
 {
-    return client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
+    return client::await<void>([&](QObject *context, ResponseCallback<void> callback) {
         api.prove(password, code, context, std::move(callback));
     });
 }
 
 bool proveWithPassword(const Session &session, const QString &email)
 {
-    const auto password = promptSecret(u"Password of %1"_s.arg(harmless(email)), newLogin);
+    const auto password = promptSecret(u"Password of %1"_s.arg(terminalSafe(email)), newLogin);
     if (!password) {
-        printError(harmless(password.error().message));
+        printError(terminalSafe(password.error().message));
         return false;
     }
     auto proven = proveWith(session.api(), *password, {});
     constexpr int maxCodes = 3;
     for (int codes = 0; codes < maxCodes && !proven && client::needsCode(proven.error()); ++codes) {
         if (codes > 0)
-            printError(harmless(proven.error().error.message));
+            printError(terminalSafe(proven.error().error.message));
         const auto code = promptCode(newLogin, proven.error().error);
         if (!code)
             break;
         proven = proveWith(session.api(), *password, *code);
     }
     if (!proven)
-        (void)session.complain(proven.error());
+        (void)session.reportError(proven.error());
     return proven.has_value();
 }
 
@@ -58,7 +58,7 @@ bool Session::provesAgain(const client::ApiError &error) const
     if (error.error.code != core::ErrorCode::FreshLoginRequired || hasTokenFile() || isPipeline())
         return false;
     const auto me =
-        client::await<JsonResponse>([&](QObject *context, PeopleCallback<JsonResponse> callback) {
+        client::await<JsonResponse>([&](QObject *context, ResponseCallback<JsonResponse> callback) {
             m_api.get(contract::pathOf(contract::routes::me), {}, context, std::move(callback));
         });
     if (!me)

@@ -16,7 +16,7 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 using client::EnabledSecondFactor;
 using client::NewSecondFactor;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using client::SecondFactorApi;
 using core::SecretBytes;
 
@@ -62,22 +62,22 @@ void showKey(const NewSecondFactor &made)
     if (code && code->size + 2 * qr::quietZone <= *width) {
         print(u"Scan this code with an authenticator app on your phone:\n"_s);
         print(drawingOf(*code));
-        print(u"Or type this key into the app: %1\n"_s.arg(harmless(groupedKey(made.secret))));
+        print(u"Or type this key into the app: %1\n"_s.arg(terminalSafe(groupedKey(made.secret))));
         return;
     }
     print(u"Type this key into an authenticator app on your phone: %1\n"_s.arg(
-        harmless(groupedKey(made.secret))));
+        terminalSafe(groupedKey(made.secret))));
 }
 
 /// Somebody who knew only the password may have created one of them.
-void tellTokens(const std::vector<api::ApiToken> &tokens)
+void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
 {
     if (tokens.empty())
         return;
     QStringList names;
     for (const api::ApiToken &token : tokens)
         names.append(u"“%1”"_s.arg(token.name));
-    printError(harmless(
+    printError(terminalSafe(
         u"\nYour API tokens still work without a code: %1. If you do not know all of them, run: "
         "sbctl token revoke me --all"_s.arg(names.join(u", "_s))));
 }
@@ -100,8 +100,8 @@ int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
         u"Your second factor is enabled. If you lose your phone, log in with one of these recovery "
         u"codes. Each works once. Keep them in a safe place, because they are shown only now:\n"_s);
     for (const SecretBytes &code : enabled.recoveryCodes)
-        print(u"  "_s + harmless(core::toText(code)));
-    tellTokens(enabled.tokens);
+        print(u"  "_s + terminalSafe(core::toText(code)));
+    warnAboutTokens(enabled.tokens);
     return exit_codes::done;
 }
 
@@ -113,12 +113,12 @@ int confirmKey(Session &session)
         const auto code =
             orStop(promptSecret(u"Code that the app shows"_s, overTheApi), exit_codes::refused);
         const auto enabled = session.wait<EnabledSecondFactor>(
-            [&](QObject *context, PeopleCallback<EnabledSecondFactor> callback) {
+            [&](QObject *context, ResponseCallback<EnabledSecondFactor> callback) {
                 SecondFactorApi(session.api()).confirm(code, context, std::move(callback));
             });
         if (enabled)
             return showEnabled(session, *enabled);
-        const int exitCode = session.complain(enabled.error());
+        const int exitCode = session.reportError(enabled.error());
         if (enabled.error().error.code != core::ErrorCode::InvalidValue || tries == maxTries)
             return exitCode;
     }
@@ -169,7 +169,7 @@ int addSecurityKey(Session &session, const Invocation &)
     }
     print(
         u"Open this address in your browser within 10 minutes, and use the security key there:\n\n  %1"_s
-            .arg(harmless(core::toText(address))));
+            .arg(terminalSafe(core::toText(address))));
     return exit_codes::done;
 }
 
@@ -179,7 +179,7 @@ core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error 
 {
     // The first one repeats the message of the error.
     for (std::size_t at = 1; at < asked.details.size(); ++at)
-        printError(harmless(asked.details.at(at).detail));
+        printError(terminalSafe(asked.details.at(at).detail));
     return promptSecret(u"Code of your authenticator app, or a recovery code"_s, otherWay);
 }
 
@@ -219,7 +219,7 @@ std::vector<Command> secondFactorCommands()
                   .method = "DELETE",
                   .route = contract::routes::userSecondFactor,
                   .result = u"reset"_s,
-                  .said = u"Removed the second factor of “%1”."_s}),
+                  .successMessage = u"Removed the second factor of “%1”."_s}),
     };
 }
 

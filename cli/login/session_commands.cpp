@@ -16,7 +16,7 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using client::LoginSession;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using core::SecretBytes;
 namespace routes = contract::routes;
 
@@ -38,7 +38,7 @@ void endEarlierLogin(Session &session, SecretBytes token)
 {
     session.api().setToken(std::move(token));
     // It may have ended long ago.
-    (void)client::await<void>([&](QObject *context, PeopleCallback<void> callback) {
+    (void)client::await<void>([&](QObject *context, ResponseCallback<void> callback) {
         session.api().logout(context, std::move(callback));
     });
 }
@@ -58,9 +58,9 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
             QJsonObject{{u"email"_s, opened.email}, {u"session_expires_at"_s, end}}, {});
     const bool isTerminal = terminalWidth().has_value();
     // A pipe gets the text of version 0.1.0.
-    print(isTerminal ? u"Logged in as %1 until %2."_s.arg(harmless(opened.email),
+    print(isTerminal ? u"Logged in as %1 until %2."_s.arg(terminalSafe(opened.email),
                                                           localTime(opened.expiresAt))
-                     : u"logged in as %1 until %2"_s.arg(harmless(opened.email), end));
+                     : u"logged in as %1 until %2"_s.arg(terminalSafe(opened.email), end));
     // Until then, the server rejects most commands.
     session.requireLogin();
     const auto me = session.tryGet(contract::pathOf(routes::me));
@@ -83,7 +83,7 @@ TypedLogin askLogin(const Invocation &given, const QString &email)
 {
     if (!given.has(passwordFromStdin))
         return {.password = orStop(
-                    promptSecret(u"Password of %1"_s.arg(harmless(email)), passwordFromStdin))};
+                    promptSecret(u"Password of %1"_s.arg(terminalSafe(email)), passwordFromStdin))};
     auto lines = orStop(readOneOrTwoLinesFromStdin());
     TypedLogin typed{.password = std::move(lines.front())};
     if (lines.size() > 1)
@@ -94,9 +94,10 @@ TypedLogin askLogin(const Invocation &given, const QString &email)
 client::ApiResult<LoginSession> logInWith(Session &session, const QString &email,
                                           const TypedLogin &typed)
 {
-    return session.wait<LoginSession>([&](QObject *context, PeopleCallback<LoginSession> callback) {
-        session.api().login(email, typed.password, typed.code, context, std::move(callback));
-    });
+    return session.wait<LoginSession>(
+        [&](QObject *context, ResponseCallback<LoginSession> callback) {
+            session.api().login(email, typed.password, typed.code, context, std::move(callback));
+        });
 }
 
 int login(Session &session, const Invocation &given)
@@ -119,7 +120,7 @@ int login(Session &session, const Invocation &given)
         if (!client::needsCode(opened.error()))
             break;
         if (codes > 0)
-            printError(harmless(opened.error().error.message));
+            printError(terminalSafe(opened.error().error.message));
         typed.code = orStop(promptCode(u"a second line of standard input"_s, opened.error().error),
                             exit_codes::notLoggedIn);
         opened = logInWith(session, email, typed);
@@ -131,14 +132,14 @@ int logout(Session &session, const Invocation &)
 {
     refuseTokenFile(session);
     session.requireLogin();
-    const auto ended = session.wait<void>([&](QObject *context, PeopleCallback<void> callback) {
+    const auto ended = session.wait<void>([&](QObject *context, ResponseCallback<void> callback) {
         session.api().logout(context, std::move(callback));
     });
-    // The local login ends whatever the server answers. A login that had already expired is no
-    // error.
+    // Log out locally regardless of the server's response. A login that had already expired is not
+    // an error.
     orStop(session.tokens().forget(), exit_codes::refused);
     if (!ended && ended.error().status != 401)
-        return session.complain(ended.error());
+        return session.reportError(ended.error());
     return reportChange(session, u"Logged out."_s, {}, u"logged out"_s);
 }
 
@@ -167,7 +168,7 @@ int changePassword(Session &session, const Invocation &given)
     const auto change = askPasswords(given);
     const auto chosenBy =
         given.has(passwordFromStdin) ? client::ChosenBy::Script : client::ChosenBy::Person;
-    session.orStop(session.wait<void>([&](QObject *context, PeopleCallback<void> callback) {
+    session.orStop(session.wait<void>([&](QObject *context, ResponseCallback<void> callback) {
         session.api().changePassword(change.current, change.wanted, chosenBy, context,
                                      std::move(callback));
     }));

@@ -35,8 +35,8 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
     stop(validOption + u" needs a duration of up to 365 days, such as 12h or 30d."_s);
 }
 
-/// Says what the token can do, because it does not follow its owner.
-void tellPermissions(const codec::JsonNode &made)
+/// Prints the token's permissions, because they don't change with its owner's.
+void printPermissions(const codec::JsonNode &made)
 {
     const auto permissions = made.member(u"permissions");
     // Servers up to version 0.2.0 create tokens that follow the user.
@@ -46,7 +46,7 @@ void tellPermissions(const codec::JsonNode &made)
     QStringList names;
     for (const codec::JsonNode &permission : permissions->elements())
         names.append(permission.toText());
-    printError(harmless(
+    printError(terminalSafe(
         names.isEmpty()
             ? u"The token has no permissions, because the account has none. Create another token "
               "after the account has got a role."_s
@@ -70,20 +70,20 @@ int createToken(Session &session, const Invocation &given)
     reportToken(session, made.document.value().root(), {"id"_L1, "expires_at"_L1},
                 given.value(toTokenFile), u"The token is shown only once. Store it now."_s);
     if (session.form() == OutputForm::Table)
-        tellPermissions(made.document->root());
+        printPermissions(made.document->root());
     return exit_codes::done;
 }
 
 int revokeAllTokens(Session &session, const QString &user)
 {
-    const auto answer = session.send("DELETE"_ba, contract::pathOf(routes::userTokens, {user}));
-    const auto count = answer.document->root().member(u"revoked");
+    const auto response = session.send("DELETE"_ba, contract::pathOf(routes::userTokens, {user}));
+    const auto count = response.document->root().member(u"revoked");
     const std::int64_t tokens = count ? count->toInteger() : 0;
-    QString said = tokens == 1 ? u"Revoked 1 token."_s : u"Revoked %1 tokens."_s.arg(tokens);
-    const auto trusts = answer.document->root().member(u"trusts_deleted");
+    QString message = tokens == 1 ? u"Revoked 1 token."_s : u"Revoked %1 tokens."_s.arg(tokens);
+    const auto trusts = response.document->root().member(u"trusts_deleted");
     if (const std::int64_t deleted = trusts ? trusts->toInteger() : 0; deleted > 0)
-        said += deleted == 1 ? u" Deleted 1 trust."_s : u" Deleted %1 trusts."_s.arg(deleted);
-    return reportChange(session, said, {}, u"revoked"_s);
+        message += deleted == 1 ? u" Deleted 1 trust."_s : u" Deleted %1 trusts."_s.arg(deleted);
+    return reportChange(session, message, {}, u"revoked"_s);
 }
 
 int revokeToken(Session &session, const Invocation &given)

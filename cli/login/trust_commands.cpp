@@ -38,7 +38,7 @@ int addTrust(Session &session, const Invocation &given)
         const auto content = orStop(readSecretFromFile(given.value(trustKeys)));
         const auto keys = api::keySetFrom(viewOf(content).toByteArray());
         if (!keys)
-            stop(harmless(u"%1: %2"_s.arg(given.value(trustKeys), keys.error().message)));
+            stop(terminalSafe(u"%1: %2"_s.arg(given.value(trustKeys), keys.error().message)));
         trust.keys = *keys;
     }
     if (given.has(trustPermission))
@@ -49,7 +49,7 @@ int addTrust(Session &session, const Invocation &given)
     const int code = reportCreation(session, u"Created trust “%1”."_s.arg(made.name), made.source);
     const QStringList kept = made.permissions.value_or(QStringList());
     if (session.form() == OutputForm::Table)
-        printError(harmless(
+        printError(terminalSafe(
             kept.isEmpty()
                 ? u"The trust has no permissions. Delete it, grant the account a role, and add "
                   "it again."_s
@@ -75,7 +75,7 @@ QString accountToList(Session &session, const Invocation &given)
         }
     }
     stop(u"No user with a role has the address “%1”. For an account without a role, use its ID."_s
-             .arg(harmless(address)),
+             .arg(terminalSafe(address)),
          exit_codes::notFound);
 }
 

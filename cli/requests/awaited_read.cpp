@@ -37,7 +37,7 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
     // An agent usually needs a moment, and a person minutes.
     for (auto interval = 100ms;; interval = std::min(interval * 2, 1000ms)) {
         for (AwaitedRead &read : reads)
-            read.tellState(reads.size() > 1);
+            read.printState(reads.size() > 1);
         if (std::ranges::none_of(reads, &AwaitedRead::isOpen))
             return;
         const QDeadlineTimer next(std::max(interval, outage));
@@ -95,20 +95,20 @@ void AwaitedRead::takeExisting(const QString &name)
                                 client::makeIdempotencyKey()));
 }
 
-void AwaitedRead::tell(const QString &state)
+void AwaitedRead::printIfChanged(const QString &state)
 {
-    if (std::exchange(m_told, state) != state)
+    if (std::exchange(m_printedState, state) != state)
         printError(state);
 }
 
-void AwaitedRead::tellState(bool isOneOfSeveral)
+void AwaitedRead::printState(bool isOneOfSeveral)
 {
-    if (!m_isAnswered)
-        return tell(u"The server does not answer. sbctl keeps waiting."_s);
+    if (!m_isReachable)
+        return printIfChanged(u"The server does not answer. sbctl keeps waiting."_s);
     const QString id = shortenedId(core::toText(m_request.id));
-    if (m_told.isEmpty() && m_request.isPending())
+    if (m_printedState.isEmpty() && m_request.isPending())
         printError(m_request.url.isEmpty() ? u"An approver runs: sbctl approve %1"_s.arg(id)
-                                           : harmless(m_request.url));
+                                           : terminalSafe(m_request.url));
     const QString state =
         isOneOfSeveral ? u"%1: %2"_s.arg(id, stateText(m_request)) : stateText(m_request);
     if (!isOpen() && m_request.status != RequestStatus::Executed)
@@ -120,14 +120,14 @@ void AwaitedRead::tellState(bool isOneOfSeveral)
             exit_codes::conflict);
     m_hadValues = m_request.isReadyToReveal();
     if (isOpen() || isOneOfSeveral)
-        tell(state);
+        printIfChanged(state);
 }
 
 std::chrono::milliseconds AwaitedRead::refresh()
 {
     auto now = fetchRequest(m_session, m_request.id);
-    m_isAnswered = now || !now.error().isTransient() || !now.error().refusedCertificate.isEmpty();
-    if (!m_isAnswered)
+    m_isReachable = now || !now.error().isTransient() || !now.error().refusedCertificate.isEmpty();
+    if (!m_isReachable)
         return std::chrono::seconds(std::max(now.error().error.retryAfterSeconds, 2));
     m_request = m_session.orStop(std::move(now));
     return 0ms;
@@ -162,12 +162,12 @@ void AwaitedRead::checkWraps()
 core::SecretBytes AwaitedRead::reveal(const WrapInfo &wrap)
 {
     using client::RevealedValue;
-    auto answer = m_session.wait<RevealedValue>(
-        [&](QObject *context, client::PeopleCallback<RevealedValue> callback) {
+    auto response = m_session.wait<RevealedValue>(
+        [&](QObject *context, client::ResponseCallback<RevealedValue> callback) {
             m_session.api().reveal(m_request.id, wrap.id, context, std::move(callback),
                                    opener().isSealed());
         });
-    return std::move(m_session.orStop(opener().open(wrap, std::move(answer))).value);
+    return std::move(m_session.orStop(opener().open(wrap, std::move(response))).value);
 }
 
 ValueOpener &AwaitedRead::opener()
@@ -186,7 +186,7 @@ void AwaitedRead::withdraw() const
         m_session.tryCall(m_session.requests().cancel, m_request.id, client::makeIdempotencyKey());
     if (withdrawn)
         return printError(u"The request %1 is withdrawn."_s.arg(id));
-    (void)m_session.tellCause(withdrawn.error());
+    (void)m_session.reportCause(withdrawn.error());
     printError(u"The request may still be open. Withdraw it: sbctl request cancel "_s + id);
 }
 

@@ -29,10 +29,10 @@ public:
     [[nodiscard]] const QUuid &requestId() const { return m_request.id; }
 
     [[nodiscard]] bool isOpen() const;
-    /// Tells a new state, with the ID if `isOneOfSeveral`. Ends the command if no values will come.
-    void tellState(bool isOneOfSeveral);
-    /// Returns the time to wait before the next look, which is longer if the server does not
-    /// answer.
+    /// Prints the state if it has changed, with the ID if `isOneOfSeveral`. Ends the command if no
+    /// values will arrive.
+    void printState(bool isOneOfSeveral);
+    /// Returns the delay before the next poll, which is longer if the server isn't responding.
     [[nodiscard]] std::chrono::milliseconds refresh();
     /// Ends the command unless each key has a value that can be revealed.
     void checkWraps();
@@ -47,7 +47,7 @@ public:
 
 private:
     void begin(client::ApiResult<api::AccessRequest> made);
-    void tell(const QString &state);
+    void printIfChanged(const QString &state);
     [[nodiscard]] std::vector<api::WrapInfo> wrapsOfKeys() const;
 
     Session &m_session;
@@ -55,10 +55,10 @@ private:
     api::AccessRequest m_request;
     std::optional<ValueOpener> m_opener;
     std::vector<api::WrapInfo> m_wraps;
-    QString m_told;
+    QString m_printedState;
     /// This command has made the request.
     bool m_isOwn = false;
-    bool m_isAnswered = true;
+    bool m_isReachable = true;
     bool m_hadValues = false;
 };
 

@@ -28,9 +28,9 @@ std::vector<Column> commentColumns()
             {u"TEXT"_s, u"text"_s}};
 }
 
-int showComment(Session &session, const QJsonValue &comment, const QString &said)
+int showComment(Session &session, const QJsonValue &comment, const QString &message)
 {
-    const int shown = reportCreation(session, said, comment,
+    const int shown = reportCreation(session, message, comment,
                                      {{u"id"_s, u"id"_s}, {u"created"_s, u"created_at"_s}});
     if (comment[u"nobody_is_told"].toBool())
         printNote(
@@ -45,7 +45,7 @@ int listComments(Session &session, const Invocation &given)
     if (isForPrograms(session))
         return session.showList(session.get(contract::pathOf(routes::requestComments, {id})).value,
                                 commentColumns());
-    if (!sayComments(session, id))
+    if (!printComments(session, id))
         print(u"This request has no comments."_s);
     return exit_codes::done;
 }
@@ -63,10 +63,10 @@ QString commentOrVote(Session &session, const QString &requestId, const QString 
         }
     }
     if (found.isEmpty())
-        stop(harmless(u"The request has no comment or vote with the ID “%1”."_s.arg(text)),
+        stop(terminalSafe(u"The request has no comment or vote with the ID “%1”."_s.arg(text)),
              exit_codes::notFound);
     if (found.size() > 1)
-        stop(harmless(u"Several IDs begin with “%1”. Type more characters."_s.arg(text)));
+        stop(terminalSafe(u"Several IDs begin with “%1”. Type more characters."_s.arg(text)));
     return found.first();
 }
 
@@ -96,15 +96,16 @@ int redact(Session &session, const Invocation &given)
 
 } // namespace
 
-bool sayComments(Session &session, const QString &requestId)
+bool printComments(Session &session, const QString &requestId)
 {
     const auto comments = session.call(session.requests().comments, QUuid(requestId));
     for (const api::Comment &comment : comments.items) {
-        print(harmless(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
-                                        localTime(comment.createdAt))));
+        print(
+            terminalSafe(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
+                                          localTime(comment.createdAt))));
         // The mark keeps a line of the text from passing for another person's comment.
         for (const QString &line : comment.text.split(u'\n'))
-            print(u"  | "_s + harmless(line));
+            print(u"  | "_s + terminalSafe(line));
     }
     return !comments.items.empty();
 }
@@ -120,7 +121,7 @@ std::vector<Command> commentCommands()
              .route = routes::requestComments,
              .text = Option{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s},
              .withoutText = u"Give the comment with --text."_s,
-             .said = u"Commented. This is no vote."_s,
+             .successMessage = u"Commented. This is no vote."_s,
              .show = showComment,
              .find = lookUpAskingRequest}),
         {.words = {u"request"_s, u"comments"_s},

@@ -6,6 +6,6 @@
 namespace sb::cli {
 
 /// Prints them in full, for people. Returns false if there are none.
-bool sayComments(Session &session, const QString &requestId);
+bool printComments(Session &session, const QString &requestId);
 
 } // namespace sb::cli

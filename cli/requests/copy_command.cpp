@@ -86,7 +86,7 @@ struct Copy
     /// The keys of the source that are copied. Before the read, they may not be known.
     QStringList foundKeys = {};
     /// The warnings about the form that the person has seen.
-    QStringList toldForm = {};
+    QStringList shownFormWarnings = {};
 
     [[nodiscard]] QStringList renamed(const QStringList &names) const
     {
@@ -121,16 +121,16 @@ void previewSide(Session &session, CopySide &side, api::RequestType type, const 
     if (keys.size() > 1 && std::ranges::any_of(keys, [&](const QString &key) {
             return api::isValueKey(side.target.draft.targetProviderType, key);
         }))
-        stop(harmless(
+        stop(terminalSafe(
             u"In %1, the key “value” is the whole secret. Copy that key by itself, with %2."_s.arg(
                 core::quoted(side.target.name), copyAs)));
-    auto answer =
+    auto response =
         session.tryCall(session.requests().preview, previewDraftOf(side.target.draft, type, keys));
-    if (answer || answer.error().status != 403)
-        side.preview = session.orStop(std::move(answer));
+    if (response || response.error().status != 403)
+        side.preview = session.orStop(std::move(response));
     stopAtRefusedPath(side.preview);
     if (side.preview.isLocked || lockOf(side.target.draft))
-        stop(harmless(u"%1 is locked, and a copy would let the server see its values."_s.arg(
+        stop(terminalSafe(u"%1 is locked, and a copy would let the server see its values."_s.arg(
                  core::quoted(side.target.name))),
              exit_codes::refused);
     checkHasLock(side.preview, side.target.draft);
@@ -140,7 +140,7 @@ void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduc
 {
     if (!isFromProduction || copy.destination.preview.isProduction || given.has(copyAnyway))
         return;
-    stop(harmless(
+    stop(terminalSafe(
         u"%1 is production, and %2. More people may be able to read the values there. If that is intended, add %3."_s
             .arg(
                 core::quoted(copy.source.target.name),
@@ -170,9 +170,9 @@ QString checkedForm(const Copy &copy)
         return {};
     if (const auto malformed = api::findWarning(destination.preview, u"malformed_json");
         malformed && copy.newKeys() != onlyValueKey)
-        stop(harmless(u"Cannot copy keys to %1. %2"_s.arg(to, *malformed)));
+        stop(terminalSafe(u"Cannot copy keys to %1. %2"_s.arg(to, *malformed)));
     if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
-        stop(harmless(
+        stop(terminalSafe(
             u"%1 is one value, and takes no keys. To replace that value, name one key, and add --as value."_s
                 .arg(to)));
     // With these options, the person has chosen the form.
@@ -190,7 +190,7 @@ QString checkedForm(const Copy &copy)
     // sbctl does not add the option itself, because somebody may have given the secret keys since
     // an agent last looked.
     if (destination.isInAws())
-        stop(harmless(
+        stop(terminalSafe(
             u"%1 is one value, and would become the key “value” of a JSON object. To make it the whole secret %2, add --whole-value. To make it a key, add --key value --as KEY."_s
                 .arg(from, to)));
     return u"%1 is one value, and becomes the key “value” of %2."_s.arg(from, to);
@@ -213,9 +213,9 @@ void confirmForm(Session &session, const Invocation &given, Copy &copy)
 {
     QStringList lines;
     for (const QString &warning : {checkedForm(copy), lostKeysWarning(copy)}) {
-        if (!warning.isEmpty() && !copy.toldForm.contains(warning)) {
-            copy.toldForm.append(warning);
-            lines.append(u"Warning: "_s + harmless(warning));
+        if (!warning.isEmpty() && !copy.shownFormWarnings.contains(warning)) {
+            copy.shownFormWarnings.append(warning);
+            lines.append(u"Warning: "_s + terminalSafe(warning));
         }
     }
     confirmWarnings(session, given, lines);
@@ -228,10 +228,10 @@ void checkCopiedChange(Session &session, const Invocation &given, Copy &copy)
     const QStringList keys = copy.foundKeys.isEmpty() ? onlyValueKey : copy.newKeys();
     RequestTarget &target = copy.destination.target;
     for (;;) {
-        auto answer =
+        auto response =
             session.tryCall(session.requests().checkPatch, copy.withOrigin(target.draft), keys);
-        if (answer || !asksForOtherReason(session, given, answer.error(), target.draft))
-            return session.orStop(std::move(answer));
+        if (response || !asksForOtherReason(session, given, response.error(), target.draft))
+            return session.orStop(std::move(response));
     }
 }
 
@@ -284,7 +284,7 @@ Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
         const QString last = given.argument(u"source"_s).section(u'/', -1).section(u':', -1);
         if (folder.endsWith(u'/') && !last.isEmpty())
             printError(
-                harmless(u"The destination is a secret, not a folder. Did you mean %1?"_s.arg(
+                terminalSafe(u"The destination is a secret, not a folder. Did you mean %1?"_s.arg(
                     core::quoted(QString(folder + last)))));
         throw;
     }
@@ -301,8 +301,8 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
         if (const QString &name = sources.front().name; copy.source.isNew())
             confirmWarnings(
                 session, given,
-                QStringList{
-                    harmless(u"Warning: There was no secret %1 when an agent last looked.%2"_s.arg(
+                QStringList{terminalSafe(
+                    u"Warning: There was no secret %1 when an agent last looked.%2"_s.arg(
                         core::quoted(name), nearSecretsText(session, name)))});
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
         confirmForm(session, given, copy);
@@ -327,10 +327,11 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
     const api::AccessRequest &request = read.current();
     if (request.shownName() != copy.source.preview.secretName &&
         request.shownName() != copy.source.target.name)
-        stop(harmless(u"The request reads %1. Name that secret first, then the destination."_s.arg(
-            core::quoted(request.shownName()))));
+        stop(terminalSafe(
+            u"The request reads %1. Name that secret first, then the destination."_s.arg(
+                core::quoted(request.shownName()))));
     if (copy.keys.isEmpty() && !request.targetKeys.isEmpty())
-        stop(harmless(u"The request reads only %1. Name the keys to copy."_s.arg(
+        stop(terminalSafe(u"The request reads only %1. Name the keys to copy."_s.arg(
             core::enumeration(request.targetKeys))));
 }
 
@@ -345,9 +346,9 @@ Invocation askingAgainForReason(Invocation given)
 void stopAtOutdatedRead(const api::AccessRequest &request)
 {
     if (const auto text = api::findWarning(request, u"read_before_change"))
-        stop(harmless(*text) + u" Copy the values after that change."_s, exit_codes::conflict);
+        stop(terminalSafe(*text) + u" Copy the values after that change."_s, exit_codes::conflict);
     if (const auto text = api::findWarning(request, u"changed_after_read"))
-        stop(harmless(*text) + u" Copy them with a new read."_s, exit_codes::conflict);
+        stop(terminalSafe(*text) + u" Copy them with a new read."_s, exit_codes::conflict);
 }
 
 /// The approval of the read may have taken hours, so the destination is checked again.
@@ -358,7 +359,7 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     stopAtOutdatedRead(request);
     // The agent leaves out keys whose names or values no request can have.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
-        stop(harmless(request.note) + u"\nName the keys to copy."_s, exit_codes::conflict);
+        stop(terminalSafe(request.note) + u"\nName the keys to copy."_s, exit_codes::conflict);
     QStringList keys;
     for (const api::WrapInfo &wrap : read.wraps())
         keys.append(wrap.keyName);
@@ -408,7 +409,7 @@ QString typeWarning(const Copy &copy, const client::PatchValue &value)
         const bool isBinary = form == "binary"_L1 || !codec::isPlainText(value.value.view());
         if (isBinary && form == "text"_L1)
             stop(
-                harmless(
+                terminalSafe(
                     u"The value of %1 is binary, and %2 is text. If that secret is to become binary, store its first binary value in AWS."_s
                         .arg(key, to)),
                 exit_codes::conflict);
@@ -443,7 +444,7 @@ int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy,
         values.push_back({.keyName = copy.renamed(QStringList{wrap.keyName}).first(),
                           .value = read.reveal(wrap)});
         if (const QString warning = typeWarning(copy, values.back()); !warning.isEmpty())
-            warnings.append(u"Warning: "_s + harmless(warning));
+            warnings.append(u"Warning: "_s + terminalSafe(warning));
     }
     confirmWarnings(session, given, warnings);
     const RequestTarget &target = copy.destination.target;

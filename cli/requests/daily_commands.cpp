@@ -77,12 +77,12 @@ Command secretsCommand(const Command &list)
 /// Ends the command if the text means a request and a secret.
 bool meansRequest(Session &session, const QString &text)
 {
-    // Whoever may not see something gets no answer about it. Other failures leave the meaning open.
-    const auto isFound = [&](const auto &answer) {
-        if (!answer && (answer.error().isTransient() || answer.error().isForeign() ||
-                        answer.error().status == 401))
-            throw Stop{session.complain(answer.error())};
-        return answer.has_value();
+    // Anything the caller may not see counts as not found. Other failures leave the text ambiguous.
+    const auto isFound = [&](const auto &response) {
+        if (!response && (response.error().isTransient() || response.error().isForeign() ||
+                          response.error().status == 401))
+            throw Stop{session.reportError(response.error())};
+        return response.has_value();
     };
     if (const auto id = core::uuidFromText(text))
         return isFound(fetchRequest(session, *id));
@@ -99,7 +99,7 @@ bool meansRequest(Session &session, const QString &text)
     const client::InventoryApi inventory(session.api());
     if (const auto secret = session.tryCall(inventory.resolveName, text);
         isFound(secret) && secret->secretId)
-        stop(harmless(
+        stop(terminalSafe(
             u"“%1” can mean the request %2 or the secret “%3”, which has the ID %4. Use the whole ID."_s
                 .arg(text, requests->value[0][u"id"].toString(), secret->secretName,
                      core::toText(*secret->secretId))));

@@ -101,14 +101,14 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
     const AccessRequest &first = requests.front();
     const QString project =
         ObjectNames(session).nameOf(u"project"_s, core::toText(first.projectId.value_or(QUuid())));
-    QStringList lines{harmless(u"Requests of %1 for %2/%3:"_s.arg(
+    QStringList lines{terminalSafe(u"Requests of %1 for %2/%3:"_s.arg(
         core::personText(first.requesterName, first.requesterEmail), project,
         first.environment.value_or(QString())))};
     const core::Timestamp now = core::SystemClock().now();
     for (const AccessRequest &request : requests) {
         const auto add = [&](const QString &title, const QString &text) {
             if (!text.isEmpty())
-                lines.append(u"  %1 %2"_s.arg(title + u':', -14).arg(harmless(text)));
+                lines.append(u"  %1 %2"_s.arg(title + u':', -14).arg(terminalSafe(text)));
         };
         lines << QString() << requestTitle(request);
         add(u"store"_s, storeText(request));
@@ -185,21 +185,21 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
     const QStringList warnings = api::warningLines(request);
     QStringList texts = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
     const bool namesKeys = !texts.isEmpty();
-    bool needsLook = namesKeys;
+    bool needsReview = namesKeys;
     for (qsizetype at = 0; at < request.warnings.size(); ++at) {
         const QString &code = request.warnings[at];
         const bool isDelay = model::warningLevel(code) == "info"_L1;
-        const bool isTold = namesKeys && (code == "similar_key"_L1 || code == "absent_key"_L1);
-        needsLook = needsLook || !isDelay;
-        if (!isTold && (!isDelay || terminalWidth()))
-            texts.append(u"Warning: "_s + harmless(warnings.value(at)));
+        const bool isCovered = namesKeys && (code == "similar_key"_L1 || code == "absent_key"_L1);
+        needsReview = needsReview || !isDelay;
+        if (!isCovered && (!isDelay || terminalWidth()))
+            texts.append(u"Warning: "_s + terminalSafe(warnings.value(at)));
     }
     // If the caller cannot approve, the server says why.
     if (texts.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
         return;
     // The question whether to sign an order follows anyway. But doubts about keys get their own,
     // because a long order would push them off the screen.
-    const bool asks = (namesKeys || (needsLook && !request.isSigned())) &&
+    const bool asks = (namesKeys || (needsReview && !request.isSigned())) &&
                       !given.has(withoutQuestion) && canAsk();
     // At a terminal, the question and the result name the request. The question cuts a long title.
     if (const QString title = requestTitle(request);
@@ -252,7 +252,7 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
     if (isApproval) {
         const QDeadlineTimer end(maxWaitForKeys);
         for (AccessRequest &request : found)
-            request = withToldKeys(session, request, end);
+            request = withReportedKeys(session, request, end);
     }
     const RequestSet listed = votable(session, found, series);
     if (!listed.empty())

@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void tellOfDelete(const QStringList &lines, bool asks)
+void printDeleteSummary(const QStringList &lines, bool asks)
 {
     for (const QString &line : lines)
         (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
@@ -36,7 +36,7 @@ int requestDelete(Session &session, const Invocation &given)
 {
     RequestTarget target =
         namedTargets(session, given, QStringList{given.argument(u"name"_s)}).front();
-    const QString name = harmless(core::quoted(target.name));
+    const QString name = terminalSafe(core::quoted(target.name));
     if (lockOf(target.draft))
         stop(u"%1 is locked, and agents delete no locked secret. Delete it in the store."_s.arg(
                  name),
@@ -46,16 +46,17 @@ int requestDelete(Session &session, const Invocation &given)
     const api::RequestPreview preview = session.call(session.requests().preview, draft);
     stopAtGoneSecret(session, target, preview);
     const bool isMissing = target.state == api::SecretState::Missing;
-    const QString others = isMissing ? harmless(nearSecretsText(session, target.name)) : QString();
+    const QString others =
+        isMissing ? terminalSafe(nearSecretsText(session, target.name)) : QString();
     stopAtRefusedPath(preview);
     if (const auto text = api::findWarning(preview, u"cannot_delete"))
-        stop(harmless(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
+        stop(terminalSafe(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
     const bool asks = asksAboutDelete(given);
     QStringList lines = secretWarnings(preview);
     if (asks && !preview.approvalText.isEmpty())
-        lines.append(harmless(api::withLocalTimes(preview.approvalText)));
-    tellOfDelete(lines, asks);
+        lines.append(terminalSafe(api::withLocalTimes(preview.approvalText)));
+    printDeleteSummary(lines, asks);
     if (asks && !askYesNo(u"Request to delete %1 with all its keys?"_s.arg(name), Usual::No))
         stop(u"Nothing was requested."_s, exit_codes::refused);
     RequestTargets targets{target};
@@ -77,11 +78,11 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
     const QString option = deleteOption().name;
     // If the caller cannot approve, the server says why.
     const bool asks = asksAboutDelete(given) && !given.has(option) && request.mayDecide;
-    QStringList lines{request.summary ? harmless(request.summary->sentence)
+    QStringList lines{request.summary ? terminalSafe(request.summary->sentence)
                                       : u"Request "_s + requestTitle(request)};
     for (const QString &warning : api::warningLines(request))
-        lines.append(u"Warning: "_s + harmless(warning));
-    tellOfDelete(lines, asks);
+        lines.append(u"Warning: "_s + terminalSafe(warning));
+    printDeleteSummary(lines, asks);
     if (asks && !askYesNo(shortTitle(request) + u". Approve this delete?"_s, Usual::No))
         stop(u"Nothing was decided."_s, exit_codes::refused);
     if (!asks && !given.has(option) && request.mayDecide)

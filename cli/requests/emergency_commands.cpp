@@ -17,10 +17,10 @@ Command remindCommand()
          .help = u"Remind the approvers of your request\n\nYou can do that once an hour."_s,
          .example = u"d68d11b5"_s,
          .route = contract::routes::requestRemind,
-         .said = u"The approvers get a reminder."_s});
+         .successMessage = u"The approvers get a reminder."_s});
     const Command call =
         takingStep({.route = contract::routes::requestCallEmergency,
-                    .said = u"Those who can approve in an emergency get a mail."_s});
+                    .successMessage = u"Those who can approve in an emergency get a mail."_s});
     const QString option = u"--emergency"_s;
     remind.options.push_back({option, {}, u"Call those who can approve in an emergency instead"_s});
     remind.run = [=, usual = remind.run](Session &session, const Invocation &given) {
@@ -44,7 +44,7 @@ std::vector<Command> emergencyCommands()
          .route = contract::routes::requestEmergency,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
-         .said = u"Approved in an emergency. One of the approvers must review it."_s,
+         .successMessage = u"Approved in an emergency. One of the approvers must review it."_s,
          .before = confirmDespiteWarnings,
          .signsAs = lock::Role::Emergency});
     emergency.options.push_back(withoutQuestionOption());
@@ -59,7 +59,7 @@ std::vector<Command> emergencyCommands()
              .route = contract::routes::requestReview,
              .text = Option{u"--comment"_s, u"TEXT"_s, u"What you have found (required)"_s},
              .withoutText = missing.arg(u"comment"_s),
-             .said = u"Closed the review."_s})};
+             .successMessage = u"Closed the review."_s})};
 }
 
 } // namespace sb::cli

@@ -45,7 +45,7 @@ void show(const ChangeNotice &notice, OutputForm form)
         if (notice.type == "request.transition"_L1 && !state.isEmpty())
             outcome = u"  now "_s + state;
     }
-    print(harmless(u"%1  %2  %3  %4%5"_s.arg(at, notice.type, resource, actor, outcome)));
+    print(terminalSafe(u"%1  %2  %3  %4%5"_s.arg(at, notice.type, resource, actor, outcome)));
 }
 
 int follow(Session &session, const Invocation &given)
@@ -60,14 +60,14 @@ int follow(Session &session, const Invocation &given)
     EventStream events(session.http(), session.server(), random);
     events.setToken(std::move(token));
     QEventLoop loop;
-    int told = 0;
+    int printed = 0;
     const auto end = [&] {
         events.stop();
         loop.exit(exit_codes::done);
     };
     QObject::connect(&events, &EventStream::changed, &loop, [&](const ChangeNotice &notice) {
         show(notice, session.form());
-        if (++told == most || !writeOutput({}))
+        if (++printed == most || !writeOutput({}))
             end();
     });
     // Ends the stream as soon as the output's reader closes. Otherwise it would occupy one of the
@@ -77,7 +77,7 @@ int follow(Session &session, const Invocation &given)
         printError(u"The server no longer has the events after that ID. New events follow."_s);
     });
     QObject::connect(&events, &EventStream::disconnected, &loop, [](const ApiError &error) {
-        printError(harmless(error.toText()) + u" Retrying."_s);
+        printError(terminalSafe(error.toText()) + u" Retrying."_s);
     });
     std::optional<ApiError> refusal;
     bool wasAccepted = false;
@@ -90,7 +90,7 @@ int follow(Session &session, const Invocation &given)
     while (loop.exec() != exit_codes::done) {
         // The login of a pipeline ends after an hour.
         if (!std::exchange(wasAccepted, false) || !session.provesAgain(refusal.value()))
-            return session.complain(refusal.value());
+            return session.reportError(refusal.value());
         events.setToken(orStop(session.token(), exit_codes::notLoggedIn));
         events.start(events.lastEventId());
     }

@@ -39,7 +39,8 @@ QStringList bracketedTags(const api::AccessRequest &request)
         return tags;
     }
     for (const api::RequestTag &tag : request.summary->tags)
-        tags.append((tag.level == "danger"_L1 ? u"[! %1]"_s : u"[%1]"_s).arg(harmless(tag.text)));
+        tags.append(
+            (tag.level == "danger"_L1 ? u"[! %1]"_s : u"[%1]"_s).arg(terminalSafe(tag.text)));
     return tags;
 }
 
@@ -64,18 +65,19 @@ QString openGroupsText(const api::AccessRequest &request)
 
 /// Only the reason is cut. Names that are too long for the window go on in a further row. The
 /// requester's address stays, because a name can be that of somebody else.
-void sayRequestRows(const api::AccessRequest &request, const QStringList &tagList)
+void printRequestRows(const api::AccessRequest &request, const QStringList &tagList)
 {
     const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
     const QString indent = u"  "_s;
     const int room = width - cellsOf(indent);
     QString what = requestTitle(request);
     if (request.summary)
-        what = harmless((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 of %3"_s)
-                            .arg(shortenedId(core::toText(request.id)), request.summary->action,
-                                 request.summary->place));
-    const QString who = harmless(core::personText(request.requesterName, request.requesterEmail)) +
-                        u", "_s + relativeTime(request.createdAt, core::SystemClock().now());
+        what = terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 of %3"_s)
+                                .arg(shortenedId(core::toText(request.id)), request.summary->action,
+                                     request.summary->place));
+    const QString who =
+        terminalSafe(core::personText(request.requesterName, request.requesterEmail)) + u", "_s +
+        relativeTime(request.createdAt, core::SystemClock().now());
     QStringList details;
     if (const QString tags = tagList.join(u' '); cellsOf(what) + 1 + cellsOf(tags) <= width)
         what = QString(what + u' ' + tags).trimmed();
@@ -83,16 +85,16 @@ void sayRequestRows(const api::AccessRequest &request, const QStringList &tagLis
         details = markedRows(tags, room);
     details += markedRows(who, room);
     if (!request.justification.isEmpty()) {
-        const QString why = u"“%1”"_s.arg(harmless(request.justification.simplified()));
+        const QString why = u"“%1”"_s.arg(terminalSafe(request.justification.simplified()));
         if (const QString both = details.last() + u": "_s + why; cellsOf(both) <= room)
             details.last() = both;
         else
             details.append(cutAtEnd(why, room));
     }
     if (const QString open = openGroupsText(request); !open.isEmpty())
-        details += markedRows(harmless(open), room);
+        details += markedRows(terminalSafe(open), room);
     print(markedRows(what, width).join(u'\n'));
-    sayIndented(details);
+    printIndented(details);
 }
 
 QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
@@ -105,36 +107,36 @@ QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
                                       isFiltered ? u" in this part of your inbox."_s : u"."_s);
 }
 
-void sayOwnTasks(Session &session)
+void printOwnTasks(Session &session)
 {
-    const auto sayFailure = [](const QString &what, const client::ApiError &error) {
-        printNote(harmless(u"Could not check %1: %2"_s.arg(what, error.toText())));
+    const auto printFailure = [](const QString &what, const client::ApiError &error) {
+        printNote(terminalSafe(u"Could not check %1: %2"_s.arg(what, error.toText())));
     };
     const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
     if (wanted && !wanted->value.toArray().isEmpty())
         print(u"Somebody asks you for a value: sbctl value list"_s);
     // Older servers do not have this list.
     if (!wanted && wanted.error().status != 404)
-        sayFailure(u"whether somebody asks you for a value"_s, wanted.error());
+        printFailure(u"whether somebody asks you for a value"_s, wanted.error());
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
                                     {{contract::query_names::awaitsMe, u"true"_s}});
     if (!own)
-        return sayFailure(u"your own requests"_s, own.error());
+        return printFailure(u"your own requests"_s, own.error());
     for (const QJsonValue row : own->value.toArray()) {
         const auto request = parsed<api::AccessRequest>(row.toObject());
         print((request.isPending() ? u"Your request for %1 has a comment: sbctl show %2"_s
                                    : u"Your values of %1 are ready: sbctl reveal %2"_s)
-                  .arg(harmless(request.shownName()), shortenedId(core::toText(request.id))));
+                  .arg(terminalSafe(request.shownName()), shortenedId(core::toText(request.id))));
     }
 }
 
 } // namespace
 
-void saySummary(const api::AccessRequest &request)
+void printSummary(const api::AccessRequest &request)
 {
     const auto width = terminalWidth();
     const QString sentence =
-        request.summary ? harmless(request.summary->sentence) : requestTitle(request);
+        request.summary ? terminalSafe(request.summary->sentence) : requestTitle(request);
     const QString tags = bracketedTags(request).join(u' ');
     QStringList rows = markedRows(QString(sentence + u' ' + tags).trimmed(), width);
     // A break inside a tag would part it from its mark.
@@ -143,7 +145,7 @@ void saySummary(const api::AccessRequest &request)
     print(rows.join(u'\n') + u'\n');
 }
 
-void sayRequests(const QJsonArray &rows)
+void printRequests(const QJsonArray &rows)
 {
     for (const QJsonValue row : rows) {
         auto request = parsed<api::AccessRequest>(row.toObject());
@@ -155,12 +157,12 @@ void sayRequests(const QJsonArray &rows)
                 // Servers before 0.8.0 send no code.
                 return (tag.code.isEmpty() ? tag.text : tag.code) == "later"_L1;
             });
-        QStringList tags{u"[%1]"_s.arg(harmless(statusText(request)))};
+        QStringList tags{u"[%1]"_s.arg(terminalSafe(statusText(request)))};
         tags += bracketedTags(request);
         if (start)
             tags.append(u"[not before %1]"_s.arg(api::laterText(*start)));
         tags.removeDuplicates();
-        sayRequestRows(request, tags);
+        printRequestRows(request, tags);
     }
 }
 
@@ -185,13 +187,13 @@ int showInbox(Session &session, const client::JsonResponse &page, bool isFiltere
                                  return request.summary ? request.summary->urgency : 0;
                              });
     for (const api::AccessRequest &request : requests)
-        sayRequestRows(request, bracketedTags(request));
+        printRequestRows(request, bracketedTags(request));
     if (!requests.empty())
         print({});
     print(inboxCountText(requests.size(), !page.nextCursor.isEmpty(), isFiltered));
     if (!requests.empty())
         print(u"Next: sbctl show ID, sbctl approve ID, or sbctl reject ID"_s);
-    sayOwnTasks(session);
+    printOwnTasks(session);
     printHowToContinue(page);
     return exit_codes::done;
 }

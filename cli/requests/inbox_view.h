@@ -11,11 +11,11 @@ namespace sb::cli {
 
 /// Prints the sentence of the request and its tags. Servers up to version 0.3.0 send neither, so
 /// their requests get a title.
-void saySummary(const api::AccessRequest &request);
+void printSummary(const api::AccessRequest &request);
 
 /// Prints the rows of the inbox with each request's status, in the given order. The row of a
 /// request without a summary names its keys.
-void sayRequests(const QJsonArray &rows);
+void printRequests(const QJsonArray &rows);
 
 /// Names them on standard error. The columns for programs show them as changes without keys.
 void noteDeletesAndRestores(const QJsonArray &rows);

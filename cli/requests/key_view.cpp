@@ -39,8 +39,8 @@ bool pausesForKeys(const QDeadlineTimer &end)
     return !end.hasExpired() && client::pauseFor(keysInterval, {});
 }
 
-api::AccessRequest withToldKeys(Session &session, api::AccessRequest request,
-                                const QDeadlineTimer &end)
+api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
+                                    const QDeadlineTimer &end)
 {
     const QUuid id = request.id;
     while (request.isPending() && request.keyChanges && request.keyChanges->isRefreshing &&
@@ -62,7 +62,7 @@ QStringList alignedLines(const std::vector<QStringList> &rows)
     return lines;
 }
 
-void sayIndented(const QStringList &lines)
+void printIndented(const QStringList &lines)
 {
     for (const QString &line : lines)
         print(u"  "_s + line);
@@ -76,7 +76,7 @@ QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes)
     rows.reserve(changes->keys.size());
     for (const api::KeyChange &key : changes->keys)
         rows.push_back({key.keyName, key.state.text(), key.note});
-    return alignedLines(rows) << harmless(api::withLocalTimes(changes->summaryText));
+    return alignedLines(rows) << terminalSafe(api::withLocalTimes(changes->summaryText));
 }
 
 QStringList keyDoubts(const api::KeyChanges &changes)
@@ -84,7 +84,7 @@ QStringList keyDoubts(const api::KeyChanges &changes)
     QStringList doubts;
     for (const api::KeyChange &key : changes.keys) {
         if (key.isSuspicious)
-            doubts.append(harmless(u"Warning: The secret has no key “%1”.%2"_s.arg(
+            doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
                 key.keyName, key.note.isEmpty() ? QString() : u" It is %1."_s.arg(key.note))));
     }
     return doubts;
@@ -119,7 +119,7 @@ api::RequestPreview previewBeforeValues(Session &session, const client::RequestD
     if (preview)
         return *preview;
     if ((preview.error().isTransient() || preview.error().isForeign()) && !lockOf(draft))
-        printError(harmless(
+        printError(terminalSafe(
             u"Warning: sbctl cannot check whether “%1” is locked (%2). The server will see the values that you send."_s
                 .arg(draft.targetSecretRef, preview.error().toText())));
     return {};

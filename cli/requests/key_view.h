@@ -15,23 +15,25 @@ namespace sb::cli {
 /// An agent that is online and has no other work tells the keys of a secret sooner.
 inline constexpr std::chrono::seconds maxWaitForKeys{3};
 
-/// Pauses before the next look whether an agent has answered. Returns false at once after `end`.
+/// Pauses before polling again for an agent's response. Returns false immediately after `end`.
 [[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
 
-/// Returns the pending request once an agent has told the keys of its secret, or after `end`. The
-/// warning of a misspelt key must come before the vote.
-[[nodiscard]] api::AccessRequest withToldKeys(Session &session, api::AccessRequest request,
-                                              const QDeadlineTimer &end);
+/// Returns the pending request once an agent has reported its secret's keys, or after `end`. The
+/// warning about a misspelled key must appear before the vote.
+[[nodiscard]] api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
+                                                  const QDeadlineTimer &end);
 
-/// Returns harmless lines with aligned columns. Nothing is cut, because one letter of a key counts.
+/// Returns terminal-safe lines with aligned columns. Nothing is cut, because one letter of a key
+/// counts.
 [[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);
-/// Prints harmless lines below a heading. No key can then pass for another line of the output.
-void sayIndented(const QStringList &lines);
+/// Prints terminal-safe lines below a heading. No key can then pass for another line of the output.
+void printIndented(const QStringList &lines);
 
-/// Returns a harmless line for each key, and one about the others.
+/// Returns a terminal-safe line for each key, and one about the others.
 [[nodiscard]] QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes);
 
-/// Returns a harmless sentence for each key that is probably not the one that the requester means.
+/// Returns a terminal-safe sentence for each key that is probably not the one that the requester
+/// means.
 [[nodiscard]] QStringList keyDoubts(const api::KeyChanges &changes);
 
 /// Returns the part of `draft` that a preview needs.

@@ -26,7 +26,7 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
 {
     const QStringList known = previewWithKeys(session, target, {}).secretKeys;
     if (!known.isEmpty())
-        print(harmless(u"Keys of the secret: "_s + known.join(u", "_s)));
+        print(terminalSafe(u"Keys of the secret: "_s + known.join(u", "_s)));
     QStringList keys;
     for (;;) {
         const auto key =

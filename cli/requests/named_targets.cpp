@@ -59,17 +59,17 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
     RequestTargets targets;
     for (const QString &typed : secretNames) {
         const QString name = nameWithPlace(given, typed);
-        auto answer = session.tryCall(inventory.resolveName, name);
-        if (!answer && client::isMissingFeature(answer.error()))
+        auto response = session.tryCall(inventory.resolveName, name);
+        if (!response && client::isMissingFeature(response.error()))
             stop(
                 u"This server is too old for names of secrets. Give the type of the store and the path to “sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
                 exit_codes::refused);
-        if (!answer && given.has(u"--store"_s)) {
-            client::ApiError refusal = answer.error();
+        if (!response && given.has(u"--store"_s)) {
+            client::ApiError refusal = response.error();
             dropAdviceAboutColon(refusal.error);
-            throw Stop{session.complain(refusal)};
+            throw Stop{session.reportError(refusal)};
         }
-        const api::ResolvedSecret secret = session.orStop(std::move(answer));
+        const api::ResolvedSecret secret = session.orStop(std::move(response));
         // With a lock file, the server's name could hide where a value goes.
         RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
                              .state = secret.state};

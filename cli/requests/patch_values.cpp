@@ -15,19 +15,19 @@ using core::Result;
 
 PatchValues PatchValues::outline(const QStringList &further) const
 {
-    const auto standIn = [] { return core::SecretBytes::copyOf(std::string_view("x")); };
+    const auto placeholder = [] { return core::SecretBytes::copyOf(std::string_view("x")); };
     PatchValues copy;
     copy.m_all.reserve(m_all.size());
     for (const client::PatchValue &each : m_all)
         copy.m_all.push_back({.keyName = each.keyName,
-                              .value = standIn(),
+                              .value = placeholder(),
                               .generate = each.generate,
                               .isKept = each.isKept,
                               .isRemoved = each.isRemoved,
                               .ask = each.ask});
     for (const QString &key : further) {
         if (!copy.has(key))
-            copy.m_all.push_back({.keyName = key, .value = standIn()});
+            copy.m_all.push_back({.keyName = key, .value = placeholder()});
     }
     return copy;
 }
@@ -90,7 +90,7 @@ Result<void> PatchValues::add(const QString &key, Result<core::SecretBytes> valu
         return failure(value);
     const QStringList hints = codec::valueHints(*value);
     if (!hints.isEmpty() && !value->isEmpty())
-        printError(harmless(u"Check the value of %1: %2"_s.arg(key, hints.join(u", "_s))));
+        printError(terminalSafe(u"Check the value of %1: %2"_s.arg(key, hints.join(u", "_s))));
     m_all.push_back({.keyName = key, .value = std::move(*value)});
     return {};
 }

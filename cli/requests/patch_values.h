@@ -28,7 +28,7 @@ public:
     /// Adds a key that is removed from the secret. Returns InvalidValue like `add`.
     [[nodiscard]] core::Result<void> remove(const QString &key);
 
-    /// Returns the same keys and those of `further`, with a stand-in for each value.
+    /// Returns the same keys and those of `further`, with a placeholder for each value.
     [[nodiscard]] PatchValues outline(const QStringList &further) const;
 
     [[nodiscard]] bool has(const QString &key) const;

@@ -12,7 +12,7 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-QString lookAgain(Session &session, const QString &requestId, const QString &key)
+QString requestRepeatReveal(Session &session, const QString &requestId, const QString &key)
 {
     const auto fetch = [&](const QUuid &id) {
         return session.orStop(session.tryCall(session.requests().get, id));
@@ -24,14 +24,14 @@ QString lookAgain(Session &session, const QString &requestId, const QString &key
         refuseValuesInKeys({key}, named.targetKeys);
     if (!named.accessIsRunning.value_or(false) || named.status == api::RequestStatus::Approved)
         return {};
-    const auto look = session.orStop(session.tryCall(
+    const auto repeatReveal = session.orStop(session.tryCall(
         session.requests().revealAgain, named.id, key.isEmpty() ? QStringList() : QStringList{key},
         client::makeIdempotencyKey()));
-    QString id = core::toText(look.id);
+    QString id = core::toText(repeatReveal.id);
     QElapsedTimer waited;
     waited.start();
-    for (bool isTold = false;; (void)client::pauseFor(isTold ? 700ms : 100ms, {})) {
-        const api::AccessRequest now = fetch(look.id);
+    for (bool hasWarned = false;; (void)client::pauseFor(hasWarned ? 700ms : 100ms, {})) {
+        const api::AccessRequest now = fetch(repeatReveal.id);
         if (now.status == api::RequestStatus::Executed)
             return id;
         if (now.status != api::RequestStatus::Approved)
@@ -39,7 +39,7 @@ QString lookAgain(Session &session, const QString &requestId, const QString &key
         if (waited.hasExpired(60'000))
             stop(u"No agent has read the values yet. Try later: sbctl reveal "_s + shortenedId(id),
                  exit_codes::conflict);
-        if (waited.hasExpired(2'000) && !std::exchange(isTold, true))
+        if (waited.hasExpired(2'000) && !std::exchange(hasWarned, true))
             printError(stateText(now) + u" sbctl waits for a minute."_s);
     }
 }

@@ -109,7 +109,7 @@ int listRequests(Session &session, const Invocation &given)
         return showPage(session, found, requestListColumns());
     if (isInbox)
         return showInbox(session, found, filters.size() > 1 || given.has(u"--cursor"_s));
-    sayRequests(found.value.toArray());
+    printRequests(found.value.toArray());
     printHowToContinue(found);
     return exit_codes::done;
 }
@@ -142,7 +142,7 @@ int showOneRequest(Session &session, const Invocation &given)
     (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {
         print({});
-        sayComments(session, core::toText(id));
+        printComments(session, core::toText(id));
     }
     showVotes(session, request);
     showOrder(session, request);
@@ -175,7 +175,7 @@ QJsonArray withTexts(const Session &session, const QJsonArray &events)
     // The first event is the submission.
     const bool hasVersions =
         api::factsOf(events.at(0)[u"data"][u"target_provider_type"].toString()).hasReadableVersions;
-    QJsonArray told;
+    QJsonArray annotated;
     for (const QJsonValue &event : events) {
         QJsonObject object = event.toObject();
         const QString before = event[u"data"][u"version_before"].toString();
@@ -186,15 +186,15 @@ QJsonArray withTexts(const Session &session, const QJsonArray &events)
         const qint64 kept = event[u"data"][u"ttl_seconds"].toInteger();
         if (at && kept > 0 && event[u"actor"].toString().startsWith("agent:"_L1))
             object.insert(u"until_text"_s, localTime(at->plusSeconds(kept)));
-        told.append(object);
+        annotated.append(object);
     }
-    return told;
+    return annotated;
 }
 
 /// Returns the events that have a sentence. Servers up to version 0.3.0 send none.
-QJsonArray toldInSentences(const QJsonArray &events)
+QJsonArray eventsWithSentences(const QJsonArray &events)
 {
-    QJsonArray told;
+    QJsonArray rows;
     QString until;
     for (const QJsonValue &event : events) {
         until = event[u"until_text"].toString(until);
@@ -205,9 +205,9 @@ QJsonArray toldInSentences(const QJsonArray &events)
         QJsonObject line = event.toObject();
         line.insert(u"detail"_s, quote.isEmpty() ? text : u"%1 “%2”"_s.arg(text, quote));
         line.insert(u"until_text"_s, std::exchange(until, {}));
-        told.append(line);
+        rows.append(line);
     }
-    return told;
+    return rows;
 }
 
 int timeline(Session &session, const Invocation &given)
@@ -216,8 +216,9 @@ int timeline(Session &session, const Invocation &given)
     const QJsonArray events = withTexts(session, fetchAll(session, path));
     const Column version{u"VERSION"_s, u"version_text"_s, Shown::AtTerminal};
     const Column until{u"REVEAL UNTIL"_s, u"until_text"_s, Shown::AtTerminal};
-    if (const QJsonArray told = toldInSentences(events); !told.isEmpty() && !isForPrograms(session))
-        return session.showList(told,
+    if (const QJsonArray rows = eventsWithSentences(events);
+        !rows.isEmpty() && !isForPrograms(session))
+        return session.showList(rows,
                                 {{u"AT"_s, u"at"_s}, {u"WHAT"_s, u"detail"_s}, version, until});
     return session.showList(events, {{u"AT"_s, u"at"_s},
                                      {u"WHAT"_s, u"type"_s},
@@ -237,7 +238,7 @@ int showEnd(Session &session, const api::AccessRequest &request)
     if (!isForPrograms(session)) {
         if (!isDone)
             return exit_codes::refused;
-        sayIndented(keyChangeLines(request.keyChanges));
+        printIndented(keyChangeLines(request.keyChanges));
         if (!request.isPatch())
             print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
         return executionOf(request).value_or(OrderExecution()).exitCode;
@@ -245,9 +246,9 @@ int showEnd(Session &session, const api::AccessRequest &request)
     if (session.form() == OutputForm::Json)
         (void)session.showObject(request.source, {});
     if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
-        printError(harmless(why));
+        printError(terminalSafe(why));
     if (isDone && !request.note.isEmpty())
-        printError(u"Check this: "_s + harmless(request.note));
+        printError(u"Check this: "_s + terminalSafe(request.note));
     return isDone ? showExecution(session, request) : exit_codes::refused;
 }
 
@@ -259,27 +260,27 @@ int watch(Session &session, const Invocation &given)
     crypto::SystemRandom random;
     client::Backoff backoff(
         random, {.first = std::chrono::milliseconds(500), .max = std::chrono::seconds(15)});
-    constexpr std::chrono::milliseconds lookInterval(700);
+    constexpr std::chrono::milliseconds pollInterval(700);
     QString lastState;
-    for (bool hasAnswered = false;;) {
+    for (bool hasResponded = false;;) {
         const auto request = fetchRequest(session, id);
-        if (!request && (!hasAnswered || !request.error().isTransient() ||
+        if (!request && (!hasResponded || !request.error().isTransient() ||
                          !request.error().refusedCertificate.isEmpty()))
-            return session.complain(request.error());
+            return session.reportError(request.error());
         if (!request) {
             (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
             continue;
         }
-        if (!std::exchange(hasAnswered, true) && !isForPrograms(session))
+        if (!std::exchange(hasResponded, true) && !isForPrograms(session))
             print(u"Request "_s + requestTitle(*request));
         backoff.reset();
         const QString state =
-            terminalWidth() ? stateText(*request) : harmless(request->status.text());
+            terminalWidth() ? stateText(*request) : terminalSafe(request->status.text());
         if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
             print(state);
         if (!request->isPending() && request->status != api::RequestStatus::Approved)
             return showEnd(session, *request);
-        (void)client::pauseFor(lookInterval, {});
+        (void)client::pauseFor(pollInterval, {});
     }
 }
 
@@ -299,7 +300,7 @@ Command requestListCommand()
                  {.name = u"--status"_s,
                   .valueName = u"STATUS"_s,
                   .help = u"Only requests with this status"_s,
-                  .words = api::allWords<api::RequestStatus>()},
+                  .words = api::allNames<api::RequestStatus>()},
                  {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
                  {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
                  {u"--since"_s, u"TIME"_s,
@@ -332,7 +333,7 @@ std::vector<Command> requestCommands()
                 .example = u"d68d11b5"_s,
                 .route = routes::requestApprove,
                 .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
-                .said = u"Approved."_s,
+                .successMessage = u"Approved."_s,
                 .before = confirmDespiteWarnings,
                 .signsAs = lock::Role::Approve}),
         voting(
@@ -346,7 +347,7 @@ std::vector<Command> requestCommands()
              .text = Option{u"--reason"_s, u"TEXT"_s,
                             u"Reason, which the requester reads (required)"_s},
              .withoutText = u"Give the reason with --reason. The requester reads it."_s,
-             .said = u"Rejected. The requester sees the reason."_s}),
+             .successMessage = u"Rejected. The requester sees the reason."_s}),
         takingStep(
             {.word = u"cancel"_s,
              .help =
@@ -354,7 +355,7 @@ std::vector<Command> requestCommands()
                  u"an agent has fetched a new value or you have revealed one."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestCancel,
-             .said = u"Withdrawn."_s}),
+             .successMessage = u"Withdrawn."_s}),
         takingStep(
             {.word = u"end-access"_s,
              .help =
@@ -362,7 +363,7 @@ std::vector<Command> requestCommands()
                  u"are not revealed yet are deleted. Before the first reveal, reject or withdraw the request instead."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestEndAccess,
-             .said = u"Values that were not revealed are deleted."_s}),
+             .successMessage = u"Values that were not revealed are deleted."_s}),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),
         onAnyRequest(

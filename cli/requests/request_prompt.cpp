@@ -53,7 +53,8 @@ public:
     /// Returns false if the user has ended the input with Ctrl+D.
     bool ask()
     {
-        return askKind() && askForSecret(m_session, m_draft, m_meant) && askKeys() && askReason();
+        return askKind() && askForSecret(m_session, m_draft, m_intended) && askKeys() &&
+               askReason();
     }
 
     int send()
@@ -62,11 +63,11 @@ public:
             showSummary();
             if (!askYesNo(u"Send the request?"_s, Usual::Yes))
                 return cancelled();
-            const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values, m_meant)
+            const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values, m_intended)
                                         : sendRead(m_session, m_draft, m_keys);
             if (made)
                 return showSubmitted(m_session, *made);
-            const int exitCode = m_session.complain(made.error());
+            const int exitCode = m_session.reportError(made.error());
             // Otherwise all values would have to be typed again.
             if (!isAboutReason(made.error()))
                 return exitCode;
@@ -118,7 +119,7 @@ private:
         return fetchPreview(m_session, previewDraftOf(m_draft, type, keys), m_endOfWait);
     }
 
-    [[nodiscard]] bool isMeant(const QString &key)
+    [[nodiscard]] bool acceptsKey(const QString &key)
     {
         // The preview would send the key, and a doubt would repeat it.
         const QString pair = api::validateTypedKey(key, m_knownKeys);
@@ -134,7 +135,7 @@ private:
         m_endOfWait = QDeadlineTimer(maxWaitForKeys);
         announceLocks(m_draft, {m_draft.targetSecretRef}, {});
         if (m_isPatch)
-            m_meant = confirmPlain({lock::typedLocationOf(m_draft)}, m_meant);
+            m_intended = confirmPlain({lock::typedLocationOf(m_draft)}, m_intended);
         const api::RequestPreview preview =
             m_isPatch ? previewBeforeValues(m_session, m_draft, m_endOfWait) : previewWith({});
         stopAtRefusedPath(preview);
@@ -146,9 +147,9 @@ private:
             print(warning);
         m_knownKeys = preview.secretKeys;
         if (!preview.secretKeys.isEmpty())
-            print(harmless(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
+            print(terminalSafe(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
-            print(harmless(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
+            print(terminalSafe(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
     }
 
     bool askKeys()
@@ -168,7 +169,7 @@ private:
                                      : u"This key is in the request already."_s);
                 continue;
             }
-            if (!isMeant(*key))
+            if (!acceptsKey(*key))
                 continue;
             if (m_isPatch && !askValue(*key))
                 return false;
@@ -180,7 +181,8 @@ private:
     bool askValue(const QString &key)
     {
         for (;;) {
-            Result<SecretBytes> value = promptTwice(u"Value of "_s + harmless(key), u"a file"_s);
+            Result<SecretBytes> value =
+                promptTwice(u"Value of "_s + terminalSafe(key), u"a file"_s);
             // A terminal does not pass such a value on.
             if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
                 printError(value.error().message);
@@ -200,7 +202,7 @@ private:
             const auto added = m_values.add(key, std::move(value));
             if (added)
                 return true;
-            printError(harmless(added.error().message));
+            printError(terminalSafe(added.error().message));
         }
     }
 
@@ -221,7 +223,7 @@ private:
             place.append(u"name "_s + *cluster);
         const auto line = [](const QString &title, const QString &text) {
             if (!text.isEmpty())
-                print(u"  %1 %2"_s.arg(title + u':', -12).arg(harmless(text)));
+                print(u"  %1 %2"_s.arg(title + u':', -12).arg(terminalSafe(text)));
         };
         print({});
         line(m_isPatch ? u"Change"_s : u"Read"_s,
@@ -242,7 +244,7 @@ private:
     bool m_isPatch = false;
     RequestDraft m_draft;
     QString m_name;
-    lock::Secrets m_meant;
+    lock::Secrets m_intended;
     QStringList m_knownKeys;
     QStringList m_keys;
     PatchValues m_values;

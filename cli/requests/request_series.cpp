@@ -27,7 +27,7 @@ QJsonObject seriesRow(const QString &id, const QString &secret, const QString &r
 /// Returns `1f0c9a77 for shop/db`, or the secret of a request that does not exist yet.
 QString nameOfRow(const QJsonObject &row)
 {
-    const QString secret = harmless(row[u"secret"].toString());
+    const QString secret = terminalSafe(row[u"secret"].toString());
     const QString id = row[u"id"].toString();
     return id.isEmpty() ? secret : u"%1 for %2"_s.arg(shortenedId(id), secret);
 }
@@ -41,27 +41,27 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
         printError(u"Not sent: "_s + nameOfRow(row));
         return m_rows.append(row);
     }
-    const auto answer = call();
-    if (!answer)
-        return fail(seriesRow(id, secret, u"failed"_s), answer.error());
+    const auto response = call();
+    if (!response)
+        return fail(seriesRow(id, secret, u"failed"_s), response.error());
     ++m_successes;
-    QJsonObject row = seriesRow(core::toText(answer->id), secret, m_done);
-    row.insert(u"request"_s, answer->source);
+    QJsonObject row = seriesRow(core::toText(response->id), secret, m_done);
+    row.insert(u"request"_s, response->source);
     m_rows.append(row);
-    if (const int code = showExecution(m_session, *answer); m_exitCode == exit_codes::done)
+    if (const int code = showExecution(m_session, *response); m_exitCode == exit_codes::done)
         m_exitCode = code;
     if (isForPrograms(m_session)) {
         if (id.isEmpty())
-            warnOfKeys(*answer);
+            warnOfKeys(*response);
         return;
     }
-    print(u"Request "_s + requestTitle(*answer));
-    print(u"  "_s + stateText(*answer));
+    print(u"Request "_s + requestTitle(*response));
+    print(u"  "_s + stateText(*response));
     // A voter has read them before.
     if (id.isEmpty()) {
-        sayIndented(keyChangeLines(answer->keyChanges));
-        for (const QString &warning : api::warningLines(*answer))
-            print(u"  warning: "_s + harmless(warning));
+        printIndented(keyChangeLines(response->keyChanges));
+        for (const QString &warning : api::warningLines(*response))
+            print(u"  warning: "_s + terminalSafe(warning));
     }
 }
 
@@ -75,7 +75,7 @@ void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
     } else {
         printError(u"Not %1: %2"_s.arg(m_done, nameOfRow(row)));
     }
-    const int exitCode = m_session.tellCause(error);
+    const int exitCode = m_session.reportCause(error);
     if (m_exitCode == exit_codes::done)
         m_exitCode = exitCode;
     m_isOver = client::endsSeries(error);

@@ -22,7 +22,7 @@ void prepareStep(Session &session, const Invocation &given, const RequestStep &s
     if (!seen && seen.error().status == 404)
         return;
     const api::AccessRequest request =
-        withToldKeys(session, session.orStop(std::move(seen)), QDeadlineTimer(maxWaitForKeys));
+        withReportedKeys(session, session.orStop(std::move(seen)), QDeadlineTimer(maxWaitForKeys));
     if (request.deletesSecret && step.signsAs == lock::Role::Approve) {
         confirmDelete(given, request);
         // The server takes an approval of a delete only from a client that has shown the delete.
@@ -72,10 +72,11 @@ Command takingStep(const RequestStep &step)
                 const QString id = step.find(session, given.argument(u"request"_s));
                 if (step.before)
                     prepareStep(session, given, step, QUuid(id), body);
-                const auto answer = session.post(contract::pathOf(step.route, {id}),
-                                                 QJsonDocument(body).toJson(QJsonDocument::Compact),
-                                                 client::makeIdempotencyKey());
-                return step.show(session, answer.value, step.said);
+                const auto response =
+                    session.post(contract::pathOf(step.route, {id}),
+                                 QJsonDocument(body).toJson(QJsonDocument::Compact),
+                                 client::makeIdempotencyKey());
+                return step.show(session, response.value, step.successMessage);
             }};
 }
 

@@ -18,9 +18,9 @@ struct RequestStep
     /// Sets the member of the body that has its name. `withoutText` is the error if it is needed.
     std::optional<Option> text = {};
     QString withoutText = {};
-    /// Tells people the result.
-    QString said = {};
-    int (*show)(Session &, const QJsonValue &answer, const QString &said) = showDecided;
+    /// Human-readable result.
+    QString successMessage = {};
+    int (*show)(Session &, const QJsonValue &response, const QString &message) = showDecided;
     /// Gets the request before the step is sent, and may end the command.
     void (*before)(const Invocation &, const api::AccessRequest &request) = nullptr;
     /// With `before`: the step signs the order of a locked secret in this role.

@@ -38,7 +38,7 @@ bool asksForReason(const Invocation &given, const RequestTarget &target, bool is
 QString typedReason(const QString &hint)
 {
     if (!hint.isEmpty())
-        (canAsk() ? print : printError)(harmless(hint));
+        (canAsk() ? print : printError)(terminalSafe(hint));
     const auto reason = askLine(u"Reason, for the approvers:"_s);
     if (!reason)
         stop(u"Nothing was requested."_s, exit_codes::refused);
@@ -54,14 +54,14 @@ QStringList changeWarnings(const RequestTarget &target, const api::RequestPrevie
         return warnings;
     if (preview.warnings.contains("unseen_secret"_L1) ||
         (target.state && *target.state == api::SecretState::Missing))
-        warnings.append(harmless(
+        warnings.append(terminalSafe(
             (removesKeys ? u"Warning: Removing a key fails unless the secret “%1” exists."_s
                          : u"Warning: This change creates the secret “%1”."_s)
                 .arg(target.name)));
     else if (!removesKeys &&
              (target.state || (canAsk() && !preview.secretName.isEmpty() && !preview.secretId)))
-        printError(
-            harmless(u"If “%1” does not exist yet, this change creates it."_s.arg(target.name)));
+        printError(terminalSafe(
+            u"If “%1” does not exist yet, this change creates it."_s.arg(target.name)));
     return warnings;
 }
 
@@ -89,13 +89,13 @@ QStringList secretWarnings(const api::RequestPreview &preview)
 {
     const QStringList texts =
         api::warningLines({.warnings = preview.warnings, .warningTexts = preview.warningTexts});
-    // keyDoubts(), checkHasLock() and stopAtRefusedPath() say more about these.
-    static const QStringList toldElsewhere{u"similar_key"_s, u"absent_key"_s, u"not_in_lock"_s,
-                                           u"invalid_target"_s};
+    // keyDoubts(), checkHasLock() and stopAtRefusedPath() report these in more detail.
+    static const QStringList reportedElsewhere{u"similar_key"_s, u"absent_key"_s, u"not_in_lock"_s,
+                                               u"invalid_target"_s};
     QStringList lines;
     for (qsizetype at = 0; at < preview.warnings.size(); ++at) {
-        if (!toldElsewhere.contains(preview.warnings[at]))
-            lines.append(u"Warning: "_s + harmless(texts.value(at)));
+        if (!reportedElsewhere.contains(preview.warnings[at]))
+            lines.append(u"Warning: "_s + terminalSafe(texts.value(at)));
     }
     return lines;
 }
@@ -103,7 +103,7 @@ QStringList secretWarnings(const api::RequestPreview &preview)
 void stopAtRefusedPath(const api::RequestPreview &preview)
 {
     if (const auto text = api::findWarning(preview, u"invalid_target"))
-        stop(harmless(*text) + u" (invalid_target)"_s, exit_codes::refused);
+        stop(terminalSafe(*text) + u" (invalid_target)"_s, exit_codes::refused);
 }
 
 void confirmTargets(Session &session, const Invocation &given, RequestTargets &targets,
@@ -137,7 +137,7 @@ void confirmTargets(Session &session, const Invocation &given, RequestTargets &t
             target.isAcceptedAsNew = preview.warnings.contains("unseen_secret"_L1);
         }
         if (!warnings.isEmpty() && targets.size() > 1)
-            lines.append(harmless(target.name) + u':');
+            lines.append(terminalSafe(target.name) + u':');
         lines += warnings;
         hint = hint.isEmpty() ? preview.justificationHint : hint;
         needsReason = needsReason || preview.requireJustification;
@@ -167,7 +167,7 @@ void stopAtGoneSecret(Session &session, const RequestTarget &target,
                       const api::RequestPreview &preview)
 {
     if (const QString text = goneSecretText(session, target, preview); !text.isEmpty())
-        stop(harmless(text), exit_codes::notFound);
+        stop(terminalSafe(text), exit_codes::notFound);
 }
 
 void confirmWarnings(Session &session, const Invocation &given, const QStringList &lines)
@@ -198,7 +198,7 @@ bool asksForOtherReason(Session &session, const Invocation &given, const client:
 {
     if (!isAboutReason(refusal) || !canAskForReason(given, true))
         return false;
-    (void)session.complain(refusal);
+    (void)session.reportError(refusal);
     draft.justification = typedReason({});
     return true;
 }

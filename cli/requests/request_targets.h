@@ -17,17 +17,17 @@ struct RequestTarget
     client::RequestDraft draft = {};
     /// For messages.
     QString name = {};
-    /// As `meant` for confirmPlain().
+    /// Passed to confirmPlain() as `intended`.
     lock::Secrets typed = {};
     /// Only for a secret that was given by its name. sbctl asks for a missing reason then.
-    std::optional<api::Word<api::SecretState>> state = {};
+    std::optional<api::OpenEnum<api::SecretState>> state = {};
     /// The person has read the warning that no agent has seen the secret, and has gone on.
     bool isAcceptedAsNew = false;
 };
 
 using RequestTargets = std::vector<RequestTarget>;
 
-/// Returns the warnings about the secret itself, as harmless lines.
+/// Returns the warnings about the secret itself, as terminal-safe lines.
 [[nodiscard]] QStringList secretWarnings(const api::RequestPreview &preview);
 
 /// Ends the command if the server would refuse the path. Call it before any question.

@@ -39,43 +39,43 @@ namespace {
 
 constexpr int fieldTitleCells = 18;
 
-void sayLines(const QString &title, const QStringList &lines)
+void printLines(const QString &title, const QStringList &lines)
 {
     for (const QString &line : lines)
-        print(u"%1 %2"_s.arg(title + u':', -fieldTitleCells).arg(harmless(line)));
+        print(u"%1 %2"_s.arg(title + u':', -fieldTitleCells).arg(terminalSafe(line)));
 }
 
 /// At a terminal, a long sentence goes on below its start, like the other fields.
-void saySentences(const QString &title, const QStringList &sentences)
+void printSentences(const QString &title, const QStringList &sentences)
 {
     const auto width = terminalWidth();
     if (!width)
-        return sayLines(title, sentences);
+        return printLines(title, sentences);
     const QString indent(fieldTitleCells + 1, u' ');
     for (const QString &sentence : sentences) {
-        const QStringList rows = wrapped(harmless(sentence), *width - cellsOf(indent));
+        const QStringList rows = wrapped(terminalSafe(sentence), *width - cellsOf(indent));
         print(u"%1 %2"_s.arg(title + u':', -fieldTitleCells).arg(rows.join(u'\n' + indent)));
     }
 }
 
-void sayWarnings(const AccessRequest &request)
+void printWarnings(const AccessRequest &request)
 {
-    saySentences(u"warning"_s, api::warningLines(request));
+    printSentences(u"warning"_s, api::warningLines(request));
 }
 
 /// Prints what follows the fields or the state of a request.
-void sayDetails(const AccessRequest &request)
+void printDetails(const AccessRequest &request)
 {
-    sayLines(u"value"_s, api::askedValueLines(request.askedValues, request.isPending()));
+    printLines(u"value"_s, api::askedValueLines(request.askedValues, request.isPending()));
     if (request.quorum)
-        saySentences(terminalWidth() ? u"approvers"_s : u"group"_s,
-                     api::groupLines(*request.quorum, !request.quorum->waitsFor.isEmpty()));
+        printSentences(terminalWidth() ? u"approvers"_s : u"group"_s,
+                       api::groupLines(*request.quorum, !request.quorum->waitsFor.isEmpty()));
     // The link is not wrapped, so that a terminal can open it.
     if (!request.url.isEmpty())
-        sayLines(u"link"_s, {request.url});
+        printLines(u"link"_s, {request.url});
 }
 
-void sayAccess(const AccessRequest &request)
+void printAccess(const AccessRequest &request)
 {
     if (const QString text = api::accessText(request, core::SystemClock().now()); !text.isEmpty())
         print(text);
@@ -100,9 +100,9 @@ QString withProgress(const QString &start, const AccessRequest &request)
     QStringList parts{start, api::withLocalTimes(request.progressText),
                       isToCheck ? QString() : request.note, request.whatToCheck};
     parts.removeAll(QString());
-    const QString text = harmless(parts.join(u' '));
+    const QString text = terminalSafe(parts.join(u' '));
     return isToCheck && !request.note.isEmpty()
-               ? text + u"\nCheck this: "_s + harmless(request.note)
+               ? text + u"\nCheck this: "_s + terminalSafe(request.note)
                : text;
 }
 
@@ -245,17 +245,17 @@ QJsonArray approversForPeople(const QJsonValue &explanation)
 }
 
 /// Cuts the keys and the secret to `cells` each.
-QString titleWithin(const AccessRequest &told, int cells)
+QString titleWithin(const AccessRequest &unverified, int cells)
 {
-    // A receipt confirms the kept order, whatever the server says about the request.
-    const auto kept = keptOrderOf(told.id);
-    AccessRequest request = told;
-    if (kept && !lock::checkSaysSame(told, kept->order)) {
+    // A receipt confirms the kept order, whatever the server claims about the request.
+    const auto kept = keptOrderOf(unverified.id);
+    AccessRequest request = unverified;
+    if (kept && !lock::checkMatchesOrder(unverified, kept->order)) {
         request = lock::requestOf(kept->order);
-        request.id = told.id;
+        request.id = unverified.id;
         request.effectiveRef = request.targetSecretRef;
     }
-    const QString name = cutAtStart(harmless(lock::titleNameOf(request)), cells);
+    const QString name = cutAtStart(terminalSafe(lock::titleNameOf(request)), cells);
     if (request.deletesOrRestores())
         return u"%1: %2 %3"_s.arg(listedId(request.id),
                                   request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
@@ -263,50 +263,50 @@ QString titleWithin(const AccessRequest &told, int cells)
     const QString change = request.undoesId ? u"undo the change of"_s : u"change"_s;
     return u"%1: %2 %3 of %4"_s.arg(
         listedId(request.id), request.isPatch() ? change : u"read"_s,
-        keys.isEmpty() ? u"all values"_s : cutAtEnd(harmless(keys), cells), name);
+        keys.isEmpty() ? u"all values"_s : cutAtEnd(terminalSafe(keys), cells), name);
 }
 
 QJsonObject requestForPeople(Session &session, const AccessRequest &request)
 {
     const core::Timestamp now = core::SystemClock().now();
-    QJsonObject told = request.source;
-    told[u"status_text"] = statusText(request);
+    QJsonObject fields = request.source;
+    fields[u"status_text"] = statusText(request);
     if (request.requiredApprovals > 0)
-        told[u"status_text"] = u"%1, approvals: %2"_s.arg(
+        fields[u"status_text"] = u"%1, approvals: %2"_s.arg(
             statusText(request), ofText(request.source, u"approve_count", u"required_approvals"));
-    told[u"asked_text"] =
+    fields[u"asked_text"] =
         u"%1, %2"_s.arg(core::personText(request.requesterName, request.requesterEmail),
                         localTime(request.createdAt));
-    told[u"history_text"] = historyText(request);
+    fields[u"history_text"] = historyText(request);
     // Otherwise the list below the fields has all keys.
     if (keyChangeLines(request.keyChanges).size() <= request.targetKeys.size())
-        told[u"keys_text"] = api::markedKeys(request).join(u", "_s);
-    told[u"undo_text"] = api::undoText(request);
-    told[u"not_before_text"] = api::notBeforeText(request, now);
-    told[u"access_text"] = api::accessText(request, now);
-    told[u"store_text"] = storeText(request);
-    told[u"environment_text"] =
+        fields[u"keys_text"] = api::markedKeys(request).join(u", "_s);
+    fields[u"undo_text"] = api::undoText(request);
+    fields[u"not_before_text"] = api::notBeforeText(request, now);
+    fields[u"access_text"] = api::accessText(request, now);
+    fields[u"store_text"] = storeText(request);
+    fields[u"environment_text"] =
         QString(fullEnvironmentName(session, request.source[u"target_scope"]) +
                 (request.isProduction() ? u" (production)"_s : QString()));
-    told[u"actions_text"] = actionsText(request);
-    told[u"generated_text"] = api::generatedText(request.generatedValues);
-    told[u"approval_effect"] = api::withLocalTimes(request.approvalEffect);
+    fields[u"actions_text"] = actionsText(request);
+    fields[u"generated_text"] = api::generatedText(request.generatedValues);
+    fields[u"approval_effect"] = api::withLocalTimes(request.approvalEffect);
     if (isOpen(request))
-        told[u"next_text"] = api::withLocalTimes(request.progressText);
+        fields[u"next_text"] = api::withLocalTimes(request.progressText);
     else
-        told.remove(u"expires_at");
+        fields.remove(u"expires_at");
     if (request.emergency) {
-        told[u"emergency_text"] = api::emergencyText(*request.emergency);
-        told[u"review_text"] = api::reviewText(*request.emergency);
+        fields[u"emergency_text"] = api::emergencyText(*request.emergency);
+        fields[u"review_text"] = api::reviewText(*request.emergency);
     }
     if (request.undo)
-        told[u"undone_text"] = undoneText(*request.undo);
+        fields[u"undone_text"] = undoneText(*request.undo);
     if (!api::factsOf(request.targetProviderType).hasReadableVersions) {
-        told.remove(u"version_before");
-        told.remove(u"version_after");
-        told.remove(u"version_read");
+        fields.remove(u"version_before");
+        fields.remove(u"version_after");
+        fields.remove(u"version_read");
     }
-    return told;
+    return fields;
 }
 
 } // namespace
@@ -354,15 +354,15 @@ QString historyText(const AccessRequest &request)
     return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
 }
 
-QString requestTitle(const AccessRequest &told)
+QString requestTitle(const AccessRequest &request)
 {
-    return titleWithin(told, std::numeric_limits<int>::max());
+    return titleWithin(request, std::numeric_limits<int>::max());
 }
 
-QString shortTitle(const AccessRequest &told)
+QString shortTitle(const AccessRequest &request)
 {
     constexpr int partCells = 40;
-    return titleWithin(told, partCells);
+    return titleWithin(request, partCells);
 }
 
 QString stateText(const AccessRequest &request)
@@ -399,7 +399,7 @@ void warnOfValues(const AccessRequest &request)
 {
     for (const QStringView code : {u"read_before_change", u"changed_after_read"}) {
         if (const auto text = api::findWarning(request, code))
-            printError(u"Warning: "_s + harmless(*text));
+            printError(u"Warning: "_s + terminalSafe(*text));
     }
 }
 
@@ -407,7 +407,7 @@ void warnOfRead(const AccessRequest &request)
 {
     warnOfValues(request);
     if (request.status == RequestStatus::Executed && !request.isPatch() && !request.note.isEmpty())
-        printError(u"Warning: "_s + harmless(request.note));
+        printError(u"Warning: "_s + terminalSafe(request.note));
 }
 
 void warnOfKeys(const AccessRequest &request)
@@ -417,7 +417,7 @@ void warnOfKeys(const AccessRequest &request)
     // A change has had its warnings about the secret before its values.
     for (const QStringView code : {u"unseen_secret", u"deleted_secret"}) {
         if (const auto text = api::findWarning(request, code); text && !request.isPatch())
-            printError(u"Warning: "_s + harmless(*text));
+            printError(u"Warning: "_s + terminalSafe(*text));
     }
 }
 
@@ -427,17 +427,17 @@ int showRequest(Session &session, const AccessRequest &request)
     if (isForPrograms(session)) {
         const int shown = session.showObject(request.source, requestFieldsForPrograms());
         if (session.form() == OutputForm::Table)
-            sayLines(u"key changes"_s, keys);
+            printLines(u"key changes"_s, keys);
         return shown;
     }
-    saySummary(request);
-    sayWarnings(request);
+    printSummary(request);
+    printWarnings(request);
     const int shown =
         session.showObject(requestForPeople(session, request), requestFieldsForPeople());
-    sayDetails(request);
+    printDetails(request);
     if (!keys.isEmpty())
         print(u"\nKeys"_s);
-    sayIndented(keys);
+    printIndented(keys);
     return shown;
 }
 
@@ -466,7 +466,7 @@ void showVotes(Session &session, const AccessRequest &request)
             person.isEmpty() ? each[u"approver_id"].toString() : person,
             relativeTime(vote.createdAt, core::SystemClock().now()),
             comment.isEmpty() ? QString() : u": “%1”"_s.arg(comment));
-        print(markedRows(harmless(line), terminalWidth()).join(u'\n'));
+        print(markedRows(terminalSafe(line), terminalWidth()).join(u'\n'));
     }
 }
 
@@ -479,15 +479,15 @@ int showSubmitted(Session &session, const AccessRequest &request)
         return showExecution(session, request);
     }
     print(u"Requested "_s + requestTitle(request));
-    sayIndented(keyChangeLines(request.keyChanges));
+    printIndented(keyChangeLines(request.keyChanges));
     if (request.dueAt)
         print(u"After this change, the secret is due on %1."_s.arg(api::laterText(*request.dueAt)));
     if (request.correctsId)
         print(u"The request %1 is withdrawn."_s.arg(listedId(*request.correctsId)));
-    sayAccess(request);
+    printAccess(request);
     print(stateText(request));
-    sayDetails(request);
-    sayWarnings(request);
+    printDetails(request);
+    printWarnings(request);
     const bool needsLink = std::ranges::any_of(request.askedValues, [](const api::AskedValue &one) {
         return one.isByLink() && !one.enteredAt;
     });
@@ -505,57 +505,57 @@ int showDecided(Session &session, const QJsonValue &response, const QString &don
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Request "_s + requestTitle(request));
-    sayIndented(keyChangeLines(request.keyChanges));
-    sayAccess(request);
+    printIndented(keyChangeLines(request.keyChanges));
+    printAccess(request);
     print(isOpen(request) ? withProgress(done, request) : done);
     return exit_codes::done;
 }
 
 int showExplanation(Session &session, const QJsonValue &explanation)
 {
-    QJsonObject told = explanation.toObject();
+    QJsonObject fields = explanation.toObject();
     if (!isForPrograms(session)) {
-        told.insert(
+        fields.insert(
             u"access_text"_s,
             api::accessLengthText(explanation[u"workflow"][u"max_access_seconds"].toInteger()));
-        told.insert(u"environment_text"_s,
-                    fullEnvironmentName(session, explanation[u"target_scope"]));
-        told.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
+        fields.insert(u"environment_text"_s,
+                      fullEnvironmentName(session, explanation[u"target_scope"]));
+        fields.insert(u"votes_text"_s, ofText(explanation[u"votes"], u"approve", u"required"));
         const QJsonValue workflow = explanation[u"workflow"];
-        told.insert(
+        fields.insert(
             u"emergency_text"_s,
             api::emergencyRoleText(workflow[u"emergency_role_name"].toString(),
                                    explanation[u"emergency_approvers"].toVariant().toStringList()));
         if (const std::chrono::seconds time(workflow[u"remind_after_seconds"].toInteger());
             time.count() > 0)
-            told.insert(u"reminder_text"_s, u"after "_s + durationText(time));
-        told.insert(u"agents_text"_s, ofText(explanation[u"agents"], u"live", u"matching"));
+            fields.insert(u"reminder_text"_s, u"after "_s + durationText(time));
+        fields.insert(u"agents_text"_s, ofText(explanation[u"agents"], u"live", u"matching"));
     }
     const int shown = session.showObject(
-        told, {{u"provider"_s, u"location/provider_type"_s},
-               {u"secret"_s, u"location/effective_ref"_s, Shown::InPipes},
-               {u"secret"_s, u"secret_name|location/effective_ref"_s, Shown::AtTerminal},
-               {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
-               {u"environment type"_s, u"target_scope/environment_type"_s, Shown::AtTerminal},
-               {u"policy"_s, u"policy/name"_s},
-               {u"workflow"_s, u"workflow/name"_s},
-               {u"approvals"_s, u"votes/approve"_s, Shown::InPipes},
-               {u"needed"_s, u"votes/required"_s, Shown::InPipes},
-               {u"agents"_s, u"agents/matching"_s, Shown::InPipes},
-               {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
-               {u"warnings"_s, u"warnings"_s, Shown::InPipes},
-               {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
-               {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
-               {u"ticket pattern"_s, u"workflow/justification_pattern"_s, Shown::AtTerminal},
-               {u"reminder"_s, u"reminder_text"_s, Shown::AtTerminal},
-               {u"in an emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
-               {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
+        fields, {{u"provider"_s, u"location/provider_type"_s},
+                 {u"secret"_s, u"location/effective_ref"_s, Shown::InPipes},
+                 {u"secret"_s, u"secret_name|location/effective_ref"_s, Shown::AtTerminal},
+                 {u"environment"_s, u"environment_text"_s, Shown::AtTerminal},
+                 {u"environment type"_s, u"target_scope/environment_type"_s, Shown::AtTerminal},
+                 {u"policy"_s, u"policy/name"_s},
+                 {u"workflow"_s, u"workflow/name"_s},
+                 {u"approvals"_s, u"votes/approve"_s, Shown::InPipes},
+                 {u"needed"_s, u"votes/required"_s, Shown::InPipes},
+                 {u"agents"_s, u"agents/matching"_s, Shown::InPipes},
+                 {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
+                 {u"warnings"_s, u"warnings"_s, Shown::InPipes},
+                 {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
+                 {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
+                 {u"ticket pattern"_s, u"workflow/justification_pattern"_s, Shown::AtTerminal},
+                 {u"reminder"_s, u"reminder_text"_s, Shown::AtTerminal},
+                 {u"in an emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
+                 {u"agents online"_s, u"agents_text"_s, Shown::AtTerminal}});
     if (session.form() == OutputForm::Json)
         return shown;
     if (terminalWidth()) {
         const auto read = parsed<api::Explanation>(explanation.toObject());
-        sayDetails({.quorum = read.quorum});
-        sayWarnings({.quorum = read.quorum, .warnings = read.warnings});
+        printDetails({.quorum = read.quorum});
+        printWarnings({.quorum = read.quorum, .warnings = read.warnings});
     }
     print({});
     (void)session.showList(

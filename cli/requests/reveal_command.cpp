@@ -34,7 +34,7 @@ namespace sb::cli {
 
 using namespace Qt::StringLiterals;
 using api::WrapInfo;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using client::RevealedValue;
 using codec::JsonWriter;
 
@@ -60,9 +60,9 @@ void warnIfMisread(const RevealedValue &value, const QByteArray &line)
     const auto read =
         client::envTextFrom({line.constData(), static_cast<std::size_t>(line.size())});
     if (read.values.size() != 1 || !read.values.front().value.equals(value.value))
-        printError(
-            harmless(u"A shell reads the value of %1 correctly, but libraries for .env files "
-                     "may read another one. Load these lines with a shell."_s.arg(value.keyName)));
+        printError(terminalSafe(
+            u"A shell reads the value of %1 correctly, but libraries for .env files "
+            "may read another one. Load these lines with a shell."_s.arg(value.keyName)));
 }
 
 /// Returns lines that a shell can read.
@@ -77,19 +77,19 @@ QByteArray shellText(const std::vector<RevealedValue> &values)
             core::wipe(line);
             continue;
         }
-        printError(harmless(u"The value of %1 is binary, which a variable cannot hold. It is "
-                            u"written as base64:…"_s.arg(value.keyName)));
+        printError(terminalSafe(u"The value of %1 is binary, which a variable cannot hold. It is "
+                                u"written as base64:…"_s.arg(value.keyName)));
         lines += shellLine(value.keyName, "base64:" + core::toBase64(viewOf(value.value)));
     }
     return lines;
 }
 
 /// Returns the lines in a form that cannot move the cursor of a terminal.
-QByteArray harmlessLines(const QByteArray &text)
+QByteArray terminalSafeLines(const QByteArray &text)
 {
     QByteArrayList lines;
     for (const QByteArray &line : text.split('\n'))
-        lines.append(harmless(QString::fromUtf8(line)).toUtf8());
+        lines.append(terminalSafe(QString::fromUtf8(line)).toUtf8());
     QByteArray shown = lines.join('\n');
     if (shown != text)
         printError(u"Invisible characters are shown as \\u…, which is not part of the value."_s);
@@ -104,7 +104,7 @@ QByteArray terminalText(const std::vector<RevealedValue> &values)
         const auto exact = exactLine(value.keyName, viewOf(value.value));
         lines += exact ? *exact : valueLine(value.keyName, viewOf(value.value));
         if (!exact)
-            printError(harmless(
+            printError(terminalSafe(
                 (viewOf(value.value).isValidUtf8()
                      ? u"The value of %1 has line breaks or invisible characters, so it is shown as a JSON string. Decode it before you use it."_s
                      : u"The value of %1 is binary, so it is shown in base64. Decode it before you use it."_s)
@@ -153,11 +153,11 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
         const auto written = core::writePrivateFile(given.value(u"--out"_s), text);
         core::wipe(text);
         if (!written)
-            printError(harmless(written.error().message));
+            printError(terminalSafe(written.error().message));
         return written ? exit_codes::done : exit_codes::refused;
     }
     if (isForShell && process::isTerminal(process::standardOutput))
-        text = harmlessLines(text);
+        text = terminalSafeLines(text);
     // A line break keeps the next prompt off the value's line. A pipe gets the exact bytes.
     if (isOne && process::isTerminal(process::standardOutput))
         text += '\n';
@@ -179,7 +179,7 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
     if (request.isPending() || request.status == api::RequestStatus::Approved)
         stop(u"The values are not there yet. "_s + stateText(request), exit_codes::conflict);
     stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(
-             harmless(request.status.text())),
+             terminalSafe(request.status.text())),
          exit_codes::notFound);
 }
 
@@ -205,7 +205,7 @@ QString proposeRequest(Session &session)
             keys.append(u"access to the values"_s);
         if (keys.isEmpty())
             continue;
-        print(harmless(u"Your newest request with values: %1 of %2, made %3"_s.arg(
+        print(terminalSafe(u"Your newest request with values: %1 of %2, made %3"_s.arg(
             keys.join(u", "_s), request.shownName(),
             ReadableText(session, ReadableText::Place::Table)
                 .of(u"created_at"_s, request.source[u"created_at"]))));
@@ -216,8 +216,8 @@ QString proposeRequest(Session &session)
     stop(u"None of your requests has values to reveal."_s, exit_codes::notFound);
 }
 
-/// Tells people why the call takes long, unless it ends before and takes `context` with it.
-void tellIfOverdue(QObject *context)
+/// Explains why the call is slow, unless it finishes first and destroys `context`.
+void warnIfOverdue(QObject *context)
 {
     const QString end =
         QTime::currentTime().addSecs(int(client::revealTimeout.count())).toString(u"HH:mm:ss"_s);
@@ -259,9 +259,10 @@ std::vector<RevealedValue> savedValues(const PartPlace &place, const std::vector
             parts.missing.removeAll(wrap.keyName);
     }
     if (!parts.missing.isEmpty())
-        stop(harmless(u"%1 is unchanged, because these keys can no longer be revealed: %2. Request "
-                      "the values again. Then delete %3, with the secrets that had arrived."_s.arg(
-                          place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
+        stop(terminalSafe(
+                 u"%1 is unchanged, because these keys can no longer be revealed: %2. Request "
+                 "the values again. Then delete %3, with the secrets that had arrived."_s.arg(
+                     place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
              exit_codes::conflict);
     return std::move(parts.values);
 }
@@ -270,8 +271,8 @@ void refuseKeysForShell(const QStringList &keys)
 {
     for (const QString &key : keys) {
         if (!isVariableName(key))
-            stop(harmless(u"“%1” cannot be the name of a variable. Reveal this key with "
-                          u"--key, or all keys with -o json."_s.arg(key)));
+            stop(terminalSafe(u"“%1” cannot be the name of a variable. Reveal this key with "
+                              u"--key, or all keys with -o json."_s.arg(key)));
     }
 }
 
@@ -289,18 +290,18 @@ int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
 {
     try {
         for (const WrapInfo &wrap : wraps) {
-            auto answer = session.wait<RevealedValue>(
-                [&](QObject *context, PeopleCallback<RevealedValue> callback) {
-                    tellIfOverdue(context);
+            auto response = session.wait<RevealedValue>(
+                [&](QObject *context, ResponseCallback<RevealedValue> callback) {
+                    warnIfOverdue(context);
                     session.api().reveal(requestId, wrap.id, context, std::move(callback),
                                          opener.isSealed());
                 });
-            progress.hasUsedUp = progress.hasUsedUp || answer || answer.error().isInDoubt;
-            auto value = opener.open(wrap, std::move(answer));
+            progress.hasUsedUp = progress.hasUsedUp || response || response.error().isInDoubt;
+            auto value = opener.open(wrap, std::move(response));
             if (!value) {
-                const int exitCode = session.tellCause(value.error());
+                const int exitCode = session.reportCause(value.error());
                 if (value.error().isInDoubt)
-                    printError(harmless(
+                    printError(terminalSafe(
                         u"The server may have used up the value of %1."_s.arg(wrap.keyName)));
                 return exitCode;
             }
@@ -319,14 +320,14 @@ void keepAsPart(const PartPlace &place, const RevealProgress &progress)
     const QString file = QFileInfo(place.file).absoluteFilePath();
     const auto path = savePart(place, progress.values, progress.missing);
     if (!path)
-        return printError(harmless(u"The revealed values are lost. "_s + path.error().message));
+        return printError(terminalSafe(u"The revealed values are lost. "_s + path.error().message));
     printError(
-        harmless((progress.values.empty()
-                      ? u"%1 is unchanged. %2 lists the missing keys."_s
-                      : u"%1 is unchanged. What has arrived is in %2, which holds secrets."_s)
-                     .arg(file, *path)));
+        terminalSafe((progress.values.empty()
+                          ? u"%1 is unchanged. %2 lists the missing keys."_s
+                          : u"%1 is unchanged. What has arrived is in %2, which holds secrets."_s)
+                         .arg(file, *path)));
     const QString id = shortenedId(place.readId);
-    printError(harmless(
+    printError(terminalSafe(
         progress.missing.isEmpty()
             ? u"The part is JSON with Base64. To get a file with all keys, run “sbctl reveal %1” with another --out, and without --key. That deletes the part."_s
                   .arg(id)
@@ -360,7 +361,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
                exit_codes::refused);
     warnBeforeReveal(session, QUuid(requestId), known);
     if (!revealedBefore.isEmpty())
-        printError(harmless(u"The output lacks the keys that were revealed before: %1."_s.arg(
+        printError(terminalSafe(u"The output lacks the keys that were revealed before: %1."_s.arg(
             revealedBefore.join(u", "_s))));
     const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
     if (exitCode == exit_codes::done) {
@@ -371,14 +372,14 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
             return handed;
         }
         if (!given.has(u"--key"_s))
-            opener.tellMissing();
+            opener.reportMissing();
         opener.finish();
         return handed;
     }
     // The server has deleted the values that have arrived, so they must go somewhere.
     if (!progress.values.empty())
-        printError(
-            harmless(u"These keys have not arrived: %1."_s.arg(progress.missing.join(u", "_s))));
+        printError(terminalSafe(
+            u"These keys have not arrived: %1."_s.arg(progress.missing.join(u", "_s))));
     if (usesParts(given) && progress.hasUsedUp)
         keepAsPart(place, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
@@ -414,11 +415,12 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
                     .namedId = requestId,
                     .readId = requestId,
                     .login = session.tokens()};
-    if (const QString look =
-            isAnyMissing && !opener.isSealed() ? lookAgain(session, requestId, key) : QString();
-        !look.isEmpty()) {
-        place.readId = look;
-        wraps = wrapsOf(session, look, key);
+    if (const QString repeatId = isAnyMissing && !opener.isSealed()
+                                     ? requestRepeatReveal(session, requestId, key)
+                                     : QString();
+        !repeatId.isEmpty()) {
+        place.readId = repeatId;
+        wraps = wrapsOf(session, repeatId, key);
     }
     const int exitCode = revealRest(session, given, opener, place, std::move(wraps), known);
     if (exitCode == exit_codes::done && usesParts(given))

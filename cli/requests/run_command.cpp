@@ -183,7 +183,7 @@ int runWithValues(Session &session, const Invocation &given)
     }
     const auto code = runInstead(program);
     if (!code)
-        stop(harmless(u"The values were revealed, but %1 cannot be started: %2."_s.arg(
+        stop(terminalSafe(u"The values were revealed, but %1 cannot be started: %2."_s.arg(
             core::quoted(program.path), code.error().message)));
     return *code;
 }

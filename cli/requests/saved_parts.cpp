@@ -147,8 +147,8 @@ core::Result<QString> savePart(const PartPlace &place,
     if (!written)
         return core::failure(written);
     if (const auto noted = notePart(place.login, path); !noted)
-        printError(harmless(u"sbctl will find the part only with --out in the same folder. "_s +
-                            noted.error().message));
+        printError(terminalSafe(u"sbctl will find the part only with --out in the same folder. "_s +
+                                noted.error().message));
     return path;
 }
 
@@ -157,13 +157,14 @@ void removeParts(const PartPlace &place)
     const QString pattern = u"*.%1.*.part"_s.arg(place.namedId);
     const auto paths = pathsOfParts(place, pattern);
     if (!paths)
-        return printError(harmless(u"A part with secrets may be left. "_s + paths.error().message));
+        return printError(
+            terminalSafe(u"A part with secrets may be left. "_s + paths.error().message));
     // A note that stays has no secret, and no effect without its part.
     for (const QString &note : notesOfParts(place, pattern))
         QFile::remove(note);
     for (const QString &path : *paths) {
         if (!QFile::remove(path))
-            printError(harmless(u"%1 holds secrets, and cannot be deleted."_s.arg(path)));
+            printError(terminalSafe(u"%1 holds secrets, and cannot be deleted."_s.arg(path)));
     }
 }
 

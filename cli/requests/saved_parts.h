@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cli/core/token_store.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 #include "shared/core/result.h"
 
 #include <vector>

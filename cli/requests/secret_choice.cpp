@@ -44,7 +44,7 @@ public:
             return {};
         const client::InventoryApi inventory(m_session.api());
         auto page = m_session.wait<SecretPage>(
-            [&](QObject *context, client::PeopleCallback<SecretPage> callback) {
+            [&](QObject *context, client::ResponseCallback<SecretPage> callback) {
                 inventory.secrets({.search = words, .status = u"present"_s}, {.limit = maxRows},
                                   context, std::move(callback));
             });
@@ -131,13 +131,13 @@ bool askForPlace(RequestDraft &draft)
 bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lock::Secrets &typed)
 {
     const client::InventoryApi inventory(session.api());
-    auto answer = session.tryCall(inventory.resolveName, name);
-    if (!answer && client::isMissingFeature(answer.error()))
+    auto response = session.tryCall(inventory.resolveName, name);
+    if (!response && client::isMissingFeature(response.error()))
         return false;
-    const api::ResolvedSecret secret = session.orStop(std::move(answer));
+    const api::ResolvedSecret secret = session.orStop(std::move(response));
     typed = fillFromResolved(session, name, secret, draft);
     if (secret.state == api::SecretState::Missing)
-        print(harmless(
+        print(terminalSafe(
             u"There is no secret “%1” yet. A change creates it."_s.arg(secret.secretName)));
     return true;
 }
@@ -207,7 +207,7 @@ bool askForSecret(Session &session, RequestDraft &draft, lock::Secrets &typed)
                                             {u"PROVIDER"_s, Cut::Name, true},
                                             {u"MOUNT"_s, Cut::Name, true}},
                                 .find = [&](const QString &words) { return secrets.find(words); },
-                                .otherAnswer = u"Another secret: %1"_s,
+                                .typedAnswerLabel = u"Another secret: %1"_s,
                                 .emptyText = u"No secrets are known. Type the path of one."_s});
     if (!chosen)
         return false;

@@ -106,7 +106,7 @@ void addValue(PatchValues &values, const Invocation &given, const QString &key,
               core::Result<core::SecretBytes> value)
 {
     if (value && value->isEmpty() && !given.has(allowEmpty))
-        stop(harmless(
+        stop(terminalSafe(
             u"The value of %1 is empty. If that is intended, add %2."_s.arg(key, allowEmpty)));
     orStop(values.add(key, std::move(value)));
 }
@@ -133,12 +133,12 @@ void addEnvFile(PatchValues &values, const Invocation &given)
             read.problems.removeOne(each.problem);
     }
     for (const QString &problem : read.problems)
-        printError(harmless(u"%1: %2"_s.arg(path, problem)));
+        printError(terminalSafe(u"%1: %2"_s.arg(path, problem)));
     if (!read.problems.isEmpty())
         stop(u"Nothing was requested. Correct the file, or add %1 KEY to type a value."_s.arg(
             keyOption));
     if (read.values.empty() && read.refused.empty())
-        stop(harmless(u"%1 has no KEY=value lines."_s.arg(path)));
+        stop(terminalSafe(u"%1 has no KEY=value lines."_s.arg(path)));
     for (client::PatchValue &each : read.values) {
         if (!named.contains(each.keyName))
             addValue(values, given, each.keyName, std::move(each.value));
@@ -300,7 +300,7 @@ QStringList keysThatStay(const Invocation &given, const AccessRequest &earlier)
     refuseValuesInKeys(given.options.value(withoutOption), keys);
     for (const QString &key : given.options.value(withoutOption)) {
         if (keys.removeAll(key) == 0)
-            stop(harmless(u"The request has no key “%1”."_s.arg(key)));
+            stop(terminalSafe(u"The request has no key “%1”."_s.arg(key)));
     }
     return keys;
 }
@@ -334,10 +334,10 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
     addStaying(outline, draft, staying);
     const RequestTarget target{.draft = draft,
                                .typed = typedInCorrection(given, draft.targetProviderType)};
-    const lock::Secrets meant = prepareForValues(session, RequestTargets{target}, outline);
+    const lock::Secrets intended = prepareForValues(session, RequestTargets{target}, outline);
     addEntered(values, given);
     addStaying(values, draft, staying);
-    return sendPatch(session, draft, values, meant);
+    return sendPatch(session, draft, values, intended);
 }
 
 ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
@@ -415,20 +415,20 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
 int correct(Session &session, const Invocation &given, const std::vector<Option> &options)
 {
     session.requireLogin();
-    const AccessRequest told =
+    const AccessRequest unverified =
         session.orStop(fetchRequest(session, findRequest(session, given.argument(u"request"_s))));
     // Otherwise people type values for nothing.
-    if (!told.mayCorrect.has_value())
+    if (!unverified.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
-    if (told.deletesOrRestores())
+    if (unverified.deletesOrRestores())
         stop(u"A delete or restore cannot be corrected. Withdraw it, and request it again."_s,
              exit_codes::refused);
-    if (told.mayCorrect == false)
+    if (unverified.mayCorrect == false)
         stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
              u"begins. “sbctl request show” has its state."_s,
              exit_codes::refused);
     const AccessRequest earlier =
-        orRefuse(lock::requestAsOrdered(ownLocks(), keptOrderOf(told.id), told));
+        orRefuse(lock::requestAsOrdered(ownLocks(), keptOrderOf(unverified.id), unverified));
     if (earlier.undoesId)
         checkCorrectsUndo(given, options);
     else if (given.has(anywayOption))
@@ -552,7 +552,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     if (keys.isEmpty())
         stop(u"Name the key to change with --key, --value-file, --value-stdin, --env-file, "
              "--generate, --ask, --ask-link or --remove."_s);
-    const lock::Secrets meant = prepareForValues(session, targets, values.outline(keys));
+    const lock::Secrets intended = prepareForValues(session, targets, values.outline(keys));
     checkMayRequest(session);
     if (targets.size() > 1 && given.has(generateOption))
         printError(u"Each secret gets a different random value. For one value in all of them, "
@@ -560,7 +560,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     confirmTargets(session, given, targets, api::RequestType::Patch, keys,
                    [&] { addEntered(values, given); });
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
-        return sendPatch(session, each, values, meant);
+        return sendPatch(session, each, values, intended);
     });
 }
 
@@ -573,9 +573,9 @@ std::vector<Option> readTargetOptions()
 }
 
 ApiResult<AccessRequest> sendPatch(Session &session, const RequestDraft &draft,
-                                   const PatchValues &values, const lock::Secrets &meant)
+                                   const PatchValues &values, const lock::Secrets &intended)
 {
-    return sendRequest(session, draft, {.values = &values.all()}, meant);
+    return sendRequest(session, draft, {.values = &values.all()}, intended);
 }
 
 ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,

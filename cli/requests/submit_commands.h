@@ -22,12 +22,12 @@ void applyRequestOptions(Session &session, const Invocation &given, client::Requ
 /// code.
 [[nodiscard]] int submitChanges(Session &session, const Invocation &given, RequestTargets targets);
 
-/// Send the request. Several attempts of one call create one request. `meant` is as for
+/// Send the request. Several attempts of one call create one request. `intended` is as for
 /// confirmPlain().
 [[nodiscard]] client::ApiResult<api::AccessRequest> sendPatch(Session &session,
                                                               const client::RequestDraft &draft,
                                                               const PatchValues &values,
-                                                              const lock::Secrets &meant);
+                                                              const lock::Secrets &intended);
 /// Without keys, the request covers the whole secret.
 [[nodiscard]] client::ApiResult<api::AccessRequest>
 sendRead(Session &session, const client::RequestDraft &draft, const QStringList &keys);

@@ -53,7 +53,7 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
                 .arg(name) +
             (preview.secretId ? QString() : nearSecretsText(session, target.name));
     } else {
-        stop(harmless(
+        stop(terminalSafe(
             u"Word %1 after the name is not a known key of %2. %3 %4 Name a new key with --key KEY."_s
                 .arg(QString::number(unknown - words.begin() + 1), name,
                      known.isEmpty()     ? u"The secret has no keys."_s
@@ -61,7 +61,7 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
                                          : u"Its keys are %1."_s.arg(core::enumeration(known)),
                      typedValueAdvice)));
     }
-    printError(harmless(cause));
+    printError(terminalSafe(cause));
     refuseValuesInKeys(words, known);
     stop(u"Nothing was requested."_s);
 }

@@ -89,15 +89,15 @@ int enterValue(Session &session, const Invocation &given)
     orRefuse(lock::checkNotLocked(ownLocks(), secret, u"Entering a value for somebody else"_s));
     // First, because a long note would push the secret off the screen.
     if (!wanted.note.isEmpty())
-        printError(harmless(u"Note: "_s + wanted.note));
-    printError(harmless(u"%1 asks for %2 of %3."_s.arg(
+        printError(terminalSafe(u"Note: "_s + wanted.note));
+    printError(terminalSafe(u"%1 asks for %2 of %3."_s.arg(
         core::personText(wanted.requesterName, wanted.requesterEmail), core::quoted(wanted.keyName),
         api::destinationOf(wanted))));
     if (wanted.requesterHasAccess.value_or(false))
         printError(u"Warning: "_s + model::warningText(u"requester_has_access"_s));
     confirmPlain({secret}, typedWantedSecret(given, secret));
     constexpr int keyCells = 60;
-    const QString prompt = u"Value of "_s + cutAtEnd(harmless(wanted.keyName), keyCells);
+    const QString prompt = u"Value of "_s + cutAtEnd(terminalSafe(wanted.keyName), keyCells);
     const core::SecretBytes value =
         orStop(given.has(enteredFileOption)
                    ? readSecretFromFile(given.value(enteredFileOption),
@@ -147,12 +147,12 @@ int createLink(Session &session, const Invocation &given)
     if (keys.isEmpty())
         stop(u"This request waits for no value from a link."_s, exit_codes::refused);
     if (keys.size() > 1 && !given.has(askedKeyOption))
-        stop(harmless(u"Name the key with --key: %1."_s.arg(core::alternatives(keys))));
+        stop(terminalSafe(u"Name the key with --key: %1."_s.arg(core::alternatives(keys))));
     // The value leaves another machine, so a script goes on.
     if (canAsk())
         confirmPlain({secret}, {});
     else
-        tellIfPlain(secret);
+        warnIfPlain(secret);
     const client::NewLink made = session.call(
         requests.createLink, id, given.has(askedKeyOption) ? given.value(askedKeyOption) : keys[0]);
     printOnceOnly();

@@ -101,7 +101,7 @@ public:
                 m_selected = std::max<std::size_t>(m_selected, 1) - 1;
                 break;
             case Key::Down:
-                m_selected = std::min(m_selected + 1, std::max<std::size_t>(answers(), 1) - 1);
+                m_selected = std::min(m_selected + 1, std::max<std::size_t>(choiceCount(), 1) - 1);
                 break;
             case Key::Text:
                 setTyped(m_typed + m_keyboard.text());
@@ -118,7 +118,7 @@ public:
             case Key::Enter:
                 if (!m_isCurrent)
                     search();
-                if (answers() > 0)
+                if (choiceCount() > 0)
                     return finish();
                 break;
             case Key::End:
@@ -170,11 +170,14 @@ private:
 
     [[nodiscard]] bool offersTyped() const
     {
-        return !m_list.otherAnswer.isEmpty() && !m_words.isEmpty();
+        return !m_list.typedAnswerLabel.isEmpty() && !m_words.isEmpty();
     }
 
     /// The typed text comes after the rows that were found.
-    [[nodiscard]] std::size_t answers() const { return m_found.size() + (offersTyped() ? 1 : 0); }
+    [[nodiscard]] std::size_t choiceCount() const
+    {
+        return m_found.size() + (offersTyped() ? 1 : 0);
+    }
 
     [[nodiscard]] static std::size_t visibleRows()
     {
@@ -203,14 +206,15 @@ private:
             lines.removeFirst();
         const qsizetype titles = lines.size() - static_cast<qsizetype>(end - m_first);
         if (end == m_found.size() && offersTyped())
-            lines.append(cutAtEnd(harmless(m_list.otherAnswer.arg(m_typed)), width - markWidth));
-        if (answers() == 0)
+            lines.append(
+                cutAtEnd(terminalSafe(m_list.typedAnswerLabel.arg(m_typed)), width - markWidth));
+        if (choiceCount() == 0)
             lines.append(m_words.isEmpty() ? m_list.emptyText : u"Nothing matches."_s);
         else if (end < m_found.size() || m_hasMore)
             lines.append(u"… Type to search."_s);
         for (qsizetype at = 0; at < lines.size(); ++at) {
             const bool isSelected =
-                answers() > 0 && at == titles + static_cast<qsizetype>(m_selected - m_first);
+                choiceCount() > 0 && at == titles + static_cast<qsizetype>(m_selected - m_first);
             lines[at].prepend(isSelected ? u"> "_s : u"  "_s);
         }
         return lines;
@@ -222,7 +226,7 @@ private:
         const int width = terminalWidth().value_or(80);
         const QString question = m_list.question + u' ';
         const QString typed =
-            cutAtStart(harmless(m_typed), std::max(1, width - cellsOf(question) - 1));
+            cutAtStart(terminalSafe(m_typed), std::max(1, width - cellsOf(question) - 1));
         const QStringList below = lines(width);
         (void)writeOutput((u"\r\x1b[J"_s + question + typed + u"\r\n"_s + below.join(u"\r\n"_s) +
                            u"\x1b[%1A\r\x1b[%2C"_s.arg(below.size()).arg(cellsOf(question + typed)))
@@ -234,7 +238,7 @@ private:
         const bool isRow = m_selected < m_found.size();
         const QString text = isRow ? m_found[m_selected].cells.first() : m_typed.trimmed();
         (void)writeOutput(
-            (u"\r\x1b[J"_s + m_list.question + u' ' + harmless(text) + u"\r\n"_s).toUtf8());
+            (u"\r\x1b[J"_s + m_list.question + u' ' + terminalSafe(text) + u"\r\n"_s).toUtf8());
         return {.row = isRow ? std::optional(m_found[m_selected].row) : std::nullopt, .text = text};
     }
 

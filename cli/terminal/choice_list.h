@@ -25,9 +25,9 @@ struct ChoiceList
     /// Finds rows with the typed words, for a list that is too long for `rows`. It is called when
     /// the user stops typing.
     std::function<FoundRows(const QString &words)> find = {};
-    /// Offers the typed text as an answer, for example "Another secret: %1". Empty: only rows can
-    /// be chosen.
-    QString otherAnswer = {};
+    /// Label of the row that accepts the typed text, for example "Another secret: %1". If empty,
+    /// only existing rows can be chosen.
+    QString typedAnswerLabel = {};
     /// Shown if there are no rows at all.
     QString emptyText = {};
 };

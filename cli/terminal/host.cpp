@@ -66,10 +66,10 @@ bool isReaderGone()
     return ::isatty(STDOUT_FILENO) == 0 && ::poll(&output, 1, readerTime) > 0;
 }
 
-std::unique_ptr<QObject> watchReader(const std::function<void()> &tell)
+std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone)
 {
     auto reader = std::make_unique<QSocketNotifier>(STDOUT_FILENO, QSocketNotifier::Exception);
-    QObject::connect(reader.get(), &QSocketNotifier::activated, reader.get(), tell);
+    QObject::connect(reader.get(), &QSocketNotifier::activated, reader.get(), onReaderGone);
     return reader;
 }
 

@@ -21,8 +21,8 @@ void prepareProcess();
 /// True if the reader of standard output has closed it. A reader such as `head` does so shortly
 /// after it has read enough. Windows does not tell before the next write.
 [[nodiscard]] bool isReaderGone();
-/// Calls `tell` as soon as isReaderGone() would be true, while the result exists.
-[[nodiscard]] std::unique_ptr<QObject> watchReader(const std::function<void()> &tell);
+/// Calls `onReaderGone` as soon as isReaderGone() would be true, while the result exists.
+[[nodiscard]] std::unique_ptr<QObject> watchReader(const std::function<void()> &onReaderGone);
 /// Returns how many cells of a terminal the character takes.
 [[nodiscard]] int cellsOfCharacter(char32_t character);
 

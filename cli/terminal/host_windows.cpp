@@ -77,7 +77,7 @@ bool isReaderGone()
     return false;
 }
 
-std::unique_ptr<QObject> watchReader(const std::function<void()> & /*tell*/)
+std::unique_ptr<QObject> watchReader(const std::function<void()> & /*onReaderGone*/)
 {
     return nullptr;
 }

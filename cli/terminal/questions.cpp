@@ -12,11 +12,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Returns false after an Interruption. Only on Windows does that end a read by itself.
-bool awaitAnswer()
+bool waitForInput()
 {
-    constexpr int lookMilliseconds = 200;
+    constexpr int pollMilliseconds = 200;
     for (bool isReady = core::isWindows; !isReady && !Interruption::hasCome();)
-        isReady = process::isKeyWaiting(process::standardInput, lookMilliseconds);
+        isReady = process::isKeyWaiting(process::standardInput, pollMilliseconds);
     return !Interruption::hasCome();
 }
 
@@ -28,7 +28,7 @@ std::optional<QString> askLine(const QString &question)
     writeQuestion(question + u' ');
     QByteArray line;
     for (char byte = 0; byte != '\n';) {
-        if (!awaitAnswer() || !process::readByte(process::standardInput, byte)) {
+        if (!waitForInput() || !process::readByte(process::standardInput, byte)) {
             writeQuestion(u"\n"_s);
             return std::nullopt;
         }
@@ -40,15 +40,16 @@ std::optional<QString> askLine(const QString &question)
 bool askYesNo(const QString &question, Usual usual)
 {
     for (;;) {
-        const auto answer = askLine(question + (usual == Usual::Yes ? u" [Y/n]"_s : u" [y/N]"_s));
-        if (!answer)
+        const auto typedAnswer =
+            askLine(question + (usual == Usual::Yes ? u" [Y/n]"_s : u" [y/N]"_s));
+        if (!typedAnswer)
             return false;
-        if (answer->isEmpty())
+        if (typedAnswer->isEmpty())
             return usual == Usual::Yes;
         for (const bool isYes : {true, false}) {
             const QString word = isYes ? u"yes"_s : u"no"_s;
-            if (answer->compare(word, Qt::CaseInsensitive) == 0 ||
-                answer->compare(word.first(1), Qt::CaseInsensitive) == 0)
+            if (typedAnswer->compare(word, Qt::CaseInsensitive) == 0 ||
+                typedAnswer->compare(word.first(1), Qt::CaseInsensitive) == 0)
                 return isYes;
         }
         print(u"Type y or n."_s);

@@ -13,7 +13,7 @@ void stop(const QString &sentence, int exitCode)
 
 void stop(const core::Error &error, int exitCode)
 {
-    stop(harmless(error.message), exitCode);
+    stop(terminalSafe(error.message), exitCode);
 }
 
 } // namespace sb::cli

@@ -72,7 +72,7 @@ QString nearestWord(const QString &typed, const QStringList &known)
 QString didYouMean(const QString &typed, const QStringList &known)
 {
     const QString nearest = nearestWord(typed, known);
-    return nearest.isEmpty() ? QString() : u" Did you mean “%1”?"_s.arg(harmless(nearest));
+    return nearest.isEmpty() ? QString() : u" Did you mean “%1”?"_s.arg(terminalSafe(nearest));
 }
 
 } // namespace sb::cli

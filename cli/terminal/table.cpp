@@ -30,7 +30,7 @@ Rows withHead(QStringList head, const Rows &rows)
     for (const QStringList &row : rows) {
         QStringList &safe = all.emplace_back();
         for (const QString &cell : row)
-            safe.append(harmless(cell));
+            safe.append(terminalSafe(cell));
     }
     return all;
 }
@@ -69,8 +69,9 @@ int totalOf(const Widths &widths)
 /// Returns the width of the table if this column shows only the beginning of its details.
 int totalWithShort(const std::vector<TableColumn> &columns, const Widths &widths, std::size_t at)
 {
-    constexpr int tellingDetail = 14;
-    const int spare = columns[at].cut == Cut::Detail ? std::max(widths[at] - tellingDetail, 0) : 0;
+    constexpr int usefulDetailWidth = 14;
+    const int spare =
+        columns[at].cut == Cut::Detail ? std::max(widths[at] - usefulDetailWidth, 0) : 0;
     return totalOf(widths) - spare;
 }
 

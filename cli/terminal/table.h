@@ -1,4 +1,4 @@
-// Aligned tables, with two spaces between columns. Texts are passed through harmless().
+// Aligned tables, with two spaces between columns. Texts are passed through terminalSafe().
 #pragma once
 
 #include <vector>

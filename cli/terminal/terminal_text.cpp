@@ -21,7 +21,7 @@ bool isHarmful(QChar character)
 
 } // namespace
 
-QString harmless(const QString &text)
+QString terminalSafe(const QString &text)
 {
     QString safe;
     safe.reserve(text.size());

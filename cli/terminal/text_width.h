@@ -19,9 +19,9 @@ namespace sb::cli {
 /// its own.
 [[nodiscard]] QStringList wrapped(const QString &text, int cells);
 
-/// Breaks a harmless line with another person's text into rows of at most `cells` cells. Each row
-/// after the first begins with a mark, so that none can pass for a line of sbctl. Without `cells`,
-/// the line stays whole.
+/// Breaks a terminal-safe line with another person's text into rows of at most `cells` cells. Each
+/// row after the first begins with a mark, so that none can pass for a line of sbctl. Without
+/// `cells`, the line stays whole.
 [[nodiscard]] QStringList markedRows(const QString &line, std::optional<int> cells);
 
 } // namespace sb::cli

@@ -59,9 +59,9 @@ core::Timestamp timeOfOption(const QString &text, Tense tense)
     const auto time = timeFromInput(text, core::SystemClock().now(), tense);
     if (!time)
         stop(u"“%1” is not a time. Use %2."_s.arg(
-            harmless(text), tense == Tense::Past
-                                ? u"2h, 7d, 2026-03-31 or \"2026-03-31 08:00\""_s
-                                : u"a duration such as 30d, or a date such as 2029-05-01"_s));
+            terminalSafe(text), tense == Tense::Past
+                                    ? u"2h, 7d, 2026-03-31 or \"2026-03-31 08:00\""_s
+                                    : u"a duration such as 30d, or a date such as 2029-05-01"_s));
     return *time;
 }
 

@@ -46,7 +46,7 @@ QByteArray jsonString(const QString &text)
             escaped += character;
     }
     escaped += u'"';
-    QString safe = harmless(escaped);
+    QString safe = terminalSafe(escaped);
     QByteArray written = safe.toUtf8();
     core::wipe(escaped);
     core::wipe(safe);
@@ -110,7 +110,7 @@ std::optional<QByteArray> exactLine(const QString &key, QByteArrayView value)
 {
     const std::string_view bytes(value.data(), static_cast<std::size_t>(value.size()));
     QString text = QString::fromUtf8(value);
-    QString safe = harmless(text);
+    QString safe = terminalSafe(text);
     const bool isVisible = codec::isPlainText(bytes) && !codec::hasBlankEdge(bytes) && safe == text;
     core::wipe(text);
     core::wipe(safe);

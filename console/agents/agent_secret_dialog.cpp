@@ -26,8 +26,9 @@ public:
         addField(u"/grace_seconds"_s, tr("The old secret &ends"), m_grace,
                  tr("Choose “At once” if somebody else may know the old secret."));
         auto *effect = new Banner(this);
-        effect->show(Tone::Info, tr("When the old secret ends, the agent gets no jobs until you "
-                                    "install the new secret on its machine."));
+        effect->showMessage(Tone::Info,
+                            tr("When the old secret ends, the agent gets no jobs until you "
+                               "install the new secret on its machine."));
         addBelowForm(*effect);
     }
 
@@ -36,26 +37,26 @@ protected:
     {
         session().agents().rotate(
             m_agent.id, std::chrono::seconds(m_grace->currentData().toInt()), key().text(), call(),
-            [this](auto answer) {
-                if (!answer)
-                    return fail(answer.error());
+            [this](auto response) {
+                if (!response)
+                    return fail(response.error());
                 showResult(
                     {.heading = tr("Install the new secret of “%1”").arg(oneLine(m_agent.name)),
                      .subheading =
                          tr("Do this on the agent's machine. You cannot see the secret again."),
                      .afterLock =
                          tr("The secret was wiped. If you have not stored it, replace it again.")});
-                SecretReveal &file = addIdentity(m_agent.id, m_agent.name, *answer);
+                SecretReveal &file = addIdentity(m_agent.id, m_agent.name, *response);
                 addStep(Sentence(tr("Check that agent.env has this line"))
                             .addItem(tr("Remove SB_AGENT_ID, SB_AGENT_SECRET and "
                                         "SB_AGENT_SECRET_FILE, or the agent ignores the file."),
-                                     Stress::Muted),
+                                     Emphasis::Muted),
                         u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
                 addStep(Sentence(tr("Restart the agent"))
                             .addItem(tr("The user secret-broker-agent must own identity.json."),
-                                     Stress::Muted),
+                                     Emphasis::Muted),
                         u"systemctl restart sb-agent"_s);
-                offerAlone(file, tr("secret"), u"SB_AGENT_SECRET"_s, *answer);
+                offerAlone(file, tr("secret"), u"SB_AGENT_SECRET"_s, *response);
             });
     }
 
@@ -74,7 +75,7 @@ SecretReveal &AgentSecretDialog::addFile(const QString &name, const QString &cov
     return addItem(
         {.kind = kind,
          .name = name,
-         .title = Sentence(tr("Save as ")).add(u"/etc/secret-broker/"_s + name, Stress::Mono),
+         .title = Sentence(tr("Save as ")).add(u"/etc/secret-broker/"_s + name, Emphasis::Mono),
          .cover = cover,
          .copyTime = copyTime},
         std::move(content));
@@ -104,7 +105,7 @@ void AgentSecretDialog::offerAlone(SecretReveal &file, const QString &name, cons
     const QString purpose = tr("For %1, %1_FILE or Kubernetes").arg(variable);
     auto *row = new SecretReveal({.kind = OnceItem::Kind::File,
                                   .name = name,
-                                  .title = Sentence(text).addItem(purpose, Stress::Muted),
+                                  .title = Sentence(text).addItem(purpose, Emphasis::Muted),
                                   .cover = QString::fromUtf8(secretDots),
                                   .copyTime = file.item().copyTime,
                                   .isExcerpt = true},
@@ -125,8 +126,8 @@ void AgentSecretDialog::offerAlone(SecretReveal &file, const QString &name, cons
     };
     auto *link = new ActionButton(this);
     addToFooter(*link);
-    link->show({.name = u"showBareSecret"_s, .text = text, .run = showRow, .what = purpose},
-               purpose);
+    link->setAction({.name = u"showBareSecret"_s, .text = text, .run = showRow, .what = purpose},
+                    purpose);
     connect(row, &SecretReveal::forgotten, link, &QWidget::hide);
 }
 

@@ -97,7 +97,7 @@ void showStoreHealth(Banner &banner, const api::Agent &agent, const std::vector<
     }
     faults.removeAll(QString());
     const auto show = [&](Tone tone, const QString &text, const QStringList &details) {
-        banner.show(tone, oneLine((QStringList{text.arg(agent.name)} + details).join(u' ')));
+        banner.showMessage(tone, oneLine((QStringList{text.arg(agent.name)} + details).join(u' ')));
     };
     if (!faults.isEmpty())
         show(Tone::Bad, tr("%1 has connected, but its store has a problem."), faults);
@@ -129,7 +129,7 @@ CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, const Ne
     if (isNewStore)
         addFurtherStores();
     addLogin();
-    tellEffect(always(RuleEffect{
+    showEffectOf(always(RuleEffect{
         isNewStore
             ? tr("You get the steps to start an agent, which reads and writes the secrets of this "
                  "store.")
@@ -238,18 +238,18 @@ void CreateAgentDialog::send()
         return session().agents().mint(
             agent.name, agent.providers, clustersOf(agent), key().text(), context,
             call().ending<client::MintedAgent>(
-                [this, agent](const ApiResult<client::MintedAgent> &answer) {
-                    if (!answer)
-                        return fail(answer.error());
-                    showSteps(agent, answer->id, answer->secret);
+                [this, agent](const ApiResult<client::MintedAgent> &response) {
+                    if (!response)
+                        return fail(response.error());
+                    showSteps(agent, response->id, response->secret);
                 }));
     session().agents().invite(agent.name, agent.providers, clustersOf(agent),
                               std::chrono::seconds(agent.validSeconds), key().text(), context,
                               call().ending<client::InvitedAgent>(
-                                  [this, agent](const ApiResult<client::InvitedAgent> &answer) {
-                                      if (!answer)
-                                          return fail(answer.error());
-                                      showSteps(agent, answer->id, answer->token);
+                                  [this, agent](const ApiResult<client::InvitedAgent> &response) {
+                                      if (!response)
+                                          return fail(response.error());
+                                      showSteps(agent, response->id, response->token);
                                   }));
 }
 
@@ -281,9 +281,9 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
     }
     awaitAgent(id, agent.name, *file);
     if (agent.providers.contains(u"file"_s))
-        addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Stress::Mono),
+        addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Emphasis::Mono),
                 dropInFor(agent.stores.at(u"file"_s)));
-    addStep(Sentence(tr("Start it")).addItem(oneLine(preparations.join(u' ')), Stress::Muted),
+    addStep(Sentence(tr("Start it")).addItem(oneLine(preparations.join(u' ')), Emphasis::Muted),
             u"systemctl enable --now sb-agent"_s);
     if (agent.hasToken)
         offerAlone(*file, tr("token"), u"SB_ENROLLMENT_TOKEN"_s, secret);
@@ -296,16 +296,17 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretR
     auto *state = new Banner(this);
     state->setObjectName(u"connection"_s);
     addBelowForm(*state);
-    state->show(Tone::Info, Sentence().add(tr("Waiting for %1…").arg(oneLine(name)), Stress::Bold));
+    state->showMessage(Tone::Info,
+                       Sentence().add(tr("Waiting for %1…").arg(oneLine(name)), Emphasis::Bold));
     auto *pause = new QTimer(this);
-    auto *look = new client::CallSlot(this);
-    // The window tells of a server that is away, and the next call tries again.
-    const auto judge = [this, state, look, &secret](const ApiResult<api::Agent> &answer) {
-        if (!answer || !answer->lastSeenAt)
+    auto *pollCall = new client::CallSlot(this);
+    // The main window reports an unreachable server, and the next poll tries again.
+    const auto judge = [this, state, pollCall, &secret](const ApiResult<api::Agent> &response) {
+        if (!response || !response->lastSeenAt)
             return;
         secret.markAsKept(tr("used"));
-        session().apis().inventory.stores({.limit = 1000}, *look,
-                                          [this, state, agent = *answer](const auto &stores) {
+        session().apis().inventory.stores({.limit = 1000}, *pollCall,
+                                          [this, state, agent = *response](const auto &stores) {
                                               if (!stores)
                                                   return;
                                               const QString before = state->text();
@@ -314,11 +315,11 @@ void CreateAgentDialog::awaitAgent(const QUuid &id, const QString &name, SecretR
                                                   makeRoom();
                                           });
     };
-    pause->callOnTimeout(this, [this, id, look, judge] {
-        if (look->isRunning() || !session().isSignedIn())
+    pause->callOnTimeout(this, [this, id, pollCall, judge] {
+        if (pollCall->isRunning() || !session().isSignedIn())
             return;
-        QObject *context = look->start();
-        session().agents().get(id, context, look->ending<api::Agent>(judge));
+        QObject *context = pollCall->start();
+        session().agents().get(id, context, pollCall->ending<api::Agent>(judge));
     });
     // Each refused call would be an event of the audit trail.
     if (session().may(model::permissions::agentList))

@@ -24,7 +24,7 @@ DiscoveryWatch::DiscoveryWatch(Session &session, Page &page)
     : QObject(&page), m_session(session), m_page(page)
 {
     m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &DiscoveryWatch::look);
+    connect(&m_pause, &QTimer::timeout, this, &DiscoveryWatch::poll);
 }
 
 void DiscoveryWatch::start()
@@ -40,7 +40,7 @@ void DiscoveryWatch::startFor(const api::Store &store)
     m_session.apis().inventory.discoverStore(
         store, client::makeIdempotencyKey(), m_start, [this](const auto &job) {
             if (!job)
-                return m_page.tell({.text = problemText(job.error()), .tone = Tone::Bad});
+                return m_page.showNotice({.text = problemText(job.error()), .tone = Tone::Bad});
             follow(*job);
         });
 }
@@ -52,25 +52,25 @@ void DiscoveryWatch::follow(const QUuid &job)
     m_page.refresh();
     // Without this permission, the server shows no jobs.
     if (!m_session.may(model::permissions::agentList))
-        return m_page.tell({.text = tr("Discovery queued. An agent starts it.")});
-    m_page.tell({.text = tr("Searching…"), .tone = Tone::Info});
+        return m_page.showNotice({.text = tr("Discovery queued. An agent starts it.")});
+    m_page.showNotice({.text = tr("Searching…"), .tone = Tone::Info});
     m_job = job;
     m_timeout = QDeadlineTimer(startTime);
     m_pause.setInterval(firstPause);
     m_pause.start();
 }
 
-void DiscoveryWatch::look()
+void DiscoveryWatch::poll()
 {
     if (!m_session.isSignedIn())
         return;
-    m_session.apis().inventory.job(m_job, m_call, [this](const auto &answer) {
-        if (answer)
-            return judge(*answer);
+    m_session.apis().inventory.job(m_job, m_call, [this](const auto &response) {
+        if (response)
+            return judge(*response);
         // The server may come back.
-        if (answer.error().isServerAway())
+        if (response.error().isServerAway())
             return m_pause.start(maxPause);
-        m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+        m_page.showNotice({.text = problemText(response.error()), .tone = Tone::Bad});
     });
 }
 
@@ -80,22 +80,23 @@ void DiscoveryWatch::judge(const api::Job &job)
     if (job.status == JobStatus::Queued || job.status == JobStatus::Claimed) {
         if (job.status == JobStatus::Queued && m_timeout.hasExpired()) {
             m_timeout = QDeadlineTimer(QDeadlineTimer::Forever);
-            m_page.tell({.text = message.isEmpty()
-                                     ? tr("No agent has started the discovery yet. It waits for "
-                                          "one that is online and serves this provider.")
-                                     : tr("The discovery waits: %1").arg(message),
-                         .tone = Tone::Warning});
+            m_page.showNotice(
+                {.text = message.isEmpty()
+                             ? tr("No agent has started the discovery yet. It waits for "
+                                  "one that is online and serves this provider.")
+                             : tr("The discovery waits: %1").arg(message),
+                 .tone = Tone::Warning});
         }
         return m_pause.start(std::min(m_pause.intervalAsDuration() * 2, maxPause));
     }
     m_page.refresh();
     if (job.status == JobStatus::Succeeded)
-        return m_page.tell(
+        return m_page.showNotice(
             {.text = message.isEmpty() ? tr("Discovery finished.") : message,
              .tone = job.result && job.result->notListed > 0 ? Tone::Warning : Tone::Good});
-    m_page.tell({.text = message.isEmpty() ? tr("The discovery failed.")
-                                           : tr("The discovery failed: %1").arg(message),
-                 .tone = Tone::Bad});
+    m_page.showNotice({.text = message.isEmpty() ? tr("The discovery failed.")
+                                                 : tr("The discovery failed: %1").arg(message),
+                       .tone = Tone::Bad});
 }
 
 } // namespace sb::console

@@ -24,7 +24,7 @@ public:
 
 private:
     void follow(const QUuid &job);
-    void look();
+    void poll();
     void judge(const api::Job &job);
 
     Session &m_session;

@@ -39,7 +39,7 @@ QString jobIcon(const Job &job)
     return job.status == JobStatus::Expired ? u"cancel"_s : u"clock"_s;
 }
 
-QString wordOfJobType(const api::Word<JobType> &type)
+QString labelOfJobType(const api::OpenEnum<JobType> &type)
 {
     if (type == JobType::Patch)
         return tr("change");
@@ -48,7 +48,7 @@ QString wordOfJobType(const api::Word<JobType> &type)
     return type == JobType::Discover ? tr("discover secrets") : type.text();
 }
 
-QString wordOfJobStatus(const api::Word<JobStatus> &status)
+QString labelOfJobStatus(const api::OpenEnum<JobStatus> &status)
 {
     if (status == JobStatus::Queued)
         return tr("queued");
@@ -93,11 +93,11 @@ int attemptsOf(const Job &job)
 /// Returns e.g. `Change`.
 QString titleOfJobType(const Job &job)
 {
-    const QString word = wordOfJobType(job.type);
-    return word.left(1).toUpper() + word.mid(1);
+    const QString label = labelOfJobType(job.type);
+    return label.left(1).toUpper() + label.mid(1);
 }
 
-Story storyOfJob(const Job &job, ObjectPage &page)
+DetailContent contentOfJob(const Job &job, ObjectPage &page)
 {
     const QString agent = page.names()(job.claimedBy.value_or(QUuid()));
     const auto labelled = [](const QString &label, const QString &text) {
@@ -106,7 +106,7 @@ Story storyOfJob(const Job &job, ObjectPage &page)
     return {
         .caption = titleOfJobType(job),
         .title = oneLine(jobSubjectText(job)),
-        .chips = {{wordOfJobStatus(job.status), jobTone(job)}},
+        .chips = {{labelOfJobStatus(job.status), jobTone(job)}},
         .line = tr("Created %1").arg(relativeText(job.createdAt)),
         .notes = {{.tone = job.error.isEmpty() ? Tone::Info : Tone::Bad, .text = jobMessage(job)}},
         .sections = {{.name = u"job"_s,
@@ -139,11 +139,11 @@ public:
             .empty = {.title = tr("No jobs"),
                       .detail = tr("Approved requests become jobs for agents.")},
             .columns = jobColumns(nameOf),
-            .sections = storyOfJob,
+            .sections = contentOfJob,
             .names = {NameDirectory::Kind::Agents},
             .list =
                 [this](const client::PageRequest &page, QObject *caller,
-                       client::PeopleCallback<client::Page<Job>> done) {
+                       client::ResponseCallback<client::Page<Job>> done) {
                     session().apis().inventory.jobs({.status = m_status->currentData().toString(),
                                                      .jobType = m_type->currentData().toString()},
                                                     page, caller, std::move(done));
@@ -172,11 +172,11 @@ public:
                  .isShown = [](const Job &job) { return job.secretId.has_value(); }});
         start(std::move(record));
         m_type->addItem(tr("Any action"));
-        for (const auto &[type, word] : wordsOf(JobType()))
-            m_type->addItem(wordOfJobType(type), word.toString());
+        for (const auto &[type, name] : enumNames(JobType()))
+            m_type->addItem(labelOfJobType(type), name.toString());
         m_status->addItem(tr("Any status"));
-        for (const auto &[status, word] : wordsOf(JobStatus()))
-            m_status->addItem(wordOfJobStatus(status), word.toString());
+        for (const auto &[status, name] : enumNames(JobStatus()))
+            m_status->addItem(labelOfJobStatus(status), name.toString());
         addFilter(0, *m_type, u"type"_s, tr("Action"), tr("Shows only jobs with this action"));
         addFilter(1, *m_status, u"status"_s, tr("Status"), tr("Shows only jobs with this status"));
     }
@@ -216,7 +216,7 @@ CardLine lineOfJob(const Job &job, const Callback &open)
     return {.title = title,
             .note = oneLine(jobMessage(job)),
             .aside = relativeText(job.createdAt),
-            .status = {wordOfJobStatus(job.status), jobTone(job)}};
+            .status = {labelOfJobStatus(job.status), jobTone(job)}};
 }
 
 std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
@@ -229,7 +229,7 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
     created.rank = 1;
     return {{.id = u"status"_s,
              .title = tr("Status"),
-             .text = [](const Job &row) { return wordOfJobStatus(row.status); },
+             .text = [](const Job &row) { return labelOfJobStatus(row.status); },
              .width = 132,
              .exact = [](const Job &row) { return row.status.text(); },
              .tone = jobTone,
@@ -242,7 +242,7 @@ std::vector<Column<Job>> jobColumns(const NameOf &nameOf)
              .cut = Qt::ElideLeft},
             {.id = u"type"_s,
              .title = tr("Action"),
-             .text = [](const Job &row) { return wordOfJobType(row.type); },
+             .text = [](const Job &row) { return labelOfJobType(row.type); },
              .width = 128,
              .rank = 1,
              .exact = [](const Job &row) { return row.type.text(); }},

@@ -20,14 +20,15 @@ QString settingsPathOf(const StartOptions &options)
 ConsoleApplication::ConsoleApplication(const StartOptions &options)
     : m_store(settingsPathOf(options)), m_window(m_session, m_store, m_credentials, m_theme)
 {
-    m_theme.apply(m_store.look());
+    m_theme.apply(m_store.theme());
     QObject::connect(&m_window, &MainWindow::waitingChanged, &m_tray, [this](int count) {
         m_window.setWindowIcon(countedIcon(count));
         m_tray.setCount(count);
         m_notifier.setWaiting(count);
     });
-    QObject::connect(&m_notifier, &Notifier::told, &m_messages, &DesktopMessages::tell);
-    QObject::connect(&m_messages, &DesktopMessages::untold, &m_tray, &Tray::tell);
+    QObject::connect(&m_notifier, &Notifier::noticeRaised, &m_messages,
+                     &DesktopMessages::showNotice);
+    QObject::connect(&m_messages, &DesktopMessages::undelivered, &m_tray, &Tray::showNotice);
     QObject::connect(&m_session, &Session::stateChanged, &m_messages, [this] {
         m_tray.setSignedIn(m_session.isSignedIn());
         // The next person at the screen may be a different user.

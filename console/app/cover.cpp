@@ -63,7 +63,7 @@ void Cover::showPages()
 
 void Cover::showText(const EmptyStateText &text)
 {
-    m_text->show(text);
+    m_text->setText(text);
     setCurrentWidget(m_text);
 }
 

@@ -44,11 +44,11 @@ std::optional<bool> isDesktopDark()
 }
 
 void watchDesktopTheme([[maybe_unused]] QObject *context,
-                       [[maybe_unused]] const std::function<void()> &tell)
+                       [[maybe_unused]] const std::function<void()> &onChange)
 {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
     QObject::connect(QGuiApplication::styleHints(), &QStyleHints::colorSchemeChanged, context,
-                     tell);
+                     onChange);
 #endif
 }
 

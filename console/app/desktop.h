@@ -19,7 +19,7 @@ void yieldFocus();
 
 /// Whether the system's theme is dark. Returns nullopt if only its palette tells.
 [[nodiscard]] std::optional<bool> isDesktopDark();
-/// Calls `tell` when isDesktopDark() may have changed, while `context` exists.
-void watchDesktopTheme(QObject *context, const std::function<void()> &tell);
+/// Calls `onChange` when isDesktopDark() may have changed, while `context` exists.
+void watchDesktopTheme(QObject *context, const std::function<void()> &onChange);
 
 } // namespace sb::console

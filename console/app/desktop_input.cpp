@@ -54,13 +54,13 @@ void DesktopInput::ask()
 void DesktopInput::askMutter()
 {
     const QString service = u"org.gnome.Mutter.IdleMonitor"_s;
-    auto *answer = new QDBusPendingCallWatcher(
+    auto *watcher = new QDBusPendingCallWatcher(
         QDBusConnection::sessionBus().asyncCall(QDBusMessage::createMethodCall(
             service, u"/org/gnome/Mutter/IdleMonitor/Core"_s, service, u"GetIdletime"_s)),
         this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this, [this, answer] {
-        const QDBusPendingReply<quint64> ago = *answer;
-        answer->deleteLater();
+    connect(watcher, &QDBusPendingCallWatcher::finished, this, [this, watcher] {
+        const QDBusPendingReply<quint64> ago = *watcher;
+        watcher->deleteLater();
         if (!ago.isError())
             Q_EMIT seen(std::chrono::milliseconds(ago.value()));
     });

@@ -38,7 +38,7 @@ DesktopMessages::DesktopMessages(QObject *parent) : QObject(parent)
 {
     m_gather.setSingleShot(true);
     m_gather.setInterval(gathering);
-    connect(&m_gather, &QTimer::timeout, this, &DesktopMessages::tellDue);
+    connect(&m_gather, &QTimer::timeout, this, &DesktopMessages::showPending);
 }
 
 DesktopMessages::~DesktopMessages()
@@ -47,7 +47,7 @@ DesktopMessages::~DesktopMessages()
     withdraw();
 }
 
-void DesktopMessages::tell(const DesktopNotice &notice)
+void DesktopMessages::showNotice(const DesktopNotice &notice)
 {
     // A new notice replaces the pending notice of the same request.
     std::erase_if(m_due, [&](const DesktopNotice &due) {
@@ -58,12 +58,12 @@ void DesktopMessages::tell(const DesktopNotice &notice)
         m_gather.start();
 }
 
-void DesktopMessages::tellDue()
+void DesktopMessages::showPending()
 {
     std::vector<DesktopNotice> due = std::exchange(m_due, {});
     connectBus();
     if (!m_isConnected)
-        return Q_EMIT untold(summaryOf(due));
+        return Q_EMIT undelivered(summaryOf(due));
     if (m_open.size() + due.size() <= maxMessages) {
         for (DesktopNotice &notice : due)
             show({.notices = {std::move(notice)}});

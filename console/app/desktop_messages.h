@@ -19,7 +19,7 @@ public:
     ~DesktopMessages() override;
 
     /// Shows the notice after a short delay, together with others that arrive until then.
-    void tell(const DesktopNotice &notice);
+    void showNotice(const DesktopNotice &notice);
     /// Drops pending notices and closes open messages, e.g. when the user has signed out.
     void withdraw();
 
@@ -27,7 +27,7 @@ Q_SIGNALS:
     /// The user clicked a message. The id is null when the message is not about a single request.
     void requestWanted(const QUuid &requestId);
     /// The desktop has no notification service or rejected the message.
-    void untold(const sb::console::DesktopNotice &notice);
+    void undelivered(const sb::console::DesktopNotice &notice);
 
 private Q_SLOTS:
     void invoked(uint id, const QString &action);
@@ -42,7 +42,7 @@ private:
         std::vector<DesktopNotice> notices = {};
     };
 
-    void tellDue();
+    void showPending();
     // These three are in notification_service.cpp.
     void connectBus();
     void show(Message message);

@@ -42,7 +42,7 @@ std::optional<bool> isDesktopDark()
     return isLight == 0;
 }
 
-void watchDesktopTheme(QObject *context, const std::function<void()> &tell)
+void watchDesktopTheme(QObject *context, const std::function<void()> &onChange)
 {
     HKEY key = nullptr;
     // Without the key, this version of Windows has no dark theme.
@@ -53,9 +53,9 @@ void watchDesktopTheme(QObject *context, const std::function<void()> &tell)
         ::RegNotifyChangeKeyValue(key, FALSE, REG_NOTIFY_CHANGE_LAST_SET, changed, TRUE);
     };
     auto *notifier = new QWinEventNotifier(changed, context);
-    QObject::connect(notifier, &QWinEventNotifier::activated, context, [awaitChange, tell] {
+    QObject::connect(notifier, &QWinEventNotifier::activated, context, [awaitChange, onChange] {
         awaitChange();
-        tell();
+        onChange();
     });
     QObject::connect(notifier, &QObject::destroyed, [key, changed] {
         ::RegCloseKey(key);

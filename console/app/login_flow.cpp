@@ -108,15 +108,15 @@ void LoginFlow::resumeKept()
     if (!profile || !profile->isLoginRemembered)
         return ask();
     m_credentials.read(keychainKeyOf(*profile), this,
-                       [this, kept = *profile](KeychainResponse answer) {
+                       [this, kept = *profile](KeychainResponse response) {
                            // The user may have signed in by hand while the keychain was still
                            // locked.
                            if (m_form || m_session.state() != Session::State::SignedOut)
                                return;
-                           if (!answer.secret)
+                           if (!response.secret)
                                return ask();
                            m_isResuming = true;
-                           m_session.resume(kept, std::move(*answer.secret));
+                           m_session.resume(kept, std::move(*response.secret));
                        });
 }
 
@@ -127,15 +127,15 @@ void LoginFlow::ask(const QString &why)
         return;
     delete m_form;
     // A change of the password ends the session, and the login after it may fail.
-    const QString news = m_newPassword ? m_newPassword->news() : QString();
-    m_form = new LoginDialog(m_session, m_store, m_credentials, news.isEmpty() ? why : news,
-                             m_cover.window());
+    const QString signInHint = m_newPassword ? m_newPassword->signInHint() : QString();
+    m_form = new LoginDialog(m_session, m_store, m_credentials,
+                             signInHint.isEmpty() ? why : signInHint, m_cover.window());
     m_form->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_form, &QDialog::accepted, this, &LoginFlow::keepLogin);
     if (!isOverPages)
         return m_cover.showForm(*m_form);
     m_form->setWindowModality(Qt::ApplicationModal);
-    openInSight([form = m_form] {
+    openWhenVisible([form = m_form] {
         if (form)
             form->show();
     });
@@ -232,8 +232,8 @@ void LoginFlow::keepLogin()
     if (!profile.isLoginRemembered)
         return forgetToken();
     m_credentials.write(keychainKeyOf(profile), m_session.token(), this,
-                        [this, profile](const KeychainResponse &answer) {
-                            if (answer.state == KeychainState::Available)
+                        [this, profile](const KeychainResponse &response) {
+                            if (response.state == KeychainState::Available)
                                 return;
                             ConnectionProfile forgotten = profile;
                             forgotten.isLoginRemembered = false;
@@ -248,7 +248,7 @@ void LoginFlow::askAboutCertificate(const QByteArray &certificate)
 {
     if (m_trust)
         return;
-    openInSight([this, certificate] {
+    openWhenVisible([this, certificate] {
         // Obsolete if the server has answered with the expected certificate since then.
         if (!m_session.offlineSince())
             return;
@@ -266,7 +266,7 @@ void LoginFlow::askAboutCertificate(const QByteArray &certificate)
     });
 }
 
-void LoginFlow::openInSight(std::function<void()> open)
+void LoginFlow::openWhenVisible(std::function<void()> open)
 {
     if (m_cover.window()->isVisible())
         open();

@@ -61,7 +61,7 @@ private:
     /// Stores or deletes the token as the profile says. A keychain error is shown to the user.
     void keepLogin();
     /// Opens a dialog now, or when the user opens the hidden window.
-    void openInSight(std::function<void()> open);
+    void openWhenVisible(std::function<void()> open);
 
     Session &m_session;
     ProfileStore &m_store;

@@ -92,7 +92,7 @@ MainWindow::MainWindow(Session &session, ProfileStore &store, CredentialStore &c
     connect(m_offline, &Banner::actionTriggered, &m_session, &Session::retryNow);
     connect(m_expired, &Banner::actionTriggered, this, [this] { askForLogin(); });
     connect(&m_login, &LoginFlow::noticeRaised, this, &MainWindow::showNotice);
-    connect(&m_session, &Session::serverTimeTold, this, &setServerTime);
+    connect(&m_session, &Session::serverTimeReceived, this, &setServerTime);
     connect(&m_session, &Session::permissionsChanged, this, [this] {
         m_arePagesStale = true;
         renewPages();
@@ -167,16 +167,17 @@ void MainWindow::makeMenu()
         });
     m_paletteAction = view->addAction(icon(u"search"_s), tr("&Search…"), QKeySequence(u"Ctrl+K"_s),
                                       this, &MainWindow::showPalette);
-    QMenu *look = view->addMenu(icon(u"theme"_s), tr("&Theme"));
-    auto *looks = new QActionGroup(this);
-    const std::pair<QString, LookChoice> choices[] = {{tr("Match &system"), LookChoice::System},
-                                                      {tr("&Light"), LookChoice::Light},
-                                                      {tr("&Dark"), LookChoice::Dark}};
+    QMenu *themeMenu = view->addMenu(icon(u"theme"_s), tr("&Theme"));
+    auto *themeGroup = new QActionGroup(this);
+    const std::pair<QString, ThemeChoice> choices[] = {{tr("Match &system"), ThemeChoice::System},
+                                                       {tr("&Light"), ThemeChoice::Light},
+                                                       {tr("&Dark"), ThemeChoice::Dark}};
     for (const auto &[name, choice] : choices) {
-        QAction *action = look->addAction(name, this, [this, chosen = choice] { setLook(chosen); });
+        QAction *action =
+            themeMenu->addAction(name, this, [this, chosen = choice] { setTheme(chosen); });
         action->setCheckable(true);
-        action->setChecked(m_store.look() == choice);
-        looks->addAction(action);
+        action->setChecked(m_store.theme() == choice);
+        themeGroup->addAction(action);
     }
     m_menu->addSeparator();
     const auto *account = new AccountMenu(m_session, *this, *m_menu);
@@ -207,10 +208,10 @@ void MainWindow::addFrameKeys()
     new QShortcut(Qt::SHIFT | Qt::Key_F6, this, this, [this] { focusNextPart(false); });
 }
 
-void MainWindow::setLook(LookChoice look)
+void MainWindow::setTheme(ThemeChoice choice)
 {
-    m_store.setLook(look);
-    m_theme.apply(look);
+    m_store.setTheme(choice);
+    m_theme.apply(choice);
 }
 
 void MainWindow::showPalette()
@@ -293,9 +294,9 @@ void MainWindow::followState(Session::State state)
     case State::Expired:
         m_focusBefore = focusWidget();
         m_dialogs.hide();
-        m_expired->show(Tone::Warning,
-                        tr("Your session has ended. The displayed data is no longer updated."),
-                        tr("Sign in"));
+        m_expired->showMessage(
+            Tone::Warning, tr("Your session has ended. The displayed data is no longer updated."),
+            tr("Sign in"));
         break;
     }
     showPlace();
@@ -312,7 +313,7 @@ void MainWindow::returnFocus()
 void MainWindow::showPlace()
 {
     const ConnectionProfile &profile = m_session.profile();
-    m_sidebar->show(profile, m_session.user().name());
+    m_sidebar->setProfile(profile, m_session.user().name());
     const QString place = profile.title();
     const QString name =
         m_waiting > 0 ? tr("(%1) Secret Broker").arg(m_waiting) : tr("Secret Broker");
@@ -465,7 +466,7 @@ void MainWindow::makePage(PagePlace &place)
 void MainWindow::showNotice(const QString &text)
 {
     if (Page *shown = currentPage())
-        shown->tell({.text = text, .tone = Tone::Info});
+        shown->showNotice({.text = text, .tone = Tone::Info});
 }
 
 const PageInfo *MainWindow::pageInfo(const QString &id) const
@@ -585,7 +586,7 @@ void MainWindow::openRequest(const QUuid &id)
     showPage(u"inbox"_s, core::toText(id));
 }
 
-void MainWindow::refreshPages(const HeardEvents &events)
+void MainWindow::refreshPages(const ReceivedEvents &events)
 {
     renewPages();
     for (int at = 0; at < m_pages->count(); ++at) {

@@ -113,11 +113,11 @@ private:
     /// Leads into the page of the current entry in the navigation.
     void enterChosenPage();
     void showPlace();
-    void refreshPages(const HeardEvents &events);
+    void refreshPages(const ReceivedEvents &events);
     /// Offers a new request on every page. Ctrl+N belongs to the page's own action, if it has one.
     void offerNewRequest();
     void setCount(const QString &pageId, int count);
-    void setLook(LookChoice look);
+    void setTheme(ThemeChoice choice);
     void showPalette();
     void showSettings();
     void applySettings();

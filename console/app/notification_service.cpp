@@ -50,14 +50,14 @@ void DesktopMessages::show(Message message)
                                  QStringList{u"default"_s, tr("Open")},
                                  hints,
                                  -1};
-    auto *answer = new QDBusPendingCallWatcher(
+    auto *watcher = new QDBusPendingCallWatcher(
         QDBusConnection::sessionBus().asyncCall(callOf(u"Notify"_s, arguments)), this);
-    connect(answer, &QDBusPendingCallWatcher::finished, this,
-            [this, answer, notice, epoch = m_epoch, message = std::move(message)]() mutable {
-                answer->deleteLater();
-                const QDBusPendingReply<uint> reply = *answer;
+    connect(watcher, &QDBusPendingCallWatcher::finished, this,
+            [this, watcher, notice, epoch = m_epoch, message = std::move(message)]() mutable {
+                watcher->deleteLater();
+                const QDBusPendingReply<uint> reply = *watcher;
                 if (reply.isError())
-                    return Q_EMIT untold(notice);
+                    return Q_EMIT undelivered(notice);
                 message.id = reply.value();
                 if (epoch != m_epoch)
                     return close(message.id);

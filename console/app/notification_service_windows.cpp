@@ -8,7 +8,7 @@ void DesktopMessages::connectBus()
 
 void DesktopMessages::show(Message message)
 {
-    Q_EMIT untold(summaryOf(message.notices));
+    Q_EMIT undelivered(summaryOf(message.notices));
 }
 
 void DesktopMessages::close(uint /*id*/)

@@ -18,7 +18,7 @@ namespace {
 
 /// Limit of the backlog. Further events are dropped.
 constexpr std::size_t maxDue = 50;
-constexpr qsizetype maxTold = 10'000;
+constexpr qsizetype maxAnnounced = 10'000;
 constexpr qsizetype maxNameLength = 120;
 
 /// Returns one line without characters that a desktop could interpret as markup.
@@ -113,9 +113,9 @@ void Notifier::setWaiting(int count)
     const int before = std::exchange(m_waiting, count);
     if (before < 0 || count <= before || !m_session.isSignedIn() || m_session.isLive())
         return;
-    Q_EMIT told({.title = tr("Secret Broker"),
-                 .text = counted(count, tr("request needs your decision"),
-                                 tr("requests need your decision"))});
+    Q_EMIT noticeRaised({.title = tr("Secret Broker"),
+                         .text = counted(count, tr("request needs your decision"),
+                                         tr("requests need your decision"))});
 }
 
 void Notifier::consider(const client::ChangeNotice &notice)
@@ -143,12 +143,12 @@ void Notifier::fetchNext()
     m_due.pop_front();
     const bool hasChanged = m_changed.remove(id);
     m_session.requests().get(id, m_call,
-                             [this, hasChanged](client::ApiResult<api::AccessRequest> answer) {
+                             [this, hasChanged](client::ApiResult<api::AccessRequest> response) {
                                  std::exchange(m_call, nullptr)->deleteLater();
                                  // Errors are ignored: the user may no longer see the request, and
                                  // pages report other errors.
-                                 if (answer)
-                                     judge(*answer, hasChanged);
+                                 if (response)
+                                     judge(*response, hasChanged);
                                  fetchNext();
                              });
 }
@@ -162,28 +162,29 @@ void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
     if (!comment.isEmpty()) {
         if (request.requesterId == m_session.user().id ||
             (isOfRequester && request.mayComment.value_or(false)))
-            Q_EMIT told({.title = tr("%1 commented on a request")
-                                      .arg(plain(comment.value("actor_display"_L1).toString())),
-                         .text = placeOf(request),
-                         .requestId = request.id});
+            Q_EMIT noticeRaised(
+                {.title = tr("%1 commented on a request")
+                              .arg(plain(comment.value("actor_display"_L1).toString())),
+                 .text = placeOf(request),
+                 .requestId = request.id});
     }
     if (!hasChanged)
         return;
     const auto notice = noticeOf(request, m_session.user().id);
-    // An emergency is told once, whatever becomes of its request.
+    // An emergency is announced once, whatever happens to its request.
     const QString state = request.mayReview.value_or(false) ? u"review"_s : request.status.text();
-    if (!notice || m_told.value(request.id) == state)
+    if (!notice || m_announced.value(request.id) == state)
         return;
-    if (m_told.size() >= maxTold)
-        m_told.clear();
-    m_told.insert(request.id, state);
-    Q_EMIT told(*notice);
+    if (m_announced.size() >= maxAnnounced)
+        m_announced.clear();
+    m_announced.insert(request.id, state);
+    Q_EMIT noticeRaised(*notice);
 }
 
 void Notifier::forget()
 {
     m_due.clear();
-    m_told.clear();
+    m_announced.clear();
     m_commenters.clear();
     m_changed.clear();
     delete std::exchange(m_call, nullptr);

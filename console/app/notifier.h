@@ -34,7 +34,7 @@ public:
     void setWaiting(int count);
 
 Q_SIGNALS:
-    void told(const sb::console::DesktopNotice &notice);
+    void noticeRaised(const sb::console::DesktopNotice &notice);
 
 private:
     void consider(const client::ChangeNotice &notice);
@@ -47,8 +47,8 @@ private:
     /// Context object of the running call. Deleting it cancels the call.
     QObject *m_call = nullptr;
     /// Last announced status of each request.
-    QHash<QUuid, QString> m_told;
-    /// By request: the event of a comment that is still to be told.
+    QHash<QUuid, QString> m_announced;
+    /// For each request, the comment event that hasn't been announced yet.
     QHash<QUuid, QJsonObject> m_commenters;
     /// Those of `m_due` to which more has happened than a comment.
     QSet<QUuid> m_changed;

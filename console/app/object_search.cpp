@@ -78,11 +78,11 @@ void ObjectSearch::fetchLists()
         if (m_window.pageInfo(each.pageId))
             m_names.refresh(each.kind);
     }
-    m_session.requests().list({}, {.limit = newestRequests}, m_requestCall, [this](auto answer) {
-        if (answer)
-            m_requests = std::move(answer->items);
+    m_session.requests().list({}, {.limit = newestRequests}, m_requestCall, [this](auto response) {
+        if (response)
+            m_requests = std::move(response->items);
         else
-            m_problem = problemText(answer.error());
+            m_problem = problemText(response.error());
         offer();
     });
 }
@@ -91,16 +91,16 @@ void ObjectSearch::fetchSecrets()
 {
     m_session.apis().inventory.secrets(
         {.search = m_palette.words(), .withKeys = true}, {.limit = maxOfOneKind}, m_secretCall,
-        [this, words = m_palette.words()](auto answer) {
-            if (answer) {
-                m_secrets = std::move(answer->items);
+        [this, words = m_palette.words()](auto response) {
+            if (response) {
+                m_secrets = std::move(response->items);
                 m_secretWords = words;
                 // Enter opens the first result.
                 std::ranges::stable_partition(m_secrets, [&](const api::DiscoveredSecret &secret) {
                     return secret.secretName == words;
                 });
             } else {
-                m_problem = problemText(answer.error());
+                m_problem = problemText(response.error());
             }
             offer();
         });
@@ -180,7 +180,7 @@ void ObjectSearch::offer()
         u"inbox"_s, m_requests,
         [](const api::AccessRequest &request) {
             return resultTitle(tr("Request"),
-                               {request.shownName(), wordOfRequestStatus(request.status),
+                               {request.shownName(), labelOfRequestStatus(request.status),
                                 request.requesterName, request.justification});
         },
         [](const api::AccessRequest &request) { return core::toText(request.id); }, found);

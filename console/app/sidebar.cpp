@@ -127,11 +127,11 @@ Sidebar::Sidebar(QMenu &menu, QWidget *parent)
     column->addWidget(m_person);
 }
 
-void Sidebar::show(const ConnectionProfile &profile, const QString &person)
+void Sidebar::setProfile(const ConnectionProfile &profile, const QString &person)
 {
     m_server->setText(oneLine(profile.title()));
     m_server->setToolTip(profile.server.toString().toHtmlEscaped());
-    m_environment->show(chipOf(profile.environment));
+    m_environment->setChip(chipOf(profile.environment));
     m_person->setAccessibleName(oneLine(person));
     m_person->update();
 }

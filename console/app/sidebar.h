@@ -20,7 +20,7 @@ public:
 
     [[nodiscard]] NavigationList &navigation() { return *m_navigation; }
 
-    void show(const ConnectionProfile &profile, const QString &person);
+    void setProfile(const ConnectionProfile &profile, const QString &person);
 
 Q_SIGNALS:
     void searchWanted();

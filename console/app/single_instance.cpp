@@ -70,7 +70,7 @@ SingleInstance::Role SingleInstance::begin(const QString &message)
             m_lock.removeStaleLockFile();
         QThread::msleep(50);
     } while (!end.hasExpired());
-    return Role::Unanswered;
+    return Role::Unresponsive;
 }
 
 void SingleInstance::listen()
@@ -88,12 +88,12 @@ bool SingleInstance::handOver(const QString &message) const
     if (!socket.waitForConnected(attemptMilliseconds))
         return false;
     socket.write(message.toUtf8().replace('\n', ' ') + '\n');
-    char answer = 0;
+    char response = 0;
     while (socket.bytesAvailable() == 0) {
         if (!socket.waitForReadyRead(static_cast<int>(std::chrono::milliseconds(timeout).count())))
             return false;
     }
-    return socket.getChar(&answer) && answer == received;
+    return socket.getChar(&response) && response == received;
 }
 
 void SingleInstance::take()

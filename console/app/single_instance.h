@@ -24,8 +24,8 @@ public:
         First,
         /// Another instance runs and has received the message.
         Second,
-        /// Another instance runs but does not answer.
-        Unanswered,
+        /// Another instance is running but not responding.
+        Unresponsive,
     };
 
     /// Instances with the same `settingsPath` exclude each other.

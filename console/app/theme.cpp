@@ -180,7 +180,7 @@ Theme::Theme(QObject *parent)
     // Loads the resources, which include the style sheet.
     QApplication::setWindowIcon(icon(u"app"_s, Tone::Info));
     watchDesktopTheme(this, [this] {
-        if (m_choice == LookChoice::System && systemIsDark() != m_isDark)
+        if (m_choice == ThemeChoice::System && systemIsDark() != m_isDark)
             paint(!m_isDark);
     });
 }
@@ -190,10 +190,10 @@ bool Theme::systemIsDark() const
     return isDesktopDark().value_or(m_systemIsDark);
 }
 
-void Theme::apply(LookChoice choice)
+void Theme::apply(ThemeChoice choice)
 {
     m_choice = choice;
-    paint(choice == LookChoice::Dark || (choice == LookChoice::System && systemIsDark()));
+    paint(choice == ThemeChoice::Dark || (choice == ThemeChoice::System && systemIsDark()));
 }
 
 void Theme::paint(bool dark)

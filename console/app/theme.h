@@ -16,7 +16,7 @@ public:
     /// Stores the system palette before apply() replaces it.
     explicit Theme(QObject *parent = nullptr);
 
-    void apply(LookChoice choice);
+    void apply(ThemeChoice choice);
 
     [[nodiscard]] bool isDark() const { return m_isDark; }
 
@@ -26,7 +26,7 @@ private:
 
     bool m_systemIsDark;
     bool m_isDark = false;
-    LookChoice m_choice = LookChoice::System;
+    ThemeChoice m_choice = ThemeChoice::System;
 };
 
 } // namespace sb::console

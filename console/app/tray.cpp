@@ -98,7 +98,7 @@ void Tray::showState()
         m_icon.setToolTip(tr("Secret Broker"));
 }
 
-void Tray::tell(const DesktopNotice &notice)
+void Tray::showNotice(const DesktopNotice &notice)
 {
     m_lastRequest = notice.requestId;
     if (m_icon.isVisible())

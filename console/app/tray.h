@@ -23,7 +23,7 @@ public:
     /// Without a login there are no notifications. The tool tip shows that.
     void setSignedIn(bool isSignedIn);
     /// Replaces the previous notification.
-    void tell(const DesktopNotice &notice);
+    void showNotice(const DesktopNotice &notice);
 
     [[nodiscard]] const QSystemTrayIcon &trayIcon() const { return m_icon; }
 

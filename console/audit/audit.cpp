@@ -115,8 +115,8 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
     showEmptyText();
     connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
     connect(m_filter, &AuditFilterBar::failed, this, [this](const client::ApiError &error) {
-        tell({.text = tr("Some suggestions are missing. %1").arg(problemText(error)),
-              .tone = Tone::Bad});
+        showNotice({.text = tr("Some suggestions are missing. %1").arg(problemText(error)),
+                    .tone = Tone::Bad});
     });
     // The panel's own field stays hidden, and gets the words of the search. The panel can clear it.
     panel().quickFilter().setFocusProxy(&m_filter->line());
@@ -137,7 +137,7 @@ Record<AuditRow> AuditPage::record()
             .row = auditListRow,
             .sections =
                 [this](const AuditRow &row, ObjectPage &) {
-                    return auditStory(
+                    return auditContent(
                         row, std::bind_front(&AuditPage::linkOfName, this), m_showsAllFacts,
                         [this] {
                             m_showsAllFacts = !m_showsAllFacts;
@@ -271,17 +271,17 @@ void AuditPage::fetchRows(const client::PageRequest &wanted, QObject *caller, co
         std::min(std::max(2 * wanted.limit, static_cast<int>(known.items.size())), largestPage);
     session().audit().list(
         filter, {.limit = limit, .cursor = known.nextCursor}, caller,
-        [=, this](client::ApiResult<client::Page<AuditEvent>> answer) {
-            if (!answer && filter.withoutJobSteps && client::isMissingFeature(answer.error())) {
+        [=, this](client::ApiResult<client::Page<AuditEvent>> response) {
+            if (!response && filter.withoutJobSteps && client::isMissingFeature(response.error())) {
                 m_serverHidesSteps = false;
                 return fetchRows(wanted, caller, done, {});
             }
-            if (!answer)
-                return done(client::apiFailure(answer));
-            answer->items.insert(answer->items.begin(), known.items.begin(), known.items.end());
-            if (auto rows = pageOfRows(answer->items, !answer->nextCursor.isEmpty(), wanted))
+            if (!response)
+                return done(client::apiFailure(response));
+            response->items.insert(response->items.begin(), known.items.begin(), known.items.end());
+            if (auto rows = pageOfRows(response->items, !response->nextCursor.isEmpty(), wanted))
                 return done(std::move(*rows));
-            fetchRows(wanted, caller, done, *answer);
+            fetchRows(wanted, caller, done, *response);
         });
 }
 
@@ -396,13 +396,14 @@ void AuditPage::exportTo(const QString &path)
             ? tr("Exported %1 to %2, without the steps of jobs. “Options” shows those.")
             : tr("Exported %1 to %2.");
     connect(m_running, &AuditExport::progressed, this, [this](int events) {
-        tell({.text = tr("Exported %1 so far.").arg(counted(events, tr("event"), tr("events"))),
-              .tone = Tone::Info,
-              .action = tr("Cancel"),
-              .run = [this] {
-                  if (m_running)
-                      cancelExport();
-              }});
+        showNotice(
+            {.text = tr("Exported %1 so far.").arg(counted(events, tr("event"), tr("events"))),
+             .tone = Tone::Info,
+             .action = tr("Cancel"),
+             .run = [this] {
+                 if (m_running)
+                     cancelExport();
+             }});
     });
     connect(m_running, &AuditExport::finished, this,
             [this, path, success](int events, const QString &problem) {

@@ -1,9 +1,9 @@
 // Audit trail with all filters of the API, saved searches, correlated events and file export.
 #pragma once
 
+#include "console/audit/audit_content.h"
 #include "console/audit/audit_export.h"
 #include "console/audit/audit_filter_bar.h"
-#include "console/audit/audit_story.h"
 #include "console/pages/record_page.h"
 #include "console/session/saved_searches.h"
 
@@ -38,7 +38,7 @@ protected:
     [[nodiscard]] QString shownId(int) const override { return {}; }
 
 private:
-    using RowsDone = client::PeopleCallback<client::Page<AuditRow>>;
+    using RowsDone = client::ResponseCallback<client::Page<AuditRow>>;
 
     Record<AuditRow> record();
     std::vector<RecordAction<AuditRow>> rowActions();

@@ -1,6 +1,6 @@
 #include "console/audit/audit_export.h"
 
-#include "console/audit/audit_story.h"
+#include "console/audit/audit_content.h"
 #include "console/session/error_text.h"
 #include "console/style/tr.h"
 #include "shared/core/timestamp_text.h"
@@ -66,17 +66,17 @@ void AuditExport::fetch(const QString &cursor)
 {
     using Events = client::Page<api::AuditEvent>;
     m_session.audit().list(m_filter, {.limit = eventsPerCall, .cursor = cursor}, this,
-                           [this, cursor](const client::ApiResult<Events> &answer) {
-                               if (!answer)
-                                   return tryAgain(cursor, answer.error());
+                           [this, cursor](const client::ApiResult<Events> &response) {
+                               if (!response)
+                                   return tryAgain(cursor, response.error());
                                m_tries = 0;
                                m_backoff.reset();
-                               write(matching(*answer));
+                               write(matching(*response));
                                Q_EMIT progressed(m_written);
-                               if (answer->nextCursor.isEmpty())
+                               if (response->nextCursor.isEmpty())
                                    finish({});
                                else
-                                   fetch(answer->nextCursor);
+                                   fetch(response->nextCursor);
                            });
 }
 
@@ -133,12 +133,12 @@ void AuditExport::write(std::vector<api::AuditEvent> events)
 
 void AuditExport::finish(const QString &problem)
 {
-    QString told = problem;
-    if (!told.isEmpty())
+    QString errorText = problem;
+    if (!errorText.isEmpty())
         m_file.cancelWriting();
     else if (!m_file.commit())
-        told = m_file.errorString();
-    Q_EMIT finished(m_written, told);
+        errorText = m_file.errorString();
+    Q_EMIT finished(m_written, errorText);
 }
 
 } // namespace sb::console

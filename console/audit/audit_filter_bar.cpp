@@ -1,6 +1,6 @@
 #include "console/audit/audit_filter_bar.h"
 
-#include "console/audit/audit_story.h"
+#include "console/audit/audit_content.h"
 #include "console/pages/record.h"
 #include "console/style/text_style.h"
 #include "console/style/time_text.h"
@@ -201,14 +201,14 @@ void AuditFilterBar::fetchActors()
     QObject *context = m_actorCall.start();
     fetchWhole<api::AuditActor>(
         std::cref(m_session.audit().actors), context,
-        m_actorCall.ending<client::Page<api::AuditActor>>([this](const auto &answer) {
-            if (answer) {
-                for (const api::AuditActor &actor : answer->items)
+        m_actorCall.ending<client::Page<api::AuditActor>>([this](const auto &response) {
+            if (response) {
+                for (const api::AuditActor &actor : response->items)
                     addActor(actor);
-            } else if (answer.error().status != 404) {
+            } else if (response.error().status != 404) {
                 // An older server has no such list. Otherwise, the next search tries again.
                 m_areActorsKnown = false;
-                Q_EMIT failed(answer.error());
+                Q_EMIT failed(response.error());
             }
             fetchNames();
             followCalls();
@@ -221,14 +221,14 @@ void AuditFilterBar::fetchNames()
         return;
     QObject *context = m_actorCall.start();
     fetchWhole<api::User>(callOf(m_session, &BrokerApis::users, &client::UserApi::list), context,
-                          m_actorCall.ending<client::Page<api::User>>([this](const auto &answer) {
-                              if (answer) {
-                                  for (const api::User &user : answer->items)
+                          m_actorCall.ending<client::Page<api::User>>([this](const auto &response) {
+                              if (response) {
+                                  for (const api::User &user : response->items)
                                       addActor({.actor = u"user:"_s + core::toText(user.id),
                                                 .actorDisplay = user.email},
                                                user.displayName);
                               } else {
-                                  Q_EMIT failed(answer.error());
+                                  Q_EMIT failed(response.error());
                               }
                               followCalls();
                           }));
@@ -240,15 +240,15 @@ void AuditFilterBar::fetchSecrets(const QString &search)
     if (search.isEmpty() || !m_session.may(model::permissions::secretList))
         return;
     m_session.apis().inventory.secrets(
-        {.search = search}, {}, m_secretCall, [this](const auto &answer) {
+        {.search = search}, {}, m_secretCall, [this](const auto &response) {
             m_secrets.clear();
-            if (answer) {
-                for (const api::DiscoveredSecret &secret : answer->items) {
+            if (response) {
+                for (const api::DiscoveredSecret &secret : response->items) {
                     m_secrets.append(choiceOf(Field::Secret, core::toText(secret.id)));
                     m_secrets.back().text = searchedName(secret);
                 }
             } else {
-                Q_EMIT failed(answer.error());
+                Q_EMIT failed(response.error());
             }
             followCalls();
         });

@@ -67,7 +67,8 @@ template <typename Row> QString notesOfReport(const api::Report<Row> &report)
     return lines.join(u'\n');
 }
 
-Story reportStory(const QString &title, const QString &line, const std::vector<Fact> &facts)
+DetailContent reportContent(const QString &title, const QString &line,
+                            const std::vector<Fact> &facts)
 {
     Section section;
     for (const Fact &fact : facts)
@@ -129,14 +130,14 @@ QString reportedRemarks(const RequestReportRow &row)
 
 std::vector<Fact> requestReportFacts(const RequestReportRow &row)
 {
-    const auto said = [](const QString &who, const QString &text) {
+    const auto attributed = [](const QString &who, const QString &text) {
         return who.isEmpty() ? QString() : u"%1: %2"_s.arg(who, text);
     };
     return {{tr("Reason"), row.justification},
             {tr("Votes"), reportedVotes(row)},
             {tr("Remarks"), reportedRemarks(row)},
-            {tr("Emergency"), said(row.emergencyBy, row.emergencyReason)},
-            {tr("Review"), said(row.reviewedBy, row.reviewComment)},
+            {tr("Emergency"), attributed(row.emergencyBy, row.emergencyReason)},
+            {tr("Review"), attributed(row.reviewedBy, row.reviewComment)},
             {tr("Keys"), row.allKeys ? tr("All keys") : row.keys.join(u", "_s)},
             {tr("Removed keys"), row.removedKeys.join(u", "_s)},
             {tr("Store"), u"%1 %2 %3"_s.arg(row.provider, row.store, row.kvMount).simplified()},
@@ -173,8 +174,8 @@ protected:
     {
         record.names = {NameDirectory::Kind::Projects};
         record.list = [this, method](const client::PageRequest &page, QObject *caller,
-                                     const client::PeopleCallback<client::Page<Row>> &done) {
-            const client::ReportApi reports(this->session().apis().people);
+                                     const client::ResponseCallback<client::Page<Row>> &done) {
+            const client::ReportApi reports(this->session().apis().broker);
             (reports.*method)(query(), page, caller,
                               [this, done, isFirst = page.cursor.isEmpty()](
                                   client::ApiResult<api::Report<Row>> report) {
@@ -241,9 +242,9 @@ private:
     void showNote()
     {
         if (!problem().isEmpty())
-            m_note->show(Tone::Bad, tr("%1 This filter is not used.").arg(problem()));
+            m_note->showMessage(Tone::Bad, tr("%1 This filter is not used.").arg(problem()));
         else if (!m_notes.isEmpty())
-            m_note->show(Tone::Info, m_notes);
+            m_note->showMessage(Tone::Info, m_notes);
         else
             m_note->hide();
     }
@@ -268,7 +269,7 @@ public:
                     .columns = accessReportColumns(),
                     .sections =
                         [](const AccessReportRow &row, ObjectPage &) {
-                            return reportStory(row.email, row.role, grantReportFacts(row));
+                            return reportContent(row.email, row.role, grantReportFacts(row));
                         }},
                    &client::ReportApi::access);
     }
@@ -288,7 +289,7 @@ public:
              .columns = requestReportColumns(),
              .sections =
                  [](const RequestReportRow &row, ObjectPage &) {
-                     return reportStory(row.shownName(), row.requester, requestReportFacts(row));
+                     return reportContent(row.shownName(), row.requester, requestReportFacts(row));
                  },
              .actions = {{.name = u"openRequest"_s,
                           .text = tr("Show &request"),
@@ -300,8 +301,8 @@ public:
                           .place = ActionPlace::Button}}},
             &client::ReportApi::requests);
         m_type->addItem(tr("Any environment"));
-        for (const auto &[label, word] : stages())
-            m_type->addItem(label, word);
+        for (const auto &[label, name] : stages())
+            m_type->addItem(label, name);
         place(*m_type, u"environmentType"_s, tr("Environment type"),
               tr("Shows only environments of this type"));
         connect(m_type, &QComboBox::currentIndexChanged, this, [this] { applyFilters(); });

@@ -54,7 +54,7 @@ QLineEdit *BoundFields::line(const QString &key, const QString &label, const Any
     return add(key, label, line, &QLineEdit::textChanged, text,
                {.fill = [=](const std::any &object) { line->setText(part.get(object)); },
                 .read = [=](std::any &object) { part.set(object, line->text().trimmed()); },
-                .tell = part.get});
+                .describe = part.get});
 }
 
 QLineEdit *BoundFields::words(const QString &key, const QString &label,
@@ -78,23 +78,25 @@ QSpinBox *BoundFields::number(const QString &key, const QString &label, const An
 {
     auto *number = new QSpinBox(&m_dialog);
     number->setRange(min, max);
-    return add(key, label, number, &QSpinBox::valueChanged, text,
-               {.fill = [=](const std::any &object) { number->setValue(part.get(object)); },
-                .read = [=](std::any &object) { part.set(object, number->value()); },
-                .tell = [=](const std::any &object) { return QString::number(part.get(object)); }});
+    return add(
+        key, label, number, &QSpinBox::valueChanged, text,
+        {.fill = [=](const std::any &object) { number->setValue(part.get(object)); },
+         .read = [=](std::any &object) { part.set(object, number->value()); },
+         .describe = [=](const std::any &object) { return QString::number(part.get(object)); }});
 }
 
 DurationField *BoundFields::duration(const QString &key, const QString &label,
                                      const AnyPart<std::int64_t> &seconds, const FieldText &text)
 {
     auto *span = new DurationField(&m_dialog);
-    return add(key, label, span, &DurationField::valueChanged, text,
-               {.fill =
-                    [=](const std::any &object) {
-                        span->setValue(std::chrono::seconds(seconds.get(object)));
-                    },
-                .read = [=](std::any &object) { seconds.set(object, span->value().count()); },
-                .tell = [=](const std::any &object) { return durationText(seconds.get(object)); }});
+    return add(
+        key, label, span, &DurationField::valueChanged, text,
+        {.fill =
+             [=](const std::any &object) {
+                 span->setValue(std::chrono::seconds(seconds.get(object)));
+             },
+         .read = [=](std::any &object) { seconds.set(object, span->value().count()); },
+         .describe = [=](const std::any &object) { return durationText(seconds.get(object)); }});
 }
 
 QCheckBox *BoundFields::check(const QString &key, const QString &label, const QString &what,
@@ -105,7 +107,8 @@ QCheckBox *BoundFields::check(const QString &key, const QString &label, const QS
         key, label, box, &QCheckBox::toggled, text,
         {.fill = [=](const std::any &object) { box->setChecked(part.get(object)); },
          .read = [=](std::any &object) { part.set(object, box->isChecked()); },
-         .tell = [=](const std::any &object) { return part.get(object) ? tr("Yes") : tr("No"); }});
+         .describe =
+             [=](const std::any &object) { return part.get(object) ? tr("Yes") : tr("No"); }});
 }
 
 TickList *BoundFields::ticks(const QString &key, const QString &label,
@@ -116,7 +119,7 @@ TickList *BoundFields::ticks(const QString &key, const QString &label,
     return add(key, label, list, &TickList::edited, text,
                {.fill = [=](const std::any &object) { list->setValue(part.get(object)); },
                 .read = [=](std::any &object) { part.set(object, list->value()); },
-                .tell = [=](const std::any &object) { return part.get(object).join(u", "); }});
+                .describe = [=](const std::any &object) { return part.get(object).join(u", "); }});
 }
 
 QComboBox *BoundFields::choice(const QString &key, const QString &label,
@@ -133,7 +136,7 @@ QComboBox *BoundFields::choice(const QString &key, const QString &label,
             list->addItem(what, value);
         list->setCurrentIndex(list->findData(chosen));
     };
-    const auto tell = [=](const std::any &object) {
+    const auto describe = [=](const std::any &object) {
         const QVariant chosen = part.get(object);
         for (const auto &[what, value] : offered(chosen)) {
             if (value == chosen)
@@ -144,7 +147,7 @@ QComboBox *BoundFields::choice(const QString &key, const QString &label,
     return add(key, label, list, &QComboBox::currentIndexChanged, text,
                {.fill = show,
                 .read = [=](std::any &object) { part.set(object, list->currentData()); },
-                .tell = tell});
+                .describe = describe});
 }
 
 QComboBox *BoundFields::reference(const QString &key, const QString &label,
@@ -174,7 +177,7 @@ QComboBox *BoundFields::reference(const QString &key, const QString &label,
                 [=](std::any &object, const QVariant &id) { part.set(object, id.toUuid()); }},
                offered, text);
     Field &field = m_fields.back();
-    field.binding.tell = [=, &names](const std::any &object) {
+    field.binding.describe = [=, &names](const std::any &object) {
         return part.get(object).isNull() ? none : names.nameOf(part.get(object));
     };
     field.binding.problem = [=, &names, whenEmpty = text.whenEmpty] {
@@ -204,13 +207,13 @@ ScopeEditor *BoundFields::bounds(const QString &key, const QString &label,
     const auto problem = [=, whenEmpty = text.whenEmpty] {
         return editor->value().empty() && !whenEmpty.isEmpty() ? whenEmpty : editor->problem();
     };
-    const auto tell = [=, &names](const std::any &object) {
+    const auto describe = [=, &names](const std::any &object) {
         return boundsText(part.get(object), std::cref(names));
     };
     add(key, label, editor, &ScopeEditor::edited, text,
         {.fill = [=](const std::any &object) { editor->setValue(part.get(object)); },
          .read = [=](std::any &object) { part.set(object, editor->value()); },
-         .tell = tell,
+         .describe = describe,
          .problem = problem});
     if (!text.whenEmpty.isEmpty())
         editor->showFields();
@@ -232,16 +235,16 @@ PermissionPicker *BoundFields::permissions(const QString &key, const QString &la
          .read = [=](std::any &object) { part.set(object, picker->picked()); }});
     // One text for each permission, so that a list of changes has only the changed ones.
     for (const model::Permission &each : model::permissionCatalogue()) {
-        const auto tell = [=, permission = each.key](const std::any &object) {
+        const auto describe = [=, permission = each.key](const std::any &object) {
             return part.get(object).contains(permission) ? tr("allowed") : tr("not allowed");
         };
-        addUnshown(permissionLabel(each.key), {.tell = tell});
+        addUnshown(permissionLabel(each.key), {.describe = describe});
     }
     return picker;
 }
 
-void BoundFields::tellEffect(std::function<RuleEffect(const std::any &)> effect,
-                             const std::function<QDialog *(const std::any &, QWidget *)> &remedy)
+void BoundFields::showEffectOf(std::function<RuleEffect(const std::any &)> effect,
+                               const std::function<QDialog *(const std::any &, QWidget *)> &remedy)
 {
     m_effect = std::move(effect);
     m_banner = new Banner(&m_dialog);
@@ -293,7 +296,7 @@ bool BoundFields::isValid()
         if (!field.isShown)
             continue;
         QString problem = field.binding.problem ? field.binding.problem() : QString();
-        if (!field.whenEmpty.isEmpty() && field.binding.tell(object).isEmpty())
+        if (!field.whenEmpty.isEmpty() && field.binding.describe(object).isEmpty())
             problem = field.whenEmpty;
         if (problem.isEmpty())
             continue;
@@ -307,8 +310,8 @@ std::vector<Fact> BoundFields::factsOf(const std::any &object) const
 {
     std::vector<Fact> facts;
     for (const Field &field : m_fields) {
-        if (field.binding.tell)
-            facts.push_back({field.name, field.binding.tell(object)});
+        if (field.binding.describe)
+            facts.push_back({field.name, field.binding.describe(object)});
     }
     return facts;
 }
@@ -335,7 +338,7 @@ void BoundFields::showEffect()
     const RuleEffect effect = m_effect(typed());
     if (effect.text.isEmpty())
         return m_banner->hide();
-    m_banner->show(effect.tone, effect.text, effect.action);
+    m_banner->showMessage(effect.tone, effect.text, effect.action);
 }
 
 } // namespace sb::console

@@ -42,7 +42,7 @@ template <typename T> struct Binding
     std::function<void(const T &)> fill{};
     std::function<void(T &)> read{};
     /// Returns the value as text. Empty without a value.
-    std::function<QString(const T &)> tell{};
+    std::function<QString(const T &)> describe{};
     /// Returns what is wrong with the input.
     std::function<QString()> problem{};
 };
@@ -96,8 +96,8 @@ public:
     PermissionPicker *permissions(const QString &key, const QString &label,
                                   const AnyPart<QStringList> &part, const QStringList &held,
                                   const FieldText &text);
-    void tellEffect(std::function<RuleEffect(const std::any &)> effect,
-                    const std::function<QDialog *(const std::any &, QWidget *)> &remedy);
+    void showEffectOf(std::function<RuleEffect(const std::any &)> effect,
+                      const std::function<QDialog *(const std::any &, QWidget *)> &remedy);
     /// Calls the function with the content of the form, now and after each change.
     void observe(std::function<void(const std::any &)> observer);
 

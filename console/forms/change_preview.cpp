@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::milliseconds outlookPause(300);
+constexpr std::chrono::milliseconds previewDelay(300);
 
 /// The dialog must still fit on a small screen. The server puts what matters most first.
 QStringList firstPreviewLines(const QStringList &lines)
@@ -33,12 +33,12 @@ QStringList firstPreviewLines(const QStringList &lines)
 }
 
 /// Long lines wrap, so a mark shows where each further line begins.
-QString outlookText(const QStringList &lines)
+QString previewText(const QStringList &lines)
 {
     return lines.join(u"\n• "_s);
 }
 
-Outlook unknownOutlook(const QString &why)
+PreviewResult unknownResult(const QString &why)
 {
     return {.lines = {tr("The effect on your secrets is not known. %1").arg(why)},
             .tone = Tone::Warning,
@@ -54,7 +54,7 @@ bool coversPlainly(const api::PathCheck &path)
 }
 
 /// One sentence and one warning, and all further warnings of more access. The rest are details.
-Outlook outlookOfGrant(const QJsonValue &access, api::Effect effect)
+PreviewResult previewOfGrant(const QJsonValue &access, api::Effect effect)
 {
     const QString whole = oneLine(api::withGrantEnds(access[u"text"].toString()));
     const QString summary = oneLine(api::withGrantEnds(access[u"summary"].toString()));
@@ -66,77 +66,77 @@ Outlook outlookOfGrant(const QJsonValue &access, api::Effect effect)
             details.append(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
     }
     std::erase_if(effect.paths, coversPlainly);
-    Outlook outlook = outlookOf(effect);
+    PreviewResult result = previewResultOf(effect);
     QStringList shortfalls = access[u"shortfalls"].toVariant().toStringList();
     QStringList warnings = access[u"warnings"].toVariant().toStringList();
     warnings.removeIf([&](const QString &warning) { return shortfalls.contains(warning); });
-    outlook.isBeyondFolder = access[u"is_beyond_folder"].toBool();
-    if (outlook.tone == Tone::Info && warnings.isEmpty() && !shortfalls.isEmpty())
+    result.isBeyondFolder = access[u"is_beyond_folder"].toBool();
+    if (result.tone == Tone::Info && warnings.isEmpty() && !shortfalls.isEmpty())
         warnings.append(shortfalls.takeFirst());
-    if (outlook.tone == Tone::Info && !warnings.isEmpty())
-        outlook.tone = Tone::Warning;
+    if (result.tone == Tone::Info && !warnings.isEmpty())
+        result.tone = Tone::Warning;
     QStringList lines{tr("After saving: %1").arg(summary.isEmpty() ? whole : summary)};
     for (const QString &warning : std::as_const(warnings))
         lines.append(oneLine(warning));
     for (const QString &shortfall : std::as_const(shortfalls))
         details.append(oneLine(shortfall));
-    outlook.lines = lines + outlook.lines;
-    outlook.details += details;
-    const QJsonObject meant = access[u"probable_scope"].toObject();
-    if (meant.isEmpty())
-        return outlook;
-    api::Scope &correction = outlook.mistake.emplace().correction;
-    for (auto limit = meant.begin(); limit != meant.end(); ++limit)
+    result.lines = lines + result.lines;
+    result.details += details;
+    const QJsonObject probableScope = access[u"probable_scope"].toObject();
+    if (probableScope.isEmpty())
+        return result;
+    api::Scope &correction = result.mistake.emplace().correction;
+    for (auto limit = probableScope.begin(); limit != probableScope.end(); ++limit)
         correction[limit.key()] = limit.value().toString();
-    return outlook;
+    return result;
 }
 
-void addDecision(Outlook &outlook, const QUuid &policyId)
+void addDecision(PreviewResult &result, const QUuid &policyId)
 {
-    for (const api::RuleDecision &decision : outlook.effect.value_or(api::Effect()).decisions) {
+    for (const api::RuleDecision &decision : result.effect.value_or(api::Effect()).decisions) {
         if (decision.policyId != policyId)
             continue;
-        outlook.decision = decision;
+        result.decision = decision;
         if (decision.otherPolicyId)
-            outlook.lines.append(oneLine(decision.text));
+            result.lines.append(oneLine(decision.text));
     }
 }
 
-Outlook outlookOfRun(const client::ApiResult<api::DryRun> &run, std::size_t calls)
+PreviewResult previewOfRun(const client::ApiResult<api::DryRun> &run, std::size_t calls)
 {
     // Older servers have no dry run.
     if (!run && run.error().status == 404)
         return {};
     if (!run)
-        return unknownOutlook(problemText(run.error()));
-    if (run->answers.size() < calls)
-        return unknownOutlook(tr("The server has run out of time."));
-    for (const api::DryRunResponse &answer : run->answers) {
+        return unknownResult(problemText(run.error()));
+    if (run->responses.size() < calls)
+        return unknownResult(tr("The server has run out of time."));
+    for (const api::DryRunResponse &response : run->responses) {
         // Saving fails alike for wrong input, and then says why. Any other obstacle may be gone by
         // then, for example after a proof of identity.
-        if (refusesInput(answer.status))
+        if (refusesInput(response.status))
             return {};
-        if (answer.status >= 400)
-            return unknownOutlook(oneLine(answer.body.value(u"detail").toString()));
+        if (response.status >= 400)
+            return unknownResult(oneLine(response.body.value(u"detail").toString()));
     }
-    if (calls == 1 && run->answers.front().body.contains(u"access"))
-        return outlookOfGrant(run->answers.front().body.value(u"access"),
+    if (calls == 1 && run->responses.front().body.contains(u"access"))
+        return previewOfGrant(run->responses.front().body.value(u"access"),
                               run->effect.value_or(api::Effect()));
-    Outlook outlook = run->effect ? outlookOf(*run->effect) : Outlook();
-    addDecision(outlook, QUuid(run->answers.back().body[u"id"].toString()));
-    return outlook;
+    PreviewResult result = run->effect ? previewResultOf(*run->effect) : PreviewResult();
+    addDecision(result, QUuid(run->responses.back().body[u"id"].toString()));
+    return result;
 }
 
 /// The server makes one dry run at a time for a user, and may still work on that of a closed form.
-void tryWhenFree(Session &session, const TrialCalls &calls, int attempts, QObject *context,
-                 const client::PeopleCallback<Outlook> &done)
+void tryWhenFree(Session &session, const DryRunCalls &calls, int attempts, QObject *context,
+                 const client::ResponseCallback<PreviewResult> &done)
 {
     session.apis().rules.tryCalls(calls, context,
                                   [=, &session](const client::ApiResult<api::DryRun> &run) {
                                       if (run || run.error().status != 503 ||
                                           run.error().error.retryAfterSeconds == 0 || attempts == 1)
-                                          return done(outlookOfRun(run, calls.size()));
-                                      QTimer::singleShot(outlookPause, context, [=, &session] {
+                                          return done(previewOfRun(run, calls.size()));
+                                      QTimer::singleShot(previewDelay, context, [=, &session] {
                                           tryWhenFree(session, calls, attempts - 1, context, done);
                                       });
                                   });
@@ -144,17 +144,17 @@ void tryWhenFree(Session &session, const TrialCalls &calls, int attempts, QObjec
 
 } // namespace
 
-Outlook outlookOf(const api::Effect &effect)
+PreviewResult previewResultOf(const api::Effect &effect)
 {
-    Outlook outlook{.effect = effect};
+    PreviewResult result{.effect = effect};
     QStringList paths;
     bool isDoubtful = effect.isWeaker || effect.takesFromEnvironment;
     for (const api::PathCheck &path : effect.paths) {
         paths.append(withCapitalStart(coveredText(path, effect.isPartial)));
         isDoubtful = isDoubtful || path.isMistake();
-        outlook.isDead = outlook.isDead || path.state == api::PathState::Dead;
-        if (!outlook.mistake && !path.correction.empty())
-            outlook.mistake = path;
+        result.isDead = result.isDead || path.state == api::PathState::Dead;
+        if (!result.mistake && !path.correction.empty())
+            result.mistake = path;
     }
     paths.removeDuplicates();
     // Rows that only get stricter or other rules are details, but for a first sentence.
@@ -162,21 +162,21 @@ Outlook outlookOf(const api::Effect &effect)
     for (const api::EffectRow &row : effect.rows) {
         if (&row != &effect.rows.front() && !row.isWeaker &&
             row.before.environment == row.after.environment && shown.removeOne(row.text))
-            outlook.details.append(oneLine(row.text));
+            result.details.append(oneLine(row.text));
     }
     if (shown.size() > 1 && shown.removeOne(effect.keptRules))
-        outlook.details.append(oneLine(effect.keptRules));
+        result.details.append(oneLine(effect.keptRules));
     QStringList gains;
     for (const api::GrantGain &gain : effect.gains) {
         if (shown.removeOne(gain.text))
             gains.append(gain.text);
     }
-    outlook.lines = firstPreviewLines(paths) + firstPreviewLines(shown) + firstPreviewLines(gains);
+    result.lines = firstPreviewLines(paths) + firstPreviewLines(shown) + firstPreviewLines(gains);
     if (effect.isWeaker && effect.lines.isEmpty())
-        outlook.lines.append(tr("Some rules get weaker."));
+        result.lines.append(tr("Some rules get weaker."));
     if (isDoubtful)
-        outlook.tone = outlook.isDead ? Tone::Bad : Tone::Warning;
-    return outlook;
+        result.tone = result.isDead ? Tone::Bad : Tone::Warning;
+    return result;
 }
 
 bool refusesInput(int status)
@@ -193,9 +193,9 @@ void showEffectAfterwards(QDialog &form, client::CallSlot &caller)
         QStringList lines;
         bool isDoubtful = false;
         for (const api::Effect &effect : listener->effects()) {
-            const Outlook outlook = outlookOf(effect);
-            lines += outlook.lines + outlook.details;
-            isDoubtful = isDoubtful || outlook.tone != Tone::Info;
+            const PreviewResult result = previewResultOf(effect);
+            lines += result.lines + result.details;
+            isDoubtful = isDoubtful || result.tone != Tone::Info;
         }
         if (lines.isEmpty())
             return;
@@ -207,7 +207,7 @@ void showEffectAfterwards(QDialog &form, client::CallSlot &caller)
         message->setObjectName(u"effectOfChange"_s);
         message->setAttribute(Qt::WA_DeleteOnClose);
         message->setTextFormat(Qt::PlainText);
-        message->setText(outlookText(lines));
+        message->setText(previewText(lines));
         message->open();
     });
 }
@@ -224,25 +224,27 @@ ChangePreview::ChangePreview(Session &session, QWidget *parent) : Banner(parent)
 {
     setObjectName(u"preview"_s);
     m_pause.setSingleShot(true);
-    m_pause.setInterval(outlookPause);
+    m_pause.setInterval(previewDelay);
     connect(&m_pause, &QTimer::timeout, this, &ChangePreview::ask);
     connect(this, &Banner::actionTriggered, this, [this] {
         // A copy, because the correction changes the input.
-        if (const auto mistake = m_outlook.mistake; mistake && !isPending())
+        if (const auto mistake = m_result.mistake; mistake && !isPending())
             m_correct(*mistake);
     });
 }
 
-void ChangePreview::follow(const TrialCalls &calls)
+void ChangePreview::follow(const DryRunCalls &calls)
 {
     QJsonArray input;
     for (const api::DryRunCall &call : calls)
         input << call.path << call.body;
-    follow(input, [this, calls](QObject *context, const client::PeopleCallback<Outlook> &done) {
-        // The server gives the calls of a dry run 5 seconds, and then works out their effect.
-        constexpr int attempts = std::chrono::seconds(10) / outlookPause;
-        tryWhenFree(m_session, calls, attempts, context, done);
-    });
+    follow(input,
+           [this, calls](QObject *context, const client::ResponseCallback<PreviewResult> &done) {
+               // The server gives the calls of a dry run 5 seconds, and then works out their
+               // effect.
+               constexpr int attempts = std::chrono::seconds(10) / previewDelay;
+               tryWhenFree(m_session, calls, attempts, context, done);
+           });
 }
 
 void ChangePreview::follow(const QJsonArray &input, Question question)
@@ -264,7 +266,7 @@ void ChangePreview::offerCorrection(std::function<void(const api::PathCheck &)> 
     m_correct = std::move(correct);
 }
 
-void ChangePreview::setPresenter(std::function<Sentence(const Outlook &)> presenter)
+void ChangePreview::setPresenter(std::function<Sentence(const PreviewResult &)> presenter)
 {
     m_presenter = std::move(presenter);
 }
@@ -277,7 +279,7 @@ void ChangePreview::renew()
 
 void ChangePreview::hurry()
 {
-    if (m_pause.isActive() || (m_outlook.isUnknown && !m_call.isRunning()))
+    if (m_pause.isActive() || (m_result.isUnknown && !m_call.isRunning()))
         ask();
 }
 
@@ -288,30 +290,31 @@ void ChangePreview::ask()
     if (m_call.isRunning())
         return;
     QObject *context = m_call.start();
-    m_question(context, m_call.ending<Outlook>([this, asked = m_input](
-                                                   const client::ApiResult<Outlook> &answer) {
-        if (m_input.isEmpty()) {
-            present({});
-        } else if (asked == m_input) {
-            m_pause.stop();
-            present(answer ? *answer : unknownOutlook(problemText(answer.error())));
-        } else if (!m_pause.isActive()) {
-            ask();
-        }
-    }));
+    m_question(context,
+               m_call.ending<PreviewResult>([this, asked = m_input](
+                                                const client::ApiResult<PreviewResult> &response) {
+                   if (m_input.isEmpty()) {
+                       present({});
+                   } else if (asked == m_input) {
+                       m_pause.stop();
+                       present(response ? *response : unknownResult(problemText(response.error())));
+                   } else if (!m_pause.isActive()) {
+                       ask();
+                   }
+               }));
 }
 
-void ChangePreview::present(const Outlook &outlook)
+void ChangePreview::present(const PreviewResult &result)
 {
-    const bool isNews = !outlook.lines.isEmpty() && outlook.lines != m_outlook.lines;
-    m_outlook = outlook;
-    const Sentence note = m_presenter ? m_presenter(outlook) : Sentence(outlookText(outlook.lines));
+    const bool hasNewText = !result.lines.isEmpty() && result.lines != m_result.lines;
+    m_result = result;
+    const Sentence note = m_presenter ? m_presenter(result) : Sentence(previewText(result.lines));
     if (note.text.isEmpty())
         hide();
     else
-        show(outlook.tone, note, m_correct && outlook.mistake ? tr("Correct it") : QString(),
-             outlook.details.join(u'\n'));
-    Q_EMIT answered(isNews);
+        showMessage(result.tone, note, m_correct && result.mistake ? tr("Correct it") : QString(),
+                    result.details.join(u'\n'));
+    Q_EMIT resultReady(hasNewText);
 }
 
 } // namespace sb::console

@@ -1,5 +1,5 @@
-// Says below a form what its paths cover and what its change does to the known secrets. The server
-// works that out in a dry run, after each pause in typing.
+// Shows, below a form, what its paths cover and how its change would affect the known secrets. The
+// server computes this in a dry run after each pause in typing.
 #pragma once
 
 #include "console/widgets/banner.h"
@@ -16,11 +16,11 @@ namespace sb::console {
 
 class Session;
 
-using TrialCalls = std::vector<api::DryRunCall>;
+using DryRunCalls = std::vector<api::DryRunCall>;
 
-struct Outlook
+struct PreviewResult
 {
-    /// Empty: there is nothing to say.
+    /// Empty if there is nothing to show.
     QStringList lines = {};
     /// Further lines, behind “Details”.
     QStringList details = {};
@@ -29,7 +29,7 @@ struct Outlook
     bool isDead = false;
     /// The lines warn that a grant can cover more than the folder of its role.
     bool isBeyondFolder = false;
-    /// The server has not told the effect.
+    /// The server didn't report the effect.
     bool isUnknown = false;
     /// The server has refused the input itself, so saving it fails alike.
     bool isRefused = false;
@@ -41,7 +41,7 @@ struct Outlook
     std::optional<api::RuleDecision> decision = {};
 };
 
-[[nodiscard]] Outlook outlookOf(const api::Effect &effect);
+[[nodiscard]] PreviewResult previewResultOf(const api::Effect &effect);
 /// True for the status of a dry run that has found a fault in the input.
 [[nodiscard]] bool refusesInput(int status);
 /// When `form` closes, a message shows the effect of the calls that `caller` starts from now on.
@@ -54,37 +54,38 @@ class ChangePreview final : public Banner
     Q_OBJECT
 
 public:
-    using Question = std::function<void(QObject *context, const client::PeopleCallback<Outlook> &)>;
+    using Question =
+        std::function<void(QObject *context, const client::ResponseCallback<PreviewResult> &)>;
 
     /// `session` outlives this.
     ChangePreview(Session &session, QWidget *parent);
 
     /// Shows the effect of the calls. Without any, the form is not complete yet.
-    void follow(const TrialCalls &calls);
-    /// Shows the answer to the question, which is asked again only for other `input`. Without
-    /// input, nothing is asked.
+    void follow(const DryRunCalls &calls);
+    /// Shows the result of `question`, which is asked again only when `input` changes. Nothing is
+    /// asked if `input` is empty.
     void follow(const QJsonArray &input, Question question);
     /// For a form in which paths are entered. It then also refuses a path that can never match.
     void offerCorrection(std::function<void(const api::PathCheck &)> correct);
-    /// For a form that shows the outlook itself. `presenter` returns what is left for this note.
-    void setPresenter(std::function<Sentence(const Outlook &)> presenter);
+    /// For a form that shows the result itself. `presenter` returns the text left for this banner.
+    void setPresenter(std::function<Sentence(const PreviewResult &)> presenter);
 
     /// True while the text is not yet about the current input.
     [[nodiscard]] bool isPending() const { return m_pause.isActive() || m_call.isRunning(); }
 
-    [[nodiscard]] bool refuses() const { return m_correct && m_outlook.isDead; }
+    [[nodiscard]] bool refuses() const { return m_correct && m_result.isDead; }
 
     /// True if saving may work, although nobody knows its effect.
-    [[nodiscard]] bool lacksEffect() const { return m_outlook.isUnknown && !m_outlook.isRefused; }
+    [[nodiscard]] bool lacksEffect() const { return m_result.isUnknown && !m_result.isRefused; }
 
-    [[nodiscard]] bool isWeaker() const { return m_outlook.effect && m_outlook.effect->isWeaker; }
+    [[nodiscard]] bool isWeaker() const { return m_result.effect && m_result.effect->isWeaker; }
 
     [[nodiscard]] bool isOutranked() const
     {
-        return m_outlook.decision && m_outlook.decision->isOutranked();
+        return m_result.decision && m_result.decision->isOutranked();
     }
 
-    [[nodiscard]] bool isBeyondFolder() const { return m_outlook.isBeyondFolder; }
+    [[nodiscard]] bool isBeyondFolder() const { return m_result.isBeyondFolder; }
 
     /// Asks again for the same input, after somebody else has changed the rules.
     void renew();
@@ -93,19 +94,19 @@ public:
 
 Q_SIGNALS:
     void inputChanged();
-    /// `isNews`: the text has something that the user has not seen yet.
-    void answered(bool isNews);
+    /// `hasNewText`: the text has something that the user has not seen yet.
+    void resultReady(bool hasNewText);
 
 private:
     void ask();
-    void present(const Outlook &outlook);
+    void present(const PreviewResult &result);
 
     Session &m_session;
     QJsonArray m_input;
     Question m_question;
     std::function<void(const api::PathCheck &)> m_correct;
-    std::function<Sentence(const Outlook &)> m_presenter;
-    Outlook m_outlook;
+    std::function<Sentence(const PreviewResult &)> m_presenter;
+    PreviewResult m_result;
     QTimer m_pause;
     client::CallSlot m_call{this};
 };

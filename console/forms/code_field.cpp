@@ -10,8 +10,8 @@ CodeField::CodeField(QWidget *parent) : PasswordField(parent)
 {
     setObjectName(u"code"_s);
     // The action that shows the text.
-    for (QAction *look : actions())
-        look->setChecked(true);
+    for (QAction *action : actions())
+        action->setChecked(true);
 }
 
 } // namespace sb::console

@@ -6,7 +6,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-Confirmation withEffect(Confirmation question, Session &session, TrialCalls calls)
+Confirmation withEffect(Confirmation question, Session &session, DryRunCalls calls)
 {
     question.session = &session;
     question.calls = std::move(calls);

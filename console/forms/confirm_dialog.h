@@ -24,18 +24,18 @@ struct Confirmation
     bool isDanger = true;
     /// Both are set by `withEffect`.
     Session *session = nullptr;
-    TrialCalls calls = {};
+    DryRunCalls calls = {};
 };
 
 /// Returns a question that also shows what the calls would do to the known secrets.
-[[nodiscard]] Confirmation withEffect(Confirmation question, Session &session, TrialCalls calls);
+[[nodiscard]] Confirmation withEffect(Confirmation question, Session &session, DryRunCalls calls);
 
 class ConfirmDialog final : public FormDialog
 {
     Q_OBJECT
 
 public:
-    using Action = std::function<void(QObject *context, client::PeopleCallback<void>)>;
+    using Action = std::function<void(QObject *context, client::ResponseCallback<void>)>;
 
     /// `action` starts the call.
     ConfirmDialog(const Confirmation &confirmation, Action action, QWidget *parent = nullptr);

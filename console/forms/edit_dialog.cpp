@@ -106,10 +106,11 @@ void EditDialogBase::saveUnlessDoubted()
             return save();
         m_doubted = object;
         m_remedy = doubt->remedy;
-        m_doubtBanner->show(Tone::Warning,
-                            tr("%1\nNothing is saved yet. Press “%2” again to save it as it is.")
-                                .arg(doubt->text, sendButton().text().remove(u'&')),
-                            doubt->action);
+        m_doubtBanner->showMessage(
+            Tone::Warning,
+            tr("%1\nNothing is saved yet. Press “%2” again to save it as it is.")
+                .arg(doubt->text, sendButton().text().remove(u'&')),
+            doubt->action);
     };
     QObject *context = call().start();
     m_doubt(object, context, call().ending<Doubt<std::any>>(follow));
@@ -134,7 +135,7 @@ void EditDialogBase::save()
         if (response)
             return accept();
         if (response.error().status == 412)
-            return lookAgain();
+            return refetch();
         fail(response.error());
     });
     if (m_isNew)
@@ -143,7 +144,7 @@ void EditDialogBase::save()
         replace(object, m_base.entityTag, context, done);
 }
 
-void EditDialogBase::lookAgain()
+void EditDialogBase::refetch()
 {
     QObject *context = call().start();
     fetch(context, call().ending<Version>([this](client::ApiResult<Version> response) {
@@ -162,11 +163,12 @@ void EditDialogBase::showConflict(const std::vector<Difference> &differences)
         lines.append(u"%1: %2 → %3"_s.arg(each.name, each.before, each.after));
     const QString changes = lines.isEmpty() ? tr("Their version has no visible difference.")
                                             : tr("Their changes:\n%1").arg(lines.join(u'\n'));
-    m_conflict->show(Tone::Warning,
-                     tr("Someone else has changed this while you were editing. Your input is still "
-                        "here.\n%1\nSave again to replace their version.")
-                         .arg(changes),
-                     tr("Use &their version"));
+    m_conflict->showMessage(
+        Tone::Warning,
+        tr("Someone else has changed this while you were editing. Your input is still "
+           "here.\n%1\nSave again to replace their version.")
+            .arg(changes),
+        tr("Use &their version"));
     makeRoom();
 }
 

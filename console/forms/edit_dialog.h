@@ -35,7 +35,7 @@ template <typename T> struct Doubt
 };
 
 template <typename T>
-using DoubtCall = std::function<void(const T &, QObject *, client::PeopleCallback<Doubt<T>>)>;
+using DoubtCall = std::function<void(const T &, QObject *, client::ResponseCallback<Doubt<T>>)>;
 
 /// The part of RecordForm that does not depend on the type of the object, which is a std::any here.
 class EditDialogBase : public FormDialog
@@ -63,11 +63,11 @@ protected:
     void send() override;
 
     /// Fetches the current version from the server.
-    virtual void fetch(QObject *context, const client::PeopleCallback<Version> &done) = 0;
+    virtual void fetch(QObject *context, const client::ResponseCallback<Version> &done) = 0;
     virtual void create(const std::any &object, QObject *context,
-                        const client::PeopleCallback<void> &done) = 0;
+                        const client::ResponseCallback<void> &done) = 0;
     virtual void replace(const std::any &object, const QByteArray &entityTag, QObject *context,
-                         const client::PeopleCallback<void> &done) = 0;
+                         const client::ResponseCallback<void> &done) = 0;
 
 private:
     void load();
@@ -77,7 +77,7 @@ private:
     void applyRemedy();
     void save();
     /// Fetches the other user's version and shows its changes. The form stays as it is.
-    void lookAgain();
+    void refetch();
     void showConflict(const std::vector<Difference> &differences);
     void takeTheirVersion();
 

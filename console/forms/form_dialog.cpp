@@ -325,7 +325,7 @@ void FormDialog::addEffect(Tone tone, const QString &text)
 {
     auto *note = new Banner(this);
     note->setObjectName(u"consequence"_s);
-    note->show(tone, text);
+    note->showMessage(tone, text);
     // It scrolls with the form, because it may list many names.
     column().addSpacing(spacing::half);
     column().addWidget(note);
@@ -349,14 +349,15 @@ ChangePreview &FormDialog::addPreview(Session &session)
         showEffectAfterwards(*this, m_call);
         send();
     });
-    connect(m_preview, &ChangePreview::answered, this, [this](bool isNews) {
+    connect(m_preview, &ChangePreview::resultReady, this, [this](bool hasNewText) {
         if (!std::exchange(m_isSendWaiting, false) || !isVisible() || !m_send->isEnabled())
             return;
         makeRoom();
-        if (!isNews || m_preview->refuses() || m_preview->lacksEffect())
+        if (!hasNewText || m_preview->refuses() || m_preview->lacksEffect())
             return sendUnlessDead();
-        problemNote().show(Tone::Info, tr("Nothing is saved yet. Read the effect, and press “%1”.")
-                                           .arg(m_send->text().remove(u'&')));
+        problemNote().showMessage(Tone::Info,
+                                  tr("Nothing is saved yet. Read the effect, and press “%1”.")
+                                      .arg(m_send->text().remove(u'&')));
     });
     return *m_preview;
 }
@@ -379,11 +380,12 @@ void FormDialog::sendUnlessDead()
         return showProblem(tr("This path can never match a secret. Correct it before you save."));
     // A button of its own, which neither a double click nor a second Enter presses.
     if (m_preview && m_preview->lacksEffect())
-        return problemNote().show(Tone::Warning,
-                                  tr("Nothing is saved yet. Press “%1” to try again. If you go on "
-                                     "anyway, you see the effect only afterwards.")
-                                      .arg(m_send->text().remove(u'&')),
-                                  tr("Go on anyway"));
+        return problemNote().showMessage(
+            Tone::Warning,
+            tr("Nothing is saved yet. Press “%1” to try again. If you go on "
+               "anyway, you see the effect only afterwards.")
+                .arg(m_send->text().remove(u'&')),
+            tr("Go on anyway"));
     send();
 }
 
@@ -476,7 +478,7 @@ void FormDialog::fail(const client::ApiError &error)
 void FormDialog::showProblem(const QString &text)
 {
     m_isServerAway = false;
-    problemNote().show(Tone::Bad, text);
+    problemNote().showMessage(Tone::Bad, text);
     makeRoom();
 }
 
@@ -484,7 +486,7 @@ void FormDialog::noticeServerIsBack()
 {
     if (!std::exchange(m_isServerAway, false) || problemNote().isHidden())
         return;
-    problemNote().show(Tone::Info, tr("The server responds again. Try again."));
+    problemNote().showMessage(Tone::Info, tr("The server responds again. Try again."));
     makeRoom();
 }
 

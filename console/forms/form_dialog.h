@@ -56,13 +56,13 @@ protected:
 
     /// Returns the callback of the call that `call().start()` began. Closes the dialog after a
     /// success.
-    template <typename T> client::PeopleCallback<T> closing()
+    template <typename T> client::ResponseCallback<T> closing()
     {
-        return m_call.ending<T>([this](const client::ApiResult<T> &answer) {
-            if (!answer)
-                return fail(answer.error());
+        return m_call.ending<T>([this](const client::ApiResult<T> &response) {
+            if (!response)
+                return fail(response.error());
             if constexpr (requires { T::id; })
-                Q_EMIT made(answer->id);
+                Q_EMIT made(response->id);
             accept();
         });
     }

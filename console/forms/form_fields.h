@@ -41,13 +41,13 @@ template <typename T, typename Value> struct Part : AnyPart<Value>
               }}
     {}
 
-    /// For a choice. Its value is the word.
+    /// For a choice field. Its value is the enum value's name.
     template <typename Enum>
-    Part(api::Word<Enum> T::*member)
+    Part(api::OpenEnum<Enum> T::*member)
         : AnyPart<Value>{
               [=](const std::any &object) { return QVariant((in(object).*member).text()); },
-              [=](std::any &object, const QVariant &word) {
-                  in(object).*member = api::Word<Enum>::fromText(word.toString());
+              [=](std::any &object, const QVariant &name) {
+                  in(object).*member = api::OpenEnum<Enum>::fromText(name.toString());
               }}
     {}
 
@@ -82,7 +82,7 @@ public:
         return m_fields.add(key, label, widget, changed, text,
                             {.fill = forAny(binding.fill),
                              .read = forAny(binding.read),
-                             .tell = forAny(binding.tell),
+                             .describe = forAny(binding.describe),
                              .problem = binding.problem});
     }
 
@@ -91,7 +91,7 @@ public:
     {
         m_fields.addUnshown(name, {.fill = forAny(binding.fill),
                                    .read = forAny(binding.read),
-                                   .tell = forAny(binding.tell)});
+                                   .describe = forAny(binding.describe)});
     }
 
     /// Shows and checks the field that was added last only while it is needed.
@@ -169,17 +169,17 @@ public:
         return m_fields.permissions(key, label, part, held, text);
     }
 
-    /// Says below the form what it causes, while the user edits it. `remedy` returns the dialog for
-    /// the button of an effect that has one.
-    void tellEffect(const std::function<RuleEffect(const T &)> &effect,
-                    const std::function<QDialog *(const T &, QWidget *parent)> &remedy = {})
+    /// Shows the form's effect below it while the user edits. If the effect has a button, `remedy`
+    /// returns the dialog that it opens.
+    void showEffectOf(const std::function<RuleEffect(const T &)> &effect,
+                      const std::function<QDialog *(const T &, QWidget *parent)> &remedy = {})
     {
-        m_fields.tellEffect(forAny(effect), forAny(remedy));
+        m_fields.showEffectOf(forAny(effect), forAny(remedy));
     }
 
-    /// Says below the form what the calls would do to the known secrets. A form with paths has
-    /// `correct`, which applies the server's correction.
-    ChangePreview &preview(Session &session, const std::function<TrialCalls(const T &)> &callsOf,
+    /// Shows, below the form, how the calls would affect the known secrets. A form with paths
+    /// passes `correct`, which applies the server's correction.
+    ChangePreview &preview(Session &session, const std::function<DryRunCalls(const T &)> &callsOf,
                            const std::function<void(T &, const api::PathCheck &)> &correct = {})
     {
         ChangePreview *banner = &this->addPreview(session);

@@ -63,7 +63,7 @@ void FormFrame::setHeading(const QString &text, const Chip &chip)
 {
     setWindowTitle(text);
     m_heading->setText(text);
-    m_chip->show(chip);
+    m_chip->setChip(chip);
     // The chip follows the last word.
     m_heading->setMaximumWidth(
         chip.text.isEmpty() ? QWIDGETSIZE_MAX

@@ -23,7 +23,7 @@ public:
     {
         setObjectName(QStringLiteral("paragraphsDialog"));
         auto *text = new TextBlock(title, this);
-        text->show(paragraphs.join(u"\n\n"));
+        text->setSentence(paragraphs.join(u"\n\n"));
         column().addWidget(text);
         // So that the keys scroll.
         area().setFocusPolicy(Qt::TabFocus);
@@ -63,7 +63,7 @@ QVBoxLayout &fillListDialog(PlainDialog &dialog, TablePanel &panel,
     auto *notices = new NoticeBar(&dialog);
     column->addWidget(notices);
     QObject::connect(&panel, &TablePanel::noticeRaised, notices, [notices](const QString &result) {
-        notices->tell({.text = result, .tone = Tone::Info});
+        notices->showNotice({.text = result, .tone = Tone::Info});
     });
     QObject::connect(box, &QDialogButtonBox::rejected, &dialog, &QDialog::reject);
     dialog.resize(sizeOnScreen(dialog, size));

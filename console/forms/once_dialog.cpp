@@ -138,8 +138,8 @@ QStringList OnceDialog::untouched() const
 
 void OnceDialog::askBeforeClosing(const QString &reason)
 {
-    problemNote().show(Tone::Warning, reason,
-                       isWindow() ? tr("Close an&yway") : tr("Continue an&yway"));
+    problemNote().showMessage(Tone::Warning, reason,
+                              isWindow() ? tr("Close an&yway") : tr("Continue an&yway"));
     makeRoom();
 }
 

@@ -9,16 +9,16 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 PasswordField::PasswordField(QWidget *parent)
-    : QLineEdit(parent), m_look(addAction(icon(u"reveal"_s, Tone::Muted), TrailingPosition))
+    : QLineEdit(parent), m_toggle(addAction(icon(u"reveal"_s, Tone::Muted), TrailingPosition))
 {
     setEchoMode(Password);
     setInputMethodHints(Qt::ImhHiddenText | Qt::ImhNoPredictiveText | Qt::ImhNoAutoUppercase);
-    m_look->setText(tr("Show the typed text"));
-    m_look->setToolTip(m_look->text());
-    m_look->setCheckable(true);
-    connect(m_look, &QAction::toggled, this, [this](bool isShown) {
+    m_toggle->setText(tr("Show the typed text"));
+    m_toggle->setToolTip(m_toggle->text());
+    m_toggle->setCheckable(true);
+    connect(m_toggle, &QAction::toggled, this, [this](bool isShown) {
         setEchoMode(isShown ? Normal : Password);
-        m_look->setIcon(icon(isShown ? u"conceal"_s : u"reveal"_s, Tone::Muted));
+        m_toggle->setIcon(icon(isShown ? u"conceal"_s : u"reveal"_s, Tone::Muted));
         Q_EMIT shownChanged(isShown);
     });
 }
@@ -36,7 +36,7 @@ core::SecretBytes PasswordField::take()
 
 void PasswordField::conceal()
 {
-    m_look->setChecked(false);
+    m_toggle->setChecked(false);
 }
 
 void PasswordField::forget()

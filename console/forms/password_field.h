@@ -26,7 +26,7 @@ Q_SIGNALS:
     void shownChanged(bool isShown);
 
 private:
-    QAction *m_look;
+    QAction *m_toggle;
 };
 
 } // namespace sb::console

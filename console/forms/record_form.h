@@ -8,11 +8,11 @@ namespace sb::console {
 
 template <typename T> struct FormCalls
 {
-    std::function<void(const QUuid &, QObject *, client::PeopleCallback<client::Versioned<T>>)>
+    std::function<void(const QUuid &, QObject *, client::ResponseCallback<client::Versioned<T>>)>
         get{};
-    std::function<void(const T &, const QString &key, QObject *, client::PeopleCallback<T>)>
+    std::function<void(const T &, const QString &key, QObject *, client::ResponseCallback<T>)>
         create{};
-    std::function<void(const T &, const QByteArray &tag, QObject *, client::PeopleCallback<void>)>
+    std::function<void(const T &, const QByteArray &tag, QObject *, client::ResponseCallback<void>)>
         replace{};
 };
 
@@ -38,7 +38,7 @@ public:
 private:
     using Version = EditDialogBase::Version;
 
-    void fetch(QObject *context, const client::PeopleCallback<Version> &done) override
+    void fetch(QObject *context, const client::ResponseCallback<Version> &done) override
     {
         m_calls.get(m_object.id, context,
                     [done](const client::ApiResult<client::Versioned<T>> &response) {
@@ -49,7 +49,7 @@ private:
     }
 
     void create(const std::any &object, QObject *context,
-                const client::PeopleCallback<void> &done) override
+                const client::ResponseCallback<void> &done) override
     {
         m_calls.create(std::any_cast<const T &>(object), this->key().text(), context,
                        [this, done](const client::ApiResult<T> &response) {
@@ -61,7 +61,7 @@ private:
     }
 
     void replace(const std::any &object, const QByteArray &entityTag, QObject *context,
-                 const client::PeopleCallback<void> &done) override
+                 const client::ResponseCallback<void> &done) override
     {
         m_calls.replace(std::any_cast<const T &>(object), entityTag, context, done);
     }

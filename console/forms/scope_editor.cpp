@@ -117,11 +117,11 @@ void ScopeEditor::makeSummary()
     column->addWidget(m_summary);
     column->addWidget(m_fields);
     m_fields->hide();
-    m_change->show({.name = u"changeScope"_s,
-                    .text = tr("Change"),
-                    .run = [this] { showFields(); },
-                    .what = tr("Shows a field for each limit")},
-                   {});
+    m_change->setAction({.name = u"changeScope"_s,
+                         .text = tr("Change"),
+                         .run = [this] { showFields(); },
+                         .what = tr("Shows a field for each limit")},
+                        {});
     m_change->setAccessibleName(tr("Change the scope"));
     setFocusProxy(m_change);
     connect(this, &ScopeEditor::edited, this, &ScopeEditor::showSummary);
@@ -135,7 +135,7 @@ void ScopeEditor::showSummary()
     Sentence words(bounds.empty() ? tr("Everywhere")
                                   : oneLine(api::whereText(bounds, project ? project->currentText()
                                                                            : QString())));
-    m_words->show(words.addItem(m_remark, Stress::Muted));
+    m_words->setSentence(words.addItem(m_remark, Emphasis::Muted));
     m_change->setAccessibleDescription(words.text);
 }
 
@@ -172,8 +172,8 @@ void ScopeEditor::addLine(const QString &key)
     field->setObjectName(key);
     field->setEditable(true);
     field->setInsertPolicy(QComboBox::NoInsert);
-    field->setAccessibleName(wordOfBound(key));
-    field->lineEdit()->setAccessibleName(wordOfBound(key));
+    field->setAccessibleName(labelOfBound(key));
+    field->lineEdit()->setAccessibleName(labelOfBound(key));
     field->completer()->setCompletionMode(QCompleter::PopupCompletion);
     field->completer()->setFilterMode(Qt::MatchContains);
     field->setCurrentIndex(-1);
@@ -182,7 +182,7 @@ void ScopeEditor::addLine(const QString &key)
     explain(*field, withoutBound(key));
     connect(field, &QComboBox::editTextChanged, this, &ScopeEditor::edited);
     showArrow(*field);
-    insertRow(m_form->rowCount(), wordOfBound(key), field);
+    insertRow(m_form->rowCount(), labelOfBound(key), field);
     m_lines.push_back({.key = key, .field = field});
 }
 
@@ -193,7 +193,7 @@ void ScopeEditor::insertRow(int row, const QString &label, QWidget *field)
     field->ensurePolished();
     name->setMinimumHeight(field->sizeHint().height());
     // The fields of two editors above each other begin at the same place.
-    name->setMinimumWidth(name->fontMetrics().horizontalAdvance(wordOfBound(u"environment"_s)));
+    name->setMinimumWidth(name->fontMetrics().horizontalAdvance(labelOfBound(u"environment"_s)));
     m_form->insertRow(row, name, field);
 }
 
@@ -296,7 +296,7 @@ QString ScopeEditor::problem() const
         if (isFromList(line.key) && !value.isEmpty() && line.field->findData(value) < 0 &&
             !core::uuidFromText(value))
             return tr("%1 “%2” does not exist. Choose one from the list.")
-                .arg(wordOfBound(line.key), oneLine(value));
+                .arg(labelOfBound(line.key), oneLine(value));
     }
     return {};
 }

@@ -16,7 +16,7 @@ using api::ArgocdEndpoint;
 using api::GitopsAppMapping;
 using client::ApiResult;
 using client::GitopsApi;
-using client::PeopleCallback;
+using client::ResponseCallback;
 
 namespace {
 
@@ -67,8 +67,9 @@ Sentence titleOfApplication(const QString &name, QStringList parts)
 {
     parts.removeAll(QString());
     return Sentence()
-        .add(oneLine(name), Stress::Bold)
-        .add(parts.isEmpty() ? QString() : u"  "_s + oneLine(parts.join(u" · "_s)), Stress::Muted);
+        .add(oneLine(name), Emphasis::Bold)
+        .add(parts.isEmpty() ? QString() : u"  "_s + oneLine(parts.join(u" · "_s)),
+             Emphasis::Muted);
 }
 
 Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
@@ -224,18 +225,18 @@ public:
     {
         Record<ArgocdEndpoint> record = endpoints(session());
         record.list = [this](const client::PageRequest &page, QObject *caller,
-                             const PeopleCallback<client::Page<ArgocdEndpoint>> &done) {
+                             const ResponseCallback<client::Page<ArgocdEndpoint>> &done) {
             session().apis().gitops.endpoints(
-                page, caller, [this, done](ApiResult<client::Page<ArgocdEndpoint>> answer) {
-                    if (answer)
+                page, caller, [this, done](ApiResult<client::Page<ArgocdEndpoint>> response) {
+                    if (response)
                         learn(Support::Yes);
-                    else if (answer.error().status == 404)
+                    else if (response.error().status == 404)
                         learn(Support::No);
-                    done(std::move(answer));
+                    done(std::move(response));
                 });
         };
         record.sections = [this](const ArgocdEndpoint &endpoint, ObjectPage &) {
-            return storyOf(endpoint);
+            return contentOf(endpoint);
         };
         if (m_mayEdit)
             record.actions.push_back(
@@ -279,10 +280,10 @@ private:
 
     using Mappings = client::Page<GitopsAppMapping>;
 
-    Story storyOf(const ArgocdEndpoint &endpoint)
+    DetailContent contentOf(const ArgocdEndpoint &endpoint)
     {
         const auto all = load<Mappings>(
-            u"mappings"_s, [this](QObject *context, const PeopleCallback<Mappings> &done) {
+            u"mappings"_s, [this](QObject *context, const ResponseCallback<Mappings> &done) {
                 fetchWhole<GitopsAppMapping>(
                     callOf(session(), &BrokerApis::gitops, &GitopsApi::mappings), context, done);
             });
@@ -405,11 +406,11 @@ private:
         m_askedId = id;
         m_applications.clear();
         m_applicationText = tr("Loading…");
-        session().apis().gitops.applications(id, m_applicationCall, [this](auto answer) {
-            m_applicationText = answer ? QString() : problemText(answer.error());
-            if (answer)
-                m_applications = std::move(answer->items);
-            if (answer && m_applications.empty())
+        session().apis().gitops.applications(id, m_applicationCall, [this](auto response) {
+            m_applicationText = response ? QString() : problemText(response.error());
+            if (response)
+                m_applications = std::move(response->items);
+            if (response && m_applications.empty())
                 m_applicationText = tr("The token of this server can read no application.");
             showCurrentRow();
             // The call has updated the endpoint's health.
@@ -532,7 +533,8 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
     if (!mapping.applicationName.isEmpty())
         rules->setFocus();
     const auto create = [&session, rules](const GitopsAppMapping &typed, const QString &key,
-                                          QObject *context, PeopleCallback<GitopsAppMapping> done) {
+                                          QObject *context,
+                                          ResponseCallback<GitopsAppMapping> done) {
         session.apis().gitops.createMapping(typed, rules->value(), key, context, std::move(done));
     };
     return form->start({.create = create});

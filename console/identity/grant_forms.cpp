@@ -7,7 +7,7 @@
 #include "console/style/time_text.h"
 #include "console/texts/permission_text.h"
 #include "shared/api/grant_end.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -54,7 +54,7 @@ template <typename Form> QComboBox *addGrantEnd(Form &form, FieldText text)
                              grant.endsAt = *end;
                              grant.neverEnds = isNever() ? std::optional(true) : std::nullopt;
                          },
-                     .tell = [=](const UserRole &) { return typed(); },
+                     .describe = [=](const UserRole &) { return typed(); },
                      .problem =
                          [=] {
                              return *end || isNever() || typed().isEmpty()
@@ -103,9 +103,9 @@ bool isWiderScope(const api::Scope &scope, const api::Scope &held)
 template <typename Grant> class GrantForm : public FormFields<Grant, FormDialog>
 {
 protected:
-    GrantForm(Session &session, NameDirectory &names, const QString &title, const QString &deed,
+    GrantForm(Session &session, NameDirectory &names, const QString &title, const QString &sendText,
               QWidget *parent)
-        : FormFields<Grant, FormDialog>(title, deed, FormDialog::Enter::Sends, parent),
+        : FormFields<Grant, FormDialog>(title, sendText, FormDialog::Enter::Sends, parent),
           m_session(session), m_names(names)
     {}
 
@@ -131,9 +131,10 @@ protected:
     void addName(const QString &name, const QString &label, NameField *field, QUuid Grant::*id,
                  const FieldText &text)
     {
-        this->add(name, label, field, &QComboBox::editTextChanged, text,
-                  {.read = [=](Grant &grant) { grant.*id = field->value().value_or(QUuid()); },
-                   .tell = [this, id](const Grant &grant) { return m_names.nameOf(grant.*id); }});
+        this->add(
+            name, label, field, &QComboBox::editTextChanged, text,
+            {.read = [=](Grant &grant) { grant.*id = field->value().value_or(QUuid()); },
+             .describe = [this, id](const Grant &grant) { return m_names.nameOf(grant.*id); }});
     }
 
     /// Adds the scope and the notes, after all other fields.
@@ -144,14 +145,14 @@ protected:
         this->addBesideLabel(*m_scope, {&m_scope->changeLink()});
         m_effect->setObjectName(u"effect"_s);
         this->addBelowForm(*m_effect);
-        m_outlook = &this->addPreview(m_session);
+        m_preview = &this->addPreview(m_session);
         this->reserveRoom(140);
-        m_outlook->offerCorrection([this](const api::PathCheck &mistake) {
+        m_preview->offerCorrection([this](const api::PathCheck &mistake) {
             api::Scope scope = m_scope->value();
             correctPlace(scope, mistake);
             m_scope->setValue(scope);
         });
-        QObject::connect(m_outlook, &ChangePreview::answered, this, [this] { explain(); });
+        QObject::connect(m_preview, &ChangePreview::resultReady, this, [this] { explain(); });
         m_names.refresh(Kind::Roles);
         this->fillFields(first);
         this->fields().observe([this](const std::any &) { follow(); });
@@ -177,9 +178,9 @@ private:
         const Grant grant = this->typed();
         if (std::exchange(m_roleId, grant.roleId) != grant.roleId)
             return fetchPeople();
-        m_outlook->follow(namesHolder(grant) && !m_roleId.isNull()
-                              ? TrialCalls{client::trial::creating(grant)}
-                              : TrialCalls());
+        m_preview->follow(namesHolder(grant) && !m_roleId.isNull()
+                              ? DryRunCalls{client::dry_run::creating(grant)}
+                              : DryRunCalls());
         explain();
     }
 
@@ -191,10 +192,10 @@ private:
             return presetScope();
         QObject *context = m_holderCall.start();
         fetchHolders(m_session, m_names, m_roleId, std::nullopt, context,
-                     m_holderCall.ending<client::Page<UserRole>>([this](const auto &answer) {
-                         if (!answer)
-                             return missHolders(answer.error());
-                         m_holders.people = answer->items;
+                     m_holderCall.ending<client::Page<UserRole>>([this](const auto &response) {
+                         if (!response)
+                             return missHolders(response.error());
+                         m_holders.people = response->items;
                          fetchGroups();
                      }));
         follow();
@@ -208,10 +209,10 @@ private:
         QObject *context = m_holderCall.start();
         fetchWhole<GroupRole>(
             callOf(m_session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), context,
-            m_holderCall.ending<client::Page<GroupRole>>([this](const auto &answer) {
-                if (!answer)
-                    return missHolders(answer.error());
-                m_holders.groups = answer->items;
+            m_holderCall.ending<client::Page<GroupRole>>([this](const auto &response) {
+                if (!response)
+                    return missHolders(response.error());
+                m_holders.groups = response->items;
                 std::erase_if(m_holders.groups,
                               [this](const GroupRole &each) { return each.roleId != m_roleId; });
                 presetScope();
@@ -240,7 +241,7 @@ private:
         if (waiting == this->typed() && m_effect->text() == seen)
             this->sendButton().click();
         else
-            this->problemNote().show(
+            this->problemNote().showMessage(
                 Tone::Info,
                 tr("Nothing is saved yet. Check the form, and press the button again."));
     }
@@ -250,7 +251,7 @@ private:
         RuleEffect effect = effectOf(grant);
         const auto scopes = m_holders.scopes();
         // The server's warning about the folder is more exact.
-        if (scopes.empty() || m_outlook->isBeyondFolder() ||
+        if (scopes.empty() || m_preview->isBeyondFolder() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
         const QString wider = tr("This is wider than for everybody who has the role so far.");
@@ -266,14 +267,14 @@ private:
                            : others > 1 ? tr("like the %1 others").arg(others)
                                         : tr("as granted so far"));
         const RuleEffect note = noteOf(grant);
-        m_effect->show(note.tone, note.text);
+        m_effect->showMessage(note.tone, note.text);
         // The server's sentence replaces ours, but not our warnings.
-        m_effect->setVisible(note.tone != Tone::Info || m_outlook->isHidden());
+        m_effect->setVisible(note.tone != Tone::Info || m_preview->isHidden());
     }
 
     ScopeEditor *m_scope = nullptr;
     Banner *m_effect = new Banner(this);
-    ChangePreview *m_outlook = nullptr;
+    ChangePreview *m_preview = nullptr;
     /// The role of `m_holders`.
     QUuid m_roleId;
     api::Scope m_preset;
@@ -334,11 +335,11 @@ private:
             return;
         fetchWhole<api::User>(
             callOf(m_session, &BrokerApis::users, &client::UserApi::list), this,
-            [this, field](const client::ApiResult<client::Page<api::User>> &answer) {
-                if (!answer)
-                    return showProblem(problemText(answer.error()));
+            [this, field](const client::ApiResult<client::Page<api::User>> &response) {
+                if (!response)
+                    return showProblem(problemText(response.error()));
                 std::vector<NameDirectory::Entry> users;
-                for (const api::User &each : answer->items) {
+                for (const api::User &each : response->items) {
                     users.emplace_back(each.id, each.email);
                     m_userNames.insert(each.id, each.displayName);
                 }
@@ -423,13 +424,13 @@ private:
 QDialog *grantRole(Session &session, NameDirectory &names, const NameDirectory::Entry &user,
                    const NameDirectory::Entry &role, QWidget *parent, const api::Scope &scope)
 {
-    return tellingAccess(new PersonGrantForm(session, names, user, role, scope, parent));
+    return reportingAccess(new PersonGrantForm(session, names, user, role, scope, parent));
 }
 
 QDialog *grantGroupRole(Session &session, NameDirectory &names, const QUuid &roleId,
                         QWidget *parent)
 {
-    return tellingAccess(new GroupGrantForm(session, names, roleId, parent));
+    return reportingAccess(new GroupGrantForm(session, names, roleId, parent));
 }
 
 QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirectory &names,
@@ -449,10 +450,10 @@ QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirec
     const QString before =
         grant.endsAt ? tr("So far, the role lasts until %1.").arg(api::grantEndText(*grant.endsAt))
                      : tr("So far, the role has no end.");
-    form->tellEffect([before](const UserRole &typed) {
+    form->showEffectOf([before](const UserRole &typed) {
         return RuleEffect{typed.endsAt || typed.neverEnds ? grantEndEffect(typed) : before};
     });
-    return tellingAccess(
+    return reportingAccess(
         form->start({.create = callOf(session, &BrokerApis::roles, &client::RoleApi::grant)}));
 }
 

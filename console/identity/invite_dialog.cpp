@@ -48,13 +48,13 @@ public:
             {.read = [this](InviteInput &input) {
                 input.role = m_roles.at(static_cast<std::size_t>(m_role->currentIndex()));
             }});
-        tellEffect([this](const InviteInput &input) { return effectOf(input); });
+        showEffectOf([this](const InviteInput &input) { return effectOf(input); });
         using Roles = client::Page<api::Role>;
         session().apis().roles.list({.limit = 1000}, this,
-                                    [this](const client::ApiResult<Roles> &answer) {
-                                        if (!answer)
-                                            return showProblem(problemText(answer.error()));
-                                        offerRoles(answer->items);
+                                    [this](const client::ApiResult<Roles> &response) {
+                                        if (!response)
+                                            return showProblem(problemText(response.error()));
+                                        offerRoles(response->items);
                                     });
     }
 
@@ -105,7 +105,7 @@ private:
             m_roles.emplace_back(each);
             m_role->addItem(each.name);
         }
-        session().people().get(
+        session().broker().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
             [this, usual](const client::ApiResult<client::JsonResponse> &methods) {
                 // The field must not change once the invitations are on their way.
@@ -125,13 +125,13 @@ private:
             return finishInviting();
         const api::Invitee person = m_left.front();
         m_left.erase(m_left.begin());
-        const auto take = [this, person](client::ApiResult<client::NewInvitation> answer) {
-            if (!answer) {
+        const auto take = [this, person](client::ApiResult<client::NewInvitation> response) {
+            if (!response) {
                 m_failed.append(addressLine(person));
                 m_causes.append(tr("%1 is not invited: %2")
-                                    .arg(oneLine(person.email), problemText(answer.error())));
-            } else if (!answer->url.isEmpty()) {
-                m_links.emplace_back(person, std::move(answer->url));
+                                    .arg(oneLine(person.email), problemText(response.error())));
+            } else if (!response->url.isEmpty()) {
+                m_links.emplace_back(person, std::move(response->url));
             }
             inviteNext();
         };
@@ -162,9 +162,9 @@ private:
             const QString address = oneLine(person.email);
             const QString name =
                 person.displayName.isEmpty() ? address : oneLine(person.displayName);
-            Sentence title = Sentence().add(name, Stress::Bold);
+            Sentence title = Sentence().add(name, Emphasis::Bold);
             if (name != address)
-                title.add(u"   "_s + address, Stress::Muted);
+                title.add(u"   "_s + address, Emphasis::Muted);
             addItem({.kind = OnceItem::Kind::Link,
                      .name = tr("Link of %1").arg(address),
                      .title = title,
@@ -177,7 +177,7 @@ private:
         auto *refused = new Banner(this);
         refused->setObjectName(u"refused"_s);
         addBelowForm(*refused);
-        refused->show(Tone::Bad, m_causes.join(u'\n'));
+        refused->showMessage(Tone::Bad, m_causes.join(u'\n'));
     }
 
     QPlainTextEdit *m_addresses = new QPlainTextEdit(this);

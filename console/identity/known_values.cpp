@@ -26,23 +26,23 @@ using api::KnownValueState;
 
 namespace {
 
-using KnownValuesAnswer = client::ApiResult<KnownValueReport>;
+using KnownValuesResponse = client::ApiResult<KnownValueReport>;
 
 void fetchKnownPage(Session &session, const QUuid &userId, const client::PageRequest &page,
-                    QObject *caller, client::PeopleCallback<KnownValueReport> done)
+                    QObject *caller, client::ResponseCallback<KnownValueReport> done)
 {
-    const client::ReportApi reports(session.apis().people);
+    const client::ReportApi reports(session.apis().broker);
     reports.knownValues({{contract::query_names::userId, core::toText(userId)}}, page, caller,
                         std::move(done));
 }
 
 /// Adds all further pages to `report`, which is empty at first.
 void fetchKnownValues(Session &session, const QUuid &userId, const KnownValueReport &report,
-                      QObject *caller, const client::PeopleCallback<KnownValueReport> &done)
+                      QObject *caller, const client::ResponseCallback<KnownValueReport> &done)
 {
     constexpr int largestKnownPage = 1000;
     fetchKnownPage(session, userId, {.limit = largestKnownPage, .cursor = report.nextCursor},
-                   caller, [&session, userId, report, caller, done](KnownValuesAnswer page) {
+                   caller, [&session, userId, report, caller, done](KnownValuesResponse page) {
                        if (!page)
                            return done(std::move(page));
                        page->items.insert(page->items.begin(), report.items.begin(),
@@ -59,7 +59,7 @@ void showKnownSummary(Banner &banner, const KnownValueReport &report, const QStr
 {
     const api::KnownValueSummary summary = report.summary.value_or(api::KnownValueSummary{});
     const bool isSettled = summary.current + summary.unclear == 0 && report.archiveNote.isEmpty();
-    banner.show(isSettled ? Tone::Info : Tone::Warning, oneLine(summary.text), action);
+    banner.showMessage(isSettled ? Tone::Info : Tone::Warning, oneLine(summary.text), action);
 }
 
 bool isMoreUrgentValue(const KnownValue &left, const KnownValue &right)
@@ -125,9 +125,9 @@ knownValueActions(Session &session, const QString &name,
         auto *form = new ChangeSeveralDialog(
             session, secretsOfValues(*rows, isChosen),
             tr("%1 knows these values, so they must be replaced.").arg(name), dialog);
-        QObject::connect(form, &ChangeSeveralDialog::told, result, [result](const Notice &notice) {
-            result->show(notice.tone, notice.text);
-        });
+        QObject::connect(
+            form, &ChangeSeveralDialog::noticeRaised, result,
+            [result](const Notice &notice) { result->showMessage(notice.tone, notice.text); });
         return form;
     };
     const auto formForSelected = [formFor, dialog](const KnownValue &current, QWidget *) {
@@ -210,16 +210,16 @@ QWidget *knownValuesNote(const PageContext &context, const api::User &user, QWid
     note->setObjectName(u"knownValues"_s);
     const QString name = oneLine(user.name());
     if (!seesKnownValues(context.session)) {
-        note->show(Tone::Info, tr("An auditor can see which values %1 knows.").arg(name));
+        note->showMessage(Tone::Info, tr("An auditor can see which values %1 knows.").arg(name));
         return note;
     }
-    note->show(Tone::Info, tr("The server looks for values that %1 knows…").arg(name));
+    note->showMessage(Tone::Info, tr("The server looks for values that %1 knows…").arg(name));
     fetchKnownPage(
-        context.session, user.id, {.limit = 1}, note, [=](const KnownValuesAnswer &page) {
+        context.session, user.id, {.limit = 1}, note, [=](const KnownValuesResponse &page) {
             if (!page)
-                return note->show(Tone::Warning,
-                                  tr("The values that %1 knows cannot be counted. %2")
-                                      .arg(name, problemText(page.error())));
+                return note->showMessage(Tone::Warning,
+                                         tr("The values that %1 knows cannot be counted. %2")
+                                             .arg(name, problemText(page.error())));
             showKnownSummary(*note, *page, page->items.empty() ? QString() : tr("&Show them…"));
         });
     QObject::connect(note, &Banner::actionTriggered, note, [=] {
@@ -239,10 +239,10 @@ QDialog *showKnownValues(const PageContext &context, const api::User &user, QWid
     summary->setObjectName(u"knownSummary"_s);
     summary->hide();
     const auto rows = std::make_shared<std::vector<KnownValue>>();
-    const auto list = [context, summary, rows,
-                       id = user.id](const client::PageRequest &, QObject *caller,
-                                     const client::PeopleCallback<client::Page<KnownValue>> &done) {
-        const auto take = [summary, rows, done](const KnownValuesAnswer &report) {
+    const auto list = [context, summary, rows, id = user.id](
+                          const client::PageRequest &, QObject *caller,
+                          const client::ResponseCallback<client::Page<KnownValue>> &done) {
+        const auto take = [summary, rows, done](const KnownValuesResponse &report) {
             if (!report)
                 return done(client::apiFailure(report));
             showKnownSummary(*summary, *report);

@@ -38,7 +38,7 @@ Loaded<client::Page<T>> loadAll(ObjectPage &page, const QString &key, const List
 /// list, so all its grants and users are fetched.
 void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
                   std::optional<int> limit, QObject *context,
-                  const client::PeopleCallback<client::Page<api::UserRole>> &done);
+                  const client::ResponseCallback<client::Page<api::UserRole>> &done);
 [[nodiscard]] Record<api::UserRole> holders(Session &session, NameDirectory &names,
                                             const QUuid &roleId);
 /// Lists all grants of the role, to search and export them.
@@ -49,8 +49,9 @@ void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
 [[nodiscard]] QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent);
 
 /// The details of the two pages.
-[[nodiscard]] Story roleStory(Session &session, const api::Role &role, ObjectPage &page);
-[[nodiscard]] Story userStory(const PageContext &context, const api::User &user, ObjectPage &page);
+[[nodiscard]] DetailContent roleContent(Session &session, const api::Role &role, ObjectPage &page);
+[[nodiscard]] DetailContent userContent(const PageContext &context, const api::User &user,
+                                        ObjectPage &page);
 /// Returns `disabled`, `locked` and `service account`, as far as they hold.
 [[nodiscard]] std::vector<Chip> userChips(const api::User &user);
 /// Returns the program and its machine: `sbctl on laptop-7`.

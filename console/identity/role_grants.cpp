@@ -112,7 +112,7 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
                        QWidget *parent) { return changeGrantEnd(session, grant, names, parent); },
          .notice = always(tr("The end was set.")),
          .isPossible = isRevocable},
-        tellingAccess<UserRole>(
+        reportingAccess<UserRole>(
             {.name = u"revokeGrant"_s,
              .text = tr("&Revoke…"),
              .what = tr("The user loses the permissions at once"),
@@ -184,7 +184,7 @@ std::vector<Action> grantLinks(Session &session, ObjectPage &page, const GroupRo
         return {};
     return {page.actionFor<GroupRole>(
         grant,
-        tellingAccess<GroupRole>(
+        reportingAccess<GroupRole>(
             {.name = u"revokeGroupRole"_s,
              .text = tr("Revoke…"),
              .what = tr("The members of the group lose the permissions at once"),
@@ -195,7 +195,7 @@ std::vector<Action> grantLinks(Session &session, ObjectPage &page, const GroupRo
 
 void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
                   std::optional<int> limit, QObject *context,
-                  const client::PeopleCallback<GrantPage> &done)
+                  const client::ResponseCallback<GrantPage> &done)
 {
     using client::RoleApi;
     const auto takeOfAll = [=](client::ApiResult<GrantPage> all) {
@@ -227,7 +227,7 @@ Record<UserRole> holders(Session &session, NameDirectory &names, const QUuid &ro
             .columns = holderColumns(names),
             .list =
                 [&session, &names, roleId](const client::PageRequest &, QObject *context,
-                                           const client::PeopleCallback<GrantPage> &done) {
+                                           const client::ResponseCallback<GrantPage> &done) {
                     fetchHolders(session, names, roleId, std::nullopt, context, done);
                 },
             .actions = grantActions(session, names)};
@@ -281,7 +281,7 @@ QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)
                   .detail = tr("Everybody in a group of your identity provider can have a role.")},
         .columns = groupRoleColumns(std::cref(names)),
         .list = [&session](const client::PageRequest &, QObject *context,
-                           const client::PeopleCallback<client::Page<GroupRole>> &done) {
+                           const client::ResponseCallback<client::Page<GroupRole>> &done) {
             fetchWhole<GroupRole>(
                 callOf(session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), context,
                 done);

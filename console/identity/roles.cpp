@@ -82,7 +82,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
     const auto mayEdit = always(session.may(model::permissions::roleEdit));
     const auto mayGrant = always(session.may(model::permissions::userRoleEdit));
     return {
-        tellingAccess<Role>(
+        reportingAccess<Role>(
             {.name = u"deleteRole"_s,
              .text = tr("Re&move…"),
              .what = tr("Also removes it from all users"),
@@ -100,7 +100,7 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
          .notice = always(
              tr("The group has the role. Its members get it at the latest at their next sign-in.")),
          .isShown = mayGrant},
-        tellingAccess<Role>(
+        reportingAccess<Role>(
             {.name = u"editRole"_s,
              .text = tr("&Edit role…"),
              .what = tr("Changes apply at once to all users with this role"),
@@ -137,7 +137,7 @@ public:
             return m_offersGroups && mayGrant(role);
         };
         start(std::move(record));
-        session().people().get(
+        session().broker().get(
             contract::pathOf(contract::routes::authMethods), {}, this,
             [this](const client::ApiResult<client::JsonResponse> &methods) {
                 // In doubt it is offered, because its form warns of a group without members.
@@ -169,12 +169,12 @@ Record<Role> roles(Session &session, NameDirectory &names)
                         .columns = roleColumns(),
                         .searchHint = tr("Role or permission"),
                         .row = [&names](const Role &role) { return roleRow(role, names); },
-                        .sections = std::bind_front(roleStory, std::ref(session)),
+                        .sections = std::bind_front(roleContent, std::ref(session)),
                         .names = {Kind::Projects, Kind::Workflows, Kind::Policies},
                         // The two groups need all roles at once.
                         .list =
                             [&session](client::PageRequest page, QObject *context,
-                                       client::PeopleCallback<client::Page<Role>> done) {
+                                       client::ResponseCallback<client::Page<Role>> done) {
                                 page.limit = 1000;
                                 session.apis().roles.list(page, context, std::move(done));
                             },

@@ -10,7 +10,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::UserSession;
-using client::PeopleCallback;
+using client::ResponseCallback;
 
 namespace {
 
@@ -81,13 +81,13 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
 {
     const bool isOwn = userId == session.user().id;
     const auto list = [&session, userId](const client::PageRequest &page, QObject *context,
-                                         PeopleCallback<client::Page<UserSession>> done) {
+                                         ResponseCallback<client::Page<UserSession>> done) {
         session.apis().userSessions.list(
             userId, page, context,
-            [done = std::move(done)](client::ApiResult<client::Page<UserSession>> answer) {
-                if (answer)
-                    putInOrder(answer->items);
-                done(std::move(answer));
+            [done = std::move(done)](client::ApiResult<client::Page<UserSession>> response) {
+                if (response)
+                    putInOrder(response->items);
+                done(std::move(response));
             });
     };
     return {.one = tr("session"),
@@ -108,7 +108,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                          },
                          .call =
                              [&session, userId](const UserSession &chosen, QObject *context,
-                                                PeopleCallback<void> done) {
+                                                ResponseCallback<void> done) {
                                  session.apis().userSessions.end(userId, chosen.id, context,
                                                                  std::move(done));
                              },
@@ -122,7 +122,7 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                          .question = [=](const UserSession &) { return endOfOthers(isOwn, email); },
                          .call =
                              [&session, userId](const UserSession &, QObject *context,
-                                                PeopleCallback<void> done) {
+                                                ResponseCallback<void> done) {
                                  session.apis().userSessions.endOthers(userId, context,
                                                                        std::move(done));
                              },

@@ -62,7 +62,7 @@ public:
             setFieldVisible(*only, !isAll);
             makeRoom();
         });
-        tellEffect([this, who = oneLine(user.name())](const NewApiToken &token) -> RuleEffect {
+        showEffectOf([this, who = oneLine(user.name())](const NewApiToken &token) -> RuleEffect {
             if (isShowing())
                 return {};
             return {tr("Whoever has the token can act as %1 with these permissions, for %2.")
@@ -84,16 +84,16 @@ protected:
         else if (!wanted.permissions)
             return showFault(u"/permissions"_s, tr("Select at least one permission."));
         session().apis().users.makeToken(
-            m_userId, wanted, key().text(), call(), [this](auto answer) {
-                if (!answer)
-                    return fail(answer.error());
-                Q_EMIT made(answer->token.id);
+            m_userId, wanted, key().text(), call(), [this](auto response) {
+                if (!response)
+                    return fail(response.error());
+                Q_EMIT made(response->token.id);
                 showResult({.heading = tr("API token created"),
                             .subheading = tr("Programs send it in the HTTP header “Authorization: "
                                              "Bearer <token>”. You cannot see it again."),
                             .afterLock = tr("The token was wiped. If you have not stored it, "
                                             "revoke it and create a new one.")});
-                addItem({.name = oneLine(answer->token.name)}, std::move(answer->secret));
+                addItem({.name = oneLine(response->token.name)}, std::move(response->secret));
             });
     }
 
@@ -133,7 +133,7 @@ Record<ApiToken> tokens(Session &session, const api::User &user)
                      },
                      .call =
                          [&session, owner = user.id](const ApiToken &token, QObject *context,
-                                                     client::PeopleCallback<void> done) {
+                                                     client::ResponseCallback<void> done) {
                              session.apis().users.revokeToken(owner, token.id, context,
                                                               std::move(done));
                          },

@@ -12,7 +12,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 using api::Trust;
-using client::PeopleCallback;
+using client::ResponseCallback;
 using client::TrustApi;
 
 namespace {
@@ -61,7 +61,7 @@ void addTrustLines(RecordForm<Trust> &form, const QString &key, const QString &l
                   [=](Trust &trust) {
                       trust.*member = parse(lines->toPlainText()).value_or(QJsonObject());
                   },
-              .tell = [=](const Trust &) { return lines->toPlainText().trimmed(); },
+              .describe = [=](const Trust &) { return lines->toPlainText().trimmed(); },
               .problem =
                   [=] {
                       const auto parsed = parse(lines->toPlainText());
@@ -95,8 +95,8 @@ QDialog *newTrust(Session &session, const api::User &account, QWidget *parent)
                               "server can reach the issuer.")});
     return form->start(
         {.create = [&session, id = account.id](const Trust &trust, const QString &key,
-                                               QObject *context, PeopleCallback<Trust> done) {
-            TrustApi(session.apis().people).create(id, trust, key, context, std::move(done));
+                                               QObject *context, ResponseCallback<Trust> done) {
+            TrustApi(session.apis().broker).create(id, trust, key, context, std::move(done));
         }});
 }
 
@@ -114,8 +114,8 @@ Record<Trust> trusts(Session &session, const api::User &account)
         .columns = trustColumns(),
         .list =
             [&session, id](const client::PageRequest &page, QObject *context,
-                           PeopleCallback<client::Page<Trust>> done) {
-                TrustApi(session.apis().people).list(id, page, context, std::move(done));
+                           ResponseCallback<client::Page<Trust>> done) {
+                TrustApi(session.apis().broker).list(id, page, context, std::move(done));
             },
         .creation = {.name = u"newTrust"_s,
                      .text = tr("&Create trust…"),
@@ -136,8 +136,8 @@ Record<Trust> trusts(Session &session, const api::User &account)
                          .action = tr("&Remove trust")};
              },
              .call =
-                 [&session, id](const Trust &trust, QObject *context, PeopleCallback<void> done) {
-                     TrustApi(session.apis().people).remove(id, trust.id, context, std::move(done));
+                 [&session, id](const Trust &trust, QObject *context, ResponseCallback<void> done) {
+                     TrustApi(session.apis().broker).remove(id, trust.id, context, std::move(done));
                  },
              .isDangerous = true}}};
 }

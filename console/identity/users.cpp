@@ -111,7 +111,7 @@ public:
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.tip = tr("Shown in requests and lists"),
               .placeholder = tr("Same as the e-mail address")});
-        tellEffect(always(
+        showEffectOf(always(
             RuleEffect{session.may(model::permissions::userRoleEdit)
                            ? tr("The user can do nothing until you grant a role in the next step.")
                            : tr("The user can do nothing until an administrator grants a role.")}));
@@ -124,13 +124,13 @@ protected:
     {
         if (!isValid())
             return;
-        session().apis().users.create(typed(), key().text(), call(), [this](auto answer) {
-            if (!answer)
-                return fail(answer.error());
-            Q_EMIT made(answer->user.id);
-            m_created(answer->user);
-            if (!answer->password.isEmpty())
-                showPassword(answer->user, std::move(answer->password));
+        session().apis().users.create(typed(), key().text(), call(), [this](auto response) {
+            if (!response)
+                return fail(response.error());
+            Q_EMIT made(response->user.id);
+            m_created(response->user);
+            if (!response->password.isEmpty())
+                showPassword(response->user, std::move(response->password));
             if (!isShowing())
                 accept();
         });
@@ -237,7 +237,7 @@ private:
             notice += u' ' + tr("Ask an administrator to grant a role next.");
         if (user.isService())
             notice += u' ' + tr("Programs need a trust or an API token.");
-        tell({.text = notice});
+        showNotice({.text = notice});
         if (mayGrant && session().isSignedIn())
             openDialog(grantRole(session(), names(), {user.id, user.email}, {}, window()), notice);
     }
@@ -284,7 +284,7 @@ QDialog *userDisabling(const PageContext &context, const User &user, QWidget *pa
         callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
     auto *dialog = new ConfirmDialog(question, std::bind_front(disable, user), parent);
     dialog->addNote(*knownValuesNote(context, user, dialog));
-    return tellingAccess(dialog);
+    return reportingAccess(dialog);
 }
 
 QString userChange(const User &user)
@@ -369,7 +369,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
         .columns = userColumns(names),
         .searchHint = tr("Name, address or role"),
         .row = [&names](const User &user) { return userRow(user, names); },
-        .sections = std::bind_front(userStory, context),
+        .sections = std::bind_front(userContent, context),
         .names = {Kind::Roles, Kind::Projects, Kind::Grants},
         .list = sortedByName<User>(callOf(session, &BrokerApis::users, &UserApi::list),
                                    [](const User &each) { return each.name(); }),
@@ -393,7 +393,7 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                      .notice = about(tr("The role was granted to %1.")),
                      .isShown = [=](const User &user) { return mayGrant && user.enabled; },
                      .place = ActionPlace::Main},
-                    tellingAccess<User>(
+                    reportingAccess<User>(
                         {.name = u"enableUser"_s,
                          .text = tr("E&nable…"),
                          .what = tr("Allows the user to sign in again"),

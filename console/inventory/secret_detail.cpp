@@ -1,7 +1,7 @@
 #include "console/inventory/secret_detail.h"
 
+#include "console/inventory/secret_content.h"
 #include "console/inventory/secret_history_dialog.h"
-#include "console/inventory/secret_story.h"
 #include "console/pages/records.h"
 #include "console/requests/decision_text.h"
 #include "console/requests/inbox_page.h"
@@ -57,7 +57,7 @@ InboxPage &inboxBeside(const Page &page)
 } // namespace
 
 SecretDetail::SecretDetail(Page &page, const PageContext &context)
-    : m_page(page), m_context(context), m_view(new StoryDetail(tr("Secret"), &page))
+    : m_page(page), m_context(context), m_view(new DetailView(tr("Secret"), &page))
 {
     makeFooter();
     m_keysPause.setSingleShot(true);
@@ -74,7 +74,7 @@ SecretDetail::SecretDetail(Page &page, const PageContext &context)
 
 void SecretDetail::makeFooter()
 {
-    using Place = StoryDetail::Place;
+    using Place = DetailView::Place;
     const auto add = [this](Place place, const QString &name, const QString &text,
                             const QString &what, const std::function<void()> &run) {
         QPushButton *button = m_view->addToFooter(place, name, text, what);
@@ -84,7 +84,7 @@ void SecretDetail::makeFooter()
     m_link = add(Place::Link, u"copyLink"_s, tr("Copy link"),
                  tr("Copies the address of this secret's page"), [this] {
                      QGuiApplication::clipboard()->setText(m_secret.url);
-                     m_page.tell({.text = tr("Link copied.")});
+                     m_page.showNotice({.text = tr("Link copied.")});
                  });
     m_edit = add(Place::Link, u"editWatch"_s, tr("&Edit watch…"),
                  tr("Sets the due date, and whether changes outside are ignored"),
@@ -155,7 +155,8 @@ void SecretDetail::lookUpKeys()
 Loaded<SecretDetails> SecretDetail::loadDetails(const QUuid &id)
 {
     const auto details = m_details.load<SecretDetails>(
-        core::toText(id), [&](QObject *context, const client::PeopleCallback<SecretDetails> &done) {
+        core::toText(id),
+        [&](QObject *context, const client::ResponseCallback<SecretDetails> &done) {
             const client::InventoryApi &inventory = m_context.session.apis().inventory;
             if (!m_lookedUp || m_lookedUp->contains(id))
                 return inventory.details(id, context, done);
@@ -185,23 +186,24 @@ void SecretDetail::render()
         m_secret = detailsOfRow(m_rows.front());
         m_secret.mayRequest = m_context.session.may(model::permissions::secretRequest);
     }
-    Story story = m_secret.id.isNull() ? Story{.title = m_name.isEmpty() ? tr("Secret") : m_name}
-                                       : storyOfSecret(m_secret, [this] { acknowledge(); });
+    DetailContent content = m_secret.id.isNull()
+                                ? DetailContent{.title = m_name.isEmpty() ? tr("Secret") : m_name}
+                                : contentOfSecret(m_secret, [this] { acknowledge(); });
     if (details) {
-        addOpenRequests(story);
-        story.sections = {keys(), history()};
+        addOpenRequests(content);
+        content.sections = {keys(), history()};
     } else {
         // An older server has no details, but its list has the secret.
         const bool offersSearch = details.status != 0 && m_rows.empty() && !m_name.isEmpty();
-        story.sections = {{.name = u"keys"_s,
-                           .title = tr("Keys"),
-                           .action = {.name = u"searchSecret"_s,
-                                      .text = offersSearch ? tr("Search the list") : QString(),
-                                      .run = m_page.linkTo(m_page.info().id, m_name),
-                                      .what = tr("Shows the secrets with this name")},
-                           .text = details.text}};
+        content.sections = {{.name = u"keys"_s,
+                             .title = tr("Keys"),
+                             .action = {.name = u"searchSecret"_s,
+                                        .text = offersSearch ? tr("Search the list") : QString(),
+                                        .run = m_page.linkTo(m_page.info().id, m_name),
+                                        .what = tr("Shows the secrets with this name")},
+                             .text = details.text}};
     }
-    m_view->show(core::toText(m_id), story, m_secret.source);
+    m_view->setContent(core::toText(m_id), content, m_secret.source);
     offerButtons();
 }
 
@@ -210,7 +212,7 @@ void SecretDetail::renderSeveral()
     Section names{.name = u"secrets"_s};
     for (const api::DiscoveredSecret &row : m_rows)
         names.lines.push_back({.name = tr("Secret"), .title = oneLine(row.shownName())});
-    m_view->show(
+    m_view->setContent(
         {}, {.title = tr("%1 secrets are selected").arg(m_rows.size()), .sections = {names}}, {});
     offerButtons();
 }
@@ -253,35 +255,36 @@ void SecretDetail::fillMenu(QMenu &menu)
     }
 }
 
-void SecretDetail::addOpenRequests(Story &story)
+void SecretDetail::addOpenRequests(DetailContent &content)
 {
     using Requests = client::Page<api::AccessRequest>;
     const auto open = m_requests.load<Requests>(
-        u"open"_s, [&](QObject *context, const client::PeopleCallback<Requests> &done) {
+        u"open"_s, [&](QObject *context, const client::ResponseCallback<Requests> &done) {
             m_context.session.requests().list(
                 {.secretId = core::toText(m_id), .isOpen = true, .withSummary = true},
                 {.limit = 1000}, context, done);
         });
     if (open.status != 0)
-        story.notes.push_back({.tone = Tone::Bad,
-                               .text = tr("Open requests could not be loaded. %1").arg(open.text)});
+        content.notes.push_back(
+            {.tone = Tone::Bad,
+             .text = tr("Open requests could not be loaded. %1").arg(open.text)});
     if (!open)
         return;
     const std::size_t all = open->items.size();
     const std::size_t shown = m_showsAllRequests ? all : std::min(all, openRequestsAtFirst);
     for (std::size_t at = 0; at < shown; ++at)
-        story.notes.push_back(noteOfOpenRequest(
+        content.notes.push_back(noteOfOpenRequest(
             open->items[at], m_page.linkTo(u"inbox"_s, core::toText(open->items[at].id))));
     const auto unfold = [this] {
         m_showsAllRequests = true;
         render();
     };
     if (shown < all)
-        story.notes.push_back({.text = tr("%1 requests and accesses are open.").arg(all),
-                               .action = {.name = u"showAllRequests"_s,
-                                          .text = tr("Show all"),
-                                          .run = unfold,
-                                          .what = tr("Shows the older ones, too")}});
+        content.notes.push_back({.text = tr("%1 requests and accesses are open.").arg(all),
+                                 .action = {.name = u"showAllRequests"_s,
+                                            .text = tr("Show all"),
+                                            .run = unfold,
+                                            .what = tr("Shows the older ones, too")}});
 }
 
 Section SecretDetail::keys()
@@ -324,7 +327,7 @@ Section SecretDetail::history()
 {
     using Entries = client::Page<api::SecretHistoryEntry>;
     const auto entries = m_requests.load<Entries>(
-        u"history"_s, [&](QObject *context, const client::PeopleCallback<Entries> &done) {
+        u"history"_s, [&](QObject *context, const client::ResponseCallback<Entries> &done) {
             m_context.session.apis().inventory.history(m_id, {}, {.limit = entriesOfHistory},
                                                        context, done);
         });
@@ -385,7 +388,7 @@ void SecretDetail::changeSeveral(const std::vector<api::DiscoveredSecret> &rows)
     auto *dialog =
         new ChangeSeveralDialog(m_context.session, std::move(secrets), {}, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &ChangeSeveralDialog::told, &m_page, &Page::tell);
+    connect(dialog, &ChangeSeveralDialog::noticeRaised, &m_page, &Page::showNotice);
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();
 }
@@ -412,7 +415,7 @@ void SecretDetail::requestDelete()
         m_context.session, m_secret, requestAbout(m_secret, RequestType::Patch), m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &DeleteSecretDialog::submitted, this, [this](const api::AccessRequest &sent) {
-        m_page.tell({.text = submissionNotice(sent)});
+        m_page.showNotice({.text = submissionNotice(sent)});
         m_page.refresh();
     });
     dialog->open();
@@ -437,7 +440,7 @@ void SecretDetail::undo(const QUuid &requestId)
 {
     m_context.session.requests().get(requestId, m_undoCall, [this](const auto &change) {
         if (!change)
-            return m_page.tell({.text = problemText(change.error()), .tone = Tone::Bad});
+            return m_page.showNotice({.text = problemText(change.error()), .tone = Tone::Bad});
         inboxBeside(m_page).openUndo(new UndoDialog(
             m_context.session, *change, UndoDialog::Start::FromChange, m_page.window()));
     });
@@ -448,11 +451,12 @@ void SecretDetail::acknowledge()
     if (!m_secret.changedOutsideAt || m_acknowledgement.isRunning())
         return;
     m_context.session.apis().inventory.acknowledge(
-        m_id, *m_secret.changedOutsideAt, m_acknowledgement, [this](const auto &answer) {
-            if (answer)
-                m_page.tell({.text = tr("The audit trail now says that the change was in order.")});
+        m_id, *m_secret.changedOutsideAt, m_acknowledgement, [this](const auto &response) {
+            if (response)
+                m_page.showNotice(
+                    {.text = tr("The audit trail now says that the change was in order.")});
             else
-                m_page.tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+                m_page.showNotice({.text = problemText(response.error()), .tone = Tone::Bad});
             m_page.refresh();
         });
 }
@@ -462,7 +466,7 @@ void SecretDetail::editWatch()
     QDialog *dialog = editSecretWatch(m_context.session, m_secret, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
-            [this] { m_page.tell({.text = tr("Watch saved.")}); });
+            [this] { m_page.showNotice({.text = tr("Watch saved.")}); });
     // One of its two calls may have succeeded before the user cancels.
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();

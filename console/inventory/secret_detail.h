@@ -1,9 +1,9 @@
-// Fills the detail beside the list of secrets: loads what it tells, and runs its actions.
+// Fills the detail beside the list of secrets: loads its content and runs its actions.
 #pragma once
 
 #include "console/pages/detail_loader.h"
 #include "console/pages/page.h"
-#include "console/parts/story_detail.h"
+#include "console/parts/detail_view.h"
 #include "shared/api/discovered_secret.h"
 #include "shared/api/secret_details.h"
 
@@ -17,7 +17,7 @@ public:
     /// `page` owns the view, and must outlive this.
     SecretDetail(Page &page, const PageContext &context);
 
-    [[nodiscard]] StoryDetail &view() { return *m_view; }
+    [[nodiscard]] DetailView &view() { return *m_view; }
 
     /// Null while the detail shows no secret, or several.
     [[nodiscard]] const QUuid &shownId() const { return m_id; }
@@ -40,7 +40,7 @@ private:
     void render();
     void renderSeveral();
     [[nodiscard]] Loaded<api::SecretDetails> loadDetails(const QUuid &id);
-    void addOpenRequests(Story &story);
+    void addOpenRequests(DetailContent &content);
     [[nodiscard]] Section keys();
     [[nodiscard]] Section history();
     void offerButtons();
@@ -57,7 +57,7 @@ private:
 
     Page &m_page;
     PageContext m_context;
-    StoryDetail *m_view;
+    DetailView *m_view;
     QPushButton *m_link = nullptr;
     QPushButton *m_edit = nullptr;
     QPushButton *m_delete = nullptr;

@@ -1,7 +1,7 @@
 #include "console/inventory/secret_history_dialog.h"
 
 #include "console/forms/list_dialog.h"
-#include "console/inventory/secret_story.h"
+#include "console/inventory/secret_content.h"
 #include "console/pages/table_page.h"
 #include "console/session/session.h"
 #include "console/style/tr.h"

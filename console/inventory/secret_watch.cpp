@@ -23,17 +23,17 @@ api::SecretDueEdit ownDueOf(const SecretDetails &secret)
 
 void addDueFields(RecordForm<SecretDetails> &form)
 {
-    const Choices sources{{tr("By its store or its environment"), api::toWord(DueSource::None)},
-                          {tr("On a date"), api::toWord(DueSource::OwnDate)},
-                          {tr("Never"), api::toWord(DueSource::Never)}};
+    const Choices sources{{tr("By its store or its environment"), api::toName(DueSource::None)},
+                          {tr("On a date"), api::toName(DueSource::OwnDate)},
+                          {tr("Never"), api::toName(DueSource::Never)}};
     form.choice(u"never_due"_s, tr("&Due"),
                 {[](const SecretDetails &each) {
                      const bool isOwn =
                          each.dueSource == DueSource::OwnDate || each.dueSource == DueSource::Never;
-                     return QVariant(isOwn ? each.dueSource.text() : api::toWord(DueSource::None));
+                     return QVariant(isOwn ? each.dueSource.text() : api::toName(DueSource::None));
                  },
-                 [](SecretDetails &each, const QVariant &word) {
-                     each.dueSource = api::Word<DueSource>::fromText(word.toString());
+                 [](SecretDetails &each, const QVariant &name) {
+                     each.dueSource = api::OpenEnum<DueSource>::fromText(name.toString());
                  }},
                 always(sources),
                 {.tip = tr("The channels of its environment are told when it comes due.")});
@@ -42,7 +42,7 @@ void addDueFields(RecordForm<SecretDetails> &form)
              {.tip = tr("The secret is due at the start of this day")},
              {.fill = [=](const SecretDetails &each) { day->setDate(each.dueAt); },
               .read = [=](SecretDetails &each) { each.dueAt = day->date(); },
-              .tell =
+              .describe =
                   [](const SecretDetails &each) {
                       return each.dueAt ? exactText(*each.dueAt) : QString();
                   },
@@ -78,24 +78,24 @@ QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget 
         {[](const SecretDetails &each) { return !each.outsideChanges; },
          [](SecretDetails &each, const bool &isIgnored) { each.outsideChanges = !isIgnored; }},
         {.hint = tr("For a secret that AWS or cert-manager rotates.")});
-    form->tellEffect(effectOfSecretWatch);
+    form->showEffectOf(effectOfSecretWatch);
     form->reserveRoom(140);
     // Each part has a call and an audit event of its own, so only changed parts are sent.
     const auto loaded = std::make_shared<SecretDetails>(secret);
     const auto get =
         [&session, loaded](const QUuid &id, QObject *context,
-                           const client::PeopleCallback<client::Versioned<SecretDetails>> &done) {
+                           const client::ResponseCallback<client::Versioned<SecretDetails>> &done) {
             session.apis().inventory.details(
-                id, context, [=](const client::ApiResult<SecretDetails> &answer) {
-                    if (!answer)
-                        return done(client::apiFailure(answer));
-                    *loaded = *answer;
-                    done(client::Versioned<SecretDetails>{.value = *answer});
+                id, context, [=](const client::ApiResult<SecretDetails> &response) {
+                    if (!response)
+                        return done(client::apiFailure(response));
+                    *loaded = *response;
+                    done(client::Versioned<SecretDetails>{.value = *response});
                 });
         };
     const auto replace = [&session, loaded](const SecretDetails &changed, const QByteArray &,
                                             QObject *context,
-                                            const client::PeopleCallback<void> &done) {
+                                            const client::ResponseCallback<void> &done) {
         const auto saveOutside = [=, &session](const client::ApiResult<void> &soFar) {
             if (!soFar || changed.outsideChanges == loaded->outsideChanges)
                 return done(soFar);

@@ -69,7 +69,7 @@ ListRow rowOfSecret(const DiscoveredSecret &secret, bool isProduction, bool isBy
         row.groupChip = {tr("Production"), Tone::Production};
     row.title = oneLine(slash > 0 ? name.mid(slash + 1) : name);
     if (!secret.matchingKeys.isEmpty())
-        row.title.add(u' ' + oneLine(secret.matchingKeys.join(u", "_s)), Stress::Muted);
+        row.title.add(u' ' + oneLine(secret.matchingKeys.join(u", "_s)), Emphasis::Muted);
     QStringList remarks;
     for (const api::RequestTag &tag : tagsOfSecret(secret)) {
         if (tag.level == "warning"_L1 || tag.level == "danger"_L1)
@@ -131,14 +131,14 @@ protected:
         session().apis().inventory.secrets(
             wanted, page, context,
             [this, page, take = receiving(m_model), hasLabels = !wanted.labels.isEmpty()](
-                client::ApiResult<client::Page<DiscoveredSecret>> answer) {
-                if (answer && page.cursor.isEmpty()) {
+                client::ApiResult<client::Page<DiscoveredSecret>> response) {
+                if (response && page.cursor.isEmpty()) {
                     // A word with a colon can also be a name with its store.
-                    if (hasLabels && answer->items.empty() && std::exchange(m_readsLabels, false))
+                    if (hasLabels && response->items.empty() && std::exchange(m_readsLabels, false))
                         return fetch(page);
-                    m_gap = oneLine(answer->note);
+                    m_gap = oneLine(response->note);
                 }
-                take(std::move(answer));
+                take(std::move(response));
             });
     }
 
@@ -146,13 +146,13 @@ protected:
     {
         m_readsLabels = true;
         m_detail.refresh();
-        session().apis().inventory.summary(m_summaryCall, [this](const auto &answer) {
-            m_summary = answer.value_or(api::SecretsSummary());
-            // The window tells of an ended session and of a server that is away.
-            const bool isTold = answer || !client::isRefusal(answer.error()) ||
-                                answer.error().status == 401 ||
-                                client::isMissingFeature(answer.error());
-            m_summaryProblem = isTold ? QString() : problemText(answer.error());
+        session().apis().inventory.summary(m_summaryCall, [this](const auto &response) {
+            m_summary = response.value_or(api::SecretsSummary());
+            // The main window reports an expired session or an unreachable server.
+            const bool isHandled = response || !client::isRefusal(response.error()) ||
+                                   response.error().status == 401 ||
+                                   client::isMissingFeature(response.error());
+            m_summaryProblem = isHandled ? QString() : problemText(response.error());
             showTabs();
             showNote();
         });
@@ -283,7 +283,7 @@ private:
         only->addSeparator();
         const QStringList filtered{u"cluster"_s, u"project"_s, u"environment"_s};
         for (int column = 0; column < m_model.columnCount(); ++column) {
-            if (filtered.contains(m_model.lookOf(column).id))
+            if (filtered.contains(m_model.styleOf(column).id))
                 only->addAction(
                     tr("%1…").arg(m_model.headerData(column, Qt::Horizontal).toString()), this,
                     [this, column] { panel().view().askForFilter(column); });
@@ -331,8 +331,8 @@ private:
             lines.append(tr("One form can change these secrets."));
         if (lines.isEmpty())
             return m_note->hide();
-        m_note->show(m_summaryProblem.isEmpty() ? Tone::Info : Tone::Bad, lines.join(u' '),
-                     work > 0 ? tr("Change %1…").arg(work) : QString());
+        m_note->showMessage(m_summaryProblem.isEmpty() ? Tone::Info : Tone::Bad, lines.join(u' '),
+                            work > 0 ? tr("Change %1…").arg(work) : QString());
     }
 
     void showView(const QString &view)
@@ -422,20 +422,22 @@ private:
     /// The list may be empty because a store does not work.
     void askForFailingStore()
     {
-        session().apis().inventory.stores({.limit = 1000}, m_storeCall, [this](const auto &answer) {
-            // The page of stores tells why they cannot be listed.
-            if (!answer)
-                return;
-            const auto found = std::ranges::find_if(answer->items, &api::Store::needsAttention);
-            m_storeProblem =
-                found == answer->items.end()
-                    ? QString()
-                    : tr("Secrets of the store “%1” may be missing. %2")
-                          .arg(oneLine(found->name.isEmpty() ? storeTypeName(found->providerType)
-                                                             : found->name),
-                               oneLine(found->healthText));
-            explainEmptyList();
-        });
+        session().apis().inventory.stores(
+            {.limit = 1000}, m_storeCall, [this](const auto &response) {
+                // The stores page explains why they can't be listed.
+                if (!response)
+                    return;
+                const auto found =
+                    std::ranges::find_if(response->items, &api::Store::needsAttention);
+                m_storeProblem = found == response->items.end()
+                                     ? QString()
+                                     : tr("Secrets of the store “%1” may be missing. %2")
+                                           .arg(oneLine(found->name.isEmpty()
+                                                            ? storeTypeName(found->providerType)
+                                                            : found->name),
+                                                oneLine(found->healthText));
+                explainEmptyList();
+            });
     }
 
     /// Says what to do when no secret matches.

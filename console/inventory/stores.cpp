@@ -10,8 +10,8 @@
 #include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "console/widgets/banner.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/client/server_features.h"
-#include "shared/client/trial_calls.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -281,7 +281,7 @@ Confirmation mountConfirmation(Session &session, const Store &store)
                      .arg(oneLine(storeTitle(store))) +
                  former,
          .action = tr("&Confirm mount")},
-        session, {client::trial::confirmingMount(store.id, store.reportedMount)});
+        session, {client::dry_run::confirmingMount(store.id, store.reportedMount)});
 }
 
 Confirmation storeForgetting(const Store &store)
@@ -309,7 +309,8 @@ public:
         ChangePreview *preview = &addPreview(session);
         connect(m_name, &QLineEdit::textChanged, preview,
                 [preview, id = store.id](const QString &name) {
-                    preview->follow(TrialCalls{client::trial::renamingStore(id, name.trimmed())});
+                    preview->follow(
+                        DryRunCalls{client::dry_run::renamingStore(id, name.trimmed())});
                 });
         m_name->setFocus();
     }
@@ -385,7 +386,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
              .question = std::bind_front(mountConfirmation, std::ref(session)),
              .call =
                  [&session](const Store &store, QObject *context,
-                            client::PeopleCallback<void> done) {
+                            client::ResponseCallback<void> done) {
                      session.apis().inventory.confirmMount(store.id, store.reportedMount, context,
                                                            std::move(done));
                  },
@@ -446,7 +447,7 @@ public:
                .columns = storeColumns(),
                .searchHint = tr("Store or agent"),
                .row = rowOfStore,
-               .sections = [this](const StoreRow &row, ObjectPage &) { return storyOf(row); },
+               .sections = [this](const StoreRow &row, ObjectPage &) { return contentOf(row); },
                .list = [this](const client::PageRequest &, QObject *caller,
                               const Done &done) { fetchRows(caller, done); },
                .creation = storeConnecting(session()),
@@ -473,7 +474,7 @@ protected:
     }
 
 private:
-    using Done = client::PeopleCallback<client::Page<StoreRow>>;
+    using Done = client::ResponseCallback<client::Page<StoreRow>>;
 
     void fetchRows(QObject *context, const Done &done)
     {
@@ -496,7 +497,7 @@ private:
                 if (stores)
                     m_tooOld->hide();
                 else
-                    m_tooOld->show(Tone::Info, problemText(stores.error()));
+                    m_tooOld->showMessage(Tone::Info, problemText(stores.error()));
                 addAgents(stores ? stores->items : std::vector<Store>());
             });
     }
@@ -522,9 +523,9 @@ private:
                 !own->defaultMount.isEmpty())
                 note.addItem(tr("default mount “%1”").arg(oneLine(own->defaultMount)));
             if (own != row.agents.end())
-                note.addItem(oneLine(own->trouble), Stress::Alarm);
-            CardLine line{.title = Sentence().add(oneLine(agent.name), Stress::Bold),
-                          .note = note.addItem(oneLine(agent.storeNote), Stress::Alarm),
+                note.addItem(oneLine(own->trouble), Emphasis::Alarm);
+            CardLine line{.title = Sentence().add(oneLine(agent.name), Emphasis::Bold),
+                          .note = note.addItem(oneLine(agent.storeNote), Emphasis::Alarm),
                           .status = chipOfAgent(agent)};
             for (const RecordAction<Agent> &action : agentActions(session(), soleStoresOf(agent))) {
                 if (agent.status != api::AgentStatus::Revoked)
@@ -565,27 +566,27 @@ private:
         return section;
     }
 
-    Story storyOf(const StoreRow &row)
+    DetailContent contentOf(const StoreRow &row)
     {
-        Story story{.title = titleOfRow(row),
-                    .chips = {healthOf(row)},
-                    .sections = {agentsOf(row), jobsOf(row)}};
+        DetailContent content{.title = titleOfRow(row),
+                              .chips = {healthOf(row)},
+                              .sections = {agentsOf(row), jobsOf(row)}};
         if (row.isAgent) {
             const Agent &agent = row.servedBy.front();
-            story.line = tr("May serve %1").arg(oneLine(agentScopeText(agent)));
+            content.line = tr("May serve %1").arg(oneLine(agentScopeText(agent)));
             if (groupOfAgent(agent).first == 0)
-                story.notes = {
+                content.notes = {
                     {.text = withBoldStart(tr(
                          "Start this agent on its machine. Its store appears when it connects."))}};
-            story.details = agentFacts(agent);
-            return story;
+            content.details = agentFacts(agent);
+            return content;
         }
-        story.caption = nameOfType(row);
-        story.line = row.healthText.isEmpty()
-                         ? counted(row.secretCount, tr("secret"), tr("secrets"))
-                         : oneLine(row.healthText);
-        story.notes = notesOfStore(row, story.line.text);
-        story.sections.push_back(
+        content.caption = nameOfType(row);
+        content.line = row.healthText.isEmpty()
+                           ? counted(row.secretCount, tr("secret"), tr("secrets"))
+                           : oneLine(row.healthText);
+        content.notes = notesOfStore(row, content.line.text);
+        content.sections.push_back(
             {.name = u"discovery"_s,
              .title = tr("Discovery"),
              .rest = {{.name = tr("Automatic discovery"),
@@ -595,8 +596,8 @@ private:
                        .lead = tr("Last one"),
                        .text = row.lastDiscoveryAt ? relativeText(*row.lastDiscoveryAt)
                                                    : tr("never")}}});
-        story.details = storeFacts(row);
-        return story;
+        content.details = storeFacts(row);
+        return content;
     }
 
     Banner *m_tooOld = new Banner(this);

@@ -34,12 +34,12 @@ Result<void> checkNotLocked(const api::Location &secret, const QString &what)
         [&](const lock::OwnLocks &locks) { return lock::checkNotLocked(locks, secret, what); });
 }
 
-std::optional<CheckedExecution> checkExecution(const AccessRequest &request)
+std::optional<CheckedExecution> checkExecution(const AccessRequest &unverified)
 {
     static const QMap<lock::Execution, Tone> tones{{lock::Execution::Confirmed, Tone::Good},
                                                    {lock::Execution::Unchecked, Tone::Info},
                                                    {lock::Execution::WithoutOrder, Tone::Warning}};
-    const auto check = lock::checkExecution(request);
+    const auto check = lock::checkExecution(unverified);
     if (!check)
         return {};
     QString text = check->text;
@@ -48,19 +48,19 @@ std::optional<CheckedExecution> checkExecution(const AccessRequest &request)
     return CheckedExecution{text, tones.value(check->result, Tone::Bad)};
 }
 
-bool lacksReceipt(const AccessRequest &request)
+bool lacksReceipt(const AccessRequest &unverified)
 {
-    const auto checked = checkExecution(request);
+    const auto checked = checkExecution(unverified);
     return checked && checked->tone != Tone::Good;
 }
 
 bool hasKeptOrders()
 {
     static bool hasAny = false;
-    static QDeadlineTimer nextLook;
-    if (!hasAny && nextLook.hasExpired()) {
+    static QDeadlineTimer nextCheck;
+    if (!hasAny && nextCheck.hasExpired()) {
         hasAny = !lock::keptRequestIds().isEmpty();
-        nextLook.setRemainingTime(std::chrono::seconds(1));
+        nextCheck.setRemainingTime(std::chrono::seconds(1));
     }
     return hasAny;
 }

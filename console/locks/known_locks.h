@@ -21,15 +21,15 @@ template <typename T>
 [[nodiscard]] core::Result<T>
 withOwnFiles(core::Result<T> (*rule)(const lock::OwnLocks &, const std::optional<lock::KeptOrder> &,
                                      const api::AccessRequest &),
-             const api::AccessRequest &told)
+             const api::AccessRequest &unverified)
 {
     const auto locks = lock::readOwnLocks();
     if (!locks)
         return core::failure(locks);
-    const auto kept = lock::findKeptOrder(told.id);
+    const auto kept = lock::findKeptOrder(unverified.id);
     if (!kept)
         return core::failure(kept);
-    return rule(*locks, *kept, told);
+    return rule(*locks, *kept, unverified);
 }
 
 struct CheckedExecution
@@ -40,9 +40,9 @@ struct CheckedExecution
 };
 
 /// Returns nullopt unless the server says that a change of a locked secret is executed.
-[[nodiscard]] std::optional<CheckedExecution> checkExecution(const api::AccessRequest &request);
+[[nodiscard]] std::optional<CheckedExecution> checkExecution(const api::AccessRequest &unverified);
 /// True if that check has not confirmed the change, so that nothing about it may be green.
-[[nodiscard]] bool lacksReceipt(const api::AccessRequest &request);
+[[nodiscard]] bool lacksReceipt(const api::AccessRequest &unverified);
 /// Cheap enough for each row of a long list. It may notice the first order a second late.
 [[nodiscard]] bool hasKeptOrders();
 

@@ -75,7 +75,7 @@ void LocksDialog::reload()
     const auto locks = lock::readOwnLocks();
     const auto key = findOwnKey();
     if (!locks || !key)
-        m_result->show(Tone::Bad, locks ? key.error().message : locks.error().message);
+        m_result->showMessage(Tone::Bad, locks ? key.error().message : locks.error().message);
     const std::optional<lock::SshKey> own = key.value_or(std::nullopt);
     std::vector<Row> rows;
     for (const lock::LockFile &file : locks.value_or(lock::OwnLocks())) {
@@ -100,10 +100,10 @@ void LocksDialog::copyKey()
     readOrMakeSigningKey(m_keychain.start(), [this](const Result<core::SecretBytes> &key) {
         m_keychain.cancel();
         if (!key)
-            return m_result->show(Tone::Bad, key.error().message);
+            return m_result->showMessage(Tone::Bad, key.error().message);
         const QString line = lock::toText(lock::publicKeyOf(*key));
         QGuiApplication::clipboard()->setText(line);
-        m_result->show(
+        m_result->showMessage(
             Tone::Good,
             tr("Copied. Send it to the operator of the lock file. It is no secret.\n%1").arg(line));
     });
@@ -124,7 +124,8 @@ void LocksDialog::addFile(const QString &path)
     const auto file = lock::readLockFile(path);
     const auto known = lock::readOwnLocks();
     if (!file || !known)
-        return m_result->show(Tone::Bad, file ? known.error().message : file.error().message);
+        return m_result->showMessage(Tone::Bad,
+                                     file ? known.error().message : file.error().message);
     apply(tr("&Replace lock file"), lock::lossesOf(*known, *file), tr("Lock file added."),
           [added = *file] { return lock::addOwnLock(added); });
 }
@@ -143,8 +144,8 @@ void LocksDialog::apply(const QString &action, const QStringList &losses, const 
 {
     const auto run = [this, result, change] {
         const auto changed = change();
-        m_result->show(changed ? Tone::Good : Tone::Bad,
-                       changed ? result : changed.error().message);
+        m_result->showMessage(changed ? Tone::Good : Tone::Bad,
+                              changed ? result : changed.error().message);
         reload();
     };
     if (losses.isEmpty())
@@ -153,7 +154,7 @@ void LocksDialog::apply(const QString &action, const QStringList &losses, const 
         {.title = QString(action).remove(u'&') + u'?',
          .what = losses.join(u"\n\n"_s),
          .action = action},
-        [](QObject *, const client::PeopleCallback<void> &done) { done({}); }, this);
+        [](QObject *, const client::ResponseCallback<void> &done) { done({}); }, this);
     question->setAttribute(Qt::WA_DeleteOnClose);
     connect(question, &QDialog::accepted, this, run);
     question->open();

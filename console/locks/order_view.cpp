@@ -52,14 +52,14 @@ void OrderView::showOrder(const QString &name, const QString &title, const lock:
     auto *lines = new TextBlock(title, card);
     lines->setObjectName(name);
     lines->setIsName(true);
-    lines->show(lock::linesOf(order).join(u'\n'));
+    lines->setSentence(lock::linesOf(order).join(u'\n'));
     auto *inside = new QVBoxLayout(card);
     inside->setContentsMargins(spacing::two, spacing::one, spacing::two, spacing::one);
     inside->setSpacing(spacing::half);
     inside->addWidget(makeLabel(TextRole::Section, title, card));
     inside->addWidget(lines);
     m_orders->addWidget(card);
-    m_summaryText->show(QString(m_summaryText->toPlainText() + u'\n' + inShort).trimmed());
+    m_summaryText->setSentence(QString(m_summaryText->toPlainText() + u'\n' + inShort).trimmed());
     m_summary->setVisible(!hasRefused());
     m_isLocked = true;
     show();
@@ -76,11 +76,11 @@ void OrderView::showUndone(const lock::Order &order)
 void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
 {
     m_isLocked = true;
-    const auto take = [this, undo](const client::ApiResult<AccessRequest> &answer) {
-        if (!answer)
+    const auto take = [this, undo](const client::ApiResult<AccessRequest> &response) {
+        if (!response)
             return refuse(
-                tr("The change to undo cannot be shown. %1").arg(problemText(answer.error())));
-        const auto order = lock::undoneOrderOf(undo, *answer);
+                tr("The change to undo cannot be shown. %1").arg(problemText(response.error())));
+        const auto order = lock::undoneOrderOf(undo, *response);
         if (!order)
             return refuse(order.error().message);
         showUndone(*order);
@@ -91,7 +91,7 @@ void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
 void OrderView::refuse(const QString &why)
 {
     m_isLocked = true;
-    m_refusal->show(Tone::Bad, why);
+    m_refusal->showMessage(Tone::Bad, why);
     m_button.hide();
     m_summary->hide();
     show();
@@ -110,16 +110,16 @@ Result<void> OrderToApprove::checkMayApprove(const lock::KnownOrder &known) cons
     });
 }
 
-void OrderToApprove::follow(const AccessRequest &request)
+void OrderToApprove::follow(const AccessRequest &unverified)
 {
     if (hasRefused())
         return;
-    if (m_firstText.value_or(request.order) != request.order)
+    if (m_firstText.value_or(unverified.order) != unverified.order)
         return refuse(tr("The order has changed while this window was open, so it cannot be "
                          "signed. Tell your security team."));
-    m_firstText = request.order;
+    m_firstText = unverified.order;
     const auto found = lock::readOwnLocks().andThen(
-        [&](const lock::OwnLocks &locks) { return lock::knownOrderOf(locks, request); });
+        [&](const lock::OwnLocks &locks) { return lock::knownOrderOf(locks, unverified); });
     if (!found)
         return refuse(found.error().message);
     const std::optional<lock::KnownOrder> &known = *found;
@@ -131,13 +131,13 @@ void OrderToApprove::follow(const AccessRequest &request)
         showOrder(u"order"_s, tr("Locked. You sign this order"), known->order,
                   tr("You sign: %1").arg(lock::summaryOf(known->order)));
         if (!known->order.undo.isEmpty())
-            fetchUndone(known->order, request.undoesId.value_or(QUuid()));
+            fetchUndone(known->order, unverified.undoesId.value_or(QUuid()));
     }
     if (const auto may = checkMayApprove(*known); !may)
         refuse(may.error().message);
 }
 
-void OrderToApprove::sign(QObject *context, const client::PeopleCallback<AccessRequest> &failed,
+void OrderToApprove::sign(QObject *context, const client::ResponseCallback<AccessRequest> &failed,
                           const std::function<void(const QString &)> &send)
 {
     if (const auto shown = checkShown(); !shown)

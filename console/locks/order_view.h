@@ -65,11 +65,11 @@ public:
     OrderToApprove(Session &session, lock::Role role, QPushButton &button, QWidget *parent);
 
     /// Shows the order of the first request. Refuses if a later one has another.
-    void follow(const api::AccessRequest &request);
+    void follow(const api::AccessRequest &unverified);
 
     /// Calls `send` with the signature of the shown order, which is empty for a secret that is not
     /// locked. Otherwise `failed` gets the reason. Either may happen at once.
-    void sign(QObject *context, const client::PeopleCallback<api::AccessRequest> &failed,
+    void sign(QObject *context, const client::ResponseCallback<api::AccessRequest> &failed,
               const std::function<void(const QString &)> &send);
 
 private:

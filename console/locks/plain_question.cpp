@@ -6,15 +6,16 @@
 namespace sb::console {
 
 core::Result<lock::Secrets> secretsToConfirm(const lock::Secrets &secrets,
-                                             const lock::Secrets &meant)
+                                             const lock::Secrets &intended)
 {
-    return lock::readOwnLocks().andThen(
-        [&](const lock::OwnLocks &locks) { return lock::secretsToConfirm(locks, secrets, meant); });
+    return lock::readOwnLocks().andThen([&](const lock::OwnLocks &locks) {
+        return lock::secretsToConfirm(locks, secrets, intended);
+    });
 }
 
-QString plainNotice(const api::Location &secret, const lock::Secrets &meant)
+QString plainNotice(const api::Location &secret, const lock::Secrets &intended)
 {
-    const auto open = secretsToConfirm({secret}, meant);
+    const auto open = secretsToConfirm({secret}, intended);
     if (!open)
         return open.error().message;
     return open->empty() ? QString() : lock::notLockedText(open->front());
@@ -28,7 +29,7 @@ void confirmPlain(const lock::Secrets &secrets, QWidget *parent,
         lines.append(lock::notLockedText(secret));
     auto *question = new ConfirmDialog(
         {.title = tr("Go on without a lock?"), .what = lines.join(u'\n'), .action = tr("&Go on")},
-        [](QObject *, const client::PeopleCallback<void> &done) { done({}); }, parent);
+        [](QObject *, const client::ResponseCallback<void> &done) { done({}); }, parent);
     question->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(question, &QDialog::accepted, parent, agreed);
     question->open();

@@ -44,16 +44,17 @@ bool asksTheSame(const lock::NewOrder &earlier, const lock::NewOrder &later)
            later.draft.rest.project == earlier.draft.rest.project;
 }
 
-ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> answer, const lock::NewOrder &made)
+ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> response,
+                                       const lock::NewOrder &made)
 {
-    if (!answer)
-        return answer;
-    if (const auto kept = lock::keepOrder(answer->id, made.order, made.down); !kept)
+    if (!response)
+        return response;
+    if (const auto kept = lock::keepOrder(response->id, made.order, made.down); !kept)
         return client::apiFailure(client::ApiError::malformed(
             tr("The request has arrived, but this machine has not kept its order. %1")
                 .arg(kept.error().message),
             0));
-    return answer;
+    return response;
 }
 
 /// True if the same call may get an answer later.
@@ -65,23 +66,23 @@ bool mayPass(const client::ApiError &error)
 
 } // namespace
 
-client::PeopleCallback<AccessRequest> withoutOrder(client::PeopleCallback<AccessRequest> done)
+client::ResponseCallback<AccessRequest> withoutOrder(client::ResponseCallback<AccessRequest> done)
 {
-    return [done = std::move(done)](ApiResult<AccessRequest> answer) {
-        if (!answer)
-            return done(std::move(answer));
-        const auto fresh =
-            lock::findKeptOrder(answer->id).andThen([](const std::optional<lock::KeptOrder> &kept) {
-                return lock::checkNewId(kept, std::nullopt);
-            });
+    return [done = std::move(done)](ApiResult<AccessRequest> response) {
+        if (!response)
+            return done(std::move(response));
+        const auto fresh = lock::findKeptOrder(response->id)
+                               .andThen([](const std::optional<lock::KeptOrder> &kept) {
+                                   return lock::checkNewId(kept, std::nullopt);
+                               });
         if (!fresh)
             return done(client::apiFailure(client::ApiError::malformed(fresh.error().message, 0)));
-        done(std::move(answer));
+        done(std::move(response));
     };
 }
 
 void RequestSender::preview(const api::PlacedDraft &draft, QObject *context,
-                            const client::PeopleCallback<api::RequestPreview> &done)
+                            const client::ResponseCallback<api::RequestPreview> &done)
 {
     const AskedPlace place{
         lock::typedLocationOf({.targetProviderType = draft.targetProviderType,
@@ -89,14 +90,15 @@ void RequestSender::preview(const api::PlacedDraft &draft, QObject *context,
                                .targetSecretRef = draft.targetSecretRef,
                                .clusterName = draft.clusterName}),
         draft.unnamedStore};
-    const auto take = [this, place, done](const ApiResult<api::RequestPreview> &answer) {
-        if (answer && std::ranges::count(m_answered, place) == 0)
-            m_answered.push_back(place);
-        if (answer && answer->isLocked && std::ranges::count(m_lockedOnServer, place.first) == 0)
+    const auto take = [this, place, done](const ApiResult<api::RequestPreview> &response) {
+        if (response && std::ranges::count(m_checkedPlaces, place) == 0)
+            m_checkedPlaces.push_back(place);
+        if (response && response->isLocked &&
+            std::ranges::count(m_lockedOnServer, place.first) == 0)
             m_lockedOnServer.push_back(place.first);
-        done(answer);
+        done(response);
     };
-    m_session.people().exchange({.method = "POST",
+    m_session.broker().exchange({.method = "POST",
                                  .path = contract::pathOf(contract::routes::requestsPreview),
                                  .body = api::creationBody(draft)},
                                 context, client::converted<api::RequestPreview>(take));
@@ -107,7 +109,7 @@ bool RequestSender::mustAskFor(const client::RequestDraft &draft) const
     const FoundLock found = lockOf(draft);
     const AskedPlace place{lock::typedLocationOf(draft), draft.unnamedStore};
     return found && !*found && m_session.may(model::permissions::secretList) &&
-           std::ranges::count(m_answered, place) == 0;
+           std::ranges::count(m_checkedPlaces, place) == 0;
 }
 
 bool RequestSender::mustAskForLocks(const std::vector<client::RequestDraft> &drafts) const
@@ -116,7 +118,7 @@ bool RequestSender::mustAskForLocks(const std::vector<client::RequestDraft> &dra
 }
 
 void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts, QObject *context,
-                                const client::PeopleCallback<void> &done)
+                                const client::ResponseCallback<void> &done)
 {
     const auto next =
         std::ranges::find_if(drafts, std::bind_front(&RequestSender::mustAskFor, this));
@@ -130,12 +132,12 @@ void RequestSender::askForLocks(const std::vector<client::RequestDraft> &drafts,
               .clusterName = next->clusterName,
               .unnamedStore = next->unnamedStore}},
             context,
-            [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &answer) {
-                if (!answer && mayPass(answer.error()))
-                    return done(client::apiFailure(answer));
+            [this, place, drafts, context, done](const ApiResult<api::RequestPreview> &response) {
+                if (!response && mayPass(response.error()))
+                    return done(client::apiFailure(response));
                 // An older server has no preview, and a user may request what they may not list.
-                if (!answer)
-                    m_answered.push_back(place);
+                if (!response)
+                    m_checkedPlaces.push_back(place);
                 askForLocks(drafts, context, done);
             });
 }
@@ -152,9 +154,9 @@ FoundLock RequestSender::lockOf(const AccessRequest &draft) const
     return locked;
 }
 
-void RequestSender::noteMeant(const lock::Secrets &secrets)
+void RequestSender::noteIntended(const lock::Secrets &secrets)
 {
-    m_meant.insert(m_meant.end(), secrets.begin(), secrets.end());
+    m_intended.insert(m_intended.end(), secrets.begin(), secrets.end());
 }
 
 Result<lock::Secrets>
@@ -166,17 +168,17 @@ RequestSender::unconfirmedOf(const std::vector<client::RequestDraft> &drafts) co
             return failure(found);
         secrets.push_back(lock::typedLocationOf(draft));
     }
-    return secretsToConfirm(secrets, m_meant);
+    return secretsToConfirm(secrets, m_intended);
 }
 
 void RequestSender::sendPlain(const client::RequestDraft &draft, const RequestContent &content,
                               const client::KeyText &key, QObject *context,
-                              const client::PeopleCallback<AccessRequest> &done)
+                              const client::ResponseCallback<AccessRequest> &done)
 {
     const client::RequestApi &requests = m_session.requests();
     if (!content.values)
         return requests.submitRead(draft, content.keys, key, context, withoutOrder(done));
-    const QString notice = plainNotice(lock::typedLocationOf(draft), m_meant);
+    const QString notice = plainNotice(lock::typedLocationOf(draft), m_intended);
     if (lock::carriesValue(*content.values) && !notice.isEmpty())
         return done(notSent({.message = tr("%1 Send again to confirm that.").arg(notice)}));
     requests.submitPatch(draft, *content.values, key, context, withoutOrder(done));
@@ -209,7 +211,7 @@ RequestSender::attemptFor(const lock::LockedSecret &locked, const core::SecretBy
 
 void RequestSender::send(const client::RequestDraft &draft, const RequestContent &content,
                          const client::KeyText &key, QObject *context,
-                         const client::PeopleCallback<AccessRequest> &done)
+                         const client::ResponseCallback<AccessRequest> &done)
 {
     const FoundLock found = lockOf(draft);
     if (!found)
@@ -224,10 +226,11 @@ void RequestSender::send(const client::RequestDraft &draft, const RequestContent
         const auto attempt = attemptFor(locked, *signingKey, draft, content, key);
         if (!attempt)
             return done(notSent(attempt.error()));
-        m_session.requests().submitSigned((*attempt)->made.draft, key, context,
-                                          [sent = *attempt, done](ApiResult<AccessRequest> answer) {
-                                              done(withOrderKept(std::move(answer), sent->made));
-                                          });
+        m_session.requests().submitSigned(
+            (*attempt)->made.draft, key, context,
+            [sent = *attempt, done](ApiResult<AccessRequest> response) {
+                done(withOrderKept(std::move(response), sent->made));
+            });
     });
 }
 

@@ -15,7 +15,7 @@
 
 namespace sb::console {
 
-/// What the user asks for besides the draft, as in lock::OrderWish.
+/// What the user asks for besides the draft, as in lock::OrderOptions.
 struct RequestContent
 {
     std::shared_ptr<const std::vector<client::PatchValue>> values = {};
@@ -23,9 +23,9 @@ struct RequestContent
     QString undo = {};
 };
 
-/// Returns `done` for a request without an order. It fails if the answer has the ID of a kept one.
-[[nodiscard]] client::PeopleCallback<api::AccessRequest>
-withoutOrder(client::PeopleCallback<api::AccessRequest> done);
+/// Wraps `done` for a request without an order. It fails if the response has a kept order's ID.
+[[nodiscard]] client::ResponseCallback<api::AccessRequest>
+withoutOrder(client::ResponseCallback<api::AccessRequest> done);
 
 class RequestSender
 {
@@ -36,17 +36,17 @@ public:
     /// Asks for the preview of `draft`. Once that says “locked”, no plain value goes to the secret.
     /// `context` must not outlive the sender.
     void preview(const api::PlacedDraft &draft, QObject *context,
-                 const client::PeopleCallback<api::RequestPreview> &done);
+                 const client::ResponseCallback<api::RequestPreview> &done);
     /// True if one of the secrets may be locked without this machine knowing it.
     [[nodiscard]] bool mustAskForLocks(const std::vector<client::RequestDraft> &drafts) const;
     /// Asks for the missing previews. After a success, mustAskForLocks() is false.
     void askForLocks(const std::vector<client::RequestDraft> &drafts, QObject *context,
-                     const client::PeopleCallback<void> &done);
+                     const client::ResponseCallback<void> &done);
     /// Also fails for a secret that only the server calls locked.
     [[nodiscard]] FoundLock lockOf(const api::AccessRequest &draft) const;
 
     /// The user has typed or confirmed these secrets. A plain value goes to no other.
-    void noteMeant(const lock::Secrets &secrets);
+    void noteIntended(const lock::Secrets &secrets);
     /// For one value that goes to all of `drafts`. Fails like lockOf().
     [[nodiscard]] core::Result<lock::Secrets>
     unconfirmedOf(const std::vector<client::RequestDraft> &drafts) const;
@@ -54,7 +54,7 @@ public:
     /// May call back at once. `context` must not outlive the sender.
     void send(const client::RequestDraft &draft, const RequestContent &content,
               const client::KeyText &key, QObject *context,
-              const client::PeopleCallback<api::AccessRequest> &done);
+              const client::ResponseCallback<api::AccessRequest> &done);
 
     /// True once an order has left. It is kept only when the answer arrives.
     [[nodiscard]] bool hasSigned() const { return !m_attempts.empty(); }
@@ -73,7 +73,7 @@ private:
     [[nodiscard]] bool mustAskFor(const client::RequestDraft &draft) const;
     void sendPlain(const client::RequestDraft &draft, const RequestContent &content,
                    const client::KeyText &key, QObject *context,
-                   const client::PeopleCallback<api::AccessRequest> &done);
+                   const client::ResponseCallback<api::AccessRequest> &done);
     /// Returns the earlier order of this key, unless the user now asks for something else.
     [[nodiscard]] core::Result<std::shared_ptr<const Attempt>>
     attemptFor(const lock::LockedSecret &locked, const core::SecretBytes &signingKey,
@@ -82,8 +82,8 @@ private:
 
     Session &m_session;
     lock::Secrets m_lockedOnServer;
-    std::vector<AskedPlace> m_answered;
-    lock::Secrets m_meant;
+    std::vector<AskedPlace> m_checkedPlaces;
+    lock::Secrets m_intended;
     std::map<client::KeyText, std::shared_ptr<const Attempt>> m_attempts;
 };
 

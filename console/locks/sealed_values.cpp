@@ -8,33 +8,33 @@ using client::ApiResult;
 using core::failure;
 using core::Result;
 
-Result<OrderOfValues> orderToReveal(const api::AccessRequest &request)
+Result<OrderOfValues> orderToReveal(const api::AccessRequest &unverified)
 {
     const auto locks = lock::readOwnLocks();
     if (!locks)
         return failure(locks);
-    auto kept = lock::findKeptOrder(request.id);
+    auto kept = lock::findKeptOrder(unverified.id);
     if (!kept)
         return failure(kept);
     std::optional<lock::KeptOrder> &own = *kept;
-    if (const auto may = lock::checkMayReveal(*locks, own, request); !may)
+    if (const auto may = lock::checkMayReveal(*locks, own, unverified); !may)
         return failure(may);
     return own ? OrderOfValues(std::make_shared<lock::KeptOrder>(std::move(*own)))
                : OrderOfValues();
 }
 
-client::PeopleCallback<client::RevealedValue>
+client::ResponseCallback<client::RevealedValue>
 opening(const OrderOfValues &kept, const QString &keyName,
-        client::PeopleCallback<client::RevealedValue> done)
+        client::ResponseCallback<client::RevealedValue> done)
 {
-    return [kept, keyName, done = std::move(done)](ApiResult<client::RevealedValue> answer) {
-        if (!answer || !kept)
-            return done(std::move(answer));
-        auto value = lock::openRevealed(*kept, keyName, answer->value);
+    return [kept, keyName, done = std::move(done)](ApiResult<client::RevealedValue> response) {
+        if (!response || !kept)
+            return done(std::move(response));
+        auto value = lock::openRevealed(*kept, keyName, response->value);
         if (!value)
             return done(client::apiFailure(client::ApiError::malformed(value.error().message, 0)));
-        answer->value = std::move(*value);
-        done(std::move(answer));
+        response->value = std::move(*value);
+        done(std::move(response));
     };
 }
 

@@ -1,7 +1,7 @@
 // Reveals values by the order that this machine has kept, not by what the server says.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 #include "shared/lock/kept_orders.h"
 
 #include <memory>
@@ -12,12 +12,12 @@ namespace sb::console {
 using OrderOfValues = std::shared_ptr<const lock::KeptOrder>;
 
 /// After an error, no value of the request may be revealed here.
-[[nodiscard]] core::Result<OrderOfValues> orderToReveal(const api::AccessRequest &request);
+[[nodiscard]] core::Result<OrderOfValues> orderToReveal(const api::AccessRequest &unverified);
 
 /// `keyName` is the one under which the value is shown. A sealed value opens only for its own.
-[[nodiscard]] client::PeopleCallback<client::RevealedValue>
+[[nodiscard]] client::ResponseCallback<client::RevealedValue>
 opening(const OrderOfValues &kept, const QString &keyName,
-        client::PeopleCallback<client::RevealedValue> done);
+        client::ResponseCallback<client::RevealedValue> done);
 
 /// Removes the key that opens the values. Call it when none is left to reveal.
 [[nodiscard]] core::Result<void> forgetKeyOfValues(const QUuid &requestId,

@@ -31,15 +31,15 @@ QString entryOf(const lock::SshKey &key)
     return u"signing-key-"_s + QString::fromLatin1(key.point.toHex());
 }
 
-core::Failure keychainFailure(const KeychainResponse &answer)
+core::Failure keychainFailure(const KeychainResponse &response)
 {
     const QString text =
-        answer.state == KeychainState::Missing
+        response.state == KeychainState::Missing
             ? tr("The console keeps its signing key only in a keychain, and none is running. Start "
                  "one, such as GNOME Keyring or KWallet, or use sbctl.")
             : tr("The console cannot use the keychain for its signing key. Start or unlock the "
                  "keychain, or use sbctl. %1")
-                  .arg(answer.problem);
+                  .arg(response.problem);
     return failure(ErrorCode::Unavailable, text.trimmed());
 }
 
@@ -76,12 +76,12 @@ void readSigningKey(QObject *context, const SigningKeyCallback &done)
     const auto key = ownKey();
     if (!key)
         return done(failure(key));
-    CredentialStore().read(entryOf(*key), context, [key = *key, done](KeychainResponse answer) {
-        if (answer.state != KeychainState::Available)
-            return done(keychainFailure(answer));
-        if (answer.secret && answer.secret->size() == lock::signingKeyBytes &&
-            lock::publicKeyOf(*answer.secret) == key)
-            return done(std::move(*answer.secret));
+    CredentialStore().read(entryOf(*key), context, [key = *key, done](KeychainResponse response) {
+        if (response.state != KeychainState::Available)
+            return done(keychainFailure(response));
+        if (response.secret && response.secret->size() == lock::signingKeyBytes &&
+            lock::publicKeyOf(*response.secret) == key)
+            return done(std::move(*response.secret));
         done(failure(ErrorCode::Unavailable,
                      tr("The keychain has not returned your signing key. Unlock the keychain. If "
                         "the key is lost, remove %1, and “Copy my key” makes a new one.")
@@ -98,9 +98,9 @@ void readOrMakeSigningKey(QObject *context, const SigningKeyCallback &done)
     const core::SecretBytes made = crypto::SystemRandom().bytes(lock::signingKeyBytes);
     const lock::SshKey key = lock::publicKeyOf(made);
     CredentialStore().write(
-        entryOf(key), made, context, [key, context, done](const KeychainResponse &answer) {
-            if (answer.state != KeychainState::Available)
-                return done(keychainFailure(answer));
+        entryOf(key), made, context, [key, context, done](const KeychainResponse &response) {
+            if (response.state != KeychainState::Available)
+                return done(keychainFailure(response));
             const QByteArray line = lock::toText(key).toLatin1() + '\n';
             if (const auto noted = core::writePrivateFile(publicKeyPath(), line); !noted)
                 return done(failure(noted));

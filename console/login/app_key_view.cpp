@@ -111,7 +111,7 @@ void AppKeyView::setKey(core::SecretBytes key, const core::SecretBytes &url)
     QByteArray text = core::viewOf(url).toByteArray();
     m_qr->setCode(qr::qrCodeOf(text));
     core::wipe(text);
-    m_text->show(groupedKey(key));
+    m_text->setValue(groupedKey(key));
     m_text->setShown(true);
     m_key = std::move(key);
 }

@@ -54,15 +54,16 @@ QString CertificateQuestion::titleFor(const ConnectionProfile &profile)
 
 void CertificateQuestion::ask(const ConnectionProfile &profile, const QSslCertificate &shown)
 {
-    m_warning->show(Tone::Warning,
-                    profile.pinnedCertificate.isEmpty()
-                        ? tr("No trusted authority has signed the certificate of this server. "
-                             "Someone may be intercepting the connection. Nothing has been sent. "
-                             "Ask your administrator for the SHA-256 fingerprint.")
-                        : tr("This is not the certificate that you have trusted. Either it was "
-                             "renewed, or someone is intercepting the connection. Nothing has been "
-                             "sent. Ask your administrator for the new SHA-256 fingerprint."));
-    m_facts->show({
+    m_warning->showMessage(
+        Tone::Warning,
+        profile.pinnedCertificate.isEmpty()
+            ? tr("No trusted authority has signed the certificate of this server. "
+                 "Someone may be intercepting the connection. Nothing has been sent. "
+                 "Ask your administrator for the SHA-256 fingerprint.")
+            : tr("This is not the certificate that you have trusted. Either it was "
+                 "renewed, or someone is intercepting the connection. Nothing has been "
+                 "sent. Ask your administrator for the new SHA-256 fingerprint."));
+    m_facts->setFacts({
         {tr("Server"), profile.server.toDisplayString()},
         {tr("Trusted"), inBytes(profile.pinnedCertificate), true},
         {profile.pinnedCertificate.isEmpty() ? tr("Fingerprint") : tr("Received"),

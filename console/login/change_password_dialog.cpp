@@ -43,7 +43,7 @@ void ChangePasswordDialog::fillCurrent()
         QString::fromUtf8(m_current.view().data(), static_cast<qsizetype>(m_current.size())));
 }
 
-QString ChangePasswordDialog::news() const
+QString ChangePasswordDialog::signInHint() const
 {
     if (m_isChanged)
         return tr("Your password was changed. Use the new one from now on. Any API tokens you have "
@@ -79,11 +79,11 @@ void ChangePasswordDialog::send()
     const bool wasUnclear = std::exchange(m_isUnclear, true);
     QObject *context = call().start();
     m_session.expectEnd(context);
-    m_session.people().changePassword(
+    m_session.broker().changePassword(
         m_current, m_wanted, client::ChosenBy::Person, context,
-        call().ending<void>([this, wasUnclear](const client::ApiResult<void> &answer) {
-            if (!answer)
-                return refused(answer.error(), wasUnclear);
+        call().ending<void>([this, wasUnclear](const client::ApiResult<void> &response) {
+            if (!response)
+                return refused(response.error(), wasUnclear);
             m_isUnclear = false;
             m_isChanged = true;
             m_current.clear();

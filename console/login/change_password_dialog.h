@@ -20,7 +20,7 @@ public:
     [[nodiscard]] bool isChanged() const { return m_isChanged; }
 
     /// What the user must know to sign in again. Empty if the old password still applies.
-    [[nodiscard]] QString news() const;
+    [[nodiscard]] QString signInHint() const;
 
     /// Does nothing while the server changes the password.
     void reject() override;

@@ -40,7 +40,7 @@ LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore 
     if (!why.isEmpty()) {
         auto *reason = new Banner(this);
         reason->setObjectName(u"reason"_s);
-        reason->show(Tone::Info, why);
+        reason->showMessage(Tone::Info, why);
         column().insertWidget(1, reason);
         m_typing.start(typingPause);
     }
@@ -299,7 +299,7 @@ void LoginDialog::removeServer()
                     "searches, the layout of its lists, and a request that you have not submitted "
                     "yet. Nothing changes on the server."),
          .action = tr("&Remove server")},
-        [this, profile](QObject *, const client::PeopleCallback<void> &done) {
+        [this, profile](QObject *, const client::ResponseCallback<void> &done) {
             m_credentials.erase(keychainKeyOf(profile), this, [](const KeychainResponse &) {});
             m_store.remove(profile.id);
             done({});
@@ -315,13 +315,13 @@ void LoginDialog::removeServer()
 
 void LoginDialog::askKeychain()
 {
-    m_credentials.read(u"probe"_s, this, [this](const KeychainResponse &answer) {
-        if (answer.state == KeychainState::Available)
+    m_credentials.read(u"probe"_s, this, [this](const KeychainResponse &response) {
+        if (response.state == KeychainState::Available)
             return;
         m_remember->setChecked(false);
         m_remember->setEnabled(false);
         m_remember->setToolTip(
-            tr("The system's keychain is not available: %1").arg(answer.problem.toHtmlEscaped()));
+            tr("The system's keychain is not available: %1").arg(response.problem.toHtmlEscaped()));
         showRows();
     });
 }
@@ -345,9 +345,9 @@ void LoginDialog::send()
 
 void LoginDialog::showFieldFault(const FieldFault &fault)
 {
-    const bool isInSight = m_step == Step::Server &&
-                           (fault.pointer == "/server"_L1 || fault.pointer == "/plain_http"_L1);
-    if (!isInSight)
+    const bool isInView = m_step == Step::Server &&
+                          (fault.pointer == "/server"_L1 || fault.pointer == "/plain_http"_L1);
+    if (!isInView)
         m_advanced->setChecked(true);
     showFault(fault.pointer, fault.text);
 }
@@ -365,14 +365,14 @@ void LoginDialog::searchServer(bool hasScheme)
 {
     QObject *context = call().start();
     findServer(m_candidate, hasScheme, context,
-               call().ending<QUrl>([this](const client::ApiResult<QUrl> &answer) {
-                   if (answer)
-                       return serverFound(*answer);
-                   if (!answer.error().refusedCertificate.isEmpty())
-                       return askAboutCertificate(answer.error().refusedCertificate);
+               call().ending<QUrl>([this](const client::ApiResult<QUrl> &response) {
+                   if (response)
+                       return serverFound(*response);
+                   if (!response.error().refusedCertificate.isEmpty())
+                       return askAboutCertificate(response.error().refusedCertificate);
                    if (m_step == Step::Certificate)
                        go(Step::Server);
-                   const client::ApiError &error = answer.error();
+                   const client::ApiError &error = response.error();
                    showFault(u"/server"_s, error.kind == client::ApiError::Kind::Unreachable
                                                ? problemText(error)
                                                : error.error.message);
@@ -418,9 +418,10 @@ void LoginDialog::signIn()
     // Shows progress only. The session makes the call.
     Q_UNUSED(call().start())
     if (m_provider.wantsPassword())
-        return m_provider.link(
-            m_password->take(),
-            [this](client::ApiResult<client::LoginSession> answer) { providerAnswered(answer); });
+        return m_provider.link(m_password->take(),
+                               [this](client::ApiResult<client::LoginSession> response) {
+                                   handleProviderResponse(response);
+                               });
     m_session.signIn(m_candidate, email, m_password->take());
 }
 
@@ -454,8 +455,8 @@ void LoginDialog::signInWithProvider()
     m_candidate = *read;
     m_candidate.isLoginRemembered = m_remember->isChecked();
     go(Step::Browser);
-    m_provider.start(m_candidate, [this](client::ApiResult<client::LoginSession> answer) {
-        providerAnswered(answer);
+    m_provider.start(m_candidate, [this](client::ApiResult<client::LoginSession> response) {
+        handleProviderResponse(response);
     });
 }
 
@@ -465,18 +466,18 @@ void LoginDialog::openBrowserAgain()
         showProblem(tr("No browser could be opened on this computer."));
 }
 
-void LoginDialog::providerAnswered(const client::ApiResult<client::LoginSession> &answer)
+void LoginDialog::handleProviderResponse(const client::ApiResult<client::LoginSession> &response)
 {
-    if (!answer) {
-        refused(answer.error());
+    if (!response) {
+        refused(response.error());
         // No password was wrong.
-        if (answer.error().error.code == core::ErrorCode::InvalidCredentials &&
+        if (response.error().error.code == core::ErrorCode::InvalidCredentials &&
             !m_provider.wantsPassword())
-            showProblem(answer.error().error.message);
+            showProblem(response.error().error.message);
         return;
     }
-    m_candidate.email = answer->email;
-    m_session.resume(m_candidate, answer->token.clone());
+    m_candidate.email = response->email;
+    m_session.resume(m_candidate, response->token.clone());
 }
 
 void LoginDialog::refused(const client::ApiError &error)

@@ -69,7 +69,7 @@ private:
     void signInWithProvider();
     void openBrowserAgain();
     /// Continues with a session from the identity provider, or shows why there is none.
-    void providerAnswered(const client::ApiResult<client::LoginSession> &answer);
+    void handleProviderResponse(const client::ApiResult<client::LoginSession> &response);
     void refused(const client::ApiError &error);
     void askAboutCertificate(const QByteArray &certificate);
     void showFieldFault(const FieldFault &fault);

@@ -90,23 +90,24 @@ void ReauthenticationDialog::proveWithPassword()
     if (m_typed.isEmpty())
         return showFault(u"/password"_s, tr("Enter your password."));
     QObject *context = call().start();
-    m_session.people().prove(
-        m_typed, m_code->take(), context,
-        call().ending<void>([this](const client::ApiResult<void> &answer) { answered(answer); }));
+    m_session.broker().prove(m_typed, m_code->take(), context,
+                             call().ending<void>([this](const client::ApiResult<void> &response) {
+                                 handleResponse(response);
+                             }));
 }
 
 void ReauthenticationDialog::proveWithBrowser()
 {
     m_provider.start(m_session.proofs().maxAgeSeconds(),
-                     [this](const client::ApiResult<void> &answer) { answered(answer); });
+                     [this](const client::ApiResult<void> &response) { handleResponse(response); });
     sendButton().setText(tr("&Open the browser again"));
 }
 
-void ReauthenticationDialog::answered(const client::ApiResult<void> &answer)
+void ReauthenticationDialog::handleResponse(const client::ApiResult<void> &response)
 {
-    if (answer)
+    if (response)
         return done(Accepted);
-    const client::ApiError &error = answer.error();
+    const client::ApiError &error = response.error();
     m_securityKey->learn(error);
     if (error.error.code == core::ErrorCode::SecondFactorRequired)
         return askForCode(true);

@@ -26,7 +26,7 @@ private:
     void makePasswordRows();
     void proveWithPassword();
     void proveWithBrowser();
-    void answered(const client::ApiResult<void> &answer);
+    void handleResponse(const client::ApiResult<void> &response);
     /// Shows the field for the code, or that for the password.
     void askForCode(bool asksForCode);
 

@@ -99,11 +99,11 @@ void SecondFactorDialog::fetch()
 {
     setHeading(tr("Second factor"));
     go(Step::Status, tr("Loading…"));
-    session().apis().secondFactor.get(call(), [this](const auto &answer) {
-        if (answer)
-            return showStatus(*answer);
+    session().apis().secondFactor.get(call(), [this](const auto &response) {
+        if (response)
+            return showStatus(*response);
         m_text->clear();
-        showProblem(problemText(answer.error()));
+        showProblem(problemText(response.error()));
     });
 }
 
@@ -164,14 +164,14 @@ void SecondFactorDialog::send()
 
 void SecondFactorDialog::begin(const core::SecretBytes &password)
 {
-    session().apis().secondFactor.begin(password, call(), [this](auto answer) {
-        if (!answer)
-            return refused(answer.error());
+    session().apis().secondFactor.begin(password, call(), [this](auto response) {
+        if (!response)
+            return refused(response.error());
         // The window was locked since the call.
         if (session().state() == Session::State::Locked)
             return;
         setHeading(tr("Scan the QR code"));
-        m_key->setKey(std::move(answer->secret), answer->url);
+        m_key->setKey(std::move(response->secret), response->url);
         go(Step::Key, tr("Scan this code with your authenticator app. Then enter the six digits "
                          "that the app shows."));
     });
@@ -179,12 +179,12 @@ void SecondFactorDialog::begin(const core::SecretBytes &password)
 
 void SecondFactorDialog::confirm()
 {
-    session().apis().secondFactor.confirm(m_code->take(), call(), [this](auto answer) {
-        if (!answer)
-            return refused(answer.error());
+    session().apis().secondFactor.confirm(m_code->take(), call(), [this](auto response) {
+        if (!response)
+            return refused(response.error());
         m_isSetUp = true;
-        offerRevocation(answer->tokens);
-        showCodes(answer->recoveryCodes);
+        offerRevocation(response->tokens);
+        showCodes(response->recoveryCodes);
     });
 }
 
@@ -222,18 +222,18 @@ void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &token
 void SecondFactorDialog::revokeTokens()
 {
     // The session knows its user only after the sign-in, which may have to wait for this dialog.
-    session().apis().users.me(call(), [this](const auto &answer) {
-        if (!answer)
-            return showProblem(problemText(answer.error()));
-        revokeTokensOf(answer->id);
+    session().apis().users.me(call(), [this](const auto &response) {
+        if (!response)
+            return showProblem(problemText(response.error()));
+        revokeTokensOf(response->id);
     });
 }
 
 void SecondFactorDialog::revokeTokensOf(const QUuid &userId)
 {
-    session().apis().users.revokeTokens(userId, call(), [this](const auto &answer) {
-        if (!answer)
-            return showProblem(problemText(answer.error()));
+    session().apis().users.revokeTokens(userId, call(), [this](const auto &response) {
+        if (!response)
+            return showProblem(problemText(response.error()));
         clearProblem();
         m_revokeTokens->hide();
         m_tokens->setText(tr("Your API tokens were revoked."));
@@ -244,11 +244,11 @@ void SecondFactorDialog::disable()
 {
     const auto typed = std::make_shared<core::SecretBytes>(m_password->take());
     session().apis().secondFactor.disable(
-        *typed, m_code->take(), call(), [this, typed](auto answer) {
-            if (!answer && answer.error().error.code == core::ErrorCode::SecondFactorRequired)
-                return askForCode(answer.error(), *typed);
-            if (!answer)
-                return refused(answer.error());
+        *typed, m_code->take(), call(), [this, typed](auto response) {
+            if (!response && response.error().error.code == core::ErrorCode::SecondFactorRequired)
+                return askForCode(response.error(), *typed);
+            if (!response)
+                return refused(response.error());
             clearProblem();
             // The server now accepts nothing but the set-up of another one.
             if (m_isRequired)

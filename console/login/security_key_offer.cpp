@@ -51,7 +51,8 @@ void SecurityKeyOffer::learn(const client::ApiError &error)
     if (error.error.code != core::ErrorCode::SecondFactorRequired)
         return;
     m_page = securityKeyPageIn(error.error);
-    m_text->show(tr("Your security key gives you a code at %1").arg(m_page.toDisplayString()));
+    m_text->setSentence(
+        tr("Your security key gives you a code at %1").arg(m_page.toDisplayString()));
 }
 
 void SecurityKeyOffer::open()
@@ -59,9 +60,10 @@ void SecurityKeyOffer::open()
     if (QDesktopServices::openUrl(m_page))
         Q_EMIT opened();
     else
-        m_text->show(tr("No browser could be opened on this computer. Open this page on another "
-                        "one: %1")
-                         .arg(m_page.toDisplayString()));
+        m_text->setSentence(
+            tr("No browser could be opened on this computer. Open this page on another "
+               "one: %1")
+                .arg(m_page.toDisplayString()));
 }
 
 } // namespace sb::console

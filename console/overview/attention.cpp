@@ -129,7 +129,7 @@ private:
                  .title = tr("Connect a store"),
                  .note = tr("An agent beside your store lists the names of its secrets."),
                  .button = ifAllowed(may::agentMint, tr("Connect store…")),
-                 .deed = Attention::Deed::ConnectStore},
+                 .nextStep = Attention::NextStep::ConnectStore},
                 working == m_facts.stores->items.end()
                     ? QString()
                     : u"%1: %2"_s.arg(nameInOverview(*working), oneLine(working->healthText)));
@@ -144,14 +144,14 @@ private:
                  .title = tr("Invite people"),
                  .note = tr("Each colleague gets a link with which to sign in."),
                  .button = ifAllowed(may::userEdit, tr("Invite people…")),
-                 .deed = Attention::Deed::InvitePeople},
+                 .nextStep = Attention::NextStep::InvitePeople},
                 colleaguesText());
         addStep({.name = u"protectFolder"_s,
                  .icon = u"project"_s,
                  .title = tr("Protect a folder"),
                  .note = tr("Name who must approve each change and each read in it."),
                  .button = tr("Protect folder…"),
-                 .deed = Attention::Deed::ProtectFolder},
+                 .nextStep = Attention::NextStep::ProtectFolder},
                 {});
     }
 
@@ -270,7 +270,8 @@ private:
                                   "%2, and a read needs %3.")
                                    .arg(secrets, change, oneLine(row.rules.read.text)),
                  .button = mayProtect ? tr("Protect folder…") : tr("Show folders"),
-                 .deed = mayProtect ? Attention::Deed::ProtectFolder : Attention::Deed::OpenPage,
+                 .nextStep = mayProtect ? Attention::NextStep::ProtectFolder
+                                        : Attention::NextStep::OpenPage,
                  .page = u"coverage"_s,
                  .argument =
                      mayProtect && !row.secretRefPrefix.isEmpty() ? row.folder : QString()});
@@ -361,7 +362,7 @@ private:
         Attention line{.name = u"invitation"_s,
                        .icon = u"user"_s,
                        .button = tr("Invite again…"),
-                       .deed = Attention::Deed::InvitePeople};
+                       .nextStep = Attention::NextStep::InvitePeople};
         for (const api::Invitation &each : m_facts.invitations->items) {
             if (each.mailError.isEmpty() && each.status != api::InvitationStatus::Failed)
                 continue;

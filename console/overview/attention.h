@@ -10,7 +10,7 @@ namespace sb::console {
 /// A problem, and one button for it.
 struct Attention
 {
-    enum class Deed { OpenPage, ConnectStore, InvitePeople, ProtectFolder };
+    enum class NextStep { OpenPage, ConnectStore, InvitePeople, ProtectFolder };
 
     /// The object name of its button.
     QString name = {};
@@ -22,7 +22,7 @@ struct Attention
     QString note = {};
     /// Empty if the user may not do it.
     QString button = {};
-    Deed deed = Deed::OpenPage;
+    NextStep nextStep = NextStep::OpenPage;
     QString page = {};
     /// For the page, or the folder to protect.
     QString argument = {};

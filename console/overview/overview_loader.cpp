@@ -48,13 +48,13 @@ void OverviewLoader::load(const QString &subject, const QString &permission, std
     }
     QObject *context = call.slot->start();
     method(arguments..., context,
-           call.slot->ending<T>([this, &call, &fact, next](client::ApiResult<T> answer) {
+           call.slot->ending<T>([this, &call, &fact, next](client::ApiResult<T> response) {
                call.hasEnded = true;
                call.error.reset();
-               if (answer)
-                   fact = std::move(*answer);
+               if (response)
+                   fact = std::move(*response);
                else
-                   call.error = answer.error();
+                   call.error = response.error();
                if (next)
                    (this->*next)();
                Q_EMIT changed();
@@ -172,7 +172,7 @@ void OverviewLoader::loadRules()
              client::PageRequest{.limit = 20});
 }
 
-void OverviewLoader::follow(const HeardEvents &events)
+void OverviewLoader::follow(const ReceivedEvents &events)
 {
     m_isWorkDue = m_isWorkDue || mayChangeList(events);
     m_costly.follow(events);

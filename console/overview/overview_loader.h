@@ -12,7 +12,7 @@ namespace sb::console {
 
 class Session;
 
-/// Subjects, such as `stores`, that lack an answer.
+/// Subjects, such as `stores`, whose data is missing.
 struct OverviewGaps
 {
     QStringList loading = {};
@@ -23,7 +23,7 @@ struct OverviewGaps
     QStringList forbidden = {};
 
     /// Calls that the user may not make do not count.
-    [[nodiscard]] bool isAnswered() const
+    [[nodiscard]] bool isComplete() const
     {
         return loading.isEmpty() && failed.isEmpty() && tooOld.isEmpty();
     }
@@ -40,7 +40,7 @@ public:
     void loadAll();
     /// A series of changes causes one load. The rules are loaded only if the events can have
     /// changed them, or after five minutes.
-    void follow(const HeardEvents &events);
+    void follow(const ReceivedEvents &events);
 
     [[nodiscard]] const OverviewFacts &facts() const { return m_facts; }
 

@@ -98,7 +98,7 @@ public:
 
     void refresh() override { m_loader.loadAll(); }
 
-    void followChange(const HeardEvents &events) override { m_loader.follow(events); }
+    void followChange(const ReceivedEvents &events) override { m_loader.follow(events); }
 
     void takeFocus() override
     {
@@ -158,17 +158,17 @@ private:
     void act(const Attention &line)
     {
         QDialog *dialog = nullptr;
-        switch (line.deed) {
-        case Attention::Deed::OpenPage:
+        switch (line.nextStep) {
+        case Attention::NextStep::OpenPage:
             Q_EMIT pageWanted(line.page, line.argument);
             return;
-        case Attention::Deed::ConnectStore:
+        case Attention::NextStep::ConnectStore:
             dialog = new CreateAgentDialog(m_session, window());
             break;
-        case Attention::Deed::InvitePeople:
+        case Attention::NextStep::InvitePeople:
             dialog = invitePeople(m_session, window());
             break;
-        case Attention::Deed::ProtectFolder:
+        case Attention::NextStep::ProtectFolder:
             dialog = protectFolder(m_session, line.argument, window());
             break;
         }
@@ -184,7 +184,7 @@ private:
     {
         return {.name = tr("Problem"),
                 .badge = {.icon = line.icon, .tone = line.tone},
-                .title = Sentence().add(line.title, Stress::Bold),
+                .title = Sentence().add(line.title, Emphasis::Bold),
                 .note = line.note,
                 .actions = {{.name = line.name,
                              .text = line.button,
@@ -221,14 +221,14 @@ private:
             remarks << tr("You may not check the %1.").arg(subjectsText(gaps.forbidden));
         section.text = remarks.join(u' ');
         m_attention->card().setUnfolded(true);
-        m_attention->show(section);
+        m_attention->setSection(section);
         const auto &coverage = m_loader.facts().coverage;
         const QString allWell = gaps.forbidden.isEmpty() && !(coverage && coverage->isPartial)
                                     ? tr("Nothing needs attention")
                                     : tr("Nothing that you can see needs attention");
         m_title->setText(
             count > 0 ? counted(count, tr("thing needs attention"), tr("things need attention"))
-            : gaps.isAnswered()      ? allWell
+            : gaps.isComplete()      ? allWell
             : gaps.loading.isEmpty() ? tr("Not everything could be checked")
                                      : tr("Loading…"));
     }
@@ -240,7 +240,7 @@ private:
         QString rest = summary.sentence;
         Sentence title;
         if (rest.startsWith(name)) {
-            title.add(oneLine(name), Stress::Bold);
+            title.add(oneLine(name), Emphasis::Bold);
             rest.remove(0, name.size());
         }
         const qsizetype place = rest.lastIndexOf(summary.place);
@@ -268,7 +268,7 @@ private:
         else
             for (const api::AccessRequest &request : latest->items)
                 section.lines.push_back(cardLineOf(request));
-        m_latest->show(section);
+        m_latest->setSection(section);
     }
 
     void showCoverage(const OverviewGaps &gaps)
@@ -277,35 +277,36 @@ private:
         const auto sum = coverageSumOf(m_loader.facts());
         if (!sum) {
             section.text = lackText(gaps, tr("folders"));
-            return m_coverage->show(section);
+            return m_coverage->setSection(section);
         }
         const bool mayEdit = m_session.may(model::permissions::policyEdit);
         section.action = {u"rules"_s, tr("Rules"), linkTo(mayEdit ? u"policies"_s : u"coverage"_s),
                           tr("Shows which rule decides where")};
         const int all = sum->own + sum->byDefault + sum->likeProduction + sum->refused;
         m_own->setText(tr("%1 of %2").arg(QLocale().toString(sum->own), QLocale().toString(all)));
-        m_rules->show({{sum->own, tr("own rule"), Tone::Info},
-                       {sum->byDefault, tr("default rule"), Tone::Muted},
-                       {sum->likeProduction,
-                        sum->likeProduction == 1 ? tr("default rule, but looks like production")
-                                                 : tr("default rule, but look like production"),
-                        Tone::Bad},
-                       {sum->refused, tr("cannot be requested"), Tone::Neutral}});
+        m_rules->setSegments(
+            {{sum->own, tr("own rule"), Tone::Info},
+             {sum->byDefault, tr("default rule"), Tone::Muted},
+             {sum->likeProduction,
+              sum->likeProduction == 1 ? tr("default rule, but looks like production")
+                                       : tr("default rule, but look like production"),
+              Tone::Bad},
+             {sum->refused, tr("cannot be requested"), Tone::Neutral}});
         section.widget = all > 0 ? m_share : nullptr;
         if (m_loader.facts().coverage->isPartial)
             section.text = tr("Only the secrets that you may see count.");
         else if (all == 0)
             section.text = tr("No secret is known yet.");
-        m_coverage->show(section);
+        m_coverage->setSection(section);
     }
 
     void showDays(const OverviewGaps &gaps)
     {
         const auto &figures = m_loader.facts().figures;
         if (!figures)
-            return m_days->show({.name = u"days"_s,
-                                 .title = tr("Requests"),
-                                 .text = lackText(gaps, tr("requests"))});
+            return m_days->setSection({.name = u"days"_s,
+                                       .title = tr("Requests"),
+                                       .text = lackText(gaps, tr("requests"))});
         std::vector<Segment> segments{{0, tr("done"), Tone::Good},
                                       {0, tr("waiting"), Tone::Info},
                                       {0, tr("failed"), Tone::Bad},
@@ -334,31 +335,32 @@ private:
                                              .leadRole = TextRole::Body,
                                              .text = counts});
         }
-        m_chart->show(segments, days);
+        m_chart->setSegments(segments, days);
         const bool isTable = !m_store.layout(daysAsTable).isEmpty();
         const auto toggle = [this, isTable] {
             m_store.setLayout(daysAsTable, isTable ? QByteArray() : "shown"_ba);
             showFacts();
         };
-        m_days->show({.name = u"days"_s,
-                      .title = tr("%1 in %2 days")
-                                   .arg(counted(all, tr("request"), tr("requests")))
-                                   .arg(days.size()),
-                      .action = {u"asTable"_s, isTable ? tr("As a chart") : tr("As a table"),
-                                 toggle, tr("Each request counts on the day of its creation")},
-                      .lines = isTable ? table : std::vector<CardLine>(),
-                      .widget = isTable ? nullptr : m_chart,
-                      .text = isTable && all == 0 ? tr("No day has a request.") : QString()});
+        m_days->setSection(
+            {.name = u"days"_s,
+             .title = tr("%1 in %2 days")
+                          .arg(counted(all, tr("request"), tr("requests")))
+                          .arg(days.size()),
+             .action = {u"asTable"_s, isTable ? tr("As a chart") : tr("As a table"), toggle,
+                        tr("Each request counts on the day of its creation")},
+             .lines = isTable ? table : std::vector<CardLine>(),
+             .widget = isTable ? nullptr : m_chart,
+             .text = isTable && all == 0 ? tr("No day has a request.") : QString()});
     }
 
     void showStores(const OverviewGaps &gaps)
     {
         const auto &stores = m_loader.facts().stores;
         Section section{.name = u"stores"_s,
-                        .lines = {{.title = Sentence().add(tr("Stores"), Stress::Bold)}}};
+                        .lines = {{.title = Sentence().add(tr("Stores"), Emphasis::Bold)}}};
         if (!stores) {
             section.rest = {{.name = tr("Stores"), .text = lackText(gaps, tr("stores"))}};
-            return m_stores->show(section);
+            return m_stores->setSection(section);
         }
         section.lines.front().actions = {{u"allStores"_s, tr("Show"), linkTo(u"stores"_s),
                                           tr("Shows the stores with their agents")}};
@@ -368,9 +370,9 @@ private:
                 {.name = tr("Store"),
                  .badge = {.icon = u"store"_s},
                  .title = Sentence()
-                              .add(nameInOverview(store), Stress::Bold)
+                              .add(nameInOverview(store), Emphasis::Bold)
                               .addItem(counted(store.secretCount, tr("secret"), tr("secrets")),
-                                       Stress::Muted),
+                                       Emphasis::Muted),
                  .status = chipInOverview(store)});
             discovery = std::max(discovery, store.lastDiscoveryAt);
         }
@@ -378,7 +380,7 @@ private:
                          .text = discovery ? tr("Last discovery: %1").arg(relativeText(*discovery))
                                  : stores->items.empty() ? tr("No store is connected yet.")
                                                          : tr("No discovery has succeeded yet.")}};
-        m_stores->show(section);
+        m_stores->setSection(section);
     }
 
     Session &m_session;

@@ -25,7 +25,7 @@ api::AccessResult accessResultOf(const QDialog &dialog)
 
 } // namespace
 
-QDialog *tellingAccess(QDialog *dialog)
+QDialog *reportingAccess(QDialog *dialog)
 {
     QObject::connect(dialog, &QDialog::accepted, new client::EffectListener(dialog), [dialog] {
         const api::AccessResult result = accessResultOf(*dialog);

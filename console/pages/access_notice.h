@@ -7,13 +7,13 @@ namespace sb::console {
 
 /// Lets the dialog ask for the result of its change, and returns the dialog. A message follows it
 /// if the result has warnings that no preview has shown.
-QDialog *tellingAccess(QDialog *dialog);
+QDialog *reportingAccess(QDialog *dialog);
 
-template <typename T> RecordAction<T> tellingAccess(const RecordAction<T> &plain)
+template <typename T> RecordAction<T> reportingAccess(const RecordAction<T> &plain)
 {
     RecordAction<T> action = plain;
     action.dialog = [plain](const T &object, QWidget *parent) {
-        return tellingAccess(beginAction(object, plain, parent).dialog);
+        return reportingAccess(beginAction(object, plain, parent).dialog);
     };
     return action;
 }

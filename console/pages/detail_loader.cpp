@@ -8,8 +8,8 @@ namespace sb::console {
 
 DetailLoader::DetailLoader(const std::function<void()> &changed)
 {
-    m_telling.setSingleShot(true);
-    m_telling.callOnTimeout(this, changed);
+    m_notifyTimer.setSingleShot(true);
+    m_notifyTimer.callOnTimeout(this, changed);
 }
 
 void DetailLoader::follow(const QString &id)
@@ -47,7 +47,7 @@ client::CallSlot *DetailLoader::begin(const QString &key)
         connect(call, &client::CallSlot::slowChanged, this, [this](bool isSlow) {
             m_isSlow = m_isSlow || isSlow;
             if (isSlow && m_calledId != m_id)
-                m_telling.start();
+                m_notifyTimer.start();
         });
     }
     if (call->isRunning())
@@ -60,12 +60,12 @@ void DetailLoader::take(const QString &id, const QString &key, std::any value)
 {
     if (id == m_id)
         m_entries[key] = {.value = std::move(value), .isCurrent = m_entries[key].isCurrent};
-    m_telling.start();
+    m_notifyTimer.start();
 }
 
 void DetailLoader::fail(const QString &id, const QString &key, const client::ApiError &error)
 {
-    m_telling.start();
+    m_notifyTimer.start();
     // A sign-in cancels calls, and then refreshes the page.
     if (id != m_id || error.kind == client::ApiError::Kind::Cancelled)
         return;

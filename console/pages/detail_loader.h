@@ -43,11 +43,11 @@ public:
     {
         if (client::CallSlot *slot = begin(key)) {
             QObject *context = slot->start();
-            call(context, slot->ending<V>([this, key, id = m_id](client::ApiResult<V> answer) {
-                if (answer)
-                    take(id, key, std::move(*answer));
+            call(context, slot->ending<V>([this, key, id = m_id](client::ApiResult<V> response) {
+                if (response)
+                    take(id, key, std::move(*response));
                 else
-                    fail(id, key, answer.error());
+                    fail(id, key, response.error());
             }));
         }
         const Entry &entry = m_entries[key];
@@ -75,7 +75,7 @@ private:
     QString m_calledId;
     std::map<QString, client::CallSlot *> m_calls;
     bool m_isSlow = false;
-    QTimer m_telling;
+    QTimer m_notifyTimer;
 };
 
 } // namespace sb::console

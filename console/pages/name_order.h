@@ -14,17 +14,19 @@ decltype(Record<T>::list) sortedByName(const decltype(Record<T>::list) &list,
                                        const std::function<QString(const T &)> &nameOfRow)
 {
     return [list, nameOfRow](const client::PageRequest &page, QObject *context,
-                             const client::PeopleCallback<client::Page<T>> &done) {
+                             const client::ResponseCallback<client::Page<T>> &done) {
         const bool isFirst = page.cursor.isEmpty();
-        list(page, context, [isFirst, nameOfRow, done](client::ApiResult<client::Page<T>> answer) {
-            if (answer && isFirst && answer->nextCursor.isEmpty())
-                std::stable_sort(
-                    answer->items.begin(), answer->items.end(), [&](const T &left, const T &right) {
-                        return QString::localeAwareCompare(nameOfRow(left).toCaseFolded(),
-                                                           nameOfRow(right).toCaseFolded()) < 0;
-                    });
-            done(std::move(answer));
-        });
+        list(page, context,
+             [isFirst, nameOfRow, done](client::ApiResult<client::Page<T>> response) {
+                 if (response && isFirst && response->nextCursor.isEmpty())
+                     std::stable_sort(response->items.begin(), response->items.end(),
+                                      [&](const T &left, const T &right) {
+                                          return QString::localeAwareCompare(
+                                                     nameOfRow(left).toCaseFolded(),
+                                                     nameOfRow(right).toCaseFolded()) < 0;
+                                      });
+                 done(std::move(response));
+             });
     };
 }
 

@@ -1,7 +1,7 @@
 #include "console/pages/object_page.h"
 
 #include "console/pages/access_notice.h"
-#include "console/parts/story_detail.h"
+#include "console/parts/detail_view.h"
 #include "console/style/icon.h"
 #include "console/style/time_text.h"
 #include "console/tables/table_export.h"
@@ -35,7 +35,7 @@ void ObjectPage::showRecords(RecordTable &table)
     m_table = &table;
     showList();
     makeHeader();
-    if (m_story)
+    if (m_view)
         makeFooter();
     connect(&m_names, &NameDirectory::changed, this, &ObjectPage::refreshTexts);
 }
@@ -47,8 +47,8 @@ void ObjectPage::showList()
     empty.icon = info().icon;
     empty.action = QString(table.creation.text).remove(u'&');
     if (table.hasSections) {
-        m_story = new StoryDetail(table.one.left(1).toUpper() + table.one.mid(1), this);
-        showSplit(table.model(), *m_story);
+        m_view = new DetailView(table.one.left(1).toUpper() + table.one.mid(1), this);
+        showSplit(table.model(), *m_view);
     } else {
         showTable(table.model());
     }
@@ -65,7 +65,7 @@ void ObjectPage::showList()
             showCurrentRow();
     });
     panel().setRowName(table.one, table.many);
-    if (!m_story)
+    if (!m_view)
         return;
     split().setListWidth(table.isListWide || !table.hasRows ? Split::ListWidth::Wide
                                                             : Split::ListWidth::Short);
@@ -99,7 +99,7 @@ void ObjectPage::makeHeader()
 void ObjectPage::makeFooter()
 {
     for (std::size_t action = 0; action < m_table->actions.size(); ++action)
-        addStoryButton(action);
+        addDetailButton(action);
     TableView &view = panel().view();
     auto *removal = new QShortcut(QKeySequence::Delete, &view);
     removal->setContext(Qt::WidgetShortcut);
@@ -114,37 +114,37 @@ void ObjectPage::makeFooter()
     });
 }
 
-void ObjectPage::addToHeader(const RecordTable::Button &look, const std::function<void()> &press)
+void ObjectPage::addToHeader(const RecordTable::Button &spec, const std::function<void()> &press)
 {
-    auto *button = new QPushButton(look.text, this);
-    button->setObjectName(look.name);
-    button->setToolTip(look.what);
-    if (!look.icon.isEmpty())
-        button->setIcon(icon(look.icon));
-    if (look.place == ActionPlace::HeaderLink)
+    auto *button = new QPushButton(spec.text, this);
+    button->setObjectName(spec.name);
+    button->setToolTip(spec.what);
+    if (!spec.icon.isEmpty())
+        button->setIcon(icon(spec.icon));
+    if (spec.place == ActionPlace::HeaderLink)
         setTone(*button, u"quiet"_s);
-    if (&look == &m_table->creation) {
+    if (&spec == &m_table->creation) {
         new QShortcut(QKeySequence::New, button, button, &QPushButton::click);
-        button->setToolTip(tr("%1 (Ctrl+N)").arg(look.what));
+        button->setToolTip(tr("%1 (Ctrl+N)").arg(spec.what));
     }
     headingBar().addWidget(button);
     connect(button, &QPushButton::clicked, this, press);
 }
 
-void ObjectPage::addStoryButton(std::size_t action)
+void ObjectPage::addDetailButton(std::size_t action)
 {
-    using Place = StoryDetail::Place;
+    using Place = DetailView::Place;
     static const std::map<ActionPlace, Place> places{{ActionPlace::Link, Place::Link},
                                                      {ActionPlace::Menu, Place::Menu},
                                                      {ActionPlace::Button, Place::Button},
                                                      {ActionPlace::Main, Place::Main}};
-    const RecordTable::Button &look = m_table->actions[action];
-    if (!places.contains(look.place))
+    const RecordTable::Button &spec = m_table->actions[action];
+    if (!places.contains(spec.place))
         return m_buttons.push_back(nullptr);
-    QString what = look.what;
-    if (look.isUsual || look.isDangerous)
-        what = (look.isUsual ? tr("%1 (Enter in the list)") : tr("%1 (Del in the list)")).arg(what);
-    m_buttons.push_back(m_story->addToFooter(places.at(look.place), look.name, look.text, what));
+    QString what = spec.what;
+    if (spec.isUsual || spec.isDangerous)
+        what = (spec.isUsual ? tr("%1 (Enter in the list)") : tr("%1 (Del in the list)")).arg(what);
+    m_buttons.push_back(m_view->addToFooter(places.at(spec.place), spec.name, spec.text, what));
     connect(m_buttons.back(), &QPushButton::clicked, this, [this, action] {
         if (currentRow() >= 0)
             follow(m_table->begin(action, currentRow(), window()));
@@ -154,7 +154,7 @@ void ObjectPage::addStoryButton(std::size_t action)
 bool ObjectPage::pressFirst(bool RecordTable::Button::*flag)
 {
     for (std::size_t action = 0; action < m_buttons.size(); ++action) {
-        if (m_table->actions[action].*flag && m_story->offers(m_buttons[action])) {
+        if (m_table->actions[action].*flag && m_view->offers(m_buttons[action])) {
             m_buttons[action]->click();
             return true;
         }
@@ -167,13 +167,13 @@ void ObjectPage::activateRow()
     if (!split().showsDetail())
         split().openDetail();
     else if (!pressFirst(&RecordTable::Button::isUsual))
-        focusFirstIn(*m_story);
+        focusFirstIn(*m_view);
 }
 
 void ObjectPage::fillMenu(QMenu &menu)
 {
     for (QPushButton *button : m_buttons) {
-        if (m_story->offers(button))
+        if (m_view->offers(button))
             menu.addAction(button->text(), button, &QPushButton::click)
                 ->setEnabled(button->isEnabled());
     }
@@ -217,10 +217,10 @@ void ObjectPage::exportRows(const QString &name, const std::shared_ptr<TableMode
                 [this, rows, all, name, path](int, const QString &problem) {
                     all->deleteLater();
                     if (problem.isEmpty())
-                        tell({.text = tr("Exported all %1 to %2.").arg(name, path)});
+                        showNotice({.text = tr("Exported all %1 to %2.").arg(name, path)});
                     else
-                        tell({.text = tr("Export to %1 failed: %2").arg(path, problem),
-                              .tone = Tone::Bad});
+                        showNotice({.text = tr("Export to %1 failed: %2").arg(path, problem),
+                                    .tone = Tone::Bad});
                 });
         writing->start();
     });
@@ -228,12 +228,12 @@ void ObjectPage::exportRows(const QString &name, const std::shared_ptr<TableMode
 
 void ObjectPage::showRow(int row)
 {
-    if (!m_story)
+    if (!m_view)
         return;
     const QString id = m_table->model().rowId(row);
     m_loader.follow(id);
-    Story story = m_table->story(row, *this);
-    story.details.insert(story.details.begin(), {tr("ID"), shownId(row), true});
+    DetailContent content = m_table->content(row, *this);
+    content.details.insert(content.details.begin(), {tr("ID"), shownId(row), true});
     QList<QPushButton *> offered;
     for (std::size_t action = 0; action < m_buttons.size(); ++action) {
         if (!m_buttons[action] || !m_table->isShown(action, row))
@@ -242,8 +242,8 @@ void ObjectPage::showRow(int row)
         m_buttons[action]->setEnabled(m_table->isPossible(action, row));
         offered.append(m_buttons[action]);
     }
-    m_story->show(id, story, m_table->model().rowJson(row));
-    m_story->offer(offered);
+    m_view->setContent(id, content, m_table->model().rowJson(row));
+    m_view->offer(offered);
 }
 
 void ObjectPage::follow(const RecordTable::Begun &action)
@@ -260,7 +260,7 @@ void ObjectPage::open(const QString &filter)
     const QUrlQuery texts(filter);
     const TableModel &model = m_table->model();
     for (int column = 0; column < model.columnCount(); ++column)
-        panel().filter().setColumnFilter(column, texts.queryItemValue(model.lookOf(column).id));
+        panel().filter().setColumnFilter(column, texts.queryItemValue(model.styleOf(column).id));
 }
 
 void ObjectPage::refreshTexts()
@@ -347,8 +347,9 @@ void ObjectPage::received()
         if (m_isLinkBroken) {
             m_shownId.clear();
             panel().view().selectSourceRow(-1);
-            tell({.text = tr("What the link names is not in this list. It may have been removed."),
-                  .tone = Tone::Info});
+            showNotice(
+                {.text = tr("What the link names is not in this list. It may have been removed."),
+                 .tone = Tone::Info});
         }
     }
     if (currentRow() < 0 && !m_shownId.isEmpty())
@@ -403,7 +404,7 @@ void ObjectPage::openDialog(QDialog *dialog, const QString &notice)
         });
     connect(dialog, &QDialog::accepted, this, [this, dialog, notice] {
         if (const QString text = withAccessOf(*dialog, notice); !text.isEmpty())
-            tell({.text = text});
+            showNotice({.text = text});
         reload();
     });
     dialog->open();

@@ -9,7 +9,7 @@
 
 namespace sb::console {
 
-class StoryDetail;
+class DetailView;
 
 class ObjectPage : public TablePage
 {
@@ -105,10 +105,10 @@ protected:
 private:
     void exportRows(const QString &name, const std::shared_ptr<TableModel> &rows);
     void showList();
-    void addToHeader(const RecordTable::Button &look, const std::function<void()> &press);
+    void addToHeader(const RecordTable::Button &spec, const std::function<void()> &press);
     void makeHeader();
     void makeFooter();
-    void addStoryButton(std::size_t action);
+    void addDetailButton(std::size_t action);
     void fillMenu(QMenu &menu);
     void activateRow();
     /// Presses the button of the first offered action that has this flag. False without one.
@@ -124,7 +124,7 @@ private:
 
     NameDirectory m_names{session()};
     RecordTable *m_table = nullptr;
-    StoryDetail *m_story = nullptr;
+    DetailView *m_view = nullptr;
     DetailLoader m_loader{[this] { showCurrentRow(); }};
     /// By action. Null for one in the header.
     std::vector<QPushButton *> m_buttons;

@@ -57,8 +57,8 @@ public:
 
     [[nodiscard]] NoticeBar &notices() { return *m_notices; }
 
-    /// Tells the user the result of an action, at the bottom of the page.
-    void tell(const Notice &notice) { m_notices->tell(notice); }
+    /// Shows the result of an action at the bottom of the page.
+    void showNotice(const Notice &notice) { m_notices->showNotice(notice); }
 
     /// Returns the displayed text of the notice. Empty without one.
     [[nodiscard]] QString notice() const { return m_notices->shown().text; }
@@ -76,7 +76,7 @@ public:
     virtual void refresh() = 0;
 
     /// Called whenever the data may have changed on the server. The page may refresh later.
-    virtual void followChange(const HeardEvents & /*events*/) { refresh(); }
+    virtual void followChange(const ReceivedEvents & /*events*/) { refresh(); }
 
     /// False while events tell of all that matters on the page, so that it may be loaded less
     /// often.

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "console/forms/confirm_dialog.h"
+#include "console/parts/detail_content.h"
 #include "console/parts/row.h"
-#include "console/parts/story.h"
 #include "console/session/name_directory.h"
 #include "console/session/session.h"
 #include "console/tables/table_model.h"
@@ -29,7 +29,7 @@ template <typename Api, typename Method, typename... Rest>
 auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest &...rest)
 {
     return [&session, api, method, rest...](const auto &object, QObject *context,
-                                            client::PeopleCallback<void> done) {
+                                            client::ResponseCallback<void> done) {
         (session.apis().*api.*method)(object.id, rest..., context, std::move(done));
     };
 }
@@ -37,17 +37,17 @@ auto callById(Session &session, Api BrokerApis::*api, Method method, const Rest 
 /// Calls `list` for each page of a short list, and gives `done` all rows as one page.
 template <typename T, typename List>
 void fetchWhole(const List &list, QObject *context,
-                const client::PeopleCallback<client::Page<T>> &done,
+                const client::ResponseCallback<client::Page<T>> &done,
                 const client::Page<T> &before = {})
 {
     const client::PageRequest request{.limit = 1000, .cursor = before.nextCursor};
-    list(request, context, [=](client::ApiResult<client::Page<T>> answer) {
-        if (!answer)
-            return done(std::move(answer));
-        answer->items.insert(answer->items.begin(), before.items.begin(), before.items.end());
-        if (answer->nextCursor.isEmpty())
-            return done(std::move(answer));
-        fetchWhole(list, context, done, *answer);
+    list(request, context, [=](client::ApiResult<client::Page<T>> response) {
+        if (!response)
+            return done(std::move(response));
+        response->items.insert(response->items.begin(), before.items.begin(), before.items.end());
+        if (response->nextCursor.isEmpty())
+            return done(std::move(response));
+        fetchWhole(list, context, done, *response);
     });
 }
 
@@ -77,7 +77,7 @@ template <typename T> struct RecordAction
     QString what = {};
     QString icon = {};
     std::function<Confirmation(const T &)> question{};
-    std::function<void(const T &, QObject *, client::PeopleCallback<void>)> call{};
+    std::function<void(const T &, QObject *, client::ResponseCallback<void>)> call{};
     std::function<QDialog *(const T &, QWidget *parent)> dialog{};
     std::function<void(const T &)> run{};
     /// What the page says after a success.
@@ -111,13 +111,13 @@ template <typename T> struct Record
     /// The detail beside the list. It is called again whenever something may have changed. The page
     /// has `load`, `linkTo` and `opening` for it. Without it, the page is a table with the buttons
     /// of the header.
-    std::function<Story(const T &, ObjectPage &page)> sections{};
+    std::function<DetailContent(const T &, ObjectPage &page)> sections{};
     /// The detail is the narrow part. That is always so beside a table.
     bool isListWide = false;
     /// Names that the texts need.
     std::vector<NameDirectory::Kind> names = {};
     std::function<void(const client::PageRequest &, QObject *,
-                       client::PeopleCallback<client::Page<T>>)>
+                       client::ResponseCallback<client::Page<T>>)>
         list{};
     /// Without a name, the user may not create objects.
     RecordAction<T> creation = {};

@@ -59,15 +59,15 @@ void RecordPanelBase::reload()
                    });
 }
 
-QPushButton *RecordPanelBase::makeButton(const RecordTable::Button &look)
+QPushButton *RecordPanelBase::makeButton(const RecordTable::Button &spec)
 {
-    auto *button = new QPushButton(look.text, this);
-    if (!look.icon.isEmpty())
-        button->setIcon(icon(look.icon));
-    button->setObjectName(look.name);
-    button->setToolTip(look.what);
+    auto *button = new QPushButton(spec.text, this);
+    if (!spec.icon.isEmpty())
+        button->setIcon(icon(spec.icon));
+    button->setObjectName(spec.name);
+    button->setToolTip(spec.what);
     button->setAutoDefault(false);
-    if (look.isDangerous)
+    if (spec.isDangerous)
         setTone(*button, u"danger"_s);
     m_buttons.push_back(button);
     return button;

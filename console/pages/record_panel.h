@@ -29,7 +29,7 @@ protected:
                     QWidget *parent);
 
 private:
-    QPushButton *makeButton(const RecordTable::Button &look);
+    QPushButton *makeButton(const RecordTable::Button &spec);
     /// Enables the actions that are possible for the selected row.
     void offer();
     [[nodiscard]] bool isPossibleForAnyRow(std::size_t action) const;

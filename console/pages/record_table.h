@@ -36,10 +36,10 @@ public:
     [[nodiscard]] virtual TableModel &model() = 0;
     /// Starts the call for that page of the list. See `collecting` for `done`.
     virtual void fetch(const client::PageRequest &page, client::CallSlot &call,
-                       const client::PeopleCallback<QString> &done) = 0;
+                       const client::ResponseCallback<QString> &done) = 0;
 
     [[nodiscard]] virtual ListRow listRow(int row) const = 0;
-    [[nodiscard]] virtual Story story(int row, ObjectPage &page) const = 0;
+    [[nodiscard]] virtual DetailContent content(int row, ObjectPage &page) const = 0;
     [[nodiscard]] virtual QString textOf(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isShown(std::size_t action, int row) const = 0;
     [[nodiscard]] virtual bool isPossible(std::size_t action, int row) const = 0;
@@ -68,7 +68,7 @@ RecordTable::Begun beginAction(const T &object, const RecordAction<T> &action, Q
         return {};
     }
     const auto call = [object, make = action.call](QObject *context,
-                                                   client::PeopleCallback<void> done) {
+                                                   client::ResponseCallback<void> done) {
         make(object, context, std::move(done));
     };
     return {.dialog = action.dialog ? action.dialog(object, parent)
@@ -98,7 +98,7 @@ public:
     [[nodiscard]] RowTableModel<T> &model() override { return *this; }
 
     void fetch(const client::PageRequest &page, client::CallSlot &call,
-               const client::PeopleCallback<QString> &done) override
+               const client::ResponseCallback<QString> &done) override
     {
         QObject *context = call.start();
         m_record.list(page, context, collecting(call, model(), done));
@@ -106,7 +106,7 @@ public:
 
     [[nodiscard]] ListRow listRow(int row) const override { return m_record.row(this->at(row)); }
 
-    [[nodiscard]] Story story(int row, ObjectPage &page) const override
+    [[nodiscard]] DetailContent content(int row, ObjectPage &page) const override
     {
         return m_record.sections(this->at(row), page);
     }

@@ -154,7 +154,7 @@ void TablePage::fetchMore(int rows)
     fetch({.limit = rows, .cursor = m_nextCursor});
 }
 
-client::PeopleCallback<QString> TablePage::showingCollected()
+client::ResponseCallback<QString> TablePage::showingCollected()
 {
     return [this, isFurther = m_isFurther](const client::ApiResult<QString> &nextCursor) {
         if (!nextCursor)
@@ -191,14 +191,14 @@ void TablePage::fail(const client::ApiError &error)
     const QString problem = problemText(error);
     // The offline banner and the login dialog report these errors once for all pages. An error with
     // the server's own code may concern this list only.
-    const bool isToldElsewhere =
+    const bool isReportedElsewhere =
         (error.isServerAway() && error.codeName.isEmpty()) || error.status == 401;
     const std::chrono::seconds timeout(error.error.retryAfterSeconds);
-    if (timeout.count() > 0 && !isToldElsewhere && !m_session.offlineSince()) {
+    if (timeout.count() > 0 && !isReportedElsewhere && !m_session.offlineSince()) {
         m_isAskedAgain = true;
         m_retry.start(timeout * ++m_refusals);
     }
-    if (m_model->rowCount() > 0 && !isToldElsewhere && problem != m_lastProblem)
+    if (m_model->rowCount() > 0 && !isReportedElsewhere && problem != m_lastProblem)
         Q_EMIT noticeRaised(problem);
     m_lastProblem = problem;
     m_model->fail(problem);

@@ -18,9 +18,9 @@ namespace sb::console {
 /// Returns the callback of the call for a page of a list, which `call.start()` began. It collects
 /// the rows in the model. Then `done` gets the cursor of the next page.
 template <typename Row>
-client::PeopleCallback<client::Page<Row>>
+client::ResponseCallback<client::Page<Row>>
 collecting(client::CallSlot &call, RowTableModel<Row> &model,
-           const client::PeopleCallback<QString> &done,
+           const client::ResponseCallback<QString> &done,
            const typename RowTableModel<Row>::IsFirst &isFirst = {})
 {
     return call.ending<client::Page<Row>>(
@@ -40,7 +40,7 @@ public:
     void refresh() override;
     void refreshAll() override;
 
-    void followChange(const HeardEvents & /*events*/) override { m_changes.noteChange(); }
+    void followChange(const ReceivedEvents & /*events*/) override { m_changes.noteChange(); }
 
     void takeFocus() override;
 
@@ -82,7 +82,7 @@ protected:
     /// Returns the callback that adds a further page to the model or replaces the rows. Rows for
     /// which `isFirst` holds come before the others.
     template <typename Row>
-    client::PeopleCallback<client::Page<Row>>
+    client::ResponseCallback<client::Page<Row>>
     receiving(RowTableModel<Row> &model, const typename RowTableModel<Row>::IsFirst &isFirst = {})
     {
         return collecting(m_call, model, showingCollected(), isFirst);
@@ -91,7 +91,7 @@ protected:
     [[nodiscard]] client::CallSlot &call() { return m_call; }
 
     /// Returns the `done` for `collecting`. It shows the rows, or first fetches further ones.
-    [[nodiscard]] client::PeopleCallback<QString> showingCollected();
+    [[nodiscard]] client::ResponseCallback<QString> showingCollected();
 
     /// Called after rows have arrived.
     virtual void received() {}

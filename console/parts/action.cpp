@@ -18,7 +18,7 @@ ActionButton::ActionButton(QWidget *parent) : QPushButton(parent)
     });
 }
 
-void ActionButton::show(const Action &action, const QString &subject)
+void ActionButton::setAction(const Action &action, const QString &subject)
 {
     m_run = action.run;
     setObjectName(action.name);

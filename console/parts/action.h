@@ -29,8 +29,8 @@ class ActionButton final : public QPushButton
 public:
     explicit ActionButton(QWidget *parent);
 
-    /// Screen readers tell `subject`, because many lines can have the same action.
-    void show(const Action &action, const QString &subject);
+    /// Screen readers announce `subject`, because many lines can have the same action.
+    void setAction(const Action &action, const QString &subject);
 
 private:
     Callback m_run;

@@ -73,7 +73,7 @@ Bar::Bar(const QString &name, Qt::Orientation legend, QWidget *parent)
     m_legend->setSizeConstraint(QLayout::SetNoConstraint);
 }
 
-void Bar::show(const std::vector<Segment> &segments, const std::vector<BarDay> &days)
+void Bar::setSegments(const std::vector<Segment> &segments, const std::vector<BarDay> &days)
 {
     m_days = days;
     m_legend->setContentsMargins(0, scaled(days.empty() ? heightOfBar + 10 : heightOfDays + 32), 0,
@@ -102,10 +102,10 @@ void Bar::show(const std::vector<Segment> &segments, const std::vector<BarDay> &
             continue;
         const Sentence text =
             Sentence()
-                .addLink(QLocale().toString(segment.count), segment.open, Stress::Bold)
+                .addLink(QLocale().toString(segment.count), segment.open, Emphasis::Bold)
                 .add(u' ' + segment.text);
-        m_entries[at]->findChild<TextBlock *>()->show(text);
-        m_entries[at]->findChild<ActionButton *>()->show(segment.action, text.text);
+        m_entries[at]->findChild<TextBlock *>()->setSentence(text);
+        m_entries[at]->findChild<ActionButton *>()->setAction(segment.action, text.text);
         spoken.append(text.text);
     }
     for (const BarDay &day : days) {

@@ -43,7 +43,7 @@ public:
     Bar(const QString &name, Qt::Orientation legend, QWidget *parent = nullptr);
 
     /// With `days`, each day is a column of the segments' colours.
-    void show(const std::vector<Segment> &segments, const std::vector<BarDay> &days = {});
+    void setSegments(const std::vector<Segment> &segments, const std::vector<BarDay> &days = {});
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -28,7 +28,7 @@ Card::Card(QWidget *parent)
     showLines();
 }
 
-void Card::show(const std::vector<CardLine> &items, std::vector<CardLine> rest)
+void Card::setLines(const std::vector<CardLine> &items, std::vector<CardLine> rest)
 {
     std::erase_if(
         rest, [](const CardLine &line) { return line.text.text.isEmpty() && line.cells.empty(); });

@@ -21,7 +21,7 @@ public:
 
     /// Shows the first 8 items and a button for the others, and then `rest`. Lines of `rest`
     /// without a text or cells are left out. Without any line, the card hides.
-    void show(const std::vector<CardLine> &items, std::vector<CardLine> rest);
+    void setLines(const std::vector<CardLine> &items, std::vector<CardLine> rest);
     /// Shows all items, or again only the first ones.
     void setUnfolded(bool isUnfolded);
 

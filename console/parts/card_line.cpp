@@ -52,7 +52,7 @@ void addChipTo(QBoxLayout &layout, const Chip &chip, Qt::Alignment alignment, QW
     if (chip.text.isEmpty())
         return;
     auto *label = new ChipLabel(parent);
-    label->show(chip);
+    label->setChip(chip);
     layout.addWidget(label, 0, alignment);
 }
 
@@ -89,7 +89,7 @@ CardLineView::CardLineView(const CardLine &line, bool isItem, QWidget *parent)
             addBlock(console::tr("Author"), TextRole::Small, [this] { return m_line.caption; }));
         auto *text = new TextBlock(line.name, this);
         text->setFont(fontOf(TextRole::Quote));
-        text->show(line.text, true);
+        text->setSentence(line.text, true);
         layout->addWidget(text);
         return;
     }
@@ -127,7 +127,7 @@ TextBlock *CardLineView::addBlock(const QString &name, TextRole role,
     if (role == TextRole::Muted || role == TextRole::Small)
         setTone(*block, u"muted"_s);
     block->setIsName(true);
-    m_renewals.emplace_back([block, sentence] { block->show(sentence()); })();
+    m_renewals.emplace_back([block, sentence] { block->setSentence(sentence()); })();
     return block;
 }
 
@@ -262,7 +262,7 @@ void CardLineView::addEnd(QBoxLayout &layout)
         if (m_line.actions[at].isButton)
             button->setMinimumWidth(scaled(124));
         m_renewals.emplace_back(
-            [this, button, at] { button->show(m_line.actions[at], spokenText(m_line)); })();
+            [this, button, at] { button->setAction(m_line.actions[at], spokenText(m_line)); })();
         layout.addWidget(button, 0, alignment);
     }
 }

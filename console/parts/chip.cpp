@@ -106,7 +106,7 @@ ChipLabel::ChipLabel(QWidget *parent) : QLabel(parent)
     hide();
 }
 
-void ChipLabel::show(const Chip &chip)
+void ChipLabel::setChip(const Chip &chip)
 {
     m_chip = chip;
     setText(chip.text);

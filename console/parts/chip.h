@@ -54,7 +54,7 @@ public:
     explicit ChipLabel(QWidget *parent = nullptr);
 
     /// A chip without a text hides the label.
-    void show(const Chip &chip);
+    void setChip(const Chip &chip);
 
     [[nodiscard]] QSize sizeHint() const override { return sizeOfChip(m_chip); }
 

@@ -48,9 +48,9 @@ ListRow rowOfChoice(const ChipChoice &choice, const QString &typed)
     const qsizetype at = first.indexOf(typed, 0, Qt::CaseInsensitive);
     Sentence title(first);
     if (at >= 0 && !typed.isEmpty())
-        title.marks.push_back({.from = at, .size = typed.size(), .stress = Stress::Bold});
+        title.marks.push_back({.from = at, .size = typed.size(), .emphasis = Emphasis::Bold});
     if (!choice.name.isEmpty())
-        title.add(u' ' + choice.text, Stress::Muted);
+        title.add(u' ' + choice.text, Emphasis::Muted);
     return {.kind = RowKind::Event,
             .badge = {.icon = choice.icon},
             .title = inOneLine(title),

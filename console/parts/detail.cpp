@@ -28,13 +28,13 @@ Detail::Detail(const QString &name, QWidget *parent)
       m_buttons(new QHBoxLayout)
 {
     auto *content = new QWidget(this);
-    auto *story = new QVBoxLayout(content);
+    auto *body = new QVBoxLayout(content);
     // The area has a frame of one pixel, which shows the focus.
-    story->setContentsMargins(sideOfDetail - 1, 20, sideOfDetail - 1, spacing::two);
-    story->setSpacing(15);
-    story->addWidget(m_headline);
-    story->addLayout(m_sections);
-    story->addStretch(1);
+    body->setContentsMargins(sideOfDetail - 1, 20, sideOfDetail - 1, spacing::two);
+    body->setSpacing(15);
+    body->addWidget(m_headline);
+    body->addLayout(m_sections);
+    body->addStretch(1);
     m_sections->setSpacing(spacing::two);
     m_area = new ReadingArea(name, content, this);
     m_area->setObjectName(u"story"_s);

@@ -1,4 +1,4 @@
-// The story of one object: a headline, notes and sections that scroll, and a footer that stays.
+// The detail of one object: a scrolling headline, notes and sections, above a fixed footer.
 #pragma once
 
 #include "console/parts/headline.h"

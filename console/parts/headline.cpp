@@ -28,8 +28,8 @@ void Headline::showLine(const std::vector<Chip> &chips, const Sentence &text)
         m_line->insertWidget(m_line->count() - 1, m_chips.back(), 0, Qt::AlignTop);
     }
     for (std::size_t at = 0; at < m_chips.size(); ++at)
-        m_chips[at]->show(at < chips.size() ? chips[at] : Chip());
-    m_text->show(text);
+        m_chips[at]->setChip(at < chips.size() ? chips[at] : Chip());
+    m_text->setSentence(text);
     m_text->setVisible(!chips.empty() || !text.text.isEmpty());
 }
 

@@ -106,35 +106,35 @@ void drawTitle(QPainter &painter, QRect room, const Sentence &title, TextRole ro
     const Colours &colours = currentColours();
     if (title.marks.empty())
         return drawLine(painter, room, title.text, role, colours.text, Qt::ElideMiddle);
-    const auto roleOf = [role](Stress stress) {
-        if (stress == Stress::Bold || stress == Stress::Alarm)
+    const auto roleOf = [role](Emphasis emphasis) {
+        if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm)
             return TextRole::Strong;
-        return stress == Stress::Mono    ? TextRole::Mono
-               : stress == Stress::Muted ? TextRole::Body
-                                         : role;
+        return emphasis == Emphasis::Mono    ? TextRole::Mono
+               : emphasis == Emphasis::Muted ? TextRole::Body
+                                             : role;
     };
-    std::vector<std::pair<QString, Stress>> parts;
+    std::vector<std::pair<QString, Emphasis>> parts;
     qsizetype at = 0;
     for (const Sentence::Mark &mark : title.marks) {
-        parts.emplace_back(title.text.mid(at, mark.from - at), Stress::None);
-        parts.emplace_back(title.text.mid(mark.from, mark.size), mark.stress);
+        parts.emplace_back(title.text.mid(at, mark.from - at), Emphasis::None);
+        parts.emplace_back(title.text.mid(mark.from, mark.size), mark.emphasis);
         at = mark.from + mark.size;
     }
-    parts.emplace_back(title.text.mid(at), Stress::None);
+    parts.emplace_back(title.text.mid(at), Emphasis::None);
     int rest = 0;
-    for (const auto &[text, stress] : parts)
-        rest += QFontMetrics(fontOf(roleOf(stress))).horizontalAdvance(text);
-    for (auto &[text, stress] : parts) {
+    for (const auto &[text, emphasis] : parts)
+        rest += QFontMetrics(fontOf(roleOf(emphasis))).horizontalAdvance(text);
+    for (auto &[text, emphasis] : parts) {
         if (text.isEmpty() || room.width() <= 0)
             continue;
-        const QFontMetrics metrics(fontOf(roleOf(stress)));
+        const QFontMetrics metrics(fontOf(roleOf(emphasis)));
         rest -= metrics.horizontalAdvance(text);
-        if (stress == Stress::Muted && rest > 0)
+        if (emphasis == Emphasis::Muted && rest > 0)
             text =
                 metrics.elidedText(text, Qt::ElideRight, std::max(scaled(44), room.width() - rest));
-        const QColor colour = stress == Stress::Alarm ? colours.bad : colours.text;
-        drawLine(painter, room, text, roleOf(stress),
-                 stress == Stress::Muted ? colours.muted : colour, Qt::ElideRight);
+        const QColor colour = emphasis == Emphasis::Alarm ? colours.bad : colours.text;
+        drawLine(painter, room, text, roleOf(emphasis),
+                 emphasis == Emphasis::Muted ? colours.muted : colour, Qt::ElideRight);
         room.setLeft(room.left() + metrics.horizontalAdvance(text));
     }
 }

@@ -30,7 +30,7 @@ SecretReveal::SecretReveal(OnceItem item, QWidget *parent)
     m_lines->setFont(narrow);
     m_lines->setProperty("role", m_item.isStep() ? u"file"_s : u"value"_s);
     m_lines->setAccessibleDescription(m_item.cover);
-    m_lines->show({}, m_item.cover);
+    m_lines->setValue({}, m_item.cover);
     m_note->setObjectName(u"note"_s);
     m_note->setWordWrap(true);
     m_note->hide();
@@ -44,23 +44,23 @@ void SecretReveal::makeButtons()
     const bool isLink = m_item.kind == OnceItem::Kind::Link;
     const auto toggle = [this] { m_lines->isShown() ? conceal() : use(Use::Show); };
     const QString subject = tr("For %1").arg(m_item.name);
-    m_toggle->show({.name = u"toggle"_s,
-                    .text = tr("Show"),
-                    .run = toggle,
-                    .what = tr("It is hidden again when another window is in front")},
-                   subject);
-    m_save->show({.name = u"save"_s,
-                  .text = tr("Save…"),
-                  .run = [this] { use(Use::Save); },
-                  .what = tr("Creates a file that only you can read")},
-                 subject);
-    m_copy->show({.name = u"copy"_s,
-                  .text = isLink ? tr("Copy link") : tr("Copy"),
-                  .run = [this] { use(Use::Copy); },
-                  .what = isLink ? tr("Right-click to show or save the link")
-                                 : tr("Copies all of it, also what is hidden (Ctrl+C)"),
-                  .isButton = true},
-                 subject);
+    m_toggle->setAction({.name = u"toggle"_s,
+                         .text = tr("Show"),
+                         .run = toggle,
+                         .what = tr("It is hidden again when another window is in front")},
+                        subject);
+    m_save->setAction({.name = u"save"_s,
+                       .text = tr("Save…"),
+                       .run = [this] { use(Use::Save); },
+                       .what = tr("Creates a file that only you can read")},
+                      subject);
+    m_copy->setAction({.name = u"copy"_s,
+                       .text = isLink ? tr("Copy link") : tr("Copy"),
+                       .run = [this] { use(Use::Copy); },
+                       .what = isLink ? tr("Right-click to show or save the link")
+                                      : tr("Copies all of it, also what is hidden (Ctrl+C)"),
+                       .isButton = true},
+                      subject);
     m_copy->setIcon(icon(u"copy"_s));
     m_toggle->setMinimumWidth(m_toggle->sizeHint().width());
     auto *copyKey = new QShortcut(QKeySequence::Copy, this);
@@ -78,11 +78,11 @@ void SecretReveal::arrange()
     auto *title = new TextBlock(tr("Name"), this);
     // Keys and paths need the room.
     if (m_item.isStep() ||
-        std::ranges::count(m_item.title.marks, Stress::Mono, &Sentence::Mark::stress) > 0)
+        std::ranges::count(m_item.title.marks, Emphasis::Mono, &Sentence::Mark::emphasis) > 0)
         title->setFont(fontOf(TextRole::Small));
     title->setIsName(true);
     title->setContextMenuPolicy(Qt::NoContextMenu);
-    title->show(m_item.title.text.isEmpty() ? Sentence(m_item.name) : m_item.title);
+    title->setSentence(m_item.title.text.isEmpty() ? Sentence(m_item.name) : m_item.title);
     auto *head = new QHBoxLayout;
     head->setSpacing(spacing::half / 2);
     if (!m_item.badge.isEmpty()) {
@@ -118,8 +118,8 @@ void SecretReveal::arrange()
 void SecretReveal::setValue(core::SecretBytes value)
 {
     m_hasValue = true;
-    m_lines->show(std::move(value), m_item.cover);
-    const std::optional<Use> wish = std::exchange(m_wish, {});
+    m_lines->setValue(std::move(value), m_item.cover);
+    const std::optional<Use> pendingUse = std::exchange(m_pendingUse, {});
     // Another Enter must neither hide this value nor reveal the next one.
     const bool movesFocus =
         m_toggle->hasFocus() || (isAncestorOf(window()->focusWidget()) &&
@@ -135,9 +135,9 @@ void SecretReveal::setValue(core::SecretBytes value)
             tr("%1 of binary data, which can only be saved")
                 .arg(counted(static_cast<int>(m_lines->value().size()), tr("byte"), tr("bytes"))));
     // Some desktops ignore a copy by a window that is not in front.
-    if (wish && isActiveWindow())
-        use(*wish);
-    else if (wish == Use::Copy && m_lines->isText())
+    if (pendingUse && isActiveWindow())
+        use(*pendingUse);
+    else if (pendingUse == Use::Copy && m_lines->isText())
         setNote(tr("Not copied, because another window was in front. Press “Copy” again."));
 }
 
@@ -153,7 +153,7 @@ void SecretReveal::use(Use wanted)
         QGuiApplication::clipboard()->setText(m_item.cover);
         markAsKept(tr("copied"));
     } else if (!m_hasValue) {
-        m_wish = wanted;
+        m_pendingUse = wanted;
         Q_EMIT valueWanted();
     } else if (wanted == Use::Show) {
         m_lines->setShown(true);
@@ -168,8 +168,8 @@ void SecretReveal::use(Use wanted)
 
 void SecretReveal::cancel(Use unwanted)
 {
-    if (m_wish == unwanted)
-        m_wish.reset();
+    if (m_pendingUse == unwanted)
+        m_pendingUse.reset();
 }
 
 void SecretReveal::conceal()
@@ -184,7 +184,7 @@ void SecretReveal::wipe()
     for (QFileDialog *asking : findChildren<QFileDialog *>())
         asking->reject();
     m_hasValue = false;
-    m_wish.reset();
+    m_pendingUse.reset();
     m_lines->wipe();
     setNote({});
     showState();
@@ -192,16 +192,16 @@ void SecretReveal::wipe()
 
 void SecretReveal::forget()
 {
-    m_wish.reset();
+    m_pendingUse.reset();
     if (!m_hasValue)
         return;
     wipe();
     Q_EMIT forgotten();
 }
 
-void SecretReveal::markAsKept(const QString &word)
+void SecretReveal::markAsKept(const QString &label)
 {
-    m_kept->show({word, Tone::Good});
+    m_kept->setChip({label, Tone::Good});
     setNote({});
     Q_EMIT kept();
 }

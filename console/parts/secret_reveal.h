@@ -61,8 +61,8 @@ public:
     /// A copy on the clipboard keeps its time.
     void wipe();
     void forget() override;
-    /// Says in a word why the value is no longer needed here, such as “copied”.
-    void markAsKept(const QString &word);
+    /// Shows a short label, such as “copied”, for why the value is no longer needed here.
+    void markAsKept(const QString &label);
 
     [[nodiscard]] const OnceItem &item() const { return m_item; }
 
@@ -107,7 +107,7 @@ private:
     ActionButton *m_copy;
     QLabel *m_note;
     /// What happens to the value when it arrives.
-    std::optional<Use> m_wish;
+    std::optional<Use> m_pendingUse;
     bool m_hasValue = false;
     bool m_canFetch = false;
 };

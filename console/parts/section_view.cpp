@@ -25,32 +25,32 @@ SectionView::SectionView(QWidget *parent)
     hide();
 }
 
-void SectionView::show(const Section &section)
+void SectionView::setSection(const Section &section)
 {
     setObjectName(section.name);
     setAccessibleName(section.title);
-    Sentence title = Sentence().add(section.title, Stress::Bold);
+    Sentence title = Sentence().add(section.title, Emphasis::Bold);
     if (!section.aside.isEmpty())
-        title.add(u"  "_s + section.aside, Stress::Muted);
-    m_title->show(title);
-    m_action->show(section.action, section.title);
+        title.add(u"  "_s + section.aside, Emphasis::Muted);
+    m_title->setSentence(title);
+    m_action->setAction(section.action, section.title);
     m_heading->setVisible(!section.title.isEmpty());
     m_lines = section.lines;
     m_rest = section.rest;
     const bool isList = section.exportAll && !m_lines.empty();
-    m_export->show(isList ? Action{.name = u"exportSection"_s,
-                                   .text = tr("Export…"),
-                                   .run = section.exportAll,
-                                   .what = tr("Saves the whole list as CSV or JSON lines")}
-                          : Action(),
-                   section.title);
+    m_export->setAction(isList ? Action{.name = u"exportSection"_s,
+                                        .text = tr("Export…"),
+                                        .run = section.exportAll,
+                                        .what = tr("Saves the whole list as CSV or JSON lines")}
+                               : Action(),
+                        section.title);
     offerSearch(isList && m_lines.size() > Card::itemsAtFirst);
     showLines();
     showBoxes(section.boxes);
-    m_timeline->show(section.steps);
+    m_timeline->setEntries(section.steps);
     m_timeline->setVisible(!section.steps.empty());
     showWidget(section.widget);
-    m_text->show(section.text);
+    m_text->setSentence(section.text);
     m_text->setVisible(!section.text.text.isEmpty());
     setVisible(!m_card->isHidden() || m_boxRow || !m_timeline->isHidden() || m_widget ||
                !m_text->isHidden());
@@ -81,13 +81,13 @@ void SectionView::offerSearch(bool isOffered)
 void SectionView::showLines()
 {
     if (!m_search || m_search->isHidden())
-        return m_card->show(m_lines, m_rest);
+        return m_card->setLines(m_lines, m_rest);
     std::vector<CardLine> found = m_lines;
     std::erase_if(found, [text = m_search->text().trimmed()](const CardLine &line) {
         return !spokenText(line).contains(text, Qt::CaseInsensitive);
     });
     const CardLine none{.name = tr("Search"), .text = tr("No line contains this text.")};
-    m_card->show(found, found.empty() ? std::vector{none} : m_rest);
+    m_card->setLines(found, found.empty() ? std::vector{none} : m_rest);
 }
 
 void SectionView::showWidget(QWidget *widget)
@@ -108,7 +108,7 @@ void SectionView::showBoxes(const std::vector<PeopleBox> &boxes)
 {
     if (std::exchange(m_boxes, boxes) == boxes) {
         for (std::size_t at = 0; at < boxes.size(); ++at)
-            m_boxTitles[at]->show(boxes[at].title);
+            m_boxTitles[at]->setSentence(boxes[at].title);
         return;
     }
     m_boxTitles.clear();
@@ -136,14 +136,14 @@ void SectionView::showBoxes(const std::vector<PeopleBox> &boxes)
         inside->setSpacing(6);
         m_boxTitles.push_back(new TextBlock(tr("Group"), frame));
         m_boxTitles.back()->setIsName(true);
-        m_boxTitles.back()->show(box.title);
+        m_boxTitles.back()->setSentence(box.title);
         inside->addWidget(m_boxTitles.back());
         if (!box.people.isEmpty())
             inside->addWidget(makePeople(box.people, true, frame));
         if (!box.text.isEmpty()) {
             auto *text = new TextBlock(tr("Remark"), frame);
             setTone(*text, u"muted"_s);
-            text->show(box.text);
+            text->setSentence(box.text);
             inside->addWidget(text);
         }
         inside->addStretch(1);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/parts/card.h"
-#include "console/parts/story.h"
+#include "console/parts/detail_content.h"
 
 #include <QLineEdit>
 #include <QPointer>
@@ -17,7 +17,7 @@ public:
     explicit SectionView(QWidget *parent = nullptr);
 
     /// What has not changed keeps its focus. An empty section hides the view.
-    void show(const Section &section);
+    void setSection(const Section &section);
     /// Folds the card and ends the search, for another object.
     void startOver();
 

@@ -111,7 +111,7 @@ Timeline::Timeline(QWidget *parent) : QWidget(parent), m_column(new QVBoxLayout(
     renewEachMinute(this, [this] { renewTimes(); });
 }
 
-void Timeline::show(const std::vector<TimelineEntry> &entries)
+void Timeline::setEntries(const std::vector<TimelineEntry> &entries)
 {
     // What the user has selected in a comment stays when more events arrive.
     const auto stale = std::ranges::mismatch(m_steps, entries, {}, &Step::entry).in1;
@@ -121,8 +121,8 @@ void Timeline::show(const std::vector<TimelineEntry> &entries)
     while (m_steps.size() < entries.size())
         addStep(entries[m_steps.size()]);
     for (std::size_t at = 0; at < entries.size(); ++at) {
-        m_steps[at].title->show(inOneLine(entries[at].title));
-        m_steps[at].action->show(entries[at].action, entries[at].title.text);
+        m_steps[at].title->setSentence(inOneLine(entries[at].title));
+        m_steps[at].action->setAction(entries[at].action, entries[at].title.text);
     }
     renewTimes();
     update();
@@ -141,7 +141,7 @@ void Timeline::addStep(const TimelineEntry &entry)
     auto *step = new QWidget(this);
     auto *title = new TextBlock(tr("Step"), step);
     title->setIsName(true);
-    title->show(inOneLine(entry.title));
+    title->setSentence(inOneLine(entry.title));
     if (entry.kind == TimelineEntry::Kind::Later)
         setTone(*title, u"muted"_s);
     QLabel *time = makeLabel(TextRole::Small, {}, step);
@@ -161,7 +161,7 @@ void Timeline::addStep(const TimelineEntry &entry)
     if (!entry.note.isEmpty()) {
         auto *note = new TextBlock(tr("Remark"), step);
         setTone(*note, u"muted"_s);
-        note->show(entry.note, true);
+        note->setSentence(entry.note, true);
         column->setSpacing(0);
         column->addWidget(note);
     }
@@ -171,7 +171,7 @@ void Timeline::addStep(const TimelineEntry &entry)
         frame->setProperty("role", u"card"_s);
         auto *detail = new TextBlock(title->text(), frame);
         detail->setObjectName(u"quote"_s);
-        detail->show(entry.detail, true);
+        detail->setSentence(entry.detail, true);
         auto *inside = new QVBoxLayout(frame);
         inside->setContentsMargins(12, spacing::one, 12, spacing::one - 1);
         inside->addWidget(detail);

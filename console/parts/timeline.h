@@ -48,7 +48,7 @@ class Timeline final : public QWidget
 public:
     explicit Timeline(QWidget *parent = nullptr);
 
-    void show(const std::vector<TimelineEntry> &entries);
+    void setEntries(const std::vector<TimelineEntry> &entries);
 
 protected:
     void paintEvent(QPaintEvent *event) override;

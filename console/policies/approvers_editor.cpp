@@ -161,7 +161,7 @@ api::ApproverGroups ApproversEditor::groups() const
     return shown;
 }
 
-void ApproversEditor::show(const api::Workflow &workflow)
+void ApproversEditor::setWorkflow(const api::Workflow &workflow)
 {
     showGroups(api::groupsOf(workflow));
     offerRoles(*m_emergency.role, workflow.emergencyRoleId.value_or(QUuid()));

@@ -22,7 +22,7 @@ public:
     /// The form places this link.
     [[nodiscard]] QPushButton *adder() const { return m_add; }
 
-    void show(const api::Workflow &workflow);
+    void setWorkflow(const api::Workflow &workflow);
     void read(api::Workflow &workflow) const;
     [[nodiscard]] QString problem() const;
 

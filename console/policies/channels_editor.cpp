@@ -49,7 +49,7 @@ void ChannelsEditor::addLine(const QString &channel)
                       channel.section(u':', 0, 0)};
     kinds.removeDuplicates();
     for (const QString &each : std::as_const(kinds))
-        kind->addItem(wordOfChannelKind(each), each);
+        kind->addItem(labelOfChannelKind(each), each);
     kind->setCurrentIndex(kind->findData(channel.section(u':', 0, 0)));
     auto *address = new QLineEdit(channel.section(u':', 1), widget);
     address->setObjectName(u"channelAddress"_s);

@@ -20,9 +20,9 @@ namespace {
 
 constexpr QLatin1StringView pathCondition("secret_ref_prefix");
 
-QString wordOfCondition(const QString &key)
+QString labelOfCondition(const QString &key)
 {
-    return key == pathCondition ? tr("Path") : wordOfBound(key);
+    return key == pathCondition ? tr("Path") : labelOfBound(key);
 }
 
 /// Returns texts and their values.
@@ -153,7 +153,7 @@ void ConditionsEditor::showKey(const Line &line, const QString &value)
     const bool isPath = line.key == pathCondition;
     line.verb->setText(isPath ? tr("begins with") : tr("is"));
     line.value->setObjectName(line.key);
-    line.value->setAccessibleName(wordOfBound(line.key));
+    line.value->setAccessibleName(labelOfBound(line.key));
     line.value->setEditable(!closed.contains(line.key));
     line.value->setPlaceholderText(line.value->isEditable() ? QString() : tr("Choose"));
     if (QLineEdit *text = line.value->lineEdit()) {
@@ -186,7 +186,7 @@ void ConditionsEditor::followLines()
         const QSignalBlocker quiet(line.keys);
         line.keys->clear();
         for (const QString &key : freeKeys(line.key))
-            line.keys->addItem(wordOfCondition(key), key);
+            line.keys->addItem(labelOfCondition(key), key);
         line.keys->setCurrentIndex(line.keys->findData(line.key));
     }
     m_everywhere->setVisible(m_lines.empty());
@@ -220,7 +220,7 @@ QString ConditionsEditor::problem() const
     for (const Line &line : m_lines) {
         const QString text = chosenValue(*line.value);
         if (text.isEmpty())
-            return tr("Fill in the condition “%1”, or remove it.").arg(wordOfCondition(line.key));
+            return tr("Fill in the condition “%1”, or remove it.").arg(labelOfCondition(line.key));
         if (line.key == "project_id"_L1 && !core::uuidFromText(text))
             return tr("There is no project “%1”. Choose one from the list.").arg(oneLine(text));
     }

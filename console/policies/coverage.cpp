@@ -50,7 +50,7 @@ public:
         connect(m_gaps, &Banner::actionTriggered, this, &CoveragePage::showAllGaps);
     }
 
-    void followChange(const HeardEvents &events) override
+    void followChange(const ReceivedEvents &events) override
     {
         m_costly.follow(events);
         if (m_costly.isDue())
@@ -70,7 +70,7 @@ private:
                       .detail = tr("Folders appear when an agent has listed its store.")},
             .columns = coverageColumns(
                 [this](const CoverageRow &row) { return coverText(coverOf(row, m_forAll)); }),
-            .sections = [this](const CoverageRow &row, ObjectPage &) { return storyOf(row); },
+            .sections = [this](const CoverageRow &row, ObjectPage &) { return contentOf(row); },
             .list = std::bind_front(&CoveragePage::fetchRows, this),
             .actions = {{.name = u"exportCoverage"_s,
                          .text = tr("E&xport CSV…"),
@@ -99,10 +99,10 @@ private:
         return folders;
     }
 
-    CardLine lineOf(const QString &deed, const api::Requirement &needed)
+    CardLine lineOf(const QString &prefix, const api::Requirement &needed)
     {
-        CardLine line{.name = deed,
-                      .title = Sentence(deed + u' ').add(oneLine(needed.text), Stress::Bold)};
+        CardLine line{.name = prefix,
+                      .title = Sentence(prefix + u' ').add(oneLine(needed.text), Emphasis::Bold)};
         const auto rule = std::ranges::find_if(m_rules, [&](const Rule &each) {
             return needed.policy.isEmpty() ? each.id == needed.workflowId
                                            : each.isPolicy() && each.name == needed.policy;
@@ -116,28 +116,28 @@ private:
         return line;
     }
 
-    Story storyOf(const CoverageRow &row)
+    DetailContent contentOf(const CoverageRow &row)
     {
-        const auto deed = [](const api::Requirement &needed, const QString &what) {
+        const auto prefixOf = [](const api::Requirement &needed, const QString &what) {
             return (needed.workflowId.isNull() ? tr("A %1 is") : tr("A %1 needs")).arg(what);
         };
         const QString note =
             row.looksLikeProduction && row.rules.change.policy == row.rules.read.policy
                 ? tr("%1 The folder has no rule of its own.").arg(row.note)
                 : row.note;
-        return {
-            .title = oneLine(row.folder),
-            .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
-                        .addItem(oneLine(row.rules.environment)),
-            .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
-                       withBoldStart(oneLine(note))}},
-            .sections = {{.name = u"needs"_s,
-                          .lines = {lineOf(deed(row.rules.change, tr("change")), row.rules.change),
-                                    lineOf(deed(row.rules.read, tr("read")), row.rules.read)}}}};
+        return {.title = oneLine(row.folder),
+                .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
+                            .addItem(oneLine(row.rules.environment)),
+                .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
+                           withBoldStart(oneLine(note))}},
+                .sections = {
+                    {.name = u"needs"_s,
+                     .lines = {lineOf(prefixOf(row.rules.change, tr("change")), row.rules.change),
+                               lineOf(prefixOf(row.rules.read, tr("read")), row.rules.read)}}}};
     }
 
     void fetchRows(const client::PageRequest & /*page*/, QObject *context,
-                   const client::PeopleCallback<client::Page<CoverageRow>> &done)
+                   const client::ResponseCallback<client::Page<CoverageRow>> &done)
     {
         m_costly.noteLoad();
         fetchRules(session().apis().rules, context,
@@ -145,13 +145,13 @@ private:
                        if (!rules)
                            return done(client::apiFailure(rules));
                        session().apis().rules.coverage(
-                           context, [=, this](const client::ApiResult<api::Coverage> &answer) {
-                               if (!answer)
-                                   return done(client::apiFailure(answer));
+                           context, [=, this](const client::ApiResult<api::Coverage> &response) {
+                               if (!response)
+                                   return done(client::apiFailure(response));
                                m_rules = *rules;
                                m_forAll = policiesForAll(m_rules);
-                               showGaps(*answer);
-                               done(client::Page<CoverageRow>{.items = answer->rows});
+                               showGaps(*response);
+                               done(client::Page<CoverageRow>{.items = response->rows});
                            });
                    });
     }
@@ -166,8 +166,9 @@ private:
             mistakes.append(oneLine(gap));
         const QStringList lines = mistakes + notes;
         m_gaps->parentWidget()->setVisible(!lines.isEmpty());
-        m_gaps->show(mistakes.isEmpty() ? Tone::Info : Tone::Warning, lines.mid(0, 2).join(u'\n'),
-                     lines.size() > 2 ? tr("Show all %1").arg(lines.size()) : QString());
+        m_gaps->showMessage(mistakes.isEmpty() ? Tone::Info : Tone::Warning,
+                            lines.mid(0, 2).join(u'\n'),
+                            lines.size() > 2 ? tr("Show all %1").arg(lines.size()) : QString());
         m_gapLines = lines;
     }
 
@@ -191,15 +192,15 @@ private:
     /// Asks the server again, because the list may be old or may have failed.
     void exportTo(const QString &path)
     {
-        const auto write = [this, path](const client::ApiResult<api::Coverage> &answer) {
-            if (!answer)
-                return tell({.text = problemText(answer.error()), .tone = Tone::Bad});
+        const auto write = [this, path](const client::ApiResult<api::Coverage> &response) {
+            if (!response)
+                return showNotice({.text = problemText(response.error()), .tone = Tone::Bad});
             QSaveFile file(path);
             if (!file.open(QIODevice::WriteOnly) ||
-                file.write(api::coverageCsv(answer->rows)) < 0 || !file.commit())
-                return tell({.text = tr("The file was not saved: %1").arg(file.errorString()),
-                             .tone = Tone::Bad});
-            tell({.text = tr("Coverage exported.")});
+                file.write(api::coverageCsv(response->rows)) < 0 || !file.commit())
+                return showNotice({.text = tr("The file was not saved: %1").arg(file.errorString()),
+                                   .tone = Tone::Bad});
+            showNotice({.text = tr("Coverage exported.")});
         };
         session().apis().rules.coverage(m_export, write);
     }

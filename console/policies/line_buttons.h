@@ -11,7 +11,7 @@ namespace sb::console {
 [[nodiscard]] inline QPushButton *makeLineAdder(const Action &action, QWidget *parent)
 {
     auto *link = new ActionButton(parent);
-    link->show(action, {});
+    link->setAction(action, {});
     link->setAccessibleName(action.text);
     return link;
 }

@@ -2,7 +2,7 @@
 #include "console/forms/form_fields.h"
 #include "console/policies/policy_order.h"
 #include "console/policies/rule_list.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 
 namespace sb::console {
 
@@ -41,7 +41,7 @@ public:
              .placeholder = places().empty() ? tr("There is no other place") : tr("Choose a place"),
              .whenEmpty = tr("Choose a place.")})
             ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-        m_trial =
+        m_preview =
             &preview(session, [this](const RulePlace &place) { return callsOf(editsFor(place)); });
         reserveRoom(144);
         fillFields({before});
@@ -88,11 +88,11 @@ private:
         return edits;
     }
 
-    static TrialCalls callsOf(const Edits &edits)
+    static DryRunCalls callsOf(const Edits &edits)
     {
-        TrialCalls calls;
+        DryRunCalls calls;
         for (const auto &edit : edits)
-            calls.emplace_back(client::trial::saving(edit.value)).ifMatch =
+            calls.emplace_back(client::dry_run::saving(edit.value)).ifMatch =
                 QString::fromUtf8(edit.entityTag);
         return calls;
     }
@@ -133,8 +133,8 @@ private:
         }
         QObject *context = call().start();
         if (m_edits.size() > 1)
-            return saveTogether(m_session, *m_trial, callsOf(m_edits), key().text(), context,
-                                closing<api::EffectAnswer>());
+            return saveTogether(m_session, *m_preview, callsOf(m_edits), key().text(), context,
+                                closing<api::EffectResponse>());
         m_session.apis().rules.replacePolicy(m_edits.front().value, m_edits.front().entityTag,
                                              context, closing<void>());
     }
@@ -145,7 +145,7 @@ private:
     Rules m_rules;
     QUuid m_id;
     Edits m_edits;
-    ChangePreview *m_trial = nullptr;
+    ChangePreview *m_preview = nullptr;
 };
 
 } // namespace

@@ -116,10 +116,10 @@ void PolicySimulator::findSecrets(const QString &words)
     if (!m_session.may(model::permissions::secretList))
         return;
     m_session.apis().inventory.secrets(
-        {.search = words}, {.limit = SecretPicker::maxSuggested}, m_search, [this](auto answer) {
+        {.search = words}, {.limit = SecretPicker::maxSuggested}, m_search, [this](auto response) {
             // Without suggestions, the path can still be typed.
-            if (answer)
-                m_secret->suggest(std::move(answer->items), std::cref(m_names),
+            if (response)
+                m_secret->suggest(std::move(response->items), std::cref(m_names),
                                   !m_place.hasPlace());
         });
 }
@@ -179,36 +179,36 @@ void PolicySimulator::takeResolved(const api::Location &where)
 void PolicySimulator::simulate()
 {
     client::RequestDraft draft;
-    draft.type = api::Word<api::RequestType>::fromText(m_action->currentData().toString());
+    draft.type = api::OpenEnum<api::RequestType>::fromText(m_action->currentData().toString());
     draft.targetSecretRef = m_secret->text().trimmed();
     m_place.writeTo(draft);
     forgetResult();
-    m_session.apis().rules.simulate(draft, call(), [this](const auto &answer) {
-        if (!answer)
-            return showRefusal(answer.error());
-        showResult(*answer);
+    m_session.apis().rules.simulate(draft, call(), [this](const auto &response) {
+        if (!response)
+            return showRefusal(response.error());
+        showResult(*response);
     });
 }
 
 void PolicySimulator::showResult(const api::Explanation &explanation)
 {
-    m_verdict->show(Tone::Info, QString(ruleText(explanation) + u' ' +
-                                        tr("You are the requester in this test.")));
+    m_verdict->showMessage(Tone::Info, QString(ruleText(explanation) + u' ' +
+                                               tr("You are the requester in this test.")));
     const QString notInLock = u"not_in_lock"_s;
-    m_facts->show({{tr("Warnings"), explanation.warnings.contains(notInLock)
-                                        ? model::warningText(notInLock)
-                                        : explanation.quorum.value_or(api::Quorum()).warning},
-                   {tr("Can approve"), testedApprovers(explanation)},
-                   {tr("In an emergency"), emergencyApproversText(explanation)},
-                   {tr("Tested in"), m_place.parts().join(u" · "_s)},
-                   {tr("Agents"), agentsText(explanation.agents)}});
+    m_facts->setFacts({{tr("Warnings"), explanation.warnings.contains(notInLock)
+                                            ? model::warningText(notInLock)
+                                            : explanation.quorum.value_or(api::Quorum()).warning},
+                       {tr("Can approve"), testedApprovers(explanation)},
+                       {tr("In an emergency"), emergencyApproversText(explanation)},
+                       {tr("Tested in"), m_place.parts().join(u" · "_s)},
+                       {tr("Agents"), agentsText(explanation.agents)}});
     std::vector<CardLine> lines;
     lines.reserve(explanation.considered.size());
     for (const api::ConsideredPolicy &tried : explanation.considered)
         lines.push_back({.lead = oneLine(tried.name),
                          .leadRole = TextRole::Body,
                          .text = triedText(tried, std::cref(m_names))});
-    m_tried->show(lines, {});
+    m_tried->setLines(lines, {});
     if (explanation.policy)
         Q_EMIT decided(explanation.policy->id);
 }
@@ -218,8 +218,8 @@ void PolicySimulator::forgetResult()
     call().cancel();
     clearProblem();
     m_verdict->hide();
-    m_facts->show({});
-    m_tried->show({}, {});
+    m_facts->setFacts({});
+    m_tried->setLines({}, {});
 }
 
 } // namespace sb::console

@@ -10,7 +10,7 @@
 #include "console/texts/store_type.h"
 #include "console/texts/workflow_text.h"
 #include "shared/api/rule_text.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
@@ -96,7 +96,7 @@ Choices environmentStages()
 
 QString stageOf(const Environment &environment)
 {
-    return wordOfStage(environment.type.text());
+    return labelOfStage(environment.type.text());
 }
 
 std::vector<Column<Project>> projectColumns()
@@ -129,7 +129,7 @@ ListRow projectRow(const Project &project)
 /// True if the name of an environment tells the stage: `eu-staging`, but not `pre-staging`.
 bool namesStage(const QString &name, const QString &stage)
 {
-    if (stage == api::toWord(api::EnvironmentType::Prod))
+    if (stage == api::toName(api::EnvironmentType::Prod))
         return api::endOfProduction(name) > 0;
     static const QRegularExpression separator(u"[^\\p{L}]+"_s);
     static const QStringList opposites{u"non"_s, u"not"_s, u"pre"_s};
@@ -148,7 +148,7 @@ Confirmation projectRestoring(Session &session, const Project &project)
                        .what = tr("New requests for it are allowed again."),
                        .action = tr("&Restore project"),
                        .isDanger = false},
-                      session, {client::trial::restoringProject(project.id)});
+                      session, {client::dry_run::restoringProject(project.id)});
 }
 
 Confirmation projectArchiving(const Project &project)
@@ -166,7 +166,7 @@ Confirmation environmentRemoval(Session &session, const Environment &environment
                     "restored."),
          .action = tr("&Remove environment"),
          .name = environment.name},
-        session, {client::trial::removingEnvironment(environment.id)});
+        session, {client::dry_run::removingEnvironment(environment.id)});
 }
 
 void correctTargets(Environment &environment, const api::PathCheck &mistake)
@@ -196,7 +196,7 @@ Section environmentSection(Session &session, ObjectPage &page, const Project &pr
         return std::vector<Action>{{name, tr("Edit…"), page.opening(dialog, notice), what}};
     };
     const auto removal = [&session, id = environment.id](QObject *context,
-                                                         client::PeopleCallback<void> done) {
+                                                         client::ResponseCallback<void> done) {
         session.apis().projects.removeEnvironment(id, context, std::move(done));
     };
     const bool isProduction = environment.type == api::EnvironmentType::Prod;
@@ -210,7 +210,7 @@ Section environmentSection(Session &session, ObjectPage &page, const Project &pr
         .rest = {
             {.name = tr("Type of %1").arg(environment.name),
              .lead = tr("Type"),
-             .text = isProduction ? Sentence().add(stageOf(environment), Stress::Bold)
+             .text = isProduction ? Sentence().add(stageOf(environment), Emphasis::Bold)
                                   : Sentence(stageOf(environment)),
              .actions = editing(u"editStage"_s, editStage,
                                 tr("Whether this environment is production, for example"),
@@ -230,29 +230,29 @@ Section environmentSection(Session &session, ObjectPage &page, const Project &pr
                  tr("Watch saved."))}}};
 }
 
-Story projectStory(Session &session, const Project &project, ObjectPage &page)
+DetailContent projectContent(Session &session, const Project &project, ObjectPage &page)
 {
-    Story story{.title = oneLine(project.name),
-                .line = ownerOf(project),
-                .details = {{tr("Created"), exactText(project.createdAt)},
-                            {tr("Changed"), exactText(project.updatedAt)}}};
+    DetailContent content{.title = oneLine(project.name),
+                          .line = ownerOf(project),
+                          .details = {{tr("Created"), exactText(project.createdAt)},
+                                      {tr("Changed"), exactText(project.updatedAt)}}};
     if (!project.isActive())
-        story.notes.push_back(
+        content.notes.push_back(
             {Tone::Info, withBoldStart(tr("It is archived. The server refuses new requests."))});
     const auto environments = page.load<client::Page<Environment>>(
         u"environments"_s,
         callOf(session, &BrokerApis::projects, &client::ProjectApi::environments, project.id));
     if (!environments || environments->items.empty()) {
-        story.sections.push_back(
+        content.sections.push_back(
             {.name = u"environments"_s,
              .title = tr("Environments"),
              .text = environments ? tr("It has none yet. Create some, such as dev and prod.")
                                   : environments.text});
-        return story;
+        return content;
     }
     for (const Environment &environment : environments->items)
-        story.sections.push_back(environmentSection(session, page, project, environment));
-    return story;
+        content.sections.push_back(environmentSection(session, page, project, environment));
+    return content;
 }
 
 } // namespace
@@ -278,7 +278,7 @@ Record<Project> projects(Session &session, NameDirectory & /*names*/)
         .columns = projectColumns(),
         .searchHint = tr("Search projects"),
         .row = projectRow,
-        .sections = std::bind_front(projectStory, std::ref(session)),
+        .sections = std::bind_front(projectContent, std::ref(session)),
         .list = sortedByName<Project>(callOf(session, &BrokerApis::projects, &ProjectApi::list),
                                       [](const Project &each) { return each.name; }),
         .creation = {.name = u"newProject"_s,
@@ -321,7 +321,7 @@ QDialog *newProject(Session &session, QWidget *parent)
     form->line(
         u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
         {.tip = tr("The team that is responsible"), .placeholder = tr("Optional, such as a team")});
-    form->tellEffect(always(
+    form->showEffectOf(always(
         RuleEffect{tr("The project has no secrets until you give it an environment with paths.")}));
     return form->start(
         {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::create)});
@@ -352,13 +352,13 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         });
     QObject::connect(stage, &QComboBox::activated, stage,
                      [following] { QObject::disconnect(following); });
-    form->tellEffect([](const Environment &typed) {
+    form->showEffectOf([](const Environment &typed) {
         return RuleEffect{
             tr("Rules and roles for the type “%1” apply to its requests.").arg(stageOf(typed))};
     });
     // Requesters can name the new environment, and may get a weaker policy with it.
     form->preview(session, [](const Environment &typed) {
-        return typed.name.isEmpty() ? TrialCalls() : TrialCalls{client::trial::creating(typed)};
+        return typed.name.isEmpty() ? DryRunCalls() : DryRunCalls{client::dry_run::creating(typed)};
     });
     return form->start(
         {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::createEnvironment)});
@@ -374,7 +374,7 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
     form->reserveRoom(roomForPreview);
     form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
                  {.tip = tr("Requests for the type Production are marked")});
-    form->tellEffect([before = environment.type](const Environment &changed) -> RuleEffect {
+    form->showEffectOf([before = environment.type](const Environment &changed) -> RuleEffect {
         if (before == api::EnvironmentType::Prod && changed.type != before)
             return {tr("Rules and roles for production no longer apply to new requests. You "
                        "need the permission “Edit rules” for this."),
@@ -383,10 +383,10 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
             tr("Rules and roles for the type “%1” apply to new requests.").arg(stageOf(changed))};
     });
     form->preview(session, [](const Environment &typed) {
-        return TrialCalls{client::trial::settingType(typed)};
+        return DryRunCalls{client::dry_run::settingType(typed)};
     });
     const auto replace = [&session](const Environment &changed, const QByteArray &tag,
-                                    QObject *context, client::PeopleCallback<void> done) {
+                                    QObject *context, client::ResponseCallback<void> done) {
         session.apis().projects.setEnvironmentType(changed.id, changed.type, tag, context,
                                                    std::move(done));
     };
@@ -428,16 +428,16 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
                  channels->setValue(watchOf(each).notificationChannels);
              },
          .read = [=](Environment &each) { watchIn(each).notificationChannels = channels->value(); },
-         .tell =
+         .describe =
              [](const Environment &each) {
                  return channelsText(watchOf(each).notificationChannels);
              },
          .problem = [=] { return channels->problem(); }});
     form->addBesideLabel(*channels, {channels->adder()});
-    form->tellEffect(watchEffect);
+    form->showEffectOf(watchEffect);
     form->reserveRoom(120);
     const auto replace = [&session](const Environment &changed, const QByteArray &tag,
-                                    QObject *context, client::PeopleCallback<void> done) {
+                                    QObject *context, client::ResponseCallback<void> done) {
         session.apis().projects.setWatch(changed.id, watchOf(changed), tag, context,
                                          std::move(done));
     };
@@ -459,21 +459,24 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
     form->add(u"targets"_s, tr("S&ecret paths"), targets, &TargetsEditor::edited, {},
               {.fill = [=](const Environment &each) { targets->setValue(each.targets); },
                .read = [=](Environment &each) { each.targets = targets->value(); },
-               .tell = targetsText});
-    form->tellEffect(targetsEffect);
+               .describe = targetsText});
+    form->showEffectOf(targetsEffect);
     form->reserveRoom(roomForPreview);
     form->preview(
         session,
-        [](const Environment &typed) { return TrialCalls{client::trial::settingTargets(typed)}; },
+        [](const Environment &typed) {
+            return DryRunCalls{client::dry_run::settingTargets(typed)};
+        },
         correctTargets);
     const auto replace = [&session, targets](const Environment &changed, const QByteArray &tag,
-                                             QObject *context, client::PeopleCallback<void> done) {
+                                             QObject *context,
+                                             client::ResponseCallback<void> done) {
         session.apis().projects.setTargets(
             changed.id, changed.targets, tag, context,
-            [targets, done = std::move(done)](client::ApiResult<void> answer) {
-                if (answer)
-                    return done(std::move(answer));
-                client::ApiError error = answer.error();
+            [targets, done = std::move(done)](client::ApiResult<void> response) {
+                if (response)
+                    return done(std::move(response));
+                client::ApiError error = response.error();
                 // The user sees lines and labels, not the members of a list.
                 const QString pointer = u"/targets"_s;
                 for (core::ErrorDetail &detail : error.error.details) {

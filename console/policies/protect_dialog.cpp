@@ -6,7 +6,7 @@
 #include "console/forms/name_field.h"
 #include "console/pages/records.h"
 #include "console/parts/chip_field.h"
-#include "console/policies/protection_outlook.h"
+#include "console/policies/protection_preview.h"
 #include "console/session/error_text.h"
 #include "console/texts/store_type.h"
 #include "shared/api/protection.h"
@@ -32,13 +32,13 @@ QString correctedFolder(QString folder, const api::PathCheck &mistake)
 {
     const QString key = u"secret_ref_prefix"_s;
     api::Scope typed = mistake.place;
-    api::Scope meant = mistake.correction;
+    api::Scope corrected = mistake.correction;
     const QString wrong = std::exchange(typed[key], {});
-    const QString right = std::exchange(meant[key], {});
+    const QString right = std::exchange(corrected[key], {});
     if (!folder.endsWith(wrong))
         folder += u'/';
-    return typed == meant && folder.endsWith(wrong) ? folder.chopped(wrong.size()) + right
-                                                    : QString();
+    return typed == corrected && folder.endsWith(wrong) ? folder.chopped(wrong.size()) + right
+                                                        : QString();
 }
 
 /// The label of a whole store or mount ends in “(everything)”, and leaves out the only store.
@@ -104,13 +104,13 @@ public:
         addFolder();
         addApprovers();
         auto *purpose = new Banner(this);
-        purpose->show(Tone::Info,
-                      tr("Each change and read in the folder will need these approvals."));
+        purpose->showMessage(Tone::Info,
+                             tr("Each change and read in the folder will need these approvals."));
         addBelowForm(*purpose);
-        m_outlook = &addPreview(session);
-        connect(m_outlook, &ChangePreview::answered, this,
-                [this, purpose] { purpose->setVisible(m_outlook->isHidden()); });
-        m_outlook->offerCorrection([this](const api::PathCheck &mistake) {
+        m_preview = &addPreview(session);
+        connect(m_preview, &ChangePreview::resultReady, this,
+                [this, purpose] { purpose->setVisible(m_preview->isHidden()); });
+        m_preview->offerCorrection([this](const api::PathCheck &mistake) {
             m_folder->setEditText(correctedFolder(typed().folder, mistake));
         });
         // A second line of chips takes no room from the note.
@@ -210,12 +210,12 @@ private:
     void fetchFolders()
     {
         m_session.apis().rules.folders(
-            QString(), this, [this](const client::ApiResult<api::FolderList> &answer) {
-                if (!answer)
-                    return showProblem(problemText(answer.error()));
+            QString(), this, [this](const client::ApiResult<api::FolderList> &response) {
+                if (!response)
+                    return showProblem(problemText(response.error()));
                 const QSignalBlocker quiet(m_folder);
                 const QString text = m_folder->currentText();
-                for (const api::SecretFolder &each : answer->items) {
+                for (const api::SecretFolder &each : response->items) {
                     m_folder->addItem(oneLine(each.folder), nameToProtect(each));
                     m_folder->setItemData(
                         m_folder->count() - 1,
@@ -274,25 +274,26 @@ private:
         if (!m_session.may(model::permissions::userEdit))
             return;
         m_approvers->setLoading(true);
-        fetchWhole<api::User>(
-            callOf(m_session, &BrokerApis::users, &client::UserApi::list), this,
-            [this](const client::ApiResult<client::Page<api::User>> &answer) {
-                if (!answer)
-                    showProblem(problemText(answer.error()));
-                for (const api::User &user : answer ? answer->items : std::vector<api::User>()) {
-                    if (user.enabled && !user.isService())
-                        m_people.append(approvingPerson(user.email, user.displayName));
-                }
-                std::ranges::sort(m_people, {}, &ChipChoice::text);
-                m_approvers->setLoading(false);
-            });
+        fetchWhole<api::User>(callOf(m_session, &BrokerApis::users, &client::UserApi::list), this,
+                              [this](const client::ApiResult<client::Page<api::User>> &response) {
+                                  if (!response)
+                                      showProblem(problemText(response.error()));
+                                  for (const api::User &user :
+                                       response ? response->items : std::vector<api::User>()) {
+                                      if (user.enabled && !user.isService())
+                                          m_people.append(
+                                              approvingPerson(user.email, user.displayName));
+                                  }
+                                  std::ranges::sort(m_people, {}, &ChipChoice::text);
+                                  m_approvers->setLoading(false);
+                              });
         fetchWhole<api::GroupRole>(
             callOf(m_session, &BrokerApis::groupRoles, &client::GroupRoleApi::list), this,
-            [this](const client::ApiResult<client::Page<api::GroupRole>> &answer) {
-                if (!answer)
-                    return showProblem(problemText(answer.error()));
+            [this](const client::ApiResult<client::Page<api::GroupRole>> &response) {
+                if (!response)
+                    return showProblem(problemText(response.error()));
                 QMap<QString, ChipChoice> groups;
-                for (const api::GroupRole &grant : answer->items)
+                for (const api::GroupRole &grant : response->items)
                     groups.insert(grant.group, approvingGroup(grant.group));
                 m_groups = groups.values();
             });
@@ -300,7 +301,7 @@ private:
 
     void fetchProvider()
     {
-        m_session.people().get(contract::pathOf(contract::routes::authMethods), {}, this,
+        m_session.broker().get(contract::pathOf(contract::routes::authMethods), {}, this,
                                [this](const client::ApiResult<client::JsonResponse> &methods) {
                                    if (!methods)
                                        return showProblem(problemText(methods.error()));
@@ -318,10 +319,10 @@ private:
             return;
         fetchWhole<api::Store>(
             callOf(m_session, &BrokerApis::inventory, &client::InventoryApi::stores), this,
-            [this](const client::ApiResult<client::Page<api::Store>> &answer) {
-                if (!answer)
-                    return showProblem(problemText(answer.error()));
-                for (const api::Store &store : answer->items) {
+            [this](const client::ApiResult<client::Page<api::Store>> &response) {
+                if (!response)
+                    return showProblem(problemText(response.error()));
+                for (const api::Store &store : response->items) {
                     if (!store.mountNote.isEmpty())
                         m_mountNotes.append(oneLine(tr("Check the store “%1” first. %2")
                                                         .arg(store.name.isEmpty()
@@ -330,7 +331,7 @@ private:
                                                              store.mountNote)));
                 }
                 if (!m_mountNotes.isEmpty())
-                    m_outlook->renew();
+                    m_preview->renew();
             });
     }
 
@@ -342,35 +343,36 @@ private:
         if (!input.folder.isEmpty() && (input.production || !m_approvers->chips().isEmpty()))
             key << input.folder << input.approvers.join(u' ') << input.approverGroups.join(u'\n')
                 << input.approvals << input.production;
-        m_outlook->follow(
-            key, [this, input](QObject *context, const client::PeopleCallback<Outlook> &done) {
-                m_session.apis().rules.protect(
-                    input, context, [this, done](const client::ApiResult<api::Protection> &answer) {
-                        done(consider(answer));
-                    });
-            });
+        m_preview->follow(key, [this, input](QObject *context,
+                                             const client::ResponseCallback<PreviewResult> &done) {
+            m_session.apis().rules.protect(
+                input, context, [this, done](const client::ApiResult<api::Protection> &response) {
+                    done(consider(response));
+                });
+        });
     }
 
     /// The button then accepts the objections that the user sees. It warns of a weaker rule.
-    Outlook consider(const client::ApiResult<api::Protection> &answer)
+    PreviewResult consider(const client::ApiResult<api::Protection> &response)
     {
         m_accepted.clear();
-        Outlook outlook = protectionOutlook(answer);
-        if (answer) {
-            for (const api::Objection &objection : answer->objections)
+        PreviewResult previewResult = protectionPreview(response);
+        if (response) {
+            for (const api::Objection &objection : response->objections)
                 m_accepted.append(objection.needs);
-            if (answer->secrets == 0)
-                outlook.lines += m_mountNotes;
+            if (response->secrets == 0)
+                previewResult.lines += m_mountNotes;
         } else if (m_approvers->chips().isEmpty() &&
-                   answer.error().error.code == core::ErrorCode::InvalidValue) {
+                   response.error().error.code == core::ErrorCode::InvalidValue) {
             // The folder cannot join a rule for production, so the form is just not complete yet.
-            outlook = {};
+            previewResult = {};
         }
-        if (outlook.mistake && correctedFolder(typed().folder, *outlook.mistake).isEmpty())
-            outlook.mistake.reset();
+        if (previewResult.mistake &&
+            correctedFolder(typed().folder, *previewResult.mistake).isEmpty())
+            previewResult.mistake.reset();
         sendButton().setText(m_accepted.contains("weaken"_L1) ? tr("&Protect anyway")
                                                               : tr("&Protect folder"));
-        return outlook;
+        return previewResult;
     }
 
     Session &m_session;
@@ -383,7 +385,7 @@ private:
     ChipChoices m_groups;
     bool m_hasProvider = false;
     QStringList m_mountNotes;
-    ChangePreview *m_outlook = nullptr;
+    ChangePreview *m_preview = nullptr;
     /// `weaken` and `anyway`, as far as the objections need them.
     QStringList m_accepted;
 };

@@ -46,10 +46,10 @@ RuleDialog *workflowDialog(Session &session, NameDirectory &names, const Workflo
 
 /// The server makes one dry run at a time for a user, and may still work on that of a closed form.
 void askForChannelsWhenFree(Session &session, int attempts, QObject *context,
-                            const client::PeopleCallback<QStringList> &done)
+                            const client::ResponseCallback<QStringList> &done)
 {
     client::askForUsualChannels(
-        session.apis().people, context, [=, &session](const client::ApiResult<QStringList> &usual) {
+        session.apis().broker, context, [=, &session](const client::ApiResult<QStringList> &usual) {
             if (usual || usual.error().status != 503 ||
                 usual.error().error.retryAfterSeconds == 0 || attempts == 1)
                 return done(usual);
@@ -68,7 +68,7 @@ RuleDialog::RuleDialog(Session &session, NameDirectory &names, const std::option
       m_session(session), m_names(names),
       m_policyId(policy ? std::optional(policy->id) : std::nullopt),
       m_mayEditWorkflow(!policy || session.may(model::permissions::workflowEdit)),
-      m_workflow{.value = workflow}, m_deed(sendText), m_outcome(new RuleOutcome(this)),
+      m_workflow{.value = workflow}, m_sendText(sendText), m_outcome(new RuleOutcome(this)),
       m_note(new Banner(this)), m_outranked(new Banner(this))
 {
     const bool isNew = m_policyId.value_or(workflow.id).isNull();
@@ -107,7 +107,7 @@ void RuleDialog::addConditions()
     add(u"selector"_s, tr("&Where"), m_conditions, &ConditionsEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_conditions->setValue(each.policy.selector); },
          .read = [this](RuleDraft &each) { each.policy.selector = m_conditions->value(); },
-         .tell =
+         .describe =
              [this](const RuleDraft &each) {
                  return whereOf(each.policy.selector, std::cref(m_names));
              },
@@ -119,16 +119,16 @@ void RuleDialog::addApprovers()
 {
     m_approvers = new ApproversEditor(m_names, this);
     add(u"further_groups"_s, tr("Who a&pproves"), m_approvers, &ApproversEditor::edited, {},
-        {.fill = [this](const RuleDraft &each) { m_approvers->show(each); },
+        {.fill = [this](const RuleDraft &each) { m_approvers->setWorkflow(each); },
          .read = [this](RuleDraft &each) { m_approvers->read(each); },
-         .tell = [this](const RuleDraft &each) { return needsOf(each, std::cref(m_names)); },
+         .describe = [this](const RuleDraft &each) { return needsOf(each, std::cref(m_names)); },
          .problem = [this] { return m_approvers->problem(); }});
     addBesideLabel(*m_approvers, {m_approvers->adder()});
     onlyIfOwn();
     const auto onCall = [this](const RuleDraft &each) {
         return each.emergencyRoleId ? m_names.nameOf(*each.emergencyRoleId) : tr("nobody");
     };
-    addUnshown(tr("In an emergency"), {.tell = onCall});
+    addUnshown(tr("In an emergency"), {.describe = onCall});
 }
 
 void RuleDialog::addChannels()
@@ -137,7 +137,7 @@ void RuleDialog::addChannels()
     add(u"notification_channels"_s, tr("Who is &told"), m_channels, &ChannelsEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_channels->setValue(each.notificationChannels); },
          .read = [this](RuleDraft &each) { each.notificationChannels = m_channels->value(); },
-         .tell = [](const RuleDraft &each) { return channelsText(each.notificationChannels); },
+         .describe = [](const RuleDraft &each) { return channelsText(each.notificationChannels); },
          .problem = [this] { return m_channels->problem(); }});
     addBesideLabel(*m_channels, {m_channels->adder()});
     onlyIfOwn();
@@ -159,8 +159,8 @@ void RuleDialog::askForChannels()
             return;
         m_usualChannels = *usual;
         if (usual->isEmpty() && m_offersChannels)
-            m_note->show(Tone::Info, tr("This server sends no e-mails. Add the address of a "
-                                        "channel in Slack or Teams, or of a webhook."));
+            m_note->showMessage(Tone::Info, tr("This server sends no e-mails. Add the address of a "
+                                               "channel in Slack or Teams, or of a webhook."));
         tickUsualChannels();
     });
 }
@@ -246,7 +246,7 @@ void RuleDialog::addPolicySettings()
              [this](RuleDraft &each) {
                  each.policy.priority = m_priority.value_or(each.policy.priority);
              },
-         .tell = [](const RuleDraft &each) { return QString::number(each.policy.priority); }});
+         .describe = [](const RuleDraft &each) { return QString::number(each.policy.priority); }});
     const auto status = [](const RuleDraft &each) {
         return each.policy.enabled ? tr("Enabled") : tr("Disabled");
     };
@@ -254,7 +254,7 @@ void RuleDialog::addPolicySettings()
         check(u"enabled"_s, tr("Status"), tr("Rule enabled"), inPolicy(&Policy::enabled),
               {.tip = tr("A disabled rule has no effect until you enable it")});
     else
-        addUnshown(tr("Status"), {.tell = status});
+        addUnshown(tr("Status"), {.describe = status});
 }
 
 void RuleDialog::addWorkflowChoice()
@@ -372,15 +372,15 @@ void RuleDialog::addOutcome()
     const auto correct = [](RuleDraft &each, const api::PathCheck &mistake) {
         correctPlace(each.policy.selector, mistake);
     };
-    m_trial = &preview(m_session, std::bind_front(&RuleDialog::callsOf, this),
-                       m_policyId ? std::function(correct) : nullptr);
-    m_trial->setPresenter([this](const Outlook &outlook) {
-        nameDeed();
-        showDecision(outlook.decision);
-        return m_outcome->showOutlook(outlook);
+    m_preview = &preview(m_session, std::bind_front(&RuleDialog::callsOf, this),
+                         m_policyId ? std::function(correct) : nullptr);
+    m_preview->setPresenter([this](const PreviewResult &previewResult) {
+        updateSendText();
+        showDecision(previewResult.decision);
+        return m_outcome->showPreviewResult(previewResult);
     });
     showDecision(std::nullopt);
-    connect(m_trial, &ChangePreview::inputChanged, this, [this] { showDecision(std::nullopt); });
+    connect(m_preview, &ChangePreview::inputChanged, this, [this] { showDecision(std::nullopt); });
     m_outranked->setObjectName(u"outranked"_s);
     connect(m_outranked, &Banner::actionTriggered, this, [this] {
         RuleDraft draft = typed();
@@ -388,11 +388,11 @@ void RuleDialog::addOutcome()
         sendButton().setFocus();
         fillFields(draft);
     });
-    tellEffect(std::bind_front(&RuleDialog::follow, this),
-               [this](const RuleDraft &each, QWidget *owner) {
-                   return grantApproverRole(m_session, m_names, each.policy.selector,
-                                            settingsOf(each).value_or(Workflow()), owner);
-               });
+    showEffectOf(std::bind_front(&RuleDialog::follow, this),
+                 [this](const RuleDraft &each, QWidget *owner) {
+                     return grantApproverRole(m_session, m_names, each.policy.selector,
+                                              settingsOf(each).value_or(Workflow()), owner);
+                 });
     // The effect names roles, and counts their holders.
     if (m_approvers)
         connect(&m_names, &NameDirectory::changed, m_approvers, &ApproversEditor::edited);
@@ -423,8 +423,8 @@ void RuleDialog::showDecision(const std::optional<api::RuleDecision> &decision)
     if (!decision || !decision->otherPriority)
         return m_outranked->hide();
     m_otherPriority = *decision->otherPriority;
-    m_outranked->show(decision->isOutranked() ? Tone::Warning : Tone::Info, oneLine(decision->text),
-                      tr("Move above"));
+    m_outranked->showMessage(decision->isOutranked() ? Tone::Warning : Tone::Info,
+                             oneLine(decision->text), tr("Move above"));
 }
 
 RuleEffect RuleDialog::follow(const RuleDraft &draft)
@@ -433,7 +433,7 @@ RuleEffect RuleDialog::follow(const RuleDraft &draft)
     const auto settings = settingsOf(draft);
     if (m_mayEditWorkflow)
         sumUp(draft);
-    nameDeed();
+    updateSendText();
     if (!settings || (m_conditions && !m_conditions->problem().isEmpty())) {
         m_outcome->showRule(
             settings ? tr("Say where the rule applies.") : tr("Choose who approves."), {}, {});
@@ -480,16 +480,16 @@ void RuleDialog::sumUp(const RuleDraft &draft)
     setTone(*m_nameFold, isOwn ? QString() : u"first"_s);
 }
 
-void RuleDialog::nameDeed()
+void RuleDialog::updateSendText()
 {
     Workflow needed = settingsOf(typed()).value_or(Workflow());
     // Requests can be approved even if nobody has the emergency role.
     needed.emergencyRoleId.reset();
-    if (m_trial->isWeaker())
+    if (m_preview->isWeaker())
         sendButton().setText(m_policyId ? tr("&Save weaker rule") : tr("&Save weaker workflow"));
     else
-        sendButton().setText(roleWithTooFew(needed, m_names).isNull() && !m_trial->isOutranked()
-                                 ? m_deed
+        sendButton().setText(roleWithTooFew(needed, m_names).isNull() && !m_preview->isOutranked()
+                                 ? m_sendText
                                  : tr("&Save anyway"));
 }
 

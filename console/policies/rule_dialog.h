@@ -35,8 +35,8 @@ public:
 
 private:
     /// What saving does to the workflow.
-    enum class Way { Keep, Create, Replace };
-    using Done = client::PeopleCallback<void>;
+    enum class WorkflowAction { Keep, Create, Replace };
+    using Done = client::ResponseCallback<void>;
 
     void addConditions();
     void addApprovers();
@@ -57,7 +57,7 @@ private:
     /// Shows all that follows from the input without a call. Returns the note about it.
     RuleEffect follow(const RuleDraft &draft);
     void sumUp(const RuleDraft &draft);
-    void nameDeed();
+    void updateSendText();
     void askForChannels();
     void tickUsualChannels();
 
@@ -65,24 +65,25 @@ private:
     [[nodiscard]] bool changesWorkflow(const RuleDraft &draft) const;
     /// Returns the settings that the rule will have. nullopt until a workflow is chosen.
     [[nodiscard]] std::optional<api::Workflow> settingsOf(const RuleDraft &draft) const;
-    [[nodiscard]] Way wayOf(const RuleDraft &draft) const;
+    [[nodiscard]] WorkflowAction workflowActionOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Policy policyOf(const RuleDraft &draft) const;
     [[nodiscard]] api::Workflow workflowOf(const RuleDraft &draft) const;
-    [[nodiscard]] TrialCalls callsOf(const RuleDraft &draft) const;
+    [[nodiscard]] DryRunCalls callsOf(const RuleDraft &draft) const;
     void doubt(const RuleDraft &draft, QObject *context,
-               const client::PeopleCallback<Doubt<std::any>> &done);
-    void reviewWarnings(const api::DryRun &trial, QObject *context,
-                        const client::PeopleCallback<Doubt<std::any>> &done);
-    void warnIfNeverMatches(QObject *context, const client::PeopleCallback<Doubt<std::any>> &done);
+               const client::ResponseCallback<Doubt<std::any>> &done);
+    void reviewWarnings(const api::DryRun &dryRun, QObject *context,
+                        const client::ResponseCallback<Doubt<std::any>> &done);
+    void warnIfNeverMatches(QObject *context,
+                            const client::ResponseCallback<Doubt<std::any>> &done);
     void offerPlaceAbove(const api::LintFinding &finding, QObject *context,
-                         const client::PeopleCallback<Doubt<std::any>> &done);
+                         const client::ResponseCallback<Doubt<std::any>> &done);
 
     /// Returns true if a rule shares the workflow that did not before.
     bool noteSharers(const Rules &rules);
     void send() override;
-    void fetch(QObject *context, const client::PeopleCallback<Version> &done) override;
+    void fetch(QObject *context, const client::ResponseCallback<Version> &done) override;
     void fetchWorkflow(const client::Versioned<api::Policy> &policy, QObject *context,
-                       const client::PeopleCallback<Version> &done);
+                       const client::ResponseCallback<Version> &done);
 
     void create(const std::any &object, QObject *context, const Done &done) override
     {
@@ -116,7 +117,7 @@ private:
     /// Name of the workflow in a series that may be saved, although no response has said so. The
     /// next attempt must be the same, so that the server repeats its response.
     QString m_sentName;
-    QString m_deed;
+    QString m_sendText;
     bool m_offersChannels = false;
     QStringList m_usualChannels;
     // A form has only the parts that it needs and that the user may edit.
@@ -127,7 +128,7 @@ private:
     Fold *m_reasonFold = nullptr;
     Fold *m_timeFold = nullptr;
     Fold *m_nameFold = nullptr;
-    ChangePreview *m_trial = nullptr;
+    ChangePreview *m_preview = nullptr;
     RuleOutcome *m_outcome;
     Banner *m_note;
     /// Names the rule that comes first, whose priority is `m_otherPriority`.

@@ -58,7 +58,7 @@ Rules rulesOf(const std::vector<api::Policy> &policies, std::vector<api::Workflo
 } // namespace
 
 void fetchRules(const client::RuleApi &calls, QObject *context,
-                const client::PeopleCallback<Rules> &done)
+                const client::ResponseCallback<Rules> &done)
 {
     using Policies = client::ApiResult<client::Page<api::Policy>>;
     using Workflows = client::ApiResult<client::Page<api::Workflow>>;
@@ -84,8 +84,8 @@ QString whereOf(const Rule &rule, const NameOf &nameOf)
 
 QString needsOf(const Rule &rule, const NameOf &nameOf)
 {
-    const QString &told = rule.isPolicy() ? rule.needsText : rule.workflow.needsText;
-    return oneLine(told.isEmpty() ? needsOf(rule.workflow, nameOf) : told);
+    const QString &serverText = rule.isPolicy() ? rule.needsText : rule.workflow.needsText;
+    return oneLine(serverText.isEmpty() ? needsOf(rule.workflow, nameOf) : serverText);
 }
 
 QString labelOf(const Rule &rule)
@@ -134,7 +134,7 @@ QString coverText(RuleCover cover)
     return tr("Refused");
 }
 
-void CostlyLoad::follow(const HeardEvents &events)
+void CostlyLoad::follow(const ReceivedEvents &events)
 {
     static const QStringList subjects{u"policy"_s,    u"workflow"_s,    u"protection"_s,
                                       u"project"_s,   u"environment"_s, u"role"_s,
@@ -145,13 +145,13 @@ void CostlyLoad::follow(const HeardEvents &events)
         demand();
 }
 
-void saveTogether(Session &session, ChangePreview &preview, const TrialCalls &calls,
+void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &calls,
                   const QString &key, QObject *context,
-                  const client::PeopleCallback<api::EffectAnswer> &done)
+                  const client::ResponseCallback<api::EffectResponse> &done)
 {
     // Without an effect, the user has chosen to go on anyway.
     const bool isWarned = !preview.isPending() && (preview.isWeaker() || preview.lacksEffect());
-    const auto explain = [done, &preview](const client::ApiResult<api::EffectAnswer> &saved) {
+    const auto explain = [done, &preview](const client::ApiResult<api::EffectResponse> &saved) {
         if (saved || saved.error().error.details.empty())
             return done(saved);
         client::ApiError refusal = saved.error();
@@ -172,14 +172,14 @@ ConfirmDialog::Action changingPolicy(Session &session, const QUuid &id,
                                      std::function<void(api::Policy &)> change)
 {
     return [&session, id, change = std::move(change)](QObject *context,
-                                                      const client::PeopleCallback<void> &done) {
+                                                      const client::ResponseCallback<void> &done) {
         const client::RuleApi &calls = session.apis().rules;
         calls.policy(id, context,
-                     [=, &calls](client::ApiResult<client::Versioned<api::Policy>> answer) {
-                         if (!answer)
-                             return done(client::apiFailure(answer));
-                         change(answer->value);
-                         calls.replacePolicy(answer->value, answer->entityTag, context, done);
+                     [=, &calls](client::ApiResult<client::Versioned<api::Policy>> response) {
+                         if (!response)
+                             return done(client::apiFailure(response));
+                         change(response->value);
+                         calls.replacePolicy(response->value, response->entityTag, context, done);
                      });
     };
 }

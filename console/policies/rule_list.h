@@ -31,7 +31,7 @@ using Rules = std::vector<Rule>;
 /// Policies come first, then the default workflow unless a policy stands for it, and then the
 /// unused workflows.
 void fetchRules(const client::RuleApi &calls, QObject *context,
-                const client::PeopleCallback<Rules> &done);
+                const client::ResponseCallback<Rules> &done);
 
 /// Returns `Folder crm/prod/`, or the name of a workflow that applies nowhere.
 [[nodiscard]] QString whereOf(const Rule &rule, const NameOf &nameOf);
@@ -55,7 +55,7 @@ public:
     void demand() { m_rest = {}; }
 
     /// Only a change of rules ends the rest.
-    void follow(const HeardEvents &events);
+    void follow(const ReceivedEvents &events);
 
     [[nodiscard]] bool isDue() const { return m_rest.hasExpired(); }
 
@@ -72,9 +72,9 @@ private:
 [[nodiscard]] QDialog *addChannel(Session &session, NameDirectory &names, const Rule &rule,
                                   QWidget *parent);
 /// Saves all calls or none. They may weaken the rules only if `preview` has warned of that.
-void saveTogether(Session &session, ChangePreview &preview, const TrialCalls &calls,
+void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &calls,
                   const QString &key, QObject *context,
-                  const client::PeopleCallback<api::EffectAnswer> &done);
+                  const client::ResponseCallback<api::EffectResponse> &done);
 /// Returns a call that changes the current version of a policy, because a list may be out of date.
 [[nodiscard]] ConfirmDialog::Action changingPolicy(Session &session, const QUuid &id,
                                                    std::function<void(api::Policy &)> change);

@@ -15,13 +15,14 @@ CardLine lineOfDifference(const Difference &change)
     constexpr qsizetype shortText = 20;
     const QString before = change.before + u" →"_s;
     if (change.name.size() <= shortText && change.before.size() + change.after.size() <= shortText)
-        return {.lead = change.name,
-                .leadRole = TextRole::Body,
-                .title =
-                    Sentence().add(before + u' ', Stress::Muted).add(change.after, Stress::Bold)};
+        return {
+            .lead = change.name,
+            .leadRole = TextRole::Body,
+            .title =
+                Sentence().add(before + u' ', Emphasis::Muted).add(change.after, Emphasis::Bold)};
     return {.title = Sentence(change.name + u'\n')
-                         .add(before + u'\n', Stress::Muted)
-                         .add(change.after, Stress::Bold)};
+                         .add(before + u'\n', Emphasis::Muted)
+                         .add(change.after, Emphasis::Bold)};
 }
 
 bool keepsItsRule(const api::EffectRow &row)
@@ -36,7 +37,7 @@ CardLine lineOfFolder(const api::EffectRow &row)
     const QString secrets = row.secrets == 0 ? tr("no known secret")
                                              : counted(row.secrets, tr("secret"), tr("secrets"));
     return {.badge = {.icon = u"project"_s},
-            .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Stress::Muted),
+            .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Emphasis::Muted),
             // Otherwise the changes of the rule say it.
             .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(change)),
             .status = row.isWeaker     ? Chip{tr("weaker"), Tone::Bad}
@@ -72,7 +73,7 @@ Sentence warningsOf(const api::Effect &effect)
     if (losses.size() > mostLosses)
         others.prepend(tr("More folders get weaker. The list marks them."));
     for (const QString &loss : losses.mid(0, mostLosses))
-        line().add(tr("Weaker: "), Stress::Bold).add(loss);
+        line().add(tr("Weaker: "), Emphasis::Bold).add(loss);
     for (const QString &other : std::as_const(others))
         line().add(oneLine(other));
     return note;
@@ -110,20 +111,21 @@ void RuleOutcome::showRule(const Sentence &rule, const QString &terms,
 
 void RuleOutcome::showSentences()
 {
-    m_rule->show(m_isOutranked ? Sentence(tr("Another rule decides there.")) : m_sentence);
+    m_rule->setSentence(m_isOutranked ? Sentence(tr("Another rule decides there.")) : m_sentence);
     if (m_differences.empty())
-        return m_changes->show({.name = u"terms"_s, .text = m_isOutranked ? QString() : m_terms});
+        return m_changes->setSection(
+            {.name = u"terms"_s, .text = m_isOutranked ? QString() : m_terms});
     Section section{.name = u"changes"_s, .title = tr("What changes")};
     std::ranges::transform(m_differences, std::back_inserter(section.lines), lineOfDifference);
-    m_changes->show(section);
+    m_changes->setSection(section);
 }
 
-Sentence RuleOutcome::showOutlook(const Outlook &outlook)
+Sentence RuleOutcome::showPreviewResult(const PreviewResult &result)
 {
-    const api::Effect effect = outlook.effect.value_or(api::Effect());
+    const api::Effect effect = result.effect.value_or(api::Effect());
     showFolders(effect);
-    m_kept->show({.name = u"kept"_s, .text = effect.keptRules});
-    return outlook.effect ? warningsOf(effect) : Sentence(outlook.lines.join(u'\n'));
+    m_kept->setSection({.name = u"kept"_s, .text = effect.keptRules});
+    return result.effect ? warningsOf(effect) : Sentence(result.lines.join(u'\n'));
 }
 
 void RuleOutcome::showDecision(const std::optional<api::RuleDecision> &decision)
@@ -133,8 +135,9 @@ void RuleOutcome::showDecision(const std::optional<api::RuleDecision> &decision)
     showSentences();
     m_caption->setText(holds || m_isOutranked ? tr("After saving")
                                               : tr("Only where this rule decides"));
-    m_decided->show({.name = u"decided"_s,
-                     .text = holds && decision->secrets > 0 ? oneLine(decision->text) : QString()});
+    m_decided->setSection(
+        {.name = u"decided"_s,
+         .text = holds && decision->secrets > 0 ? oneLine(decision->text) : QString()});
 }
 
 void RuleOutcome::showFolders(const api::Effect &effect)
@@ -148,7 +151,7 @@ void RuleOutcome::showFolders(const api::Effect &effect)
                 : tr("For %1").arg(counted(effect.changedSecrets, tr("secret"), tr("secrets")));
     if (effect.isPartial)
         section.text = tr("Secrets that you may not list are left out.");
-    m_folders->show(section);
+    m_folders->setSection(section);
 }
 
 } // namespace sb::console

@@ -17,7 +17,7 @@ public:
     void showRule(const Sentence &rule, const QString &terms,
                   const std::vector<Difference> &changes);
     /// Shows the folders of a dry run. Returns its warnings, which need a note.
-    [[nodiscard]] Sentence showOutlook(const Outlook &outlook);
+    [[nodiscard]] Sentence showPreviewResult(const PreviewResult &result);
     /// Until a dry run shows that the rule decides, its sentence is no promise.
     void showDecision(const std::optional<api::RuleDecision> &decision);
 

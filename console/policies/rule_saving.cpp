@@ -1,7 +1,7 @@
 // Loads, tries and saves the policy and the workflow of a RuleDialog.
 #include "console/policies/rule_dialog.h"
 #include "shared/api/object_json.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -44,10 +44,10 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
     return std::nullopt;
 }
 
-bool appliesToNoSecret(const QUuid &policyId, const api::DryRun &trial)
+bool appliesToNoSecret(const QUuid &policyId, const api::DryRun &dryRun)
 {
-    return trial.effect &&
-           std::ranges::any_of(trial.effect->decisions, [&](const api::RuleDecision &decision) {
+    return dryRun.effect &&
+           std::ranges::any_of(dryRun.effect->decisions, [&](const api::RuleDecision &decision) {
                return decision.policyId == policyId && decision.secrets == 0;
            });
 }
@@ -61,18 +61,18 @@ bool haveSameSettings(const Workflow &one, const Workflow &stored)
         workflow.revealTtlSeconds = api::revealTtlOf(workflow);
         for (api::ApproverGroup &group : workflow.furtherGroups)
             group.roleName.clear();
-        return client::trial::saving(workflow).body;
+        return client::dry_run::saving(workflow).body;
     };
     return bodyOf(one) == bodyOf(stored);
 }
 
-std::optional<client::ApiError> refusedInputOf(const api::DryRun &trial)
+std::optional<client::ApiError> refusedInputOf(const api::DryRun &dryRun)
 {
-    for (const api::DryRunResponse &answer : trial.answers) {
-        QByteArray body = QJsonDocument(answer.body).toJson();
-        if (refusesInput(answer.status))
+    for (const api::DryRunResponse &response : dryRun.responses) {
+        QByteArray body = QJsonDocument(response.body).toJson();
+        if (refusesInput(response.status))
             return client::refusalOf(
-                {.status = answer.status, .body = core::SecretBytes::takeFrom(body)});
+                {.status = response.status, .body = core::SecretBytes::takeFrom(body)});
     }
     return std::nullopt;
 }
@@ -98,15 +98,15 @@ std::optional<Workflow> RuleDialog::settingsOf(const RuleDraft &draft) const
                                  : m_names.workflow(draft.policy.workflowId);
 }
 
-RuleDialog::Way RuleDialog::wayOf(const RuleDraft &draft) const
+RuleDialog::WorkflowAction RuleDialog::workflowActionOf(const RuleDraft &draft) const
 {
     if (!m_policyId)
-        return m_workflow.value.id.isNull() ? Way::Create : Way::Replace;
+        return m_workflow.value.id.isNull() ? WorkflowAction::Create : WorkflowAction::Replace;
     if (draft.policy.workflowId.isNull())
-        return Way::Create;
+        return WorkflowAction::Create;
     if (!changesWorkflow(draft))
-        return Way::Keep;
-    return m_sharing->needsCopy() ? Way::Create : Way::Replace;
+        return WorkflowAction::Keep;
+    return m_sharing->needsCopy() ? WorkflowAction::Create : WorkflowAction::Replace;
 }
 
 Policy RuleDialog::policyOf(const RuleDraft &draft) const
@@ -121,7 +121,8 @@ Policy RuleDialog::policyOf(const RuleDraft &draft) const
 Workflow RuleDialog::workflowOf(const RuleDraft &draft) const
 {
     Workflow workflow = draft;
-    workflow.id = wayOf(draft) == Way::Replace ? m_workflow.value.id : QUuid();
+    workflow.id =
+        workflowActionOf(draft) == WorkflowAction::Replace ? m_workflow.value.id : QUuid();
     if (!m_policyId || !workflow.id.isNull())
         return workflow;
     workflow.source = {};
@@ -139,65 +140,67 @@ Workflow RuleDialog::workflowOf(const RuleDraft &draft) const
     return workflow;
 }
 
-TrialCalls RuleDialog::callsOf(const RuleDraft &draft) const
+DryRunCalls RuleDialog::callsOf(const RuleDraft &draft) const
 {
-    const Way way = wayOf(draft);
+    const WorkflowAction action = workflowActionOf(draft);
     if ((m_conditions && !m_conditions->problem().isEmpty()) ||
-        (way == Way::Create && !m_mayEditWorkflow))
+        (action == WorkflowAction::Create && !m_mayEditWorkflow))
         return {};
     // No rule uses a new workflow yet.
-    if (!m_policyId && way == Way::Create && !draft.isDefault)
+    if (!m_policyId && action == WorkflowAction::Create && !draft.isDefault)
         return {};
-    TrialCalls trial;
-    if (way != Way::Keep)
-        trial.push_back(client::trial::saving(workflowOf(draft)));
+    DryRunCalls series;
+    if (action != WorkflowAction::Keep)
+        series.push_back(client::dry_run::saving(workflowOf(draft)));
     if (!m_policyId)
-        return trial;
+        return series;
     Policy policy = policyOf(draft);
-    if (way == Way::Create)
-        trial.front().newId = policy.workflowId = m_newWorkflowId;
-    trial.push_back(client::trial::saving(policy));
-    return trial;
+    if (action == WorkflowAction::Create)
+        series.front().newId = policy.workflowId = m_newWorkflowId;
+    series.push_back(client::dry_run::saving(policy));
+    return series;
 }
 
 /// Runs the lint as if the rule were saved, and offers a place above the rule that hides it.
 void RuleDialog::doubt(const RuleDraft &draft, QObject *context,
-                       const client::PeopleCallback<Doubt<std::any>> &done)
+                       const client::ResponseCallback<Doubt<std::any>> &done)
 {
     using Found = Doubt<std::any>;
-    const TrialCalls tried = callsOf(draft);
+    const DryRunCalls tried = callsOf(draft);
     // Without a dry run, the user has chosen to go on anyway.
-    if (tried.empty() || m_trial->lacksEffect())
+    if (tried.empty() || m_preview->lacksEffect())
         return done(Found());
-    calls().tryWithWarnings(tried, context, [=, this](const client::ApiResult<api::DryRun> &trial) {
-        // Older servers have no dry run.
-        if (!trial && trial.error().status != 404)
-            return done(client::apiFailure(trial));
-        if (!trial || trial->answers.size() < tried.size())
-            return done(Found());
-        // Saving one object says why it fails, or repeats a call whose answer was lost. The error
-        // of a series names no field.
-        if (const auto refusal = refusedInputOf(*trial)) {
-            if (tried.size() == 1 || !m_sentName.isEmpty())
-                return done(Found());
-            return done(client::apiFailure(*refusal));
-        }
-        // Saving will run into the same error and report it.
-        if (trial->answers.back().status >= 400)
-            return done(Found());
-        reviewWarnings(*trial, context, done);
-    });
+    calls().tryWithWarnings(tried, context,
+                            [=, this](const client::ApiResult<api::DryRun> &dryRun) {
+                                // Older servers have no dry run.
+                                if (!dryRun && dryRun.error().status != 404)
+                                    return done(client::apiFailure(dryRun));
+                                if (!dryRun || dryRun->responses.size() < tried.size())
+                                    return done(Found());
+                                // Saving a single object reports why it fails, or repeats a call
+                                // whose response was lost. The error for a series doesn't name a
+                                // field.
+                                if (const auto refusal = refusedInputOf(*dryRun)) {
+                                    if (tried.size() == 1 || !m_sentName.isEmpty())
+                                        return done(Found());
+                                    return done(client::apiFailure(*refusal));
+                                }
+                                // Saving will run into the same error and report it.
+                                if (dryRun->responses.back().status >= 400)
+                                    return done(Found());
+                                reviewWarnings(*dryRun, context, done);
+                            });
 }
 
-void RuleDialog::reviewWarnings(const api::DryRun &trial, QObject *context,
-                                const client::PeopleCallback<Doubt<std::any>> &done)
+void RuleDialog::reviewWarnings(const api::DryRun &dryRun, QObject *context,
+                                const client::ResponseCallback<Doubt<std::any>> &done)
 {
     using Found = Doubt<std::any>;
-    const auto policy = writtenPolicyIn(trial.answers.back());
+    const auto policy = writtenPolicyIn(dryRun.responses.back());
     if (!policy)
         return done(client::apiFailure(policy));
     const auto finding = findingAbout(*policy);
-    if (!finding && policy->selector == m_policy.selector && appliesToNoSecret(m_policy.id, trial))
+    if (!finding && policy->selector == m_policy.selector && appliesToNoSecret(m_policy.id, dryRun))
         return warnIfNeverMatches(context, done);
     if (finding && finding->policyId != policy->id)
         return done(Found{
@@ -212,7 +215,7 @@ void RuleDialog::reviewWarnings(const api::DryRun &trial, QObject *context,
 /// A dry run doesn't check the path of an unchanged policy. Only the slow company-wide lint reports
 /// that such a path starts with its mount.
 void RuleDialog::warnIfNeverMatches(QObject *context,
-                                    const client::PeopleCallback<Doubt<std::any>> &done)
+                                    const client::ResponseCallback<Doubt<std::any>> &done)
 {
     calls().lint(context, [=, this](const auto &findings) {
         if (!findings)
@@ -226,10 +229,10 @@ void RuleDialog::warnIfNeverMatches(QObject *context,
 }
 
 void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *context,
-                                 const client::PeopleCallback<Doubt<std::any>> &done)
+                                 const client::ResponseCallback<Doubt<std::any>> &done)
 {
     // The form says that already, and its button is “Save anyway”.
-    if (m_trial->isOutranked())
+    if (m_preview->isOutranked())
         return done(Doubt<std::any>());
     const auto offerMove = [=, this](const client::ApiResult<client::Versioned<Policy>> &other) {
         if (!other)
@@ -248,7 +251,7 @@ void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *conte
     calls().policy(finding.otherPolicyId.value(), context, offerMove);
 }
 
-void RuleDialog::fetch(QObject *context, const client::PeopleCallback<Version> &done)
+void RuleDialog::fetch(QObject *context, const client::ResponseCallback<Version> &done)
 {
     if (!m_policyId)
         return fetchWorkflow({}, context, done);
@@ -267,7 +270,7 @@ void RuleDialog::fetch(QObject *context, const client::PeopleCallback<Version> &
 }
 
 void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject *context,
-                               const client::PeopleCallback<Version> &done)
+                               const client::ResponseCallback<Version> &done)
 {
     const QUuid id = m_policyId ? policy.value.workflowId : m_workflow.value.id;
     calls().workflow(id, context, [=, this](const auto &workflow) {
@@ -285,7 +288,7 @@ void RuleDialog::fetchWorkflow(const client::Versioned<Policy> &policy, QObject 
                 draft.policy.workflowId = id;
             // After a conflict, the same input has another effect.
             fillFields(draft);
-            m_trial->renew();
+            m_preview->renew();
         } else if (m_mayEditWorkflow) {
             tickUsualChannels();
             m_approvers->setFocus();
@@ -305,7 +308,7 @@ bool RuleDialog::noteSharers(const Rules &rules)
 
 void RuleDialog::send()
 {
-    if (m_policy.id.isNull() || wayOf(typed()) != Way::Replace)
+    if (m_policy.id.isNull() || workflowActionOf(typed()) != WorkflowAction::Replace)
         return EditDialogBase::send();
     // Another rule may have got the workflow since the form was opened.
     const auto recount = [this](const client::ApiResult<Rules> &rules) {
@@ -325,12 +328,12 @@ void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QO
                          const Done &done)
 {
     const auto draft = std::any_cast<RuleDraft>(object);
-    const Way way = wayOf(draft);
+    const WorkflowAction action = workflowActionOf(draft);
     if (!m_policyId)
         return saveWorkflow(workflowOf(draft), context, done);
-    if (way == Way::Keep)
+    if (action == WorkflowAction::Keep)
         return savePolicy(policyOf(draft), policyTag, context, done);
-    if (way == Way::Create || policyOf(draft) != m_policy)
+    if (action == WorkflowAction::Create || policyOf(draft) != m_policy)
         return saveBoth(draft, policyTag, context, done);
     // Only the workflow changes, but for the place that the user has seen.
     calls().policy(m_policy.id, context,
@@ -346,19 +349,19 @@ void RuleDialog::replace(const std::any &object, const QByteArray &policyTag, QO
 void RuleDialog::saveBoth(const RuleDraft &draft, const QByteArray &policyTag, QObject *context,
                           const Done &done)
 {
-    TrialCalls series = callsOf(draft);
+    DryRunCalls series = callsOf(draft);
     if (m_policy.id.isNull()) {
         series.back().newId = m_newPolicyId;
     } else {
         // Saving the original as it is changes nothing, but fails if the copy is out of date.
-        if (wayOf(draft) == Way::Create)
-            series.insert(series.begin(), client::trial::saving(m_workflow.value));
+        if (workflowActionOf(draft) == WorkflowAction::Create)
+            series.insert(series.begin(), client::dry_run::saving(m_workflow.value));
         series.front().ifMatch = QString::fromUtf8(m_workflow.entityTag);
         series.back().ifMatch = QString::fromUtf8(policyTag);
     }
-    if (wayOf(draft) == Way::Create)
+    if (workflowActionOf(draft) == WorkflowAction::Create)
         m_sentName = workflowOf(draft).name;
-    const auto finish = [=, this](const client::ApiResult<api::EffectAnswer> &saved) {
+    const auto finish = [=, this](const client::ApiResult<api::EffectResponse> &saved) {
         if (!saved) {
             if (saved.error().status / 100 == 4 || saved.error().foreignStatus / 100 == 4)
                 m_sentName.clear();
@@ -369,7 +372,7 @@ void RuleDialog::saveBoth(const RuleDraft &draft, const QByteArray &policyTag, Q
             Q_EMIT made(id);
         done({});
     };
-    saveTogether(m_session, *m_trial, series, key().text(), context, finish);
+    saveTogether(m_session, *m_preview, series, key().text(), context, finish);
 }
 
 void RuleDialog::saveWorkflow(const Workflow &workflow, QObject *context, const Done &done)
@@ -377,10 +380,10 @@ void RuleDialog::saveWorkflow(const Workflow &workflow, QObject *context, const 
     if (!workflow.id.isNull())
         return calls().replaceWorkflow(workflow, m_workflow.entityTag, context, done);
     calls().createWorkflow(workflow, key().text(), context,
-                           [=, this](const client::ApiResult<Workflow> &answer) {
-                               if (!answer)
-                                   return done(client::apiFailure(answer));
-                               Q_EMIT made(answer->id);
+                           [=, this](const client::ApiResult<Workflow> &response) {
+                               if (!response)
+                                   return done(client::apiFailure(response));
+                               Q_EMIT made(response->id);
                                done({});
                            });
 }
@@ -391,10 +394,10 @@ void RuleDialog::savePolicy(const Policy &policy, const QByteArray &tag, QObject
     if (!policy.id.isNull())
         return calls().replacePolicy(policy, tag, context, done);
     calls().createPolicy(policy, key().text(), context,
-                         [=, this](const client::ApiResult<Policy> &answer) {
-                             if (!answer)
-                                 return done(client::apiFailure(answer));
-                             Q_EMIT made(answer->id);
+                         [=, this](const client::ApiResult<Policy> &response) {
+                             if (!response)
+                                 return done(client::apiFailure(response));
+                             Q_EMIT made(response->id);
                              done({});
                          });
 }

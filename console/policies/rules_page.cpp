@@ -1,11 +1,11 @@
 // The rules in the order in which they decide, below a bar of what they cover.
 #include "console/policies/policy_simulator.h"
-#include "console/policies/protection_outlook.h"
-#include "console/policies/rule_story.h"
+#include "console/policies/protection_preview.h"
+#include "console/policies/rule_describer.h"
 #include "console/tables/columns.h"
 #include "console/tables/row_mover.h"
 #include "console/texts/workflow_text.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -32,7 +32,7 @@ Confirmation ruleSwitching(Session &session, const NameOf &nameOf, const Rule &r
                            .what = tr("The next rule that fits decides its requests, and may need "
                                       "fewer approvals."),
                            .action = tr("&Disable rule")},
-        session, {client::trial::saving(changed)});
+        session, {client::dry_run::saving(changed)});
 }
 
 bool mayUnprotect(const Session &session)
@@ -46,25 +46,26 @@ bool mayUnprotect(const Session &session)
 QDialog *protectionRemoval(Session &session, const Confirmation &question, const QUuid &id,
                            QWidget *parent)
 {
-    using Answer = client::ApiResult<api::Protection>;
-    const auto remove = [&session, id](QObject *context, const client::PeopleCallback<void> &done) {
+    using Response = client::ApiResult<api::Protection>;
+    const auto remove = [&session, id](QObject *context,
+                                       const client::ResponseCallback<void> &done) {
         session.apis().rules.unprotect({.policyId = id, .weaken = true}, context,
-                                       [done](const Answer &answer) {
-                                           if (!answer)
-                                               return done(client::apiFailure(answer));
+                                       [done](const Response &response) {
+                                           if (!response)
+                                               return done(client::apiFailure(response));
                                            done({});
                                        });
     };
     const auto tryIt = [&session, id](QObject *context,
-                                      const client::PeopleCallback<Outlook> &done) {
+                                      const client::ResponseCallback<PreviewResult> &done) {
         session.apis().rules.unprotect(
-            {.policyId = id, .dryRun = true}, context, [done](const Answer &answer) {
-                Outlook outlook = protectionOutlook(answer);
-                for (const QString &step : answer ? answer->steps : QStringList())
-                    outlook.details.append(oneLine(step));
-                if (outlook.lines.isEmpty())
-                    outlook.lines.swap(outlook.details);
-                done(outlook);
+            {.policyId = id, .dryRun = true}, context, [done](const Response &response) {
+                PreviewResult result = protectionPreview(response);
+                for (const QString &step : response ? response->steps : QStringList())
+                    result.details.append(oneLine(step));
+                if (result.lines.isEmpty())
+                    result.lines.swap(result.details);
+                done(result);
             });
     };
     auto *dialog = new ConfirmDialog(question, remove, parent);
@@ -87,11 +88,11 @@ QDialog *ruleRemoval(Session &session, const Rule &rule, QWidget *parent)
     question.what = tr("The next rule that fits decides its requests, and may need fewer "
                        "approvals. The rule cannot be restored. Its settings stay as a workflow.");
     const auto remove = [&session, id = rule.id](QObject *context,
-                                                 client::PeopleCallback<void> done) {
+                                                 client::ResponseCallback<void> done) {
         session.apis().rules.removePolicy(id, context, std::move(done));
     };
     return new ConfirmDialog(
-        withEffect(question, session, {client::trial::removingPolicy(rule.id)}), remove, parent);
+        withEffect(question, session, {client::dry_run::removingPolicy(rule.id)}), remove, parent);
 }
 
 Confirmation workflowRemoval(const Rule &rule)
@@ -124,7 +125,7 @@ public:
             connect(new RowMover(panel().view()), &RowMover::rowMoved, this, &RulesPage::drop);
     }
 
-    void followChange(const HeardEvents &events) override
+    void followChange(const ReceivedEvents &events) override
     {
         m_costly.follow(events);
         RecordPage::followChange(events);
@@ -169,7 +170,10 @@ private:
         return session().may(model::permissions::policyEdit);
     }
 
-    [[nodiscard]] RuleTeller teller() { return {session(), *this, model().rows(), m_insights}; }
+    [[nodiscard]] RuleDescriber describer()
+    {
+        return {session(), *this, model().rows(), m_insights};
+    }
 
     [[nodiscard]] int policyCount()
     {
@@ -182,11 +186,11 @@ private:
         using Findings = client::Page<api::LintFinding>;
         m_costly.noteLoad();
         m_examined = model().rows();
-        const auto takeFindings = [this](const client::ApiResult<Findings> &answer) {
-            m_insights.findings = answer ? answer->items : std::vector<api::LintFinding>();
-            m_insights.withoutFindings = answer ? QString()
-                                                : tr("The rule was not checked for mistakes. %1")
-                                                      .arg(problemText(answer.error()));
+        const auto takeFindings = [this](const client::ApiResult<Findings> &response) {
+            m_insights.findings = response ? response->items : std::vector<api::LintFinding>();
+            m_insights.withoutFindings = response ? QString()
+                                                  : tr("The rule was not checked for mistakes. %1")
+                                                        .arg(problemText(response.error()));
             refreshTexts();
         };
         if (mayEditPolicies()) {
@@ -198,17 +202,17 @@ private:
                                         std::bind_front(&RulesPage::takeCoverage, this));
     }
 
-    void takeCoverage(client::ApiResult<api::Coverage> answer)
+    void takeCoverage(client::ApiResult<api::Coverage> response)
     {
-        if (answer) {
-            m_insights.take(std::move(*answer));
-            m_bar->show(teller().segments());
+        if (response) {
+            m_insights.take(std::move(*response));
+            m_bar->setSegments(describer().segments());
             m_partial->setVisible(m_insights.coverage->isPartial);
         } else {
             m_insights.coverage.reset();
-            m_insights.withoutCoverage = problemText(answer.error());
+            m_insights.withoutCoverage = problemText(response.error());
         }
-        m_band->parentWidget()->setVisible(answer && !m_insights.coverage->rows.empty());
+        m_band->parentWidget()->setVisible(response && !m_insights.coverage->rows.empty());
         refreshTexts();
     }
 
@@ -237,7 +241,7 @@ Record<Rule> RulesPage::record()
 {
     const NameOf nameOf = std::cref(names());
     const auto list = [this](const client::PageRequest &, QObject *context,
-                             const client::PeopleCallback<client::Page<Rule>> &done) {
+                             const client::ResponseCallback<client::Page<Rule>> &done) {
         fetchRules(session().apis().rules, context, [done](client::ApiResult<Rules> rules) {
             if (!rules)
                 return done(client::apiFailure(rules));
@@ -265,8 +269,8 @@ Record<Rule> RulesPage::record()
               [](const Rule &rule) {
                   return rule.enabled && rule.workflow.enabled ? tr("Enabled") : tr("Disabled");
               }}},
-        .row = [this](const Rule &rule) { return teller().rowOf(rule); },
-        .sections = [this](const Rule &rule, ObjectPage &) { return teller().storyOf(rule); },
+        .row = [this](const Rule &rule) { return describer().rowOf(rule); },
+        .sections = [this](const Rule &rule, ObjectPage &) { return describer().contentOf(rule); },
         .names = {NameDirectory::Kind::Workflows, NameDirectory::Kind::Projects},
         .list = list};
     if (mayEditPolicies())
@@ -285,7 +289,7 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
     const auto switching =
         std::bind_front(ruleSwitching, std::ref(session()), NameOf(std::cref(names())));
     const auto turn = [this](const Rule &rule, QObject *context,
-                             client::PeopleCallback<void> done) {
+                             client::ResponseCallback<void> done) {
         changingPolicy(session(), rule.id, [isOn = !rule.enabled](api::Policy &now) {
             now.enabled = isOn;
         })(context, std::move(done));

@@ -29,7 +29,7 @@ void ValueLinkBanner::createLink()
     };
     const auto open = secretsToConfirm({m_secret}, {});
     if (!open)
-        show(Tone::Bad, open.error().message);
+        showMessage(Tone::Bad, open.error().message);
     else if (open->empty())
         openDialog();
     else
@@ -48,9 +48,10 @@ void ValueLinkBanner::follow(const api::AccessRequest &request)
     if (m_keys.isEmpty() || !request.isPending() || request.requesterId != m_session.user().id)
         return hide();
     if (const auto may = checkNotLocked(m_secret, tr("A link for a value")); !may)
-        return show(Tone::Bad, may.error().message);
-    show(Tone::Info, tr("The request waits for a value. Send a link to the person who has it."),
-         tr("Create link…"));
+        return showMessage(Tone::Bad, may.error().message);
+    showMessage(Tone::Info,
+                tr("The request waits for a value. Send a link to the person who has it."),
+                tr("Create link…"));
 }
 
 WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
@@ -58,7 +59,7 @@ WantedValuesBanner::WantedValuesBanner(Session &session, QWidget *parent)
 {
     setObjectName(u"wantedValues"_s);
     hide();
-    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+    connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         // A new ask has an event about the user. Events about requests only change or end one.
         const bool mayHaveAsks = !m_wanted.empty() || m_call.isRunning();
         if (mayHaveAsks ? mayChangeList(events) : mayChangeAnything(events))
@@ -86,11 +87,11 @@ void WantedValuesBanner::reload()
 {
     if (!m_session.isSignedIn() || m_isServerTooOld)
         return;
-    m_session.requests().wantedValues(m_call, [this](auto answer) {
+    m_session.requests().wantedValues(m_call, [this](auto response) {
         // After other errors, the next refresh asks again.
-        m_isServerTooOld = !answer && answer.error().status == 404;
-        if (answer)
-            m_wanted = std::move(answer->items);
+        m_isServerTooOld = !response && response.error().status == 404;
+        if (response)
+            m_wanted = std::move(response->items);
         render();
     });
 }
@@ -100,11 +101,12 @@ void WantedValuesBanner::render()
     if (m_wanted.empty())
         return hide();
     const api::WantedValue &first = m_wanted.front();
-    show(Tone::Info,
-         m_wanted.size() == 1 ? tr("%1 asks you for the value of %2.")
-                                    .arg(oneLine(first.requesterName), core::quoted(first.keyName))
-                              : tr("Requests wait for %1 values from you.").arg(m_wanted.size()),
-         tr("Enter value…"));
+    showMessage(Tone::Info,
+                m_wanted.size() == 1
+                    ? tr("%1 asks you for the value of %2.")
+                          .arg(oneLine(first.requesterName), core::quoted(first.keyName))
+                    : tr("Requests wait for %1 values from you.").arg(m_wanted.size()),
+                tr("Enter value…"));
 }
 
 } // namespace sb::console

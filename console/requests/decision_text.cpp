@@ -17,15 +17,16 @@ QString progressOf(const AccessRequest &request)
 {
     if (const auto checked = checkExecution(request))
         return checked->text;
-    const QString told = request.progressText.isEmpty()
-                             ? tr("Status: %1. %2")
-                                   .arg(wordOfRequestStatus(request.status),
-                                        unhidden(request.rejectReason + request.failureReason))
-                                   .trimmed()
-                             : unhidden(api::withLocalTimes(request.progressText));
-    // The server's words must not pass for the agent's confirmation.
+    const QString unverified =
+        request.progressText.isEmpty()
+            ? tr("Status: %1. %2")
+                  .arg(labelOfRequestStatus(request.status),
+                       unhidden(request.rejectReason + request.failureReason))
+                  .trimmed()
+            : unhidden(api::withLocalTimes(request.progressText));
+    // The server's unverified text must not be mistaken for the agent's confirmation.
     const auto kept = lock::findKeptOrder(request.id);
-    return !kept || *kept ? tr("The server says: %1").arg(told) : told;
+    return !kept || *kept ? tr("The server says: %1").arg(unverified) : unverified;
 }
 
 bool isLastApproval(const AccessRequest &request)

@@ -79,7 +79,7 @@ void InboxPage::connectList()
 
 void InboxPage::connectDetail()
 {
-    connect(m_detail, &RequestDetail::told, this, &Page::tell);
+    connect(m_detail, &RequestDetail::noticeRaised, this, &Page::showNotice);
     connect(m_detail, &RequestDetail::otherWanted, this, &InboxPage::showRequest);
     connect(&m_names, &NameDirectory::changed, this, [this] {
         m_model.refreshTexts();
@@ -192,8 +192,8 @@ void InboxPage::showSent(const api::AccessRequest &request)
     m_filters->set({});
     if (m_view != View::All)
         showView(View::Mine);
-    m_detail->setVisible(true);
-    m_detail->show(request);
+    m_detail->show();
+    m_detail->setRequest(request);
     // Its row arrives later.
     panel().view().selectSourceRow(m_model.rowOf(core::toText(request.id)));
     split().openDetail();
@@ -297,9 +297,9 @@ void InboxPage::showRequest(const QUuid &id)
         m_detail->showId(id);
     } else {
         m_detail->clear();
-        m_detail->show(m_model.at(row), m_model.setAt(row));
+        m_detail->setRequest(m_model.at(row), m_model.setAt(row));
     }
-    m_detail->setVisible(true);
+    m_detail->show();
     panel().view().selectSourceRow(row);
     split().openDetail();
 }
@@ -314,8 +314,8 @@ void InboxPage::rowChosen(int row)
                 m_model.rowOf(core::toText(m_detail->shownId())) >= 0)
                 m_detail->hide();
         });
-    m_detail->setVisible(true);
-    m_detail->show(m_model.at(row), m_model.setAt(row));
+    m_detail->show();
+    m_detail->setRequest(m_model.at(row), m_model.setAt(row));
 }
 
 std::vector<api::AccessRequest> InboxPage::alike()
@@ -363,7 +363,7 @@ void InboxPage::refreshAll()
     m_detail->refresh();
 }
 
-void InboxPage::followChange(const HeardEvents &events)
+void InboxPage::followChange(const ReceivedEvents &events)
 {
     m_mayHaveEmergencies = m_mayHaveEmergencies || mayAddEmergency(events);
     bool isStale = m_waitingList.noteEvents(events);
@@ -403,14 +403,14 @@ void InboxPage::fetch(const client::PageRequest &page)
     wanted.withSummary = m_asksForSummaries;
     QObject *context = callContext();
     const auto take = receiving(m_model, waitsForUser);
-    const auto done = [this, page, take](client::ApiResult<WaitingList::Rows> answer) {
-        if (!answer && client::lacksSummaries(answer.error()) &&
+    const auto done = [this, page, take](client::ApiResult<WaitingList::Rows> response) {
+        if (!response && client::lacksSummaries(response.error()) &&
             std::exchange(m_asksForSummaries, false))
             return fetch(page);
-        if (!answer && answer.error().status == 400 && view() == View::Waiting &&
+        if (!response && response.error().status == 400 && view() == View::Waiting &&
             std::exchange(m_asksForReviews, false))
             return fetch(page);
-        take(std::move(answer));
+        take(std::move(response));
     };
     if (page.cursor.isEmpty() && !m_isFollowingEvents)
         m_waitingList.invalidate();
@@ -450,7 +450,7 @@ void InboxPage::received()
     }
     m_names.learn(NameDirectory::Kind::Projects, projects);
     keepSelection();
-    lookForEmergencies();
+    checkForEmergencies();
     countWaiting();
 }
 
@@ -461,7 +461,7 @@ void InboxPage::keepSelection()
     if (row >= 0) {
         panel().view().selectSourceRow(row);
         if (!isHidden())
-            m_detail->show(m_model.at(row), m_model.setAt(row));
+            m_detail->setRequest(m_model.at(row), m_model.setAt(row));
     } else if (m_detail->shownId().isNull()) {
         if (panel().filter().rowCount() > 0)
             panel().view().setCurrentIndex(panel().filter().index(0, 0));
@@ -472,20 +472,20 @@ void InboxPage::keepSelection()
     }
 }
 
-void InboxPage::lookForEmergencies()
+void InboxPage::checkForEmergencies()
 {
     if (!isVisible() || !m_asksForEmergencies || !m_mayHaveEmergencies ||
         m_emergencyCall.isRunning())
         return;
     m_mayHaveEmergencies = false;
     session().requests().list(
-        {.mayUseEmergency = true}, {.limit = 1}, m_emergencyCall, [this](const auto &answer) {
+        {.mayUseEmergency = true}, {.limit = 1}, m_emergencyCall, [this](const auto &response) {
             // The list reports other errors, and the next refresh asks again.
-            m_mayHaveEmergencies = m_mayHaveEmergencies || !answer || !answer->items.empty();
-            if (answer) {
-                m_hasEmergencies = !answer->items.empty();
+            m_mayHaveEmergencies = m_mayHaveEmergencies || !response || !response->items.empty();
+            if (response) {
+                m_hasEmergencies = !response->items.empty();
                 showTabs();
-            } else if (answer.error().status == 400) {
+            } else if (response.error().status == 400) {
                 m_asksForEmergencies = false;
             }
         });
@@ -505,10 +505,10 @@ void InboxPage::countWaiting()
         return show(m_model.rowCount());
     QObject *context = m_counting.start();
     m_waitingList.fetch(waiting(), {.limit = largestPage}, context,
-                        m_counting.ending<WaitingList::Rows>([show](const auto &answer) {
+                        m_counting.ending<WaitingList::Rows>([show](const auto &response) {
                             // The list reports errors, and the next refresh counts again.
-                            if (answer)
-                                show(static_cast<int>(answer->items.size()));
+                            if (response)
+                                show(static_cast<int>(response->items.size()));
                         }));
 }
 

@@ -28,7 +28,7 @@ public:
 
     void refresh() override;
     void refreshAll() override;
-    void followChange(const HeardEvents &events) override;
+    void followChange(const ReceivedEvents &events) override;
     [[nodiscard]] bool needsPolling() const override;
 
     /// Shows the request with that id in a row of its own. `new` opens the form for a request,
@@ -87,7 +87,7 @@ private:
     void rowChosen(int row);
     /// Selects the row of the detail after the list has arrived.
     void keepSelection();
-    void lookForEmergencies();
+    void checkForEmergencies();
     /// Selects the next request after the user's own vote.
     void decided(const api::AccessRequest &request);
     /// Selects the request after the one that was selected last. False if there is no other.

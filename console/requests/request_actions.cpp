@@ -74,7 +74,7 @@ RequestActions::RequestActions(const PageContext &context, Page &page, RequestDe
         if (isInDetail(id))
             m_page.notices().remove(core::toText(id));
     });
-    connect(&m_watch, &RequestWatch::changed, this, &RequestActions::tellProgress);
+    connect(&m_watch, &RequestWatch::changed, this, &RequestActions::showProgress);
     showFooter();
 }
 
@@ -289,13 +289,13 @@ void RequestActions::undo(const api::AccessRequest &request)
 void RequestActions::endAccess(const api::AccessRequest &request)
 {
     const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
-                            QObject *context, const client::PeopleCallback<void> &done) {
-        m_session.requests().endAccess(id, key, context,
-                                       [done](const client::ApiResult<api::AccessRequest> &answer) {
-                                           if (!answer)
-                                               return done(client::apiFailure(answer));
-                                           done({});
-                                       });
+                            QObject *context, const client::ResponseCallback<void> &done) {
+        m_session.requests().endAccess(
+            id, key, context, [done](const client::ApiResult<api::AccessRequest> &response) {
+                if (!response)
+                    return done(client::apiFailure(response));
+                done({});
+            });
     };
     auto *dialog = new ConfirmDialog(
         {.title = tr("End this access?"),
@@ -323,13 +323,13 @@ void RequestActions::decide(DecideRequestDialog::Decision decision,
                                  : api::Decision::Reject);
     auto *dialog =
         new DecideRequestDialog(m_session, request, decision, m_page.window(), m_projectName);
-    connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &answer) {
-        m_detail.take(answer);
-        Q_EMIT decided(answer);
-        tellAndFollow(answer, decisionNotice(answer));
+    connect(dialog, &DecideRequestDialog::decided, this, [this](const api::AccessRequest &updated) {
+        m_detail.take(updated);
+        Q_EMIT decided(updated);
+        showAndFollow(updated, decisionNotice(updated));
         Q_EMIT changed();
         // The next request, if the page has gone on to it, is being fetched already.
-        if (m_detail.shownId() == answer.id)
+        if (m_detail.shownId() == updated.id)
             m_detail.refresh();
     });
     connect(dialog, &QDialog::rejected, this, &RequestActions::refresh);
@@ -346,7 +346,7 @@ void RequestActions::decideSeveral(const std::vector<api::AccessRequest> &reques
     connect(dialog, &QDialog::finished, this, [this, dialog] {
         if (const auto voted = dialog->decided(); !voted.empty()) {
             Q_EMIT decidedSeveral();
-            tellAndFollow(voted, noticeOfVotes);
+            showAndFollow(voted, noticeOfVotes);
         }
         m_page.takeFocus();
         refresh();
@@ -364,13 +364,13 @@ void RequestActions::openDecision(QDialog *dialog)
 void RequestActions::withdraw(const api::AccessRequest &request)
 {
     const auto action = [this, id = request.id, key = client::makeIdempotencyKey()](
-                            QObject *context, const client::PeopleCallback<void> &done) {
+                            QObject *context, const client::ResponseCallback<void> &done) {
         m_session.requests().cancel(id, key, context,
-                                    [this, done](const ApiResult<api::AccessRequest> &answer) {
-                                        if (!answer)
-                                            return done(client::apiFailure(answer));
-                                        m_detail.take(*answer);
-                                        tellAndFollow(*answer, tr("Request withdrawn."));
+                                    [this, done](const ApiResult<api::AccessRequest> &response) {
+                                        if (!response)
+                                            return done(client::apiFailure(response));
+                                        m_detail.take(*response);
+                                        showAndFollow(*response, tr("Request withdrawn."));
                                         done({});
                                     });
     };
@@ -396,7 +396,7 @@ void RequestActions::requestAgain(const api::AccessRequest &request)
 {
     const auto earlier = withOwnFiles(lock::requestAsOrdered, request);
     if (!earlier)
-        return m_page.tell({.text = earlier.error().message, .tone = Tone::Bad});
+        return m_page.showNotice({.text = earlier.error().message, .tone = Tone::Bad});
     if (earlier->undoesId)
         return openUndo(
             new UndoDialog(m_session, *earlier, UndoDialog::Start::FromUndo, m_page.window()));
@@ -416,7 +416,7 @@ void RequestActions::openSubmit(SubmitRequestDialog *dialog)
 void RequestActions::showSentSeveral(const std::vector<api::AccessRequest> &requests)
 {
     showSent(requests.back());
-    tellAndFollow(requests, noticeOfSubmissions);
+    showAndFollow(requests, noticeOfSubmissions);
     for (const api::AccessRequest &request : requests)
         warnOfShownValue(request);
 }
@@ -424,7 +424,7 @@ void RequestActions::showSentSeveral(const std::vector<api::AccessRequest> &requ
 void RequestActions::showSent(const api::AccessRequest &request)
 {
     Q_EMIT sent(request);
-    tellAndFollow(request, submissionNotice(request));
+    showAndFollow(request, submissionNotice(request));
     warnOfShownValue(request);
     Q_EMIT changed();
 }
@@ -433,10 +433,10 @@ void RequestActions::warnOfShownValue(const api::AccessRequest &request)
 {
     const QString code = u"value_in_justification"_s;
     if (request.warnings.contains(code))
-        m_page.tell({.text = model::warningText(code),
-                     .tone = Tone::Bad,
-                     .subject = code,
-                     .stay = Notice::Stay::UntilClosed});
+        m_page.showNotice({.text = model::warningText(code),
+                           .tone = Tone::Bad,
+                           .subject = code,
+                           .stay = Notice::Stay::UntilClosed});
 }
 
 void RequestActions::openEmergency(const api::AccessRequest &request)
@@ -446,7 +446,8 @@ void RequestActions::openEmergency(const api::AccessRequest &request)
         if (!request.emergency)
             return m_watch.follow(request);
         Q_EMIT decided(request);
-        m_page.tell({.text = tr("The review is closed."), .stay = Notice::Stay::UntilReplaced});
+        m_page.showNotice(
+            {.text = tr("The review is closed."), .stay = Notice::Stay::UntilReplaced});
     });
     // The call may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
@@ -461,27 +462,27 @@ void RequestActions::comment(const api::AccessRequest &request)
     openDecision(dialog);
 }
 
-void RequestActions::tellAndFollow(const api::AccessRequest &request, const QString &text)
+void RequestActions::showAndFollow(const api::AccessRequest &request, const QString &text)
 {
     m_watch.follow(request);
     // It would seem to be about this request.
     m_page.notices().removeLatest();
     // Green only when nothing can fail any more.
     const bool isGood = !m_watch.isGoingOn(request) && !lacksReceipt(request);
-    tellAbout(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
+    showNoticeFor(request, {text, isGood ? Tone::Good : Tone::Info}, Notice::Stay::UntilReplaced);
 }
 
-void RequestActions::tellAndFollow(const std::vector<api::AccessRequest> &requests,
+void RequestActions::showAndFollow(const std::vector<api::AccessRequest> &requests,
                                    TextOfSeveral textOf)
 {
     for (const api::AccessRequest &request : requests)
         m_watch.follow(request);
     m_several = requests;
     m_textOfSeveral = textOf;
-    tellAboutSeveral();
+    showNoticeForSeveral();
 }
 
-void RequestActions::tellAboutSeveral()
+void RequestActions::showNoticeForSeveral()
 {
     bool isGoingOn = false;
     bool isGood = true;
@@ -490,13 +491,13 @@ void RequestActions::tellAboutSeveral()
         isGood = isGood && request.status == api::RequestStatus::Executed && request.note.isEmpty();
         isGood = isGood && !lacksReceipt(request);
     }
-    m_page.tell({.text = m_textOfSeveral(m_several),
-                 .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
-                 .subject = subjectOfSeveral,
-                 .stay = Notice::Stay::UntilReplaced});
+    m_page.showNotice({.text = m_textOfSeveral(m_several),
+                       .tone = isGood && !isGoingOn ? Tone::Good : Tone::Info,
+                       .subject = subjectOfSeveral,
+                       .stay = Notice::Stay::UntilReplaced});
 }
 
-void RequestActions::tellProgress(const api::AccessRequest &before, const api::AccessRequest &now)
+void RequestActions::showProgress(const api::AccessRequest &before, const api::AccessRequest &now)
 {
     const QString subject = core::toText(now.id);
     const auto among = std::find_if(m_several.begin(), m_several.end(),
@@ -504,11 +505,11 @@ void RequestActions::tellProgress(const api::AccessRequest &before, const api::A
     if (among != m_several.end()) {
         *among = now;
         if (m_page.notices().shown().subject == subjectOfSeveral)
-            tellAboutSeveral();
+            showNoticeForSeveral();
     }
     // No dialog interrupts a user who has turned to something else.
-    if (now.id == m_awaitedLook && now.isReadyToReveal()) {
-        m_awaitedLook = QUuid();
+    if (now.id == m_awaitedRepeatReveal && now.isReadyToReveal()) {
+        m_awaitedRepeatReveal = QUuid();
         if (m_detail.isVisible() && m_detail.shownId() == now.id &&
             !QApplication::activeModalWidget())
             reveal(now);
@@ -516,47 +517,48 @@ void RequestActions::tellProgress(const api::AccessRequest &before, const api::A
     // The user follows the correction instead.
     if (before.isReadyToReveal() || (now.correctedById && now.requesterId == m_session.user().id))
         return m_page.notices().remove(subject);
-    const ProgressText news = progressText(now, now.requesterId == m_session.user().id);
+    const ProgressText progress = progressText(now, now.requesterId == m_session.user().id);
     const Notice shown = m_page.notices().shown();
-    // Only bad news replaces a notice about something else.
-    if (news.tone == Tone::Bad)
-        tellAbout(now, news, Notice::Stay::UntilClosed);
+    // Only a problem replaces a notice about something else.
+    if (progress.tone == Tone::Bad)
+        showNoticeFor(now, progress, Notice::Stay::UntilClosed);
     else if (shown.text.isEmpty() || shown.subject == subject)
-        tellAbout(now, news, Notice::Stay::UntilReplaced);
+        showNoticeFor(now, progress, Notice::Stay::UntilReplaced);
     else
         m_page.notices().remove(subject);
 }
 
-void RequestActions::tellAbout(const api::AccessRequest &request, const ProgressText &news,
-                               Notice::Stay stay)
+void RequestActions::showNoticeFor(const api::AccessRequest &request, const ProgressText &progress,
+                                   Notice::Stay stay)
 {
     const QString id = core::toText(request.id);
     if (isInDetail(request.id) && !request.isPending())
         return m_page.notices().remove(id);
-    const Notice notice{.text = news.text,
-                        .tone = news.tone,
+    const Notice notice{.text = progress.text,
+                        .tone = progress.tone,
                         .action = tr("Show request"),
                         .run = [this, wanted = request.id] { Q_EMIT m_detail.otherWanted(wanted); },
                         .subject = id,
                         .stay = stay};
-    m_page.tell(notice);
+    m_page.showNotice(notice);
 }
 
 void RequestActions::revealAgain(const api::AccessRequest &request)
 {
-    if (m_lookCall.isRunning())
+    if (m_repeatRevealCall.isRunning())
         return;
     if (const auto may = checkNotLocked(lock::shownLocationOf(request), tr("A repeat reveal"));
         !may)
-        return m_page.tell({.text = may.error().message, .tone = Tone::Bad});
+        return m_page.showNotice({.text = may.error().message, .tone = Tone::Bad});
     m_session.requests().revealAgain(
-        request.id, {}, client::makeIdempotencyKey(), m_lookCall, [this](const auto &look) {
-            if (!look) {
-                m_page.tell({.text = problemText(look.error()), .tone = Tone::Bad});
+        request.id, {}, client::makeIdempotencyKey(), m_repeatRevealCall,
+        [this](const auto &response) {
+            if (!response) {
+                m_page.showNotice({.text = problemText(response.error()), .tone = Tone::Bad});
                 return m_detail.refresh();
             }
-            m_awaitedLook = look->id;
-            showSent(*look);
+            m_awaitedRepeatReveal = response->id;
+            showSent(*response);
         });
 }
 

@@ -90,18 +90,19 @@ private:
     void openDecision(QDialog *dialog);
     void refresh();
 
-    /// Tells what the user has done with the requests, and then what becomes of them.
-    void tellAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
-    /// Tells what the user has done, and then what becomes of the request.
-    void tellAndFollow(const api::AccessRequest &request, const QString &text);
-    /// Only the answer to a submission has this warning, so its notice stays until it is closed.
+    /// Shows what the user did with the requests, and then follows their progress.
+    void showAndFollow(const std::vector<api::AccessRequest> &requests, TextOfSeveral textOf);
+    /// Shows what the user did, and then follows the request's progress.
+    void showAndFollow(const api::AccessRequest &request, const QString &text);
+    /// Only the response to a submission has this warning, so its notice stays until it is closed.
     void warnOfShownValue(const api::AccessRequest &request);
-    void tellAboutSeveral();
-    void tellProgress(const api::AccessRequest &before, const api::AccessRequest &now);
+    void showNoticeForSeveral();
+    void showProgress(const api::AccessRequest &before, const api::AccessRequest &now);
     void showSent(const api::AccessRequest &request);
     void showSentSeveral(const std::vector<api::AccessRequest> &requests);
-    /// Tells a notice that leads to the request, unless the details say the same.
-    void tellAbout(const api::AccessRequest &request, const ProgressText &news, Notice::Stay stay);
+    /// Shows a notice that links to the request, unless the detail already shows the same.
+    void showNoticeFor(const api::AccessRequest &request, const ProgressText &progress,
+                       Notice::Stay stay);
     /// True if the user can see the detail of that request.
     [[nodiscard]] bool isInDetail(const QUuid &id);
 
@@ -119,8 +120,8 @@ private:
     std::vector<api::AccessRequest> m_several;
     TextOfSeveral m_textOfSeveral = nullptr;
     QPointer<QDialog> m_decision;
-    client::CallSlot m_lookCall{this};
-    QUuid m_awaitedLook;
+    client::CallSlot m_repeatRevealCall{this};
+    QUuid m_awaitedRepeatReveal;
 };
 
 } // namespace sb::console

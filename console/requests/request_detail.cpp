@@ -49,7 +49,7 @@ api::AccessRequest withExplainedApprovers(api::AccessRequest request,
 RequestDetail::RequestDetail(Session &session, const NameOf &projectName, QWidget *parent)
     : Detail(tr("Request"), parent), m_session(session), m_projectName(projectName),
       m_next(new Banner(this)), m_outcome(new Banner(this)),
-      m_valueLink(new ValueLinkBanner(session, this)), m_story(new RequestStory(this)),
+      m_valueLink(new ValueLinkBanner(session, this)), m_view(new RequestView(this)),
       m_relatedLinks(new QVBoxLayout), m_threadNote(new Banner(this)),
       m_thread(new RequestThread(session, this)), m_tabs(new QTabWidget(this)),
       m_further(new FactList(this)), m_timeline(new Timeline(this)),
@@ -120,14 +120,14 @@ void RequestDetail::makeSections()
                tr("Shows the request whose approval allows this one"),
                [this] { return m_request.accessRequestId; });
     m_thread->setContentsMargins(0, 6, 0, 0);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_next, m_outcome, m_valueLink, m_story})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_next, m_outcome, m_valueLink, m_view})
         sections().addWidget(part);
     sections().addLayout(m_relatedLinks);
     for (QWidget *part : std::initializer_list<QWidget *>{m_threadNote, m_thread, m_tabs})
         sections().addWidget(part);
     connect(m_outcome, &Banner::actionTriggered, this, &RequestDetail::refresh);
     connect(m_thread, &RequestThread::changed, this, &RequestDetail::refresh);
-    connect(m_thread, &RequestThread::told, this, &RequestDetail::told);
+    connect(m_thread, &RequestThread::noticeRaised, this, &RequestDetail::noticeRaised);
 }
 
 void RequestDetail::makeDetails()
@@ -139,7 +139,7 @@ void RequestDetail::makeDetails()
         m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
         if (isShown)
             m_policy->fetch(m_request.id);
-        renderStory();
+        renderView();
         scrollToTop();
     });
     m_tabs->setAccessibleName(tr("Details of the request"));
@@ -155,13 +155,13 @@ void RequestDetail::makeDetails()
     addScrolled(m_further, tr("Facts"));
     addScrolled(m_timeline, tr("All events"));
     m_tabs->addTab(m_policy, tr("Wh&y this rule"));
-    connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderStory);
+    connect(m_policy, &RequestPolicy::explained, this, &RequestDetail::renderView);
     const int rollout = m_tabs->addTab(m_rollout, tr("R&ollout"));
     connect(m_rollout, &RequestRollout::offered, this,
             [this, rollout](bool isOffered) { m_tabs->setTabVisible(rollout, isOffered); });
 }
 
-void RequestDetail::show(const api::AccessRequest &request, const RequestSet &set)
+void RequestDetail::setRequest(const api::AccessRequest &request, const RequestSet &set)
 {
     if (request == m_row)
         return showSet(set);
@@ -225,7 +225,7 @@ void RequestDetail::refresh()
         fetch();
 }
 
-void RequestDetail::followChange(const HeardEvents &events)
+void RequestDetail::followChange(const ReceivedEvents &events)
 {
     if (mayChangeRequest(events, m_request))
         m_changes.noteChange();
@@ -234,21 +234,21 @@ void RequestDetail::followChange(const HeardEvents &events)
 void RequestDetail::fetch()
 {
     m_fetched = m_request.id;
-    m_session.requests().getWithApprovers(m_request.id, m_get, [this](auto answer) {
-        if (answer)
-            take(*answer);
+    m_session.requests().getWithApprovers(m_request.id, m_get, [this](auto response) {
+        if (response)
+            take(*response);
         // With the details open, `take` has asked already.
-        if (answer && answer->id == m_request.id && lacksApprovers(*answer) &&
+        if (response && response->id == m_request.id && lacksApprovers(*response) &&
             !m_details->isChecked())
             m_policy->fetch(m_request.id);
         if (std::exchange(m_isAskedAgain, false))
             return refresh();
-        if (answer || m_fetched != m_request.id || answer.error().status == 401 ||
-            answer.error().kind == client::ApiError::Kind::Cancelled)
+        if (response || m_fetched != m_request.id || response.error().status == 401 ||
+            response.error().kind == client::ApiError::Kind::Cancelled)
             return;
-        // The offline banner explains why a shown request gets no news.
-        if (client::isRefusal(answer.error()) || !hasArrived()) {
-            m_problem = problemText(answer.error());
+        // The offline banner explains why the displayed request isn't being updated.
+        if (client::isRefusal(response.error()) || !hasArrived()) {
+            m_problem = problemText(response.error());
             render();
         }
     });
@@ -257,10 +257,10 @@ void RequestDetail::fetch()
 
 void RequestDetail::fetchTimeline()
 {
-    m_session.requests().timeline(m_request.id, m_timelineCall, [this](auto answer) {
-        if (answer)
-            m_events = std::move(answer->items);
-        m_threadProblem = answer ? QString() : problemText(answer.error());
+    m_session.requests().timeline(m_request.id, m_timelineCall, [this](auto response) {
+        if (response)
+            m_events = std::move(response->items);
+        m_threadProblem = response ? QString() : problemText(response.error());
         render();
     });
 }
@@ -283,7 +283,7 @@ void RequestDetail::take(const api::AccessRequest &request)
     }
     if (m_details->isChecked())
         m_policy->fetch(m_request.id);
-    m_rollout->show(m_request);
+    m_rollout->setRequest(m_request);
     if (awaitsKeys(m_request))
         m_keysPause.start(keysPause);
 }
@@ -298,7 +298,7 @@ void RequestDetail::clear()
     m_events.clear();
     m_problem.clear();
     m_threadProblem.clear();
-    m_story->card().setUnfolded(false);
+    m_view->card().setUnfolded(false);
     scrollToTop();
     m_policy->clear();
     m_rollout->clear();
@@ -317,7 +317,7 @@ void RequestDetail::render()
     m_valueLink->follow(m_request);
     renderNext();
     renderOutcome();
-    renderStory();
+    renderView();
     Q_EMIT rendered();
 }
 
@@ -343,48 +343,50 @@ void RequestDetail::renderOutcome()
     const bool isWaiting = isRevealable && (values || m_events.empty());
     m_sequel.requestsAgain = isOwn && isFinished(m_request) && !isWaiting &&
                              !m_sequel.revealsAgain && !m_request.correctedById;
-    api::AccessRequest told = m_request;
-    // Only the events tell why no value is left.
+    api::AccessRequest adjusted = m_request;
+    // Only the events show why no value is left.
     if (values && !isRevealable)
-        told.progressText = values->waiting == 0 ? tr("All values have been revealed.")
-                                                 : tr("The time to reveal the values is over. "
-                                                      "Request them again if you still need them.");
-    QString outcome = isShown ? outcomeText(told) : QString();
+        adjusted.progressText = values->waiting == 0
+                                    ? tr("All values have been revealed.")
+                                    : tr("The time to reveal the values is over. "
+                                         "Request them again if you still need them.");
+    QString outcome = isShown ? outcomeText(adjusted) : QString();
     // If the outcome is unknown, the text already says what to check.
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
         outcome += u'\n' + tr("Request it again after the cause has been corrected.");
     if (!m_problem.isEmpty())
-        return m_outcome->show(Tone::Bad, m_problem, tr("Try again"));
+        return m_outcome->showMessage(Tone::Bad, m_problem, tr("Try again"));
     if (outcome.isEmpty())
         return m_outcome->hide();
-    m_outcome->show(checkedStatusOf(m_request).tone, outcome);
+    m_outcome->showMessage(checkedStatusOf(m_request).tone, outcome);
     Q_EMIT outcomeShown(m_request.id);
 }
 
-void RequestDetail::renderStory()
+void RequestDetail::renderView()
 {
     const bool isSingle = hasArrived() && !isSet();
     const bool showsDetails = isSingle && m_details->isChecked();
     if (isSet()) {
         showHeadlineOfSet(headline(), m_set, m_projectName);
-        m_story->showSet(m_set);
+        m_view->showSet(m_set);
     } else if (isSingle) {
         const std::function<void()> open = [this] { Q_EMIT secretWanted(); };
         showHeadline(headline(), m_request, m_projectName,
                      m_request.maySeeSecret.value_or(false) ? open : nullptr);
-        m_story->show(m_request);
-        m_thread->show(withExplainedApprovers(m_request, m_policy->explanation()), m_events);
+        m_view->setRequest(m_request);
+        m_thread->setRequest(withExplainedApprovers(m_request, m_policy->explanation()), m_events);
     } else {
-        headline().title().show(m_problem.isEmpty() ? tr("Loading…")
-                                                    : tr("The request could not be loaded"));
+        headline().title().setSentence(m_problem.isEmpty() ? tr("Loading…")
+                                                           : tr("The request could not be loaded"));
         headline().showLine({}, {});
     }
-    m_story->setVisible(hasArrived() && !showsDetails);
+    m_view->setVisible(hasArrived() && !showsDetails);
     m_thread->setVisible(isSingle && !showsDetails);
     for (const auto &[link, other] : m_related)
         link->setVisible(isSingle && !showsDetails && other());
     if (isSingle && !m_threadProblem.isEmpty())
-        m_threadNote->show(Tone::Bad, tr("The events did not arrive. %1").arg(m_threadProblem));
+        m_threadNote->showMessage(Tone::Bad,
+                                  tr("The events did not arrive. %1").arg(m_threadProblem));
     else
         m_threadNote->hide();
     m_tabs->setVisible(showsDetails);
@@ -404,13 +406,13 @@ void RequestDetail::renderNext()
     if (next.isEmpty())
         m_next->hide();
     else
-        m_next->show(Tone::Info, withBoldStart(next));
+        m_next->showMessage(Tone::Info, withBoldStart(next));
 }
 
 void RequestDetail::renderDetails()
 {
     const auto &explanation = m_policy->explanation();
-    m_further->show(
+    m_further->setFacts(
         {{tr("ID"), core::toText(m_request.id), true},
          {tr("Requested"), exactText(m_request.createdAt)},
          {tr("Expires"), isFinished(m_request) ? QString() : exactText(m_request.expiresAt)},
@@ -428,7 +430,7 @@ void RequestDetail::renderDetails()
     entries.reserve(m_events.size());
     for (const api::TimelineEvent &event : m_events)
         entries.push_back(timelineEntry(event, m_request));
-    m_timeline->show(entries);
+    m_timeline->setEntries(entries);
 }
 
 } // namespace sb::console

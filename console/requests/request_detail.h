@@ -6,8 +6,8 @@
 #include "console/requests/asked_value_banners.h"
 #include "console/requests/request_policy.h"
 #include "console/requests/request_rollout.h"
-#include "console/requests/request_story.h"
 #include "console/requests/request_thread.h"
+#include "console/requests/request_view.h"
 #include "console/session/change_follower.h"
 #include "console/session/session.h"
 #include "console/widgets/fact_list.h"
@@ -35,7 +35,7 @@ public:
     RequestDetail(Session &session, const NameOf &projectName, QWidget *parent = nullptr);
 
     /// Shows the data from a list. Fetches the rest, unless the row is the same as last time.
-    void show(const api::AccessRequest &request, const RequestSet &set = {});
+    void setRequest(const api::AccessRequest &request, const RequestSet &set = {});
     /// Shows the set instead of its first request, which is the shown one. Empty: only that.
     void showSet(const RequestSet &set);
     /// Fetches the request by id.
@@ -43,7 +43,7 @@ public:
     /// Fetches the shown request again.
     void refresh();
     /// Refreshes after a rest, if the events can have changed the request.
-    void followChange(const HeardEvents &events);
+    void followChange(const ReceivedEvents &events);
     /// Shows a request that another call has returned.
     void take(const api::AccessRequest &request);
     void clear();
@@ -77,7 +77,7 @@ Q_SIGNALS:
     void secretWanted();
     /// The details say what has become of the request.
     void outcomeShown(const QUuid &id);
-    void told(const sb::console::Notice &notice);
+    void noticeRaised(const sb::console::Notice &notice);
 
 private:
     void makeSections();
@@ -86,7 +86,7 @@ private:
     void addRelated(const QString &name, const QString &text, const QString &what,
                     const std::function<std::optional<QUuid>()> &other);
     void render();
-    void renderStory();
+    void renderView();
     /// Says what a pending request waits for, or what the user's approval causes.
     void renderNext();
     /// Shows how the request has ended, and finds the sequel.
@@ -98,7 +98,7 @@ private:
     Session &m_session;
     NameOf m_projectName;
     api::AccessRequest m_request;
-    /// What `show` got last.
+    /// The request last passed to `setRequest`.
     api::AccessRequest m_row;
     RequestSet m_set;
     std::vector<api::TimelineEvent> m_events;
@@ -119,7 +119,7 @@ private:
     Banner *m_next;
     Banner *m_outcome;
     ValueLinkBanner *m_valueLink;
-    RequestStory *m_story;
+    RequestView *m_view;
     /// Links to other requests, each with the function that returns its id.
     QVBoxLayout *m_relatedLinks;
     std::vector<std::pair<QPushButton *, std::function<std::optional<QUuid>()>>> m_related;

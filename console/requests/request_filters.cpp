@@ -39,7 +39,7 @@ RequestFilters::RequestFilters(const Session &session, QWidget *parent)
          {RequestStatus::Pending, RequestStatus::Approved, RequestStatus::Executed,
           RequestStatus::Failed, RequestStatus::Rejected, RequestStatus::Expired,
           RequestStatus::Cancelled})
-        m_status->addItem(wordOfRequestStatus(status), api::toWord(status));
+        m_status->addItem(labelOfRequestStatus(status), api::toName(status));
     m_status->addItem(tr("running access"), runningAccess);
     m_status->addItem(tr("to review"), openReview);
     m_status->setAccessibleName(tr("Status"));

@@ -29,20 +29,20 @@ void RequestPolicy::clear()
     m_call.cancel();
     m_explanation.reset();
     m_model->clear();
-    m_text->show({});
+    m_text->setSentence({});
 }
 
 void RequestPolicy::fetch(const QUuid &requestId)
 {
     if (requestId.isNull() || !m_session.isSignedIn())
         return;
-    m_session.requests().explain(requestId, m_call, [this](auto answer) {
+    m_session.requests().explain(requestId, m_call, [this](auto response) {
         // The details report errors, and their next load asks again.
-        if (!answer)
+        if (!response)
             return;
-        m_text->show(ruleText(*answer));
-        m_model->setRows(answer->considered);
-        m_explanation = std::move(*answer);
+        m_text->setSentence(ruleText(*response));
+        m_model->setRows(response->considered);
+        m_explanation = std::move(*response);
         Q_EMIT explained();
     });
 }

@@ -29,11 +29,11 @@ void RequestRollout::clear()
     m_call.cancel();
     m_shown = QUuid();
     m_model->clear();
-    m_text->show({});
+    m_text->setSentence({});
     Q_EMIT offered(false);
 }
 
-void RequestRollout::show(const api::AccessRequest &request)
+void RequestRollout::setRequest(const api::AccessRequest &request)
 {
     // The server rejects this call from other users and audits the attempt.
     const bool isOwn = request.requesterId == m_session.user().id;
@@ -43,19 +43,20 @@ void RequestRollout::show(const api::AccessRequest &request)
     if (m_shown != request.id)
         clear();
     m_shown = request.id;
-    m_session.apis().gitops.observations(request.id, m_call, [this](auto answer) {
-        if (!answer && answer.error().status == 404) {
+    m_session.apis().gitops.observations(request.id, m_call, [this](auto response) {
+        if (!response && response.error().status == 404) {
             m_isSwitchedOff = true;
             return clear();
         }
-        if (answer) {
-            m_text->show(answer->items.empty()
-                             ? tr("No application is known to use this secret.")
-                             : tr("Each application is checked until it is known to use the new "
-                                  "values."));
-            m_model->setRows(std::move(answer->items));
+        if (response) {
+            m_text->setSentence(
+                response->items.empty()
+                    ? tr("No application is known to use this secret.")
+                    : tr("Each application is checked until it is known to use the new "
+                         "values."));
+            m_model->setRows(std::move(response->items));
         } else {
-            m_text->show(problemText(answer.error()));
+            m_text->setSentence(problemText(response.error()));
         }
         m_table->setVisible(m_model->rowCount() > 0);
         Q_EMIT offered(true);

@@ -19,7 +19,7 @@ public:
     explicit RequestRollout(Session &session, QWidget *parent = nullptr);
 
     /// Fetches the rollout if the request can have one. `offered` reports whether it has.
-    void show(const api::AccessRequest &request);
+    void setRequest(const api::AccessRequest &request);
     void clear();
 
     /// The table scrolls, so that it does not take the room of the list of requests.

@@ -25,15 +25,15 @@ Sentence withActor(const QString &text, const QString &actor)
     const QString rest = text.sliced(actor.size());
     const qsizetype address = rest.startsWith(" ("_L1) ? rest.indexOf(") "_L1) + 1 : 0;
     return Sentence()
-        .add(actor, Stress::Bold)
-        .add(rest.first(address), Stress::Muted)
+        .add(actor, Emphasis::Bold)
+        .add(rest.first(address), Emphasis::Muted)
         .add(rest.sliced(address));
 }
 
 TimelineEntry openStep(const QString &title, const QStringList &people)
 {
     return {.kind = TimelineEntry::Kind::Open,
-            .title = Sentence().add(title, Stress::Bold),
+            .title = Sentence().add(title, Emphasis::Bold),
             .people = people};
 }
 
@@ -50,9 +50,9 @@ TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
     if (group.includesCaller && step.people.count(voter) == 1)
         step.people[step.people.indexOf(voter)] = tr("%1 (you)").arg(voter);
     if (group.approvers.isEmpty())
-        step.title.addItem(tr("Nobody can approve"), Stress::Alarm);
+        step.title.addItem(tr("Nobody can approve"), Emphasis::Alarm);
     else if (group.hasMoreApprovers)
-        step.title.addItem(tr("Others can approve, too"), Stress::Muted);
+        step.title.addItem(tr("Others can approve, too"), Emphasis::Muted);
     return step;
 }
 
@@ -71,11 +71,11 @@ TimelineEntry stepOfVotes(const api::AccessRequest &request, const QUuid &userId
         openStep(neededText(request.requiredApprovals - request.approveCount, possible.roleName),
                  people.mid(0, maxNamed));
     if (request.approveCount > 0)
-        step.title.addItem(tr("%1 given").arg(voteCountText(request)), Stress::Muted);
+        step.title.addItem(tr("%1 given").arg(voteCountText(request)), Emphasis::Muted);
     if (request.possibleApprovers && people.isEmpty())
-        step.title.addItem(tr("Nobody can approve"), Stress::Alarm);
+        step.title.addItem(tr("Nobody can approve"), Emphasis::Alarm);
     else if (people.size() > maxNamed)
-        step.title.addItem(tr("Others can approve, too"), Stress::Muted);
+        step.title.addItem(tr("Others can approve, too"), Emphasis::Muted);
     return step;
 }
 
@@ -148,8 +148,8 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
     connect(m_call, &QPushButton::clicked, this, &RequestThread::confirmCall);
 }
 
-void RequestThread::show(const api::AccessRequest &request,
-                         const std::vector<api::TimelineEvent> &events)
+void RequestThread::setRequest(const api::AccessRequest &request,
+                               const std::vector<api::TimelineEvent> &events)
 {
     if (request.id != m_request.id) {
         m_commentCall.cancel();
@@ -162,7 +162,7 @@ void RequestThread::show(const api::AccessRequest &request,
     const api::Reminders reminders = request.reminders.value_or(api::Reminders());
     for (const auto &[line, text] : {std::pair(m_reminder, reminders.remindText),
                                      std::pair(m_onCall, reminders.emergencyText)}) {
-        line->show(api::withLocalTimes(text));
+        line->setSentence(api::withLocalTimes(text));
         line->setVisible(request.isPending() && !text.isEmpty());
     }
     m_remind->setVisible(request.isPending() && reminders.mayRemind);
@@ -189,19 +189,19 @@ void RequestThread::renderEvents()
             entries.push_back(entry);
     }
     entries.insert(entries.end(), m_coming.begin(), m_coming.end());
-    m_entries->show(entries);
+    m_entries->setEntries(entries);
 }
 
 void RequestThread::fetchComments()
 {
     if (m_commentCall.isRunning())
         return;
-    m_session.requests().comments(m_request.id, m_commentCall, [this](auto answer) {
-        if (!answer)
-            return Q_EMIT told(
-                {.text = tr("The comments did not arrive. %1").arg(problemText(answer.error())),
+    m_session.requests().comments(m_request.id, m_commentCall, [this](auto response) {
+        if (!response)
+            return Q_EMIT noticeRaised(
+                {.text = tr("The comments did not arrive. %1").arg(problemText(response.error())),
                  .tone = Tone::Bad});
-        m_comments = std::move(answer->items);
+        m_comments = std::move(response->items);
         renderEvents();
     });
 }
@@ -211,10 +211,10 @@ void RequestThread::remind()
     if (m_remindCall.isRunning())
         return;
     m_session.requests().remind(
-        m_request.id, client::makeIdempotencyKey(), m_remindCall, [this](const auto &answer) {
-            Q_EMIT told({.text = answer ? tr("The server sends the approvers a reminder.")
-                                        : problemText(answer.error()),
-                         .tone = answer ? Tone::Info : Tone::Bad});
+        m_request.id, client::makeIdempotencyKey(), m_remindCall, [this](const auto &response) {
+            Q_EMIT noticeRaised({.text = response ? tr("The server sends the approvers a reminder.")
+                                                  : problemText(response.error()),
+                                 .tone = response ? Tone::Info : Tone::Bad});
             Q_EMIT changed();
         });
 }
@@ -222,13 +222,14 @@ void RequestThread::remind()
 void RequestThread::confirmCall()
 {
     const auto action = [this, id = m_request.id, key = client::makeIdempotencyKey()](
-                            QObject *context, const client::PeopleCallback<void> &done) {
+                            QObject *context, const client::ResponseCallback<void> &done) {
         m_session.requests().callEmergency(
-            id, key, context, [this, done](const ApiResult<api::AccessRequest> &answer) {
-                if (!answer)
-                    return done(client::apiFailure(answer));
-                Q_EMIT told({.text = tr("The server tells those who can approve in an emergency."),
-                             .tone = Tone::Info});
+            id, key, context, [this, done](const ApiResult<api::AccessRequest> &response) {
+                if (!response)
+                    return done(client::apiFailure(response));
+                Q_EMIT noticeRaised(
+                    {.text = tr("The server tells those who can approve in an emergency."),
+                     .tone = Tone::Info});
                 done({});
             });
     };

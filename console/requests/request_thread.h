@@ -19,12 +19,13 @@ public:
     /// `session` must outlive the widget.
     explicit RequestThread(Session &session, QWidget *parent = nullptr);
 
-    void show(const api::AccessRequest &request, const std::vector<api::TimelineEvent> &events);
+    void setRequest(const api::AccessRequest &request,
+                    const std::vector<api::TimelineEvent> &events);
 
 Q_SIGNALS:
     /// The user has tried to reach the approvers or those on call.
     void changed();
-    void told(const sb::console::Notice &notice);
+    void noticeRaised(const sb::console::Notice &notice);
 
 private:
     void renderEvents();

@@ -24,14 +24,14 @@ RequestWatch::RequestWatch(Session &session, QObject *parent) : QObject(parent),
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         const auto id = core::uuidFromText(notice.requestId());
         if (id && !isStep(notice) && !isOwnAction(notice, m_session.user().id))
-            look(*id);
+            refetch(*id);
     });
-    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+    connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         if (std::exchange(m_isBehind, false) || events.empty())
-            look({});
+            refetch({});
     });
     // No events arrive while the console is locked.
-    connect(&m_session, &Session::stateChanged, this, [this] { look({}); });
+    connect(&m_session, &Session::stateChanged, this, [this] { refetch({}); });
 }
 
 bool RequestWatch::isGoingOn(const api::AccessRequest &request) const
@@ -52,7 +52,7 @@ void RequestWatch::follow(const api::AccessRequest &request)
     fetchNext();
 }
 
-void RequestWatch::look(const QUuid &id)
+void RequestWatch::refetch(const QUuid &id)
 {
     for (Followed &each : m_followed)
         each.isDue = each.isDue || id.isNull() || each.known.id == id;
@@ -67,34 +67,34 @@ void RequestWatch::fetchNext()
         return;
     due->isDue = false;
     const QUuid id = due->known.id;
-    m_session.requests().get(id, m_call, [this, id](const auto &answer) {
-        take(id, answer);
+    m_session.requests().get(id, m_call, [this, id](const auto &response) {
+        take(id, response);
         fetchNext();
     });
 }
 
-void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequest> &answer)
+void RequestWatch::take(const QUuid &id, const client::ApiResult<api::AccessRequest> &response)
 {
     const auto followed = std::find_if(m_followed.begin(), m_followed.end(),
                                        [&id](const Followed &each) { return each.known.id == id; });
     if (followed == m_followed.end())
         return;
-    if (!answer) {
+    if (!response) {
         // The user may no longer see the request. The page reports other errors.
-        if (answer.error().status == 403 || answer.error().status == 404)
+        if (response.error().status == 403 || response.error().status == 404)
             m_followed.erase(followed);
         else
             m_isBehind = true;
         return;
     }
     // The receipt of another request must not pass for that of this one.
-    if (answer->id != id)
+    if (response->id != id)
         return;
-    const api::AccessRequest before = std::exchange(followed->known, *answer);
-    if (!isGoingOn(*answer))
+    const api::AccessRequest before = std::exchange(followed->known, *response);
+    if (!isGoingOn(*response))
         m_followed.erase(followed);
-    if (hasMoved(before, *answer))
-        Q_EMIT changed(before, *answer);
+    if (hasMoved(before, *response))
+        Q_EMIT changed(before, *response);
 }
 
 } // namespace sb::console

@@ -34,9 +34,9 @@ private:
     };
 
     /// Fetches the request with that id again. A null id means all.
-    void look(const QUuid &id);
+    void refetch(const QUuid &id);
     void fetchNext();
-    void take(const QUuid &id, const client::ApiResult<api::AccessRequest> &answer);
+    void take(const QUuid &id, const client::ApiResult<api::AccessRequest> &response);
 
     Session &m_session;
     std::vector<Followed> m_followed;

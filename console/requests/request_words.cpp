@@ -40,7 +40,7 @@ int urgencyOf(const AccessRequest &request)
     return request.isToReview() ? 2 : request.isPatch() ? 0 : 1;
 }
 
-Tone toneOfRequestStatus(const StatusWord &status)
+Tone toneOfRequestStatus(const StatusEnum &status)
 {
     if (status == RequestStatus::Pending)
         return Tone::Neutral;
@@ -53,7 +53,7 @@ Tone toneOfRequestStatus(const StatusWord &status)
     return Tone::Muted;
 }
 
-QString iconOfRequestStatus(const StatusWord &status)
+QString iconOfRequestStatus(const StatusEnum &status)
 {
     if (status == RequestStatus::Pending)
         return u"clock"_s;
@@ -68,7 +68,7 @@ QString iconOfRequestStatus(const StatusWord &status)
     return u"cancel"_s;
 }
 
-QString wordOfRequestStatus(const StatusWord &status)
+QString labelOfRequestStatus(const StatusEnum &status)
 {
     if (status == RequestStatus::Pending)
         return tr("pending");
@@ -91,9 +91,9 @@ namespace {
 
 ShownStatus statusWithoutReview(const AccessRequest &request)
 {
-    const QString word = wordOfRequestStatus(request.status);
+    const QString label = labelOfRequestStatus(request.status);
     if (isOutcomeUnknown(request))
-        return {.text = tr("%1, unclear").arg(word), .icon = u"warning"_s, .tone = Tone::Bad};
+        return {.text = tr("%1, unclear").arg(label), .icon = u"warning"_s, .tone = Tone::Bad};
     const std::chrono::seconds left(request.valuesExpireAt.value_or(core::Timestamp()).seconds() -
                                     currentTime().seconds());
     if (request.accessSeconds && api::hasRunningAccess(request, currentTime()))
@@ -119,7 +119,7 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
         return {.text = tr("undone"), .icon = u"undo"_s, .tone = Tone::Info};
     if (request.isPending() && request.lacksValues())
         return {.text = tr("needs a value"), .icon = u"clock"_s, .tone = Tone::Neutral};
-    return {.text = word,
+    return {.text = label,
             .icon = iconOfRequestStatus(request.status),
             .tone = checked ? checked->tone : toneOfRequestStatus(request.status)};
 }

@@ -19,13 +19,13 @@ struct RequestSet
 [[nodiscard]] api::RequestSummary summaryOf(const api::AccessRequest &request);
 [[nodiscard]] int urgencyOf(const api::AccessRequest &request);
 
-using StatusWord = api::Word<api::RequestStatus>;
+using StatusEnum = api::OpenEnum<api::RequestStatus>;
 
-/// Tone and icon of a status. The status word is always shown next to the icon.
-[[nodiscard]] Tone toneOfRequestStatus(const StatusWord &status);
-[[nodiscard]] QString iconOfRequestStatus(const StatusWord &status);
+/// Tone and icon of a status. The status label is always shown next to the icon.
+[[nodiscard]] Tone toneOfRequestStatus(const StatusEnum &status);
+[[nodiscard]] QString iconOfRequestStatus(const StatusEnum &status);
 /// Returns the displayed status: `pending`, `approved`, …
-[[nodiscard]] QString wordOfRequestStatus(const StatusWord &status);
+[[nodiscard]] QString labelOfRequestStatus(const StatusEnum &status);
 
 struct ShownStatus
 {

@@ -34,7 +34,7 @@ QString rolloutIcon(const GitopsObservation &row)
 /// Returns the evidence, or the last error while there is none.
 QString whyOf(const GitopsObservation &row)
 {
-    return row.evidence ? wordOfEvidence(*row.evidence) : row.lastError;
+    return row.evidence ? labelOfEvidence(*row.evidence) : row.lastError;
 }
 
 } // namespace
@@ -49,7 +49,7 @@ std::vector<Column<GitopsObservation>> rolloutColumns()
          .isName = true},
         {.id = u"state"_s,
          .title = tr("Status"),
-         .text = [](const GitopsObservation &row) { return wordOfRollout(row.state); },
+         .text = [](const GitopsObservation &row) { return labelOfRollout(row.state); },
          .width = 208,
          .exact = [](const GitopsObservation &row) { return row.state.text(); },
          .tone = rolloutTone,
@@ -69,7 +69,7 @@ std::vector<Column<GitopsObservation>> rolloutColumns()
     };
 }
 
-QString wordOfRollout(const api::Word<PollingState> &state)
+QString labelOfRollout(const api::OpenEnum<PollingState> &state)
 {
     if (state == PollingState::Queued)
         return tr("not checked yet");
@@ -84,7 +84,7 @@ QString wordOfRollout(const api::Word<PollingState> &state)
     return state.text();
 }
 
-QString wordOfEvidence(const api::Word<RolloutEvidence> &evidence)
+QString labelOfEvidence(const api::OpenEnum<RolloutEvidence> &evidence)
 {
     if (evidence == RolloutEvidence::OperationFinished)
         return tr("a sync finished after the change");

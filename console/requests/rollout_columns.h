@@ -8,8 +8,8 @@ namespace sb::console {
 
 [[nodiscard]] std::vector<Column<api::GitopsObservation>> rolloutColumns();
 /// Text for `queued`, `active`, `applied`, `failed` and `applied_unverified`.
-[[nodiscard]] QString wordOfRollout(const api::Word<api::PollingState> &state);
+[[nodiscard]] QString labelOfRollout(const api::OpenEnum<api::PollingState> &state);
 /// Text for the evidence that a change is applied, e.g. `operation_finished`.
-[[nodiscard]] QString wordOfEvidence(const api::Word<api::RolloutEvidence> &evidence);
+[[nodiscard]] QString labelOfEvidence(const api::OpenEnum<api::RolloutEvidence> &evidence);
 
 } // namespace sb::console

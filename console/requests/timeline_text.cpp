@@ -142,11 +142,11 @@ QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &requ
 
 TimelineEntry transitionText(const api::TimelineEvent &event)
 {
-    const StatusWord status = StatusWord::fromText(event.data.value("target"_L1).toString());
+    const StatusEnum status = StatusEnum::fromText(event.data.value("target"_L1).toString());
     const bool isDisabled = event.data.value("cause"_L1).toString() == "requester disabled"_L1;
     return {.icon = iconOfRequestStatus(status),
             .tone = toneOfRequestStatus(status),
-            .title = tr("The status changed to “%1”").arg(wordOfRequestStatus(status)),
+            .title = tr("The status changed to “%1”").arg(labelOfRequestStatus(status)),
             .detail = isDisabled ? tr("The account of the requester was disabled.") : QString()};
 }
 
@@ -155,8 +155,8 @@ TimelineEntry rolloutText(const QJsonObject &data)
 {
     const QString application = data.value("application_name"_L1).toString();
     const QString state = data.value("polling_state"_L1).toString();
-    const QString evidence = wordOfEvidence(
-        api::Word<api::RolloutEvidence>::fromText(data.value("evidence"_L1).toString()));
+    const QString evidence = labelOfEvidence(
+        api::OpenEnum<api::RolloutEvidence>::fromText(data.value("evidence"_L1).toString()));
     if (state == "applied"_L1)
         return {.icon = u"integration"_s,
                 .tone = Tone::Good,

@@ -26,7 +26,7 @@ bool isAgentProgress(const client::ChangeNotice &event)
 
 } // namespace
 
-bool WaitingList::noteEvents(const HeardEvents &events)
+bool WaitingList::noteEvents(const ReceivedEvents &events)
 {
     if (events.empty()) {
         invalidate();
@@ -34,7 +34,7 @@ bool WaitingList::noteEvents(const HeardEvents &events)
     }
     bool mayHaveChanged = false;
     for (const client::ChangeNotice &event : events) {
-        const HeardEvents one(1, event);
+        const ReceivedEvents one(1, event);
         // A fetch in progress may return rows that the cache doesn't have yet.
         if (isAgentProgress(event) ||
             !(m_isUnfinished ? mayChangeList(one) : mayChangeQueue(one, m_rows)))
@@ -52,7 +52,7 @@ bool WaitingList::noteEvents(const HeardEvents &events)
 }
 
 void WaitingList::fetch(const client::RequestFilter &filter, const client::PageRequest &page,
-                        QObject *context, const client::PeopleCallback<Rows> &done)
+                        QObject *context, const client::ResponseCallback<Rows> &done)
 {
     const Fetch job{.number = ++m_fetchCount,
                     .filter = filter,

@@ -20,7 +20,7 @@ public:
     explicit WaitingList(Session &session) : m_session(session) {}
 
     /// Returns whether the events may have changed the list.
-    bool noteEvents(const HeardEvents &events);
+    bool noteEvents(const ReceivedEvents &events);
 
     /// Makes the next fetch of the first page reload everything. Required when the filter changes.
     void invalidate() { m_needsFullReload = true; }
@@ -28,7 +28,7 @@ public:
     /// Returns the same rows as RequestApi::list, but with its own cursors. Fetching the first page
     /// brings the cache up to date. Abandons any fetch in progress.
     void fetch(const client::RequestFilter &filter, const client::PageRequest &page,
-               QObject *context, const client::PeopleCallback<Rows> &done);
+               QObject *context, const client::ResponseCallback<Rows> &done);
 
 private:
     struct Fetch
@@ -38,7 +38,7 @@ private:
         int offset = 0;
         int limit = 0;
         QObject *context = nullptr;
-        client::PeopleCallback<Rows> done = {};
+        client::ResponseCallback<Rows> done = {};
     };
 
     /// The server sorts by creation time and ID, descending.

@@ -19,13 +19,13 @@ namespace sb::console {
 struct BrokerApis
 {
     BrokerApis(const client::TransportSettings &settings, const QUrl &server)
-        : http(settings), people(http, server), requests(people), agents(people), audit(people),
-          roles(people), users(people), rules(people), projects(people), inventory(people),
-          gitops(people), groupRoles(people), secondFactor(people), userSessions(people)
+        : http(settings), broker(http, server), requests(broker), agents(broker), audit(broker),
+          roles(broker), users(broker), rules(broker), projects(broker), inventory(broker),
+          gitops(broker), groupRoles(broker), secondFactor(broker), userSessions(broker)
     {}
 
     client::HttpClient http;
-    client::PeopleApi people;
+    client::BrokerClient broker;
     client::RequestApi requests;
     client::AgentRegistryApi agents;
     client::AuditEventApi audit;

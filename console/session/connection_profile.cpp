@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const std::array<std::pair<EnvironmentKind, QString>, 4> &words()
+const std::array<std::pair<EnvironmentKind, QString>, 4> &environmentKindNames()
 {
     static const std::array<std::pair<EnvironmentKind, QString>, 4> table{{
         {EnvironmentKind::Production, u"production"_s},
@@ -47,19 +47,19 @@ core::Result<QUrl> serverFrom(const QString &text)
     return url;
 }
 
-QString environmentWord(EnvironmentKind kind)
+QString environmentKindName(EnvironmentKind kind)
 {
-    for (const auto &[each, word] : words()) {
+    for (const auto &[each, name] : environmentKindNames()) {
         if (each == kind)
-            return word;
+            return name;
     }
     return {};
 }
 
-EnvironmentKind environmentFromWord(const QString &word)
+EnvironmentKind environmentKindFromName(const QString &name)
 {
-    for (const auto &[kind, each] : words()) {
-        if (each == word)
+    for (const auto &[kind, each] : environmentKindNames()) {
+        if (each == name)
             return kind;
     }
     return EnvironmentKind::Other;

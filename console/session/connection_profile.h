@@ -41,7 +41,7 @@ struct ConnectionProfile
 [[nodiscard]] core::Result<QUrl> serverFrom(const QString &text);
 
 /// Returns `production`, `staging`, `development` or `other`.
-[[nodiscard]] QString environmentWord(EnvironmentKind kind);
-[[nodiscard]] EnvironmentKind environmentFromWord(const QString &word);
+[[nodiscard]] QString environmentKindName(EnvironmentKind kind);
+[[nodiscard]] EnvironmentKind environmentKindFromName(const QString &name);
 
 } // namespace sb::console

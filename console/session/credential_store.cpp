@@ -12,7 +12,7 @@ namespace {
 
 const QString service = u"secret-broker-console"_s;
 
-KeychainResponse answerOf(const QKeychain::Job &job)
+KeychainResponse keychainResponseOf(const QKeychain::Job &job)
 {
     switch (job.error()) {
     case QKeychain::NoError:
@@ -58,13 +58,13 @@ void CredentialStore::read(const QString &key, QObject *context, Callback callba
     connect(job, &QKeychain::Job::finished, job, [job] { wipeAfter(*job, job->binaryData()); });
     connect(job, &QKeychain::Job::finished, context,
             [job, callback = std::move(callback)](QKeychain::Job *) {
-                KeychainResponse answer = answerOf(*job);
+                KeychainResponse response = keychainResponseOf(*job);
                 if (job->error() == QKeychain::NoError) {
                     const QByteArray data = job->binaryData();
-                    answer.secret = core::SecretBytes::copyOf(
+                    response.secret = core::SecretBytes::copyOf(
                         std::string_view(data.constData(), static_cast<std::size_t>(data.size())));
                 }
-                callback(std::move(answer));
+                callback(std::move(response));
             });
     start(*job, key);
 }
@@ -77,7 +77,9 @@ void CredentialStore::write(const QString &key, const core::SecretBytes &secret,
     job->setBinaryData(data);
     wipeAfter(*job, std::move(data));
     connect(job, &QKeychain::Job::finished, context,
-            [job, callback = std::move(callback)](QKeychain::Job *) { callback(answerOf(*job)); });
+            [job, callback = std::move(callback)](QKeychain::Job *) {
+                callback(keychainResponseOf(*job));
+            });
     start(*job, key);
 }
 
@@ -85,7 +87,9 @@ void CredentialStore::erase(const QString &key, QObject *context, Callback callb
 {
     auto *job = new QKeychain::DeletePasswordJob(service);
     connect(job, &QKeychain::Job::finished, context,
-            [job, callback = std::move(callback)](QKeychain::Job *) { callback(answerOf(*job)); });
+            [job, callback = std::move(callback)](QKeychain::Job *) {
+                callback(keychainResponseOf(*job));
+            });
     start(*job, key);
 }
 

@@ -41,7 +41,7 @@ QString sentenceOf(QString text)
 
 /// The server's message names fields as the API does. Its details are the same facts, so they
 /// replace it.
-QString said(const ApiError &error)
+QString serverMessageOf(const ApiError &error)
 {
     QStringList sentences;
     for (const core::ErrorDetail &detail : error.error.details) {
@@ -99,8 +99,8 @@ QString missingPermissionText(const ApiError &error)
     const QRegularExpressionMatch parts = form.match(error.error.message);
     if (!parts.hasMatch())
         return error.error.message.contains("permission"_L1)
-                   ? said(error)
-                   : tr("You do not have the permission for this. %1").arg(said(error));
+                   ? serverMessageOf(error)
+                   : tr("You do not have the permission for this. %1").arg(serverMessageOf(error));
     const QString ability = model::abilityOf(parts.captured(1));
     // `For this secret` or `To read all keys of …`
     const QString purpose = sentenceOf(parts.captured(2));
@@ -135,7 +135,7 @@ QString refusalText(const ApiError &error)
     else if (text.isEmpty() && error.status >= 500 && error.error.code != ErrorCode::Unavailable)
         text = tr("The server has an internal problem (%1). Try again later.").arg(error.status);
     if (text.isEmpty())
-        text = said(error);
+        text = serverMessageOf(error);
     const int wait = error.error.retryAfterSeconds;
     if (wait > 120)
         text += u' ' + tr("Try again in %1 minutes.").arg((wait + 59) / 60);
@@ -152,13 +152,13 @@ QString problemText(const ApiError &error)
     case ApiError::Kind::Unreachable:
         return error.refusedCertificate.isEmpty()
                    ? silenceText(error)
-                   : tr("The server's certificate is not trusted. %1").arg(said(error));
+                   : tr("The server's certificate is not trusted. %1").arg(serverMessageOf(error));
     case ApiError::Kind::Refused:
         return refusalText(error);
     case ApiError::Kind::Foreign:
         return error.error.message;
     case ApiError::Kind::Malformed:
-        return tr("Unexpected response from the server. %1").arg(said(error));
+        return tr("Unexpected response from the server. %1").arg(serverMessageOf(error));
     case ApiError::Kind::Cancelled:
         return tr("Cancelled before the server responded.");
     }
@@ -167,7 +167,7 @@ QString problemText(const ApiError &error)
 
 QString proofProblemText(const ApiError &error)
 {
-    return error.error.code == ErrorCode::LockedOut ? said(error) : problemText(error);
+    return error.error.code == ErrorCode::LockedOut ? serverMessageOf(error) : problemText(error);
 }
 
 } // namespace sb::console

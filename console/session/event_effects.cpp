@@ -50,26 +50,26 @@ bool isOwnAction(const ChangeNotice &event, const QUuid &user)
            (isVote || event.type == "request.submit"_L1);
 }
 
-bool mayChangeAnything(const HeardEvents &events)
+bool mayChangeAnything(const ReceivedEvents &events)
 {
     return events.empty() || std::ranges::any_of(events, [](const ChangeNotice &event) {
                return event.requestId().isEmpty();
            });
 }
 
-bool mayChangeRequest(const HeardEvents &events, const api::AccessRequest &request)
+bool mayChangeRequest(const ReceivedEvents &events, const api::AccessRequest &request)
 {
     return mayChangeAnything(events) || std::ranges::any_of(events, [&](const ChangeNotice &event) {
                return touchesRequest(event, request);
            });
 }
 
-bool mayChangeList(const HeardEvents &events)
+bool mayChangeList(const ReceivedEvents &events)
 {
     return mayChangeAnything(events) || !std::ranges::all_of(events, isStep);
 }
 
-bool mayChangeQueue(const HeardEvents &events, const std::vector<api::AccessRequest> &rows)
+bool mayChangeQueue(const ReceivedEvents &events, const std::vector<api::AccessRequest> &rows)
 {
     const auto changesRows = [&rows](const ChangeNotice &event) {
         const auto isTouched = [&event](const api::AccessRequest &row) {
@@ -81,7 +81,7 @@ bool mayChangeQueue(const HeardEvents &events, const std::vector<api::AccessRequ
     return mayChangeAnything(events) || std::ranges::any_of(events, changesRows);
 }
 
-bool mayAddEmergency(const HeardEvents &events)
+bool mayAddEmergency(const ReceivedEvents &events)
 {
     return mayChangeAnything(events) || std::ranges::any_of(events, [](const ChangeNotice &event) {
                return event.type == "request.submit"_L1 || event.type == "request.place"_L1 ||

@@ -9,9 +9,9 @@
 
 namespace sb::console {
 
-/// Events that have arrived together. Empty if no event tells what has changed, as after an
-/// interruption. Anything may have changed then.
-using HeardEvents = std::vector<client::ChangeNotice>;
+/// Events that arrived together. Empty if no event identifies the change, such as after an
+/// interruption. In that case, anything may have changed.
+using ReceivedEvents = std::vector<client::ChangeNotice>;
 
 /// True for a step of a job, a value or a rollout. Only the details of its request show it.
 [[nodiscard]] bool isStep(const client::ChangeNotice &event);
@@ -21,15 +21,16 @@ using HeardEvents = std::vector<client::ChangeNotice>;
 [[nodiscard]] bool isOwnAction(const client::ChangeNotice &event, const QUuid &user);
 
 /// True unless all events are about requests. A new grant, for example, can change every view.
-[[nodiscard]] bool mayChangeAnything(const HeardEvents &events);
+[[nodiscard]] bool mayChangeAnything(const ReceivedEvents &events);
 /// Other requests for the same secret count too, because they can cause warnings.
-[[nodiscard]] bool mayChangeRequest(const HeardEvents &events, const api::AccessRequest &request);
-[[nodiscard]] bool mayChangeList(const HeardEvents &events);
+[[nodiscard]] bool mayChangeRequest(const ReceivedEvents &events,
+                                    const api::AccessRequest &request);
+[[nodiscard]] bool mayChangeList(const ReceivedEvents &events);
 /// For a list of requests that wait for a decision or a review. It has these `rows` now.
-[[nodiscard]] bool mayChangeQueue(const HeardEvents &events,
+[[nodiscard]] bool mayChangeQueue(const ReceivedEvents &events,
                                   const std::vector<api::AccessRequest> &rows);
 /// True if the user may be able to approve a further request in an emergency.
-[[nodiscard]] bool mayAddEmergency(const HeardEvents &events);
+[[nodiscard]] bool mayAddEmergency(const ReceivedEvents &events);
 
 /// True if the request waits for an agent, or if one of its times has passed since it was loaded.
 /// No event, or only a late one, tells what becomes of the request then.

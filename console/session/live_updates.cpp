@@ -11,9 +11,9 @@ using std::chrono::milliseconds;
 /// Polling interval without the event stream.
 constexpr milliseconds pollEvery(4000);
 /// Polling interval with the event stream, while a change may come without an event.
-constexpr milliseconds lookEvery(60'000);
+constexpr milliseconds livePollEvery(60'000);
 /// Otherwise only one in so many polls is made. resources/web/main.js also waits five minutes.
-constexpr int pollsPerLook = 5;
+constexpr int pollsPerRefresh = 5;
 /// Random addition to both intervals, so that many clients do not poll at the same time.
 constexpr milliseconds pollSpread(2000);
 /// Events of one change arrive within this time.
@@ -33,7 +33,7 @@ LiveUpdates::LiveUpdates(crypto::RandomSource &random, QObject *parent)
     m_poll.setObjectName(QStringLiteral("poll"));
     connect(&m_poll, &QTimer::timeout, this, &LiveUpdates::poll);
     connect(&m_gather, &QTimer::timeout, this,
-            [this] { Q_EMIT lookDue(std::exchange(m_gathered, {})); });
+            [this] { Q_EMIT refreshDue(std::exchange(m_gathered, {})); });
     connect(&m_again, &QTimer::timeout, this, [this] {
         if (m_stream)
             m_stream->start(m_stream->lastEventId());
@@ -59,7 +59,7 @@ void LiveUpdates::start(client::HttpClient &http, const QUrl &server, core::Secr
                 Q_EMIT happened(notice);
             });
     connect(m_stream.get(), &client::EventStream::resetRequired, this,
-            [this] { Q_EMIT lookDue({}); });
+            [this] { Q_EMIT refreshDue({}); });
     connect(m_stream.get(), &client::EventStream::disconnected, this, [this] { setLive(false); });
     // Queued, because a receiver may call stop(), which would destroy the stream inside its own
     // signal.
@@ -95,7 +95,7 @@ void LiveUpdates::setLive(bool isLive)
     schedulePoll();
     Q_EMIT liveChanged(isLive);
     // Events may have been missed during the interruption.
-    lookAtAll();
+    refreshAll();
 }
 
 void LiveUpdates::poll()
@@ -106,20 +106,20 @@ void LiveUpdates::poll()
     const QString position = m_stream->lastEventId();
     const bool hasMoved = std::exchange(m_polledAt, position) != position;
     Q_EMIT aboutToPoll();
-    if (!m_isLive || !hasMoved || --m_pollsUntilLook <= 0)
-        lookAtAll();
+    if (!m_isLive || !hasMoved || --m_pollsUntilRefresh <= 0)
+        refreshAll();
 }
 
-void LiveUpdates::lookAtAll()
+void LiveUpdates::refreshAll()
 {
-    m_pollsUntilLook = pollsPerLook;
-    Q_EMIT lookDue({});
+    m_pollsUntilRefresh = pollsPerRefresh;
+    Q_EMIT refreshDue({});
 }
 
 void LiveUpdates::schedulePoll()
 {
     client::Backoff spread(m_random, {.first = pollSpread, .max = pollSpread});
-    m_poll.start((m_isLive ? lookEvery : pollEvery) + spread.next());
+    m_poll.start((m_isLive ? livePollEvery : pollEvery) + spread.next());
 }
 
 } // namespace sb::console

@@ -30,14 +30,14 @@ public:
     /// True while the event stream is connected. Otherwise the server is polled.
     [[nodiscard]] bool isLive() const { return m_isLive; }
 
-    /// The next poll leads to `lookDue`, even if the stream has told of no change.
-    void lookAtNextPoll() { m_pollsUntilLook = 0; }
+    /// Makes the next poll emit `refreshDue`, even if the stream has reported no change.
+    void refreshAtNextPoll() { m_pollsUntilRefresh = 0; }
 
 Q_SIGNALS:
-    /// A receiver may call lookAtNextPoll().
+    /// A receiver may call refreshAtNextPoll().
     void aboutToPoll();
     /// Displayed data may be out of date. Events that arrive together cause one signal.
-    void lookDue(const sb::console::HeardEvents &events);
+    void refreshDue(const sb::console::ReceivedEvents &events);
     /// The event stream was connected or lost.
     void liveChanged(bool isLive);
     void happened(const sb::client::ChangeNotice &notice);
@@ -48,17 +48,17 @@ private:
     void setLive(bool isLive);
     void schedulePoll();
     void poll();
-    void lookAtAll();
+    void refreshAll();
 
     crypto::RandomSource &m_random;
     std::unique_ptr<client::EventStream> m_stream;
     bool m_isLive = false;
     QTimer m_poll{this};
-    int m_pollsUntilLook = 0;
+    int m_pollsUntilRefresh = 0;
     /// The stream's position at the last poll.
     QString m_polledAt;
     QTimer m_gather;
-    HeardEvents m_gathered;
+    ReceivedEvents m_gathered;
     QTimer m_again;
 };
 

@@ -82,15 +82,15 @@ template <typename T, typename Name>
 auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::PageRequest)> next)
 {
     return slotOf(kind).ending<client::Page<T>>([this, kind, name, next = std::move(next)](
-                                                    client::ApiResult<client::Page<T>> answer) {
+                                                    client::ApiResult<client::Page<T>> response) {
         // Views show ids instead of names after an error. The list itself reports the error.
-        if (!answer)
+        if (!response)
             return;
         std::vector<Entry> &coming = m_coming[static_cast<int>(kind)];
-        for (const T &each : answer->items)
+        for (const T &each : response->items)
             coming.emplace_back(each.id, name(each));
-        if (!answer->nextCursor.isEmpty())
-            return next({.limit = pageSize, .cursor = answer->nextCursor});
+        if (!response->nextCursor.isEmpty())
+            return next({.limit = pageSize, .cursor = response->nextCursor});
         if (kind == Kind::Grants)
             sortGrantsByUser();
         std::stable_sort(coming.begin(), coming.end(), [](const Entry &left, const Entry &right) {
@@ -100,9 +100,9 @@ auto NameDirectory::receiving(Kind kind, Name name, std::function<void(client::P
             m_names.insert(id, text);
         const auto known = m_entries.constFind(static_cast<int>(kind));
         if (known == m_entries.constEnd() || *known != coming)
-            m_hasNews = true;
+            m_hasChanged = true;
         m_entries[static_cast<int>(kind)] = std::move(coming);
-        if (std::exchange(m_hasNews, false))
+        if (std::exchange(m_hasChanged, false))
             Q_EMIT changed();
     });
 }
@@ -125,7 +125,7 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
                             kind,
                             [this](const api::Role &role) {
                                 if (putName(m_roles, role.id, role))
-                                    m_hasNews = true;
+                                    m_hasChanged = true;
                                 return role.name;
                             },
                             again));
@@ -150,7 +150,7 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
                                  kind,
                                  [this](const api::Workflow &workflow) {
                                      if (putName(m_workflows, workflow.id, workflow))
-                                         m_hasNews = true;
+                                         m_hasChanged = true;
                                      return workflow.name;
                                  },
                                  again));
@@ -161,7 +161,7 @@ void NameDirectory::fetch(Kind kind, const client::PageRequest &page)
                                 kind,
                                 [this](const api::Policy &policy) {
                                     if (putName(m_workflowOfPolicy, policy.id, policy.workflowId))
-                                        m_hasNews = true;
+                                        m_hasChanged = true;
                                     return policy.name;
                                 },
                                 again));
@@ -182,7 +182,7 @@ QString NameDirectory::noteEnvironment(const api::Environment &environment)
 {
     if (putName(m_isProduction, std::pair(environment.projectId, environment.name),
                 environment.type == api::EnvironmentType::Prod))
-        m_hasNews = true;
+        m_hasChanged = true;
     return environment.name;
 }
 

@@ -87,7 +87,7 @@ private:
     /// By id of the policy.
     QHash<QUuid, QUuid> m_workflowOfPolicy;
     /// Something is new since the last `changed`.
-    bool m_hasNews = false;
+    bool m_hasChanged = false;
 };
 
 } // namespace sb::console

@@ -29,7 +29,7 @@ ConnectionProfile ProfileStore::read(const QString &id) const
     return {.id = id,
             .name = text(u"name"_s),
             .server = QUrl(text(u"server"_s)),
-            .environment = environmentFromWord(text(u"environment"_s)),
+            .environment = environmentKindFromName(text(u"environment"_s)),
             .caFile = text(u"ca_file"_s),
             .pinnedCertificate = text(u"pinned_certificate"_s),
             .allowsPlainHttp = m_settings.value(group + u"plain_http"_s).toBool(),
@@ -65,7 +65,7 @@ ConnectionProfile ProfileStore::save(ConnectionProfile profile)
     const QString group = profilesGroup + profile.id + u'/';
     m_settings.setValue(group + u"name"_s, profile.name);
     m_settings.setValue(group + u"server"_s, profile.server.toString());
-    m_settings.setValue(group + u"environment"_s, environmentWord(profile.environment));
+    m_settings.setValue(group + u"environment"_s, environmentKindName(profile.environment));
     m_settings.setValue(group + u"ca_file"_s, profile.caFile);
     m_settings.setValue(group + u"pinned_certificate"_s, profile.pinnedCertificate);
     m_settings.setValue(group + u"plain_http"_s, profile.allowsPlainHttp);
@@ -92,20 +92,20 @@ void ProfileStore::setLastUsedId(const QString &id)
     m_settings.setValue(u"last_profile"_s, id);
 }
 
-LookChoice ProfileStore::look() const
+ThemeChoice ProfileStore::theme() const
 {
-    const QString word = m_settings.value(u"look"_s).toString();
-    if (word == "light"_L1)
-        return LookChoice::Light;
-    return word == "dark"_L1 ? LookChoice::Dark : LookChoice::System;
+    const QString name = m_settings.value(u"look"_s).toString();
+    if (name == "light"_L1)
+        return ThemeChoice::Light;
+    return name == "dark"_L1 ? ThemeChoice::Dark : ThemeChoice::System;
 }
 
-void ProfileStore::setLook(LookChoice look)
+void ProfileStore::setTheme(ThemeChoice choice)
 {
-    const QString word = look == LookChoice::Light  ? u"light"_s
-                         : look == LookChoice::Dark ? u"dark"_s
-                                                    : u"system"_s;
-    m_settings.setValue(u"look"_s, word);
+    const QString name = choice == ThemeChoice::Light  ? u"light"_s
+                         : choice == ThemeChoice::Dark ? u"dark"_s
+                                                       : u"system"_s;
+    m_settings.setValue(u"look"_s, name);
 }
 
 std::chrono::minutes ProfileStore::idleLock() const
@@ -132,18 +132,18 @@ void ProfileStore::setClipboardTime(std::chrono::seconds time)
 
 ClosingChoice ProfileStore::closing() const
 {
-    const QString word = m_settings.value(u"closing"_s).toString();
-    if (word == "keep"_L1)
+    const QString name = m_settings.value(u"closing"_s).toString();
+    if (name == "keep"_L1)
         return ClosingChoice::KeepRunning;
-    return word == "quit"_L1 ? ClosingChoice::Quit : ClosingChoice::Ask;
+    return name == "quit"_L1 ? ClosingChoice::Quit : ClosingChoice::Ask;
 }
 
 void ProfileStore::setClosing(ClosingChoice choice)
 {
-    const QString word = choice == ClosingChoice::KeepRunning ? u"keep"_s
+    const QString name = choice == ClosingChoice::KeepRunning ? u"keep"_s
                          : choice == ClosingChoice::Quit      ? u"quit"_s
                                                               : u"ask"_s;
-    m_settings.setValue(u"closing"_s, word);
+    m_settings.setValue(u"closing"_s, name);
 }
 
 QByteArray ProfileStore::windowGeometry() const

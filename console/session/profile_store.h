@@ -13,7 +13,7 @@
 
 namespace sb::console {
 
-enum class LookChoice { System, Light, Dark };
+enum class ThemeChoice { System, Light, Dark };
 
 enum class ClosingChoice { Ask, KeepRunning, Quit };
 
@@ -34,8 +34,8 @@ public:
     [[nodiscard]] QString lastUsedId() const;
     void setLastUsedId(const QString &id);
 
-    [[nodiscard]] LookChoice look() const;
-    void setLook(LookChoice look);
+    [[nodiscard]] ThemeChoice theme() const;
+    void setTheme(ThemeChoice choice);
 
     /// Time without user input after which the console locks. Zero disables the lock.
     [[nodiscard]] std::chrono::minutes idleLock() const;

@@ -2,7 +2,7 @@
 // user has proven their identity again.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <functional>
 #include <vector>

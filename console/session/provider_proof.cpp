@@ -9,7 +9,7 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 using client::ApiError;
 using client::JsonResponse;
-using client::PeopleCallback;
+using client::ResponseCallback;
 
 namespace {
 
@@ -26,10 +26,10 @@ ProviderProof::ProviderProof(const Session &session, QObject *parent)
 
 ProviderProof::~ProviderProof() = default;
 
-void ProviderProof::start(int maxAgeSeconds, PeopleCallback<void> callback)
+void ProviderProof::start(int maxAgeSeconds, ResponseCallback<void> callback)
 {
     QObject *context = m_call.start();
-    m_session.people().get(
+    m_session.broker().get(
         contract::pathOf(contract::routes::authMethods), {}, context,
         m_call.ending<JsonResponse>([this, maxAgeSeconds, callback = std::move(callback)](
                                         const client::ApiResult<JsonResponse> &methods) {
@@ -41,7 +41,7 @@ void ProviderProof::start(int maxAgeSeconds, PeopleCallback<void> callback)
 }
 
 void ProviderProof::openBrowser(const QUrl &server, int maxAgeSeconds,
-                                const PeopleCallback<void> &callback)
+                                const ResponseCallback<void> &callback)
 {
     m_login = std::make_unique<client::BrowserLogin>(server, u"Secret Broker Console"_s);
     m_login->setMaxAge(maxAgeSeconds);
@@ -50,7 +50,7 @@ void ProviderProof::openBrowser(const QUrl &server, int maxAgeSeconds,
     connect(m_login.get(), &client::BrowserLogin::arrived, this,
             [this, callback](const QString &code) {
                 QObject *context = m_call.start();
-                m_login->prove(m_session.people(), code, context, m_call.ending<void>(callback));
+                m_login->prove(m_session.broker(), code, context, m_call.ending<void>(callback));
             });
     connect(m_login.get(), &client::BrowserLogin::refused, this, [callback](const QString &reason) {
         callback(noProof({.code = core::ErrorCode::BadRequest, .message = reason}));

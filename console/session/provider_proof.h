@@ -22,11 +22,11 @@ public:
 
     /// Opens the browser. The provider asks the user to sign in, unless that was at most
     /// `maxAgeSeconds` ago. Another start drops the callback of this one.
-    void start(int maxAgeSeconds, client::PeopleCallback<void> callback);
+    void start(int maxAgeSeconds, client::ResponseCallback<void> callback);
 
 private:
     void openBrowser(const QUrl &server, int maxAgeSeconds,
-                     const client::PeopleCallback<void> &callback);
+                     const client::ResponseCallback<void> &callback);
 
     const Session &m_session;
     std::unique_ptr<client::BrowserLogin> m_login;

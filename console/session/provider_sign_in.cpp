@@ -13,7 +13,7 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 using client::ApiError;
 using client::LoginSession;
-using client::PeopleCallback;
+using client::ResponseCallback;
 
 namespace {
 
@@ -63,23 +63,24 @@ void ProviderSignIn::ask(const ConnectionProfile &profile)
         return;
     m_question = std::make_unique<Question>(*settings, profile.server);
     client::lookUpProxies(profile.server, &m_question->context, [this, server = profile.server] {
-        m_question->apis.people.get(
+        m_question->apis.broker.get(
             contract::pathOf(contract::routes::authMethods), {}, &m_question->context,
-            [this, server](const client::ApiResult<client::JsonResponse> &answer) {
+            [this, server](const client::ApiResult<client::JsonResponse> &response) {
                 // Older servers do not know this route. Others report errors at the sign-in.
-                if (!answer)
+                if (!response)
                     return;
                 m_asked = server;
-                m_forBrowser = client::browserServer(answer->value, server);
-                m_provider = answer->value["identity_provider"_L1].toString();
-                m_hasPasswords = answer->value["password"_L1].toBool(true);
+                m_forBrowser = client::browserServer(response->value, server);
+                m_provider = response->value["identity_provider"_L1].toString();
+                m_hasPasswords = response->value["password"_L1].toBool(true);
                 if (!m_provider.isEmpty())
                     Q_EMIT providerChanged();
             });
     });
 }
 
-void ProviderSignIn::start(const ConnectionProfile &profile, PeopleCallback<LoginSession> callback)
+void ProviderSignIn::start(const ConnectionProfile &profile,
+                           ResponseCallback<LoginSession> callback)
 {
     cancel();
     const auto refuse = [&](const core::Error &error) {
@@ -126,26 +127,27 @@ bool ProviderSignIn::openBrowser()
     return m_attempt && QDesktopServices::openUrl(m_attempt->login.address());
 }
 
-void ProviderSignIn::link(const core::SecretBytes &password, PeopleCallback<LoginSession> callback)
+void ProviderSignIn::link(const core::SecretBytes &password,
+                          ResponseCallback<LoginSession> callback)
 {
     exchange(m_code, password, std::move(callback));
 }
 
 void ProviderSignIn::exchange(const QString &code, const core::SecretBytes &password,
-                              PeopleCallback<LoginSession> callback)
+                              ResponseCallback<LoginSession> callback)
 {
     m_attempt->login.exchange(
-        m_attempt->apis.people, code, password, &m_attempt->context,
-        [this, code, callback = std::move(callback)](client::ApiResult<LoginSession> answer) {
+        m_attempt->apis.broker, code, password, &m_attempt->context,
+        [this, code, callback = std::move(callback)](client::ApiResult<LoginSession> response) {
             // An error with details is about the code, which no password can mend.
             const bool isWrongPassword =
-                !answer && !m_code.isEmpty() && answer.error().error.details.empty() &&
-                answer.error().error.code == core::ErrorCode::InvalidCredentials;
-            if (answer || (!client::needsPassword(answer.error()) && !isWrongPassword))
+                !response && !m_code.isEmpty() && response.error().error.details.empty() &&
+                response.error().error.code == core::ErrorCode::InvalidCredentials;
+            if (response || (!client::needsPassword(response.error()) && !isWrongPassword))
                 m_code.clear();
             else
                 m_code = code;
-            callback(std::move(answer));
+            callback(std::move(response));
         });
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "console/session/connection_profile.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <memory>
 
@@ -32,7 +32,7 @@ public:
     /// Opens the browser. `callback` gets the new session, or an error, also when nobody signs in
     /// for too long. It is dropped by `cancel`.
     void start(const ConnectionProfile &profile,
-               client::PeopleCallback<client::LoginSession> callback);
+               client::ResponseCallback<client::LoginSession> callback);
     /// Opens the browser again for the running sign-in, which then has its whole time again.
     /// Returns false if there is no browser.
     bool openBrowser();
@@ -43,7 +43,7 @@ public:
 
     /// Continues that sign-in.
     void link(const core::SecretBytes &password,
-              client::PeopleCallback<client::LoginSession> callback);
+              client::ResponseCallback<client::LoginSession> callback);
     void cancel();
 
 Q_SIGNALS:
@@ -56,7 +56,7 @@ private:
     struct Attempt;
 
     void exchange(const QString &code, const core::SecretBytes &password,
-                  client::PeopleCallback<client::LoginSession> callback);
+                  client::ResponseCallback<client::LoginSession> callback);
 
     QString m_provider;
     bool m_hasPasswords = true;

@@ -24,9 +24,9 @@ struct Probe final : QObject
 
 /// True when the reply comes from a Secret Broker. Without a token, it rejects the call with an
 /// error code of its own. With 404, the address has a wrong path.
-bool isBroker(const client::ApiResult<api::SignedInUser> &answer)
+bool isBroker(const client::ApiResult<api::SignedInUser> &response)
 {
-    return answer || (!answer.error().codeName.isEmpty() && answer.error().status != 404);
+    return response || (!response.error().codeName.isEmpty() && response.error().status != 404);
 }
 
 ApiError strangerAt(const QUrl &server, int status)
@@ -38,7 +38,7 @@ ApiError strangerAt(const QUrl &server, int status)
 } // namespace
 
 void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *context,
-                client::PeopleCallback<QUrl> callback)
+                client::ResponseCallback<QUrl> callback)
 {
     ConnectionProfile tried = profile;
     if (!hasScheme && client::isThisMachine(profile.server.host()))
@@ -49,12 +49,12 @@ void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *conte
             client::apiFailure({.kind = ApiError::Kind::Refused, .error = settings.error()}));
     auto *probe = new Probe(*settings, tried.server, context);
     const auto decide = [=, callback = std::move(callback)](
-                            const client::ApiResult<api::SignedInUser> &answer) {
-        if (isBroker(answer))
+                            const client::ApiResult<api::SignedInUser> &response) {
+        if (isBroker(response))
             return callback(tried.server);
         if (tried.server != profile.server)
             return findServer(profile, true, context, callback);
-        const ApiError &error = answer.error();
+        const ApiError &error = response.error();
         const bool isStranger = error.kind == ApiError::Kind::Malformed && error.status < 300;
         callback(client::apiFailure(isStranger ? strangerAt(tried.server, error.status) : error));
     };

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "console/session/connection_profile.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 namespace sb::console {
 
@@ -11,6 +11,6 @@ namespace sb::console {
 /// without a scheme is tried with http first, because a test server has no certificate.
 /// Destroying `context` cancels the search.
 void findServer(const ConnectionProfile &profile, bool hasScheme, QObject *context,
-                client::PeopleCallback<QUrl> callback);
+                client::ResponseCallback<QUrl> callback);
 
 } // namespace sb::console

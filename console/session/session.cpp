@@ -40,7 +40,7 @@ bool areSame(const QStringList &left, const QStringList &right)
 
 Session::Session(QObject *parent) : QObject(parent), m_backoff(m_random, retryLimits)
 {
-    connect(&m_live, &LiveUpdates::lookDue, this, [this](const HeardEvents &events) {
+    connect(&m_live, &LiveUpdates::refreshDue, this, [this](const ReceivedEvents &events) {
         if (isSignedIn() && !m_offlineSince)
             Q_EMIT refreshDue(events);
     });
@@ -48,7 +48,7 @@ Session::Session(QObject *parent) : QObject(parent), m_backoff(m_random, retryLi
         if (isLive && m_offlineSince)
             retryNow();
     });
-    connect(&m_live, &LiveUpdates::happened, this, &Session::hear);
+    connect(&m_live, &LiveUpdates::happened, this, &Session::handleChange);
     connect(&m_live, &LiveUpdates::refused, this, [this](const ApiError &error) {
         if (error.status == 401)
             observe({.error = &error});
@@ -76,11 +76,11 @@ void Session::signIn(const ConnectionProfile &profile, const QString &email,
     // The proxy lookup may use the network and must not block the window.
     const auto typed = std::make_shared<const core::SecretBytes>(std::move(code));
     client::lookUpProxies(profile.server, m_signIn, [this, email, typed] {
-        m_apis->people.login(email, m_password, *typed, m_signIn,
-                             [this](ApiResult<client::LoginSession> answer) {
-                                 if (!answer)
-                                     return failSignIn(answer.error());
-                                 adopt(std::move(answer->token));
+        m_apis->broker.login(email, m_password, *typed, m_signIn,
+                             [this](ApiResult<client::LoginSession> response) {
+                                 if (!response)
+                                     return failSignIn(response.error());
+                                 adopt(std::move(response->token));
                                  fetchUser();
                              });
     });
@@ -126,13 +126,13 @@ bool Session::connectTo(const ConnectionProfile &profile)
     endOffline();
     m_live.stop();
     m_profile = profile;
-    m_toldCertificate.clear();
+    m_reportedCertificate.clear();
     m_question.cancel();
     if (m_apis)
         m_apis->http.giveUpAll();
     m_apis = std::make_unique<BrokerApis>(*settings, profile.server);
-    m_apis->people.setObserver([this](const client::CallReport &report) { observe(report); });
-    m_apis->people.setProofRequest([this](const ApiError &why, std::function<void(bool)> done) {
+    m_apis->broker.setObserver([this](const client::CallReport &report) { observe(report); });
+    m_apis->broker.setProofRequest([this](const ApiError &why, std::function<void(bool)> done) {
         m_proofs.add(why, std::move(done));
     });
     return true;
@@ -141,15 +141,15 @@ bool Session::connectTo(const ConnectionProfile &profile)
 void Session::adopt(core::SecretBytes token)
 {
     m_token = std::move(token);
-    m_apis->people.setToken(m_token.clone());
+    m_apis->broker.setToken(m_token.clone());
 }
 
 void Session::fetchUser()
 {
-    m_apis->users.me(m_signIn, [this](ApiResult<api::SignedInUser> answer) {
-        if (!answer)
-            return failSignIn(answer.error());
-        enter(*answer);
+    m_apis->users.me(m_signIn, [this](ApiResult<api::SignedInUser> response) {
+        if (!response)
+            return failSignIn(response.error());
+        enter(*response);
     });
 }
 
@@ -180,11 +180,11 @@ void Session::pollWhile(QObject *context, const std::function<bool()> &isNeeded)
 {
     connect(&m_live, &LiveUpdates::aboutToPoll, context, [this, isNeeded] {
         if (isNeeded())
-            m_live.lookAtNextPoll();
+            m_live.refreshAtNextPoll();
     });
 }
 
-void Session::hear(const client::ChangeNotice &notice)
+void Session::handleChange(const client::ChangeNotice &notice)
 {
     if (notice.type.startsWith("role."_L1) || notice.type.startsWith("user_role."_L1))
         checkPermissions();
@@ -195,11 +195,11 @@ void Session::checkPermissions()
 {
     if (!isSignedIn() || m_offlineSince)
         return;
-    m_apis->users.me(this, [this](const ApiResult<api::SignedInUser> &answer) {
-        if (!answer || !isSignedIn() || answer->id != m_user.id)
+    m_apis->users.me(this, [this](const ApiResult<api::SignedInUser> &response) {
+        if (!response || !isSignedIn() || response->id != m_user.id)
             return;
-        const bool mayTheSame = areSame(answer->permissions, m_user.permissions);
-        m_user = *answer;
+        const bool mayTheSame = areSame(response->permissions, m_user.permissions);
+        m_user = *response;
         if (!mayTheSame)
             Q_EMIT permissionsChanged();
     });
@@ -239,14 +239,14 @@ void Session::dropToken()
     m_token.clear();
     m_password.clear();
     if (m_apis)
-        m_apis->people.setToken({});
+        m_apis->broker.setToken({});
 }
 
 void Session::signOut()
 {
     // The reply is ignored, because the token is dropped in any case.
     if (!m_token.isEmpty())
-        m_apis->people.logout(this, [](const ApiResult<void> &) {});
+        m_apis->broker.logout(this, [](const ApiResult<void> &) {});
     dropToken();
     m_user = {};
     setState(State::SignedOut);
@@ -258,7 +258,7 @@ void Session::lock()
     if (m_state == State::SignedOut || m_state == State::SigningIn || m_state == State::Locked)
         return;
     if (!m_token.isEmpty())
-        m_apis->people.logout(this, [](const ApiResult<void> &) {});
+        m_apis->broker.logout(this, [](const ApiResult<void> &) {});
     dropToken();
     setState(State::Locked);
 }
@@ -274,13 +274,13 @@ void Session::setState(State state)
 void Session::observe(const client::CallReport &report)
 {
     if (report.serverTime)
-        Q_EMIT serverTimeTold(*report.serverTime);
+        Q_EMIT serverTimeReceived(*report.serverTime);
     const ApiError *error = report.error;
     if (error && error->kind == ApiError::Kind::Cancelled)
         return;
     // A view may have missed a change.
     if (error && error->isTransient())
-        m_live.lookAtNextPoll();
+        m_live.refreshAtNextPoll();
     if (error && error->isServerAway()) {
         if (!isSignedIn())
             return;
@@ -319,9 +319,9 @@ void Session::goOffline(const ApiError &error)
     if (!m_retry.isActive())
         scheduleRetry();
     const QByteArray &certificate = error.refusedCertificate;
-    if (certificate.isEmpty() || certificate == m_toldCertificate)
+    if (certificate.isEmpty() || certificate == m_reportedCertificate)
         return;
-    m_toldCertificate = certificate;
+    m_reportedCertificate = certificate;
     Q_EMIT certificateRefused(certificate);
 }
 
@@ -361,7 +361,7 @@ std::chrono::milliseconds Session::untilRetry() const
 void Session::retryNow()
 {
     m_retry.stop();
-    m_toldCertificate.clear();
+    m_reportedCertificate.clear();
     probe();
 }
 
@@ -377,9 +377,9 @@ void Session::askWhetherItIsThere()
     // Success is handled in observe(), which receives the reports of all calls.
     QObject *context = m_question.start();
     auto callback =
-        m_question.ending<api::SignedInUser>([this](const ApiResult<api::SignedInUser> &answer) {
-            if (!answer && answer.error().isServerAway() && isSignedIn())
-                goOffline(answer.error());
+        m_question.ending<api::SignedInUser>([this](const ApiResult<api::SignedInUser> &response) {
+            if (!response && response.error().isServerAway() && isSignedIn())
+                goOffline(response.error());
         });
     // The machine may have moved to a network with another proxy.
     client::lookUpProxies(m_profile.server, context,

@@ -90,7 +90,7 @@ public:
     [[nodiscard]] core::SecretBytes token() const { return m_token.clone(); }
 
     /// Available after the first signIn() or resume(). The reference is valid until the next one.
-    [[nodiscard]] const client::PeopleApi &people() const { return m_apis->people; }
+    [[nodiscard]] const client::BrokerClient &broker() const { return m_apis->broker; }
 
     [[nodiscard]] const client::RequestApi &requests() const { return m_apis->requests; }
 
@@ -128,11 +128,11 @@ Q_SIGNALS:
     /// to it. Emitted once per certificate, and again after retryNow.
     void certificateRefused(const QByteArray &certificate);
     /// Current time of the server, to the second.
-    void serverTimeTold(sb::core::Timestamp time);
+    void serverTimeReceived(sb::core::Timestamp time);
     /// offlineSince or untilRetry has changed.
     void reachabilityChanged();
     /// Displayed data should be refreshed in the background.
-    void refreshDue(const sb::console::HeardEvents &events = sb::console::HeardEvents());
+    void refreshDue(const sb::console::ReceivedEvents &events = sb::console::ReceivedEvents());
     /// An event that the user may see. Emitted only while isLive.
     void happened(const sb::client::ChangeNotice &notice);
 
@@ -148,7 +148,7 @@ private:
     void beginSignIn();
     void setState(State state);
     void observe(const client::CallReport &report);
-    void hear(const client::ChangeNotice &notice);
+    void handleChange(const client::ChangeNotice &notice);
     void checkPermissions();
     void goOffline(const client::ApiError &error);
     void comeBack();
@@ -173,7 +173,7 @@ private:
     client::Backoff m_backoff;
     std::optional<core::Timestamp> m_offlineSince;
     int m_offlineStatus = 0;
-    QByteArray m_toldCertificate;
+    QByteArray m_reportedCertificate;
     QTimer m_retry;
     /// Runs after a first successful reply, because the next call may fail again.
     QTimer m_settle;

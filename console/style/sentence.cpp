@@ -6,33 +6,33 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-Sentence &Sentence::add(const QString &part, Stress stress)
+Sentence &Sentence::add(const QString &part, Emphasis emphasis)
 {
-    if (stress != Stress::None && !part.isEmpty())
-        marks.push_back({.from = text.size(), .size = part.size(), .stress = stress});
+    if (emphasis != Emphasis::None && !part.isEmpty())
+        marks.push_back({.from = text.size(), .size = part.size(), .emphasis = emphasis});
     text += part;
     return *this;
 }
 
-Sentence &Sentence::addLink(const QString &part, const Callback &open, Stress stress)
+Sentence &Sentence::addLink(const QString &part, const Callback &open, Emphasis emphasis)
 {
     if (!open || part.isEmpty())
-        return add(part, stress);
-    marks.push_back({.from = text.size(), .size = part.size(), .stress = stress, .open = open});
+        return add(part, emphasis);
+    marks.push_back({.from = text.size(), .size = part.size(), .emphasis = emphasis, .open = open});
     return add(part);
 }
 
-Sentence &Sentence::addItem(const QString &part, Stress stress)
+Sentence &Sentence::addItem(const QString &part, Emphasis emphasis)
 {
     if (part.isEmpty())
         return *this;
-    return add(text.isEmpty() ? QString() : u" · "_s).add(part, stress);
+    return add(text.isEmpty() ? QString() : u" · "_s).add(part, emphasis);
 }
 
 Sentence withBoldStart(const QString &text)
 {
     const qsizetype end = text.indexOf(". "_L1) + 1;
-    return Sentence().add(text.first(end), Stress::Bold).add(text.sliced(end));
+    return Sentence().add(text.first(end), Emphasis::Bold).add(text.sliced(end));
 }
 
 Sentence inOneLine(Sentence sentence)

@@ -9,7 +9,7 @@
 
 namespace sb::console {
 
-enum class Stress { None, Bold, Muted, Alarm, Link, Mono };
+enum class Emphasis { None, Bold, Muted, Alarm, Link, Mono };
 
 /// What a link or a button does. Two are equal if both are set or both are empty. So a part that
 /// looks the same keeps its widgets, and takes only the new function.
@@ -28,7 +28,7 @@ struct Sentence
     {
         qsizetype from = 0;
         qsizetype size = 0;
-        Stress stress = Stress::None;
+        Emphasis emphasis = Emphasis::None;
         /// Makes the range a link.
         Callback open = {};
 
@@ -39,11 +39,12 @@ struct Sentence
 
     Sentence(QString plain) : text(std::move(plain)) {}
 
-    Sentence &add(const QString &part, Stress stress = Stress::None);
+    Sentence &add(const QString &part, Emphasis emphasis = Emphasis::None);
     /// Without `open`, the part is no link. `Page::linkTo` leads to another page.
-    Sentence &addLink(const QString &part, const Callback &open, Stress stress = Stress::None);
+    Sentence &addLink(const QString &part, const Callback &open,
+                      Emphasis emphasis = Emphasis::None);
     /// Adds a part that is not empty, after a dot that separates it from earlier parts.
-    Sentence &addItem(const QString &part, Stress stress = Stress::None);
+    Sentence &addItem(const QString &part, Emphasis emphasis = Emphasis::None);
 
     bool operator==(const Sentence &) const = default;
 

@@ -21,9 +21,10 @@ int minWidth(const ColumnNeed &column, bool isCrowded)
     const int crowded = column.isName ? column.usual : std::min(column.usual, longText);
     if (column.whole <= (isCrowded ? crowded : column.usual * 5 / 4))
         return column.whole;
-    // With less width, a column says nothing.
-    constexpr int telling = 120;
-    return std::max(column.min, column.isName ? column.usual : std::min(telling, column.usual / 2));
+    // A narrower column is unreadable.
+    constexpr int readable = 120;
+    return std::max(column.min,
+                    column.isName ? column.usual : std::min(readable, column.usual / 2));
 }
 
 /// Returns the widths when each long text gets `share` times its usual width, but at least `least`.
@@ -116,7 +117,7 @@ int ColumnFitter::usualWidth(int column) const
 {
     // The models define widths for the default font size.
     const qreal scale = std::max(1.0, m_view.fontMetrics().averageCharWidth() / 7.0);
-    return qRound(m_view.table()->table().lookOf(column).width * scale);
+    return qRound(m_view.table()->table().styleOf(column).width * scale);
 }
 
 void ColumnFitter::setFixedColumns(std::set<int> columns)
@@ -136,7 +137,7 @@ void ColumnFitter::followChoice(int column, bool isWanted)
 
 int ColumnFitter::rankOf(int column) const
 {
-    return m_chosen.contains(column) ? -1 : m_view.table()->table().lookOf(column).rank;
+    return m_chosen.contains(column) ? -1 : m_view.table()->table().styleOf(column).rank;
 }
 
 void ColumnFitter::fitSoon()
@@ -181,7 +182,7 @@ void ColumnFitter::fit()
             {.min = least,
              .usual = isFixed ? header.sectionSize(column) : std::max(least, usualWidth(column)),
              .whole = whole,
-             .isName = m_view.table()->table().lookOf(column).isName,
+             .isName = m_view.table()->table().styleOf(column).isName,
              .isFixed = isFixed,
              .rank = rankOf(column)});
     }

@@ -15,11 +15,11 @@ FilterChips::FilterChips(TableFilterModel &model, QWidget *parent)
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(spacing::one);
     m_row->addStretch(1);
-    connect(&m_model, &TableFilterModel::filtersChanged, this, &FilterChips::show);
-    show();
+    connect(&m_model, &TableFilterModel::filtersChanged, this, &FilterChips::rebuild);
+    rebuild();
 }
 
-void FilterChips::show()
+void FilterChips::rebuild()
 {
     // Deleted later, because the pressed button is still handling its click.
     for (QPushButton *chip : findChildren<QPushButton *>()) {
@@ -33,7 +33,7 @@ void FilterChips::show()
         const QString what = u"%1: %2"_s.arg(name, oneLine(text.left(60)));
         auto *chip =
             new QPushButton(icon(u"cancel"_s), QString(what).replace(u"&"_s, u"&&"_s), this);
-        chip->setObjectName(u"filter-"_s + m_model.table().lookOf(column).id);
+        chip->setObjectName(u"filter-"_s + m_model.table().styleOf(column).id);
         chip->setAccessibleName(tr("Remove filter %1").arg(what));
         chip->setToolTip(tr("Shows the rows that this filter hides"));
         chip->setAutoDefault(false);

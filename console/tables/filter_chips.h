@@ -17,7 +17,7 @@ public:
     explicit FilterChips(TableFilterModel &model, QWidget *parent = nullptr);
 
 private:
-    void show();
+    void rebuild();
 
     TableFilterModel &m_model;
     QHBoxLayout *m_row;

@@ -196,7 +196,7 @@ int TableModel::rowCount(const QModelIndex &parent) const
 
 int TableModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(m_looks.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_styles.size());
 }
 
 QVariant TableModel::data(const QModelIndex &index, int role) const
@@ -220,9 +220,9 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
         return unhidden(tip ? *tip : cellText(row, column)).toHtmlEscaped();
     }
     case Qt::TextAlignmentRole:
-        return static_cast<int>(lookOf(column).alignment);
+        return static_cast<int>(styleOf(column).alignment);
     case Qt::FontRole:
-        return lookOf(column).isMono ? QVariant(fontOf(TextRole::Mono)) : QVariant();
+        return styleOf(column).isMono ? QVariant(fontOf(TextRole::Mono)) : QVariant();
     case Qt::ForegroundRole: {
         const std::optional<Tone> tone = cellTone(row, column);
         return tone ? QVariant(toneColour(*tone, currentPalette())) : QVariant();
@@ -234,7 +234,7 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
     case ExactRole:
         return exactText(row, column);
     case CutRole:
-        return static_cast<int>(lookOf(column).cut);
+        return static_cast<int>(styleOf(column).cut);
     case ToneRole:
         return static_cast<int>(cellTone(row, column).value_or(Tone::Neutral));
     default:
@@ -263,21 +263,21 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
     if (section < 0 || section >= columnCount())
         return {};
     if (role == Qt::DisplayRole)
-        return lookOf(section).title;
+        return styleOf(section).title;
     if (role == Qt::TextAlignmentRole)
-        return static_cast<int>(lookOf(section).alignment);
+        return static_cast<int>(styleOf(section).alignment);
     return {};
 }
 
-const ColumnLook &TableModel::lookOf(int column) const
+const ColumnStyle &TableModel::styleOf(int column) const
 {
-    return m_looks[static_cast<std::size_t>(column)];
+    return m_styles[static_cast<std::size_t>(column)];
 }
 
 int TableModel::firstOrder() const
 {
     for (int column = 0; column < columnCount(); ++column) {
-        if (lookOf(column).isFirstOrder)
+        if (styleOf(column).isFirstOrder)
             return column;
     }
     return -1;
@@ -304,7 +304,7 @@ QJsonObject TableModel::rowJson(int row) const
 {
     QJsonObject object;
     for (int column = 0; column < columnCount(); ++column)
-        object.insert(lookOf(column).id, exactText(row, column));
+        object.insert(styleOf(column).id, exactText(row, column));
     return object;
 }
 

@@ -50,7 +50,7 @@ template <typename Row> struct Column
 };
 
 /// The members of a Column that are no functions.
-struct ColumnLook
+struct ColumnStyle
 {
     QString id = {};
     QString title = {};
@@ -124,7 +124,7 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
                                       int role = Qt::DisplayRole) const override;
 
-    [[nodiscard]] const ColumnLook &lookOf(int column) const;
+    [[nodiscard]] const ColumnStyle &styleOf(int column) const;
     /// Returns the column that orders the rows at first, or -1 for the server's order.
     [[nodiscard]] int firstOrder() const;
     /// True when the column has its own order instead of the order of its texts.
@@ -151,7 +151,7 @@ Q_SIGNALS:
     void stateChanged();
 
 protected:
-    void addColumn(const ColumnLook &look) { m_looks.push_back(look); }
+    void addColumn(const ColumnStyle &style) { m_styles.push_back(style); }
 
     /// Called for each collected value, in their order.
     void addCollected(const QString &id, bool isFirst);
@@ -195,7 +195,7 @@ private:
     void removeAll();
     void removeAt(int row);
 
-    std::vector<ColumnLook> m_looks;
+    std::vector<ColumnStyle> m_styles;
     std::vector<Collected> m_collected;
     /// The ID of each row.
     QStringList m_ids;

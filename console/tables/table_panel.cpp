@@ -254,16 +254,16 @@ void TablePanel::update()
 {
     const QString state = shownState();
     if (state == "loading"_L1)
-        m_emptyState->show({.icon = u"clock"_s, .title = tr("Loading…")});
+        m_emptyState->setText({.icon = u"clock"_s, .title = tr("Loading…")});
     else if (state == "failed"_L1)
-        m_emptyState->show({.icon = u"error"_s,
-                            .title = tr("The list could not be loaded"),
-                            .detail = m_model.problem(),
-                            .action = tr("Try again")});
+        m_emptyState->setText({.icon = u"error"_s,
+                               .title = tr("The list could not be loaded"),
+                               .detail = m_model.problem(),
+                               .action = tr("Try again")});
     else if (state == "filtered"_L1)
-        m_emptyState->show(filteredText());
+        m_emptyState->setText(filteredText());
     else
-        m_emptyState->show(m_emptyText);
+        m_emptyState->setText(m_emptyText);
     QWidget *shown = state == "table"_L1 ? static_cast<QWidget *>(m_view) : m_emptyState;
     if (QWidget *before = m_stack->currentWidget(); before != shown) {
         const QWidget *focused = window()->focusWidget();

@@ -111,7 +111,7 @@ std::set<int> columnsWithIds(const QStringList &ids, const TableModel &table)
 {
     std::set<int> columns;
     for (int column = 0; column < table.columnCount(); ++column) {
-        if (ids.contains(table.lookOf(column).id))
+        if (ids.contains(table.styleOf(column).id))
             columns.insert(column);
     }
     return columns;
@@ -172,7 +172,7 @@ TableView::TableView(QWidget *parent) : QTableView(parent), m_fitter(nullptr)
     connect(this, &QTableView::activated, this, [this](const QModelIndex &index) {
         Q_EMIT rowActivated(m_table->mapToSource(index).row());
     });
-    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TableView::lookForEnd);
+    connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &TableView::checkForEnd);
     renewEachMinute(this, [this] {
         viewport()->update();
         if (m_table)
@@ -296,7 +296,7 @@ void TableView::applyFirstLayout()
     QHeaderView &header = *horizontalHeader();
     for (int column = 0; column < m_table->columnCount(); ++column) {
         header.resizeSection(column, m_fitter->usualWidth(column));
-        header.setSectionHidden(column, m_table->table().lookOf(column).isHidden);
+        header.setSectionHidden(column, m_table->table().styleOf(column).isHidden);
     }
     m_fitter->setFixedColumns({});
     m_fitter->setChosenColumns({});
@@ -353,7 +353,7 @@ void TableView::selectSourceRow(int row)
         return;
     // Letters that the user types search in the column of the current cell.
     const auto name = std::find_if(columns.begin(), columns.end(), [this](int column) {
-        return m_table->table().lookOf(column).isName;
+        return m_table->table().styleOf(column).isName;
     });
     const int column = name == columns.end() ? columns.front() : *name;
     const QModelIndex index = m_table->mapFromSource(m_table->table().index(row, column));
@@ -367,7 +367,7 @@ QByteArray TableView::columnSignature() const
 {
     QByteArray names;
     for (int column = 0; column < m_table->columnCount(); ++column)
-        names += m_table->table().lookOf(column).id.toUtf8() + '\n';
+        names += m_table->table().styleOf(column).id.toUtf8() + '\n';
     return names;
 }
 
@@ -378,11 +378,11 @@ QByteArray TableView::saveLayout() const
     out << columnSignature() << horizontalHeader()->saveState();
     QMap<QString, QString> filters;
     for (const auto &[column, text] : m_table->columnFilters())
-        filters.insert(m_table->table().lookOf(column).id, text);
+        filters.insert(m_table->table().styleOf(column).id, text);
     const auto idsOf = [this](const std::set<int> &columns) {
         QStringList ids;
         for (const int column : columns)
-            ids.append(m_table->table().lookOf(column).id);
+            ids.append(m_table->table().styleOf(column).id);
         return ids;
     };
     // Columns that are left out come back when there is room for them.
@@ -411,7 +411,7 @@ void TableView::restoreLayout(const QByteArray &layout)
     QMap<QString, QString> filters;
     in >> filters;
     for (int column = 0; column < m_table->columnCount(); ++column)
-        m_table->setColumnFilter(column, filters.value(m_table->table().lookOf(column).id));
+        m_table->setColumnFilter(column, filters.value(m_table->table().styleOf(column).id));
     const bool isOlder = in.atEnd();
     QStringList fixed;
     in >> fixed;
@@ -421,7 +421,7 @@ void TableView::restoreLayout(const QByteArray &layout)
         // one, except that of the last column, which filled the table.
         if (isOlder ? header.sectionSize(column) != m_fitter->usualWidth(column) &&
                           column != shownColumns().back()
-                    : fixed.contains(m_table->table().lookOf(column).id))
+                    : fixed.contains(m_table->table().styleOf(column).id))
             fixedColumns.insert(column);
     }
     m_fitter->setFixedColumns(std::move(fixedColumns));
@@ -660,7 +660,7 @@ bool TableView::isFull() const
     return m_table->rowCount() * verticalHeader()->defaultSectionSize() > viewport()->height();
 }
 
-void TableView::lookForEnd()
+void TableView::checkForEnd()
 {
     const QScrollBar &bar = *verticalScrollBar();
     if (bar.maximum() - bar.value() <= bar.pageStep())

@@ -105,7 +105,7 @@ protected:
 private:
     [[nodiscard]] QByteArray columnSignature() const;
     void applyFirstLayout();
-    void lookForEnd();
+    void checkForEnd();
     void addFilters(QMenu &menu, int column);
     void noticeLoss();
     void followTexts();

@@ -8,7 +8,7 @@ namespace sb::console {
 
 using namespace Qt::StringLiterals;
 
-QString wordOfKeyState(const api::Word<api::KeyState> &state)
+QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state)
 {
     return state == api::KeyState::Absent ? tr("not in the secret") : state.text();
 }
@@ -19,7 +19,7 @@ QStringList keyLines(const api::KeyChanges &changes, bool areSuspicious)
     for (const api::KeyChange &key : changes.keys) {
         if (key.isSuspicious != areSuspicious)
             continue;
-        const QString line = u"%1: %2"_s.arg(oneLine(key.keyName), wordOfKeyState(key.state));
+        const QString line = u"%1: %2"_s.arg(oneLine(key.keyName), labelOfKeyState(key.state));
         lines.append(key.note.isEmpty() ? line : u"%1, %2"_s.arg(line, oneLine(key.note)));
     }
     return lines;

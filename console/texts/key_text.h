@@ -13,7 +13,7 @@ namespace sb::console {
 inline constexpr std::chrono::milliseconds keysPause(1500);
 
 /// Returns e.g. `replaced`, or `not in the secret`.
-[[nodiscard]] QString wordOfKeyState(const api::Word<api::KeyState> &state);
+[[nodiscard]] QString labelOfKeyState(const api::OpenEnum<api::KeyState> &state);
 /// Returns a line for each key that is suspicious, or for each other one, such as
 /// `DB_PASWORD: new, one letter from “DB_PASSWORD”`.
 [[nodiscard]] QStringList keyLines(const api::KeyChanges &changes, bool areSuspicious);

@@ -84,14 +84,14 @@ QString grantSentence(const api::Role &role, const api::Scope &scope, const QStr
     // A rule can still ask for the role.
     if (keys.isEmpty())
         return tr("Counts as “%1” %2").arg(oneLine(role.name), place);
-    // Most roles have these two, which would hide what tells the roles apart.
-    QStringList telling = keys;
-    telling.removeAll(model::permissions::secretList);
-    telling.removeAll(model::permissions::agentList);
-    QStringList deeds = firstAbilities(telling.isEmpty() ? keys : telling);
-    for (QString &deed : deeds)
-        deed.insert(deed.indexOf(u' '), deed.startsWith("do "_L1) ? u"es"_s : u"s"_s);
-    return withCapitalStart(core::enumeration(deeds)) + u' ' + place;
+    // Most roles have these two, which would hide what distinguishes them.
+    QStringList distinctive = keys;
+    distinctive.removeAll(model::permissions::secretList);
+    distinctive.removeAll(model::permissions::agentList);
+    QStringList phrases = firstAbilities(distinctive.isEmpty() ? keys : distinctive);
+    for (QString &phrase : phrases)
+        phrase.insert(phrase.indexOf(u' '), phrase.startsWith("do "_L1) ? u"es"_s : u"s"_s);
+    return withCapitalStart(core::enumeration(phrases)) + u' ' + place;
 }
 
 } // namespace sb::console

@@ -41,7 +41,7 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
     if (key == "cluster_name"_L1)
         return tr("in the store “%1”").arg(oneLine(value));
     if (key == "environment_type"_L1)
-        return tr("in environments of the type “%1”").arg(oneLine(wordOfStage(value)));
+        return tr("in environments of the type “%1”").arg(oneLine(labelOfStage(value)));
     if (key == "environment"_L1)
         return tr("in the environment “%1”").arg(oneLine(value));
     if (key == "project_id"_L1) {
@@ -62,7 +62,7 @@ QStringList conditionsOf(const api::Selector &selector, const NameOf &nameOf)
             conditions.append(conditionText(key, found->second, nameOf));
     }
     for (const auto &[key, value] : selector) {
-        if (wordOfBound(key) == key)
+        if (labelOfBound(key) == key)
             conditions.append(conditionText(key, value, nameOf));
     }
     return conditions;
@@ -104,7 +104,7 @@ QString approvalsEffect(const api::Workflow &workflow, Access access)
 
 Sentence withNeeds(Sentence start, const QString &needs)
 {
-    return start.add(needs, Stress::Bold).add(u"."_s);
+    return start.add(needs, Emphasis::Bold).add(u"."_s);
 }
 
 QString freshLoginEffect(const api::Workflow &workflow, Access access)
@@ -137,9 +137,9 @@ QString emergencyEffect(const api::Workflow &workflow, const NameOf &nameOf)
 
 QString sentences(const QStringList &each)
 {
-    QStringList said = each;
-    said.removeAll(QString());
-    return said.join(u' ');
+    QStringList nonEmpty = each;
+    nonEmpty.removeAll(QString());
+    return nonEmpty.join(u' ');
 }
 
 } // namespace
@@ -155,13 +155,13 @@ QString whereOf(const api::Selector &selector, const NameOf &nameOf)
 Sentence ruleSentence(const api::Selector &selector, const QString &where, const QString &needs)
 {
     if (selector.empty())
-        return withNeeds(Sentence().add(tr("Every other request"), Stress::Bold).add(tr(" needs ")),
-                         needs);
+        return withNeeds(
+            Sentence().add(tr("Every other request"), Emphasis::Bold).add(tr(" needs ")), needs);
     // The text then begins with the reads or the changes.
     if (accessOf(selector) != Access::Any)
-        return withNeeds(Sentence().add(where, Stress::Bold).add(tr(" need ")), needs);
+        return withNeeds(Sentence().add(where, Emphasis::Bold).add(tr(" need ")), needs);
     return withNeeds(Sentence(tr("A request in "))
-                         .add(where.left(1).toLower() + where.mid(1), Stress::Bold)
+                         .add(where.left(1).toLower() + where.mid(1), Emphasis::Bold)
                          .add(tr(" needs ")),
                      needs);
 }
@@ -269,13 +269,13 @@ RuleEffect targetsEffect(const api::Environment &environment)
                    "requester names it, so its rules can be avoided.")
                     .arg(oneLine(environment.name)),
                 Tone::Warning};
-    QStringList said{tr("Every request for these secrets belongs to “%1”, even if "
-                        "the requester does not name it.")
-                         .arg(oneLine(environment.name))};
+    QStringList parts{tr("Every request for these secrets belongs to “%1”, even if "
+                         "the requester does not name it.")
+                          .arg(oneLine(environment.name))};
     for (const api::EnvironmentTarget &target : environment.targets)
-        said.append(
+        parts.append(
             prefixAdvice({.providerType = target.providerType, .text = target.secretRefPrefix}));
-    return {sentences(said)};
+    return {sentences(parts)};
 }
 
 } // namespace sb::console

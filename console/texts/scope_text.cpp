@@ -11,23 +11,23 @@ using namespace Qt::StringLiterals;
 std::vector<std::pair<QString, QString>> stages()
 {
     using Type = api::EnvironmentType;
-    return {{tr("Development"), api::toWord(Type::Dev)},
-            {tr("Staging"), api::toWord(Type::Staging)},
-            {tr("Acceptance"), api::toWord(Type::Uat)},
-            {tr("Production"), api::toWord(Type::Prod)},
-            {tr("Other"), api::toWord(Type::Other)}};
+    return {{tr("Development"), api::toName(Type::Dev)},
+            {tr("Staging"), api::toName(Type::Staging)},
+            {tr("Acceptance"), api::toName(Type::Uat)},
+            {tr("Production"), api::toName(Type::Prod)},
+            {tr("Other"), api::toName(Type::Other)}};
 }
 
-QString wordOfStage(const QString &type)
+QString labelOfStage(const QString &type)
 {
-    for (const auto &[label, word] : stages()) {
-        if (word == type)
+    for (const auto &[label, name] : stages()) {
+        if (name == type)
             return label;
     }
     return type;
 }
 
-QString wordOfBound(const QString &key)
+QString labelOfBound(const QString &key)
 {
     if (key == "project_id"_L1)
         return tr("Project");
@@ -53,7 +53,7 @@ QString valueOfBound(const QString &key, const QString &value, const NameOf &nam
     if (key == "type"_L1 && value == "patch"_L1)
         return tr("change");
     if (key == "environment_type"_L1)
-        return wordOfStage(value);
+        return labelOfStage(value);
     if (key == "provider_type"_L1)
         return storeTypeName(value);
     const auto id = core::uuidFromText(value);
@@ -64,7 +64,7 @@ QString boundsText(const api::Scope &bounds, const NameOf &nameOf)
 {
     QStringList parts;
     for (const auto &[key, value] : bounds)
-        parts.append(u"%1: %2"_s.arg(wordOfBound(key), valueOfBound(key, value, nameOf)));
+        parts.append(u"%1: %2"_s.arg(labelOfBound(key), valueOfBound(key, value, nameOf)));
     return parts.isEmpty() ? tr("Everything") : parts.join(u", "_s);
 }
 
@@ -75,7 +75,7 @@ QString differenceText(const api::SelectorMismatch &mismatch, const NameOf &name
         return tr("Path does not begin with %1").arg(mismatch.rule);
     const QString has = mismatch.request.value_or(QString());
     return tr("%1: %2, not %3")
-        .arg(wordOfBound(mismatch.key),
+        .arg(labelOfBound(mismatch.key),
              has.isEmpty() ? tr("none") : valueOfBound(mismatch.key, has, nameOf),
              valueOfBound(mismatch.key, mismatch.rule, nameOf));
 }

@@ -15,10 +15,10 @@ using NameOf = std::function<QString(const QUuid &)>;
 /// Returns the types of environments, each as its label and its word in the API.
 [[nodiscard]] std::vector<std::pair<QString, QString>> stages();
 /// Returns the label of a type of environments. A newer server may have other types.
-[[nodiscard]] QString wordOfStage(const QString &type);
+[[nodiscard]] QString labelOfStage(const QString &type);
 
 /// Returns the label of a key: `Environment`, `Path begins with`.
-[[nodiscard]] QString wordOfBound(const QString &key);
+[[nodiscard]] QString labelOfBound(const QString &key);
 /// Returns the value as users read it: a project's name, or `write` for a patch.
 [[nodiscard]] QString valueOfBound(const QString &key, const QString &value, const NameOf &nameOf);
 /// Returns e.g. `Environment: prod, Provider: vault`, or `Everything` without bounds.

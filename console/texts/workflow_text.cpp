@@ -17,7 +17,7 @@ QString needsOf(const api::Workflow &workflow, const NameOf &nameOf)
     return api::needsText(named);
 }
 
-QString wordOfChannelKind(const QString &kind)
+QString labelOfChannelKind(const QString &kind)
 {
     if (kind == QLatin1StringView("email"))
         return tr("E-mail");
@@ -28,7 +28,7 @@ QString channelsText(const QStringList &channels)
 {
     QStringList lines;
     for (const QString &channel : channels)
-        lines.append(tr("%1: %2").arg(wordOfChannelKind(channel.section(u':', 0, 0)),
+        lines.append(tr("%1: %2").arg(labelOfChannelKind(channel.section(u':', 0, 0)),
                                       channel.section(u':', 1)));
     return lines.join(QStringLiteral("; "));
 }

@@ -11,7 +11,7 @@ namespace sb::console {
 /// Returns e.g. `14 days`, `1 hour 30 minutes` or `20 seconds`.
 [[nodiscard]] QString durationText(std::int64_t seconds);
 /// Returns e.g. `E-mail` for `email`.
-[[nodiscard]] QString wordOfChannelKind(const QString &kind);
+[[nodiscard]] QString labelOfChannelKind(const QString &kind);
 /// Returns e.g. `E-mail: approvers; E-mail: requester`.
 [[nodiscard]] QString channelsText(const QStringList &channels);
 

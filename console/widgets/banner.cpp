@@ -27,7 +27,8 @@ Banner::Banner(QWidget *parent)
     hide();
 }
 
-void Banner::show(Tone tone, const Sentence &text, const QString &action, const QString &details)
+void Banner::showMessage(Tone tone, const Sentence &text, const QString &action,
+                         const QString &details)
 {
     m_icon->showIcon(messageIcon(tone), tone);
     m_sentence = text;
@@ -38,7 +39,7 @@ void Banner::show(Tone tone, const Sentence &text, const QString &action, const 
     m_action->setVisible(!action.isEmpty());
     setTone(*this, toneName(tone));
     placeAction();
-    setVisible(true);
+    show();
 }
 
 void Banner::showText()
@@ -53,7 +54,7 @@ void Banner::showText()
         if (m_showsDetails)
             shown.add(u'\n' + m_details);
     }
-    m_text->show(shown);
+    m_text->setSentence(shown);
 }
 
 void Banner::placeAction()

@@ -20,8 +20,8 @@ public:
 
     /// Without an `action`, no button is shown. `details` stay behind the link “Details”, so
     /// nothing that weakens a rule or widens access belongs there.
-    void show(Tone tone, const Sentence &text, const QString &action = {},
-              const QString &details = {});
+    void showMessage(Tone tone, const Sentence &text, const QString &action = {},
+                     const QString &details = {});
 
     /// For a button with a frame that the owner adds. The text then stands at its middle.
     void makeRoomForButton(bool hasButton);

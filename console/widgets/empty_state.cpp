@@ -47,7 +47,7 @@ EmptyState::EmptyState(QWidget *parent)
     connect(m_action, &QPushButton::clicked, this, &EmptyState::actionTriggered);
 }
 
-void EmptyState::show(const EmptyStateText &text)
+void EmptyState::setText(const EmptyStateText &text)
 {
     m_hasIcon = !text.icon.isEmpty();
     m_icon->showIcon(text.icon, Tone::Muted);

@@ -25,7 +25,7 @@ class EmptyState : public QWidget
 public:
     explicit EmptyState(QWidget *parent = nullptr);
 
-    void show(const EmptyStateText &text);
+    void setText(const EmptyStateText &text);
 
     [[nodiscard]] QString title() const { return m_title->text(); }
 

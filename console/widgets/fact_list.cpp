@@ -20,7 +20,7 @@ FactList::FactList(QWidget *parent) : QWidget(parent), m_grid(new QGridLayout)
     m_grid->setHorizontalSpacing(spacing::two);
 }
 
-void FactList::show(const std::vector<Fact> &facts)
+void FactList::setFacts(const std::vector<Fact> &facts)
 {
     std::size_t used = 0;
     for (const Fact &fact : facts) {
@@ -40,8 +40,8 @@ void FactList::show(const std::vector<Fact> &facts)
         line.isBare = fact.isBare;
         line.value->setAccessibleName(fact.name);
         setTone(*line.value, fact.isWarning ? u"bad"_s : QString());
-        line.value->setVisible(true);
-        line.value->show(fact.value, fact.hasLinks, fact.open);
+        line.value->show();
+        line.value->setSentence(fact.value, fact.hasLinks, fact.open);
     }
     for (std::size_t at = used; at < m_lines.size(); ++at) {
         m_lines[at].name->hide();

@@ -36,7 +36,7 @@ public:
     explicit FactList(QWidget *parent = nullptr);
 
     /// Skips facts without a value.
-    void show(const std::vector<Fact> &facts);
+    void setFacts(const std::vector<Fact> &facts);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -68,7 +68,7 @@ void NoticeBar::wrapText()
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
 
-void NoticeBar::tell(const Notice &notice)
+void NoticeBar::showNotice(const Notice &notice)
 {
     m_end.stop();
     m_latest.reset();

@@ -48,10 +48,10 @@ public:
     void wrapText();
 
     /// Replaces the previous notice.
-    void tell(const Notice &notice);
+    void showNotice(const Notice &notice);
     /// Removes the notice about that object.
     void remove(const QString &subject);
-    /// Removes the notice that `tell` would replace.
+    /// Removes the notice that `showNotice` would replace.
     void removeLatest();
     /// Removes a notice that would stay only a while.
     void removeBrief();

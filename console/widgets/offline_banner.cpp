@@ -36,10 +36,10 @@ void OfflineBanner::tick()
                          : m_status < 500
                              ? tr("A proxy answers in place of the server (%1).").arg(m_status)
                              : tr("The server is not available (%1).").arg(m_status);
-    show(Tone::Warning,
-         tr("%1 The displayed data is at least %2 old. %3")
-             .arg(what, remainingText(std::max(age, std::chrono::seconds(1))), next),
-         tr("Try now"));
+    showMessage(Tone::Warning,
+                tr("%1 The displayed data is at least %2 old. %3")
+                    .arg(what, remainingText(std::max(age, std::chrono::seconds(1))), next),
+                tr("Try now"));
 }
 
 } // namespace sb::console

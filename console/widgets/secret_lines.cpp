@@ -38,7 +38,7 @@ SecretLines::SecretLines(QWidget *parent) : QAbstractScrollArea(parent)
     setObjectName(u"secretLines"_s);
 }
 
-void SecretLines::show(core::SecretBytes value, const QString &cover)
+void SecretLines::setValue(core::SecretBytes value, const QString &cover)
 {
     m_cover = cover.toStdString();
     m_value = std::move(value);

@@ -20,7 +20,7 @@ public:
     explicit SecretLines(QWidget *parent = nullptr);
 
     /// While the value is hidden, `cover` stands in its place, or else dots.
-    void show(core::SecretBytes value, const QString &cover = {});
+    void setValue(core::SecretBytes value, const QString &cover = {});
     void wipe();
     void setShown(bool isShown);
 

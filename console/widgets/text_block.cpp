@@ -44,15 +44,15 @@ QTextCursor cursorAround(QTextDocument *document, const Sentence::Mark &mark)
     return cursor;
 }
 
-QTextCharFormat formatOf(Stress stress, const QString &address)
+QTextCharFormat formatOf(Emphasis emphasis, const QString &address)
 {
     const Colours &colours = currentColours();
     QTextCharFormat format;
-    if (stress == Stress::Bold || stress == Stress::Alarm)
+    if (emphasis == Emphasis::Bold || emphasis == Emphasis::Alarm)
         format.setFontWeight(QFont::DemiBold);
-    if (stress == Stress::Muted || stress == Stress::Alarm)
-        format.setForeground(stress == Stress::Muted ? colours.muted : colours.bad);
-    if (stress == Stress::Mono)
+    if (emphasis == Emphasis::Muted || emphasis == Emphasis::Alarm)
+        format.setForeground(emphasis == Emphasis::Muted ? colours.muted : colours.bad);
+    if (emphasis == Emphasis::Mono)
         format.setFontFamilies({fontOf(TextRole::Mono).family()});
     if (address.isEmpty())
         return format;
@@ -89,7 +89,8 @@ TextBlock::TextBlock(const QString &accessibleName, QWidget *parent) : QTextEdit
     setSizePolicy(policy);
 }
 
-void TextBlock::show(const Sentence &sentence, bool hasLinks, const std::function<void()> &open)
+void TextBlock::setSentence(const Sentence &sentence, bool hasLinks,
+                            const std::function<void()> &open)
 {
     const bool wasLink = static_cast<bool>(std::exchange(m_open, open));
     // An unchanged text keeps its selection.
@@ -112,17 +113,17 @@ void TextBlock::applyMarks()
 {
     std::vector<Sentence::Mark> marks = m_sentence.marks;
     if (m_open && marks.empty())
-        marks.push_back({.size = m_sentence.text.size(), .stress = Stress::Link});
+        marks.push_back({.size = m_sentence.text.size(), .emphasis = Emphasis::Link});
     m_links.clear();
     // In a bold title, only the bold ranges stay so.
-    if (std::ranges::count(marks, Stress::Bold, &Sentence::Mark::stress) > 0) {
+    if (std::ranges::count(marks, Emphasis::Bold, &Sentence::Mark::emphasis) > 0) {
         QTextCharFormat plain;
         plain.setFontWeight(QFont::Normal);
         cursorAround(document(), {.size = m_sentence.text.size()}).setCharFormat(plain);
     }
     const auto apply = [this](const Sentence::Mark &mark, const QString &address) {
         const QTextCursor range = cursorAround(document(), mark);
-        QTextCursor(range).setCharFormat(formatOf(mark.stress, address));
+        QTextCursor(range).setCharFormat(formatOf(mark.emphasis, address));
         if (!address.isEmpty())
             m_links.push_back({.range = range, .address = address});
     };
@@ -130,7 +131,7 @@ void TextBlock::applyMarks()
         if (marks[at].open)
             apply(marks[at], ownLink + QString::number(at));
         else
-            apply(marks[at], marks[at].stress == Stress::Link && m_open ? ownLink : QString());
+            apply(marks[at], marks[at].emphasis == Emphasis::Link && m_open ? ownLink : QString());
     }
     for (const TextLink &link : m_hasLinks ? linksIn(toPlainText()) : std::vector<TextLink>())
         apply({.from = link.from, .size = link.size}, link.url.toString(QUrl::FullyEncoded));

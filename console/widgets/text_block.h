@@ -20,8 +20,8 @@ public:
 
     /// With `hasLinks`, web addresses in the text are links. `open` is called for the link of the
     /// sentence. If the sentence has no marks, `open` makes the whole text a link.
-    void show(const Sentence &sentence, bool hasLinks = false,
-              const std::function<void()> &open = {});
+    void setSentence(const Sentence &sentence, bool hasLinks = false,
+                     const std::function<void()> &open = {});
 
     [[nodiscard]] const QString &text() const { return m_sentence.text; }
 

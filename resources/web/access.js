@@ -1,5 +1,5 @@
 // Access for some hours: its words, as in shared/api/access_text.h, and its field.
-import {h, say, tag, update} from './dom.js';
+import {h, setText, tag, update} from './dom.js';
 import {field} from './forms.js';
 import {secondsUntil} from './time.js';
 import {counted} from './words.js';
@@ -54,7 +54,7 @@ export function accessField(first = 0) {
     const lengths = [...new Set(all)].filter((seconds) => seconds <= (max ?? Infinity)).sort((one, other) => one - other);
     update(input, ...lengths.map((value) => h('option', {value}, value ? `${lengthText(value)} from the first reveal` : 'One reveal')));
     input.value = String(lengths.filter((seconds) => seconds <= wanted).pop());
-    say(hint, max === 0 ? 'The workflow allows only one reveal.' : 'During this time, you can reveal the values again without a new approval. ' +
+    setText(hint, max === 0 ? 'The workflow allows only one reveal.' : 'During this time, you can reveal the values again without a new approval. ' +
       (max ? `The workflow allows up to ${lengthText(max)}.` : 'The workflow sets the limit.'));
   }
   limitTo();

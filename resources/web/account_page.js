@@ -1,6 +1,6 @@
 // The person's own account: password, second factor and sessions.
 import {get, poster, remove} from './api.js';
-import {button, h, heading, say, tag, update} from './dom.js';
+import {button, h, heading, setText, tag, update} from './dom.js';
 import {Slip, ask, faultLine, field, runner, verbatim} from './forms.js';
 import {maxListSize} from './request_rows.js';
 import {reloadPage} from './router.js';
@@ -43,18 +43,18 @@ const sessionName = ({program, host}) => nameText([program || 'Unknown program',
 /** @returns {Page} */
 export function accountPage() {
   const {id, display_name: name, email, password_login: hasPassword} = me();
-  const told = h('p', {class: 'note good', role: 'status'});
+  const statusLine = h('p', {class: 'note good', role: 'status'});
   const fault = faultLine();
   const [factorCard, sessionCard] = [h('section', {class: 'card', hidden: true}), h('section', {class: 'card', hidden: true})];
   const buttons = (/** @type {Child[]} */ ...all) => h('div', {class: 'tools'}, ...all);
-  const page = h('div', {class: 'narrow account'}, heading('Your account'), told, fault);
+  const page = h('div', {class: 'narrow account'}, heading('Your account'), statusLine, fault);
   const run = runner(fault, page);
 
   /** @param {() => Promise<string | false>} action Returns what has happened. */
   const act = (action) => () => run(async () => {
-    say(told, '');
-    say(told, await action().finally(reloadPage) || '');
-    told.scrollIntoView({block: 'nearest'});
+    setText(statusLine, '');
+    setText(statusLine, await action().finally(reloadPage) || '');
+    statusLine.scrollIntoView({block: 'nearest'});
   });
 
   /** @param {SecondFactor} factor */

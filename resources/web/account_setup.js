@@ -1,7 +1,7 @@
 // The steps for a new password and a second factor. The server may require them of a new colleague.
 import {call, isProblem} from './api.js';
 import {copy} from './clipboard.js';
-import {button, h, say} from './dom.js';
+import {button, h, setText} from './dom.js';
 import {Slip, field, form, messageOf, verbatim} from './forms.js';
 import {showGate} from './gate.js';
 import {provePassword} from './second_factor.js';
@@ -83,14 +83,14 @@ function qrCode(rows) {
 
 /** @param {{recovery_codes: string[], api_tokens?: unknown[]}} enabled */
 function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
-  const told = h('p', {class: 'hint', role: 'status'});
-  const copyAll = () => copy(codes.join('\n')).then(() => say(told, 'Copied.'), (error) => say(told, messageOf(error)));
+  const statusLine = h('p', {class: 'hint', role: 'status'});
+  const copyAll = () => copy(codes.join('\n')).then(() => setText(statusLine, 'Copied.'), (error) => setText(statusLine, messageOf(error)));
   return new Promise((resolve) => showGate('Save your recovery codes',
     h('p', {}, 'Each code works once if you lose your phone. You see them only now.'),
     h('ul', {class: 'codes'}, ...codes.map((code) => h('li', {}, code))),
     tokens.length > 0 && h('p', {class: 'note plain'}, `Your account has ${counted(tokens.length, 'API token')}. Tokens work ` +
       'without a code. If you do not know all of them, revoke them in the console.'),
-    form({fields: [told], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
+    form({fields: [statusLine], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
 }
 
 /**

@@ -1,7 +1,7 @@
 // A set of alike requests: its members, the requests that were pulled out of it, and one decision for all members.
 import {actionOfSet, alikePath, decideAlike} from './alike_requests.js';
 import {get} from './api.js';
-import {button, h, heading, say, update} from './dom.js';
+import {button, h, heading, setText, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {followInbox, onwardLink} from './inbox.js';
 import {projectName} from './project_names.js';
@@ -28,10 +28,10 @@ export function alikePage() {
   let isClosed = false;
   let lastLoad = 0;
   const title = heading('Alike requests');
-  const told = h('p', {class: 'note plain', role: 'status'});
+  const statusLine = h('p', {class: 'note plain', role: 'status'});
   const fault = faultLine();
   const [decided, different, alike] = ['Decided', 'Different, to decide one by one', 'Alike'].map(section);
-  const body = h('div', {class: 'request'}, told, fault, different.element, decided.element, alike.element);
+  const body = h('div', {class: 'request'}, statusLine, fault, different.element, decided.element, alike.element);
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
 
@@ -41,7 +41,7 @@ export function alikePage() {
     // A load that has begun during the votes has counted only some of them.
     ++lastLoad;
     voted.push(...now);
-    if (now.length > 0) say(told, `You have ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
+    if (now.length > 0) setText(statusLine, `You have ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
     reloadData();
   });
 
@@ -69,8 +69,8 @@ export function alikePage() {
     if (isClosed || isDeciding || load !== lastLoad) return;
     const waiting = found.reverse();
     members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
-    if (members.length > 0) say(title, `${requesterName(members[0])} asks to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
-    else if (voted.length === 0) say(told, 'No alike requests wait for your decision.');
+    if (members.length > 0) setText(title, `${requesterName(members[0])} asks to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
+    else if (voted.length === 0) setText(statusLine, 'No alike requests wait for your decision.');
     rows = new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]]);
     drawRows();
     update(actions, ...members.length === 0 ? [onwardLink()] : [

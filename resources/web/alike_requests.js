@@ -1,6 +1,6 @@
 // Decides several requests with one confirmation. Each gets a vote of its own.
 import {get, isProblem, poster} from './api.js';
-import {h, say, update} from './dom.js';
+import {h, setText, update} from './dom.js';
 import {Cancelled, Slip, ask, field, messageOf} from './forms.js';
 import {keySummary} from './key_changes.js';
 import {prose} from './links.js';
@@ -123,13 +123,13 @@ class Entry {
     this.facts.setAttribute('aria-busy', String(this.isRefreshing));
   }
 
-  /** After a failure, the entry goes on saying what it knows. */
-  async lookAgain() {
+  /** If loading fails, the entry keeps showing what it already has. */
+  async reload() {
     const before = this.request;
     /** @type {AccessRequest} */
     const found = await get(`requests/${before.id}`).catch(() => before);
     if (this.request !== before || this.tick.disabled) return;
-    // The effect that the person reads must not change unnoticed. The vote tells of other approvals.
+    // The effect that the person reads must not change unnoticed. The response to the vote reports any other approvals.
     const {approve_count: count, approval_effect: effect} = before;
     this.show({...found, approve_count: count, approval_effect: effect});
   }
@@ -138,9 +138,9 @@ class Entry {
    * @param {string} text
    * @param {Tone} tone
    */
-  tell(text, tone) {
+  showResult(text, tone) {
     this.result.className = `note ${tone}`;
-    say(this.result, text);
+    setText(this.result, text);
   }
 
   /**
@@ -151,7 +151,7 @@ class Entry {
     this.hasVote = this.tick.checked = hasVote;
     this.tick.disabled = this.facts.hidden = true;
     this.facts.removeAttribute('aria-busy');
-    this.tell(text, hasVote ? 'good' : 'bad');
+    this.showResult(text, hasVote ? 'good' : 'bad');
   }
 
   /**
@@ -176,15 +176,15 @@ class Entry {
   /** @param {unknown} error */
   async explain(error) {
     if (error instanceof Cancelled) {
-      this.tell('Your vote was not sent, because it needs a recent sign-in.', 'bad');
+      this.showResult('Your vote was not sent, because it needs a recent sign-in.', 'bad');
       return false;
     }
     if (isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error')) {
-      this.tell(`It is unclear whether your vote counts. You can send it again. ${messageOf(error)}`, 'bad');
+      this.showResult(`It is unclear whether your vote counts. You can send it again. ${messageOf(error)}`, 'bad');
       return false;
     }
     const hasChanged = isProblem(error, 'precondition_failed');
-    this.tell(hasChanged ? 'The approvals have changed meanwhile. Read the effect above, then approve again.' : messageOf(error), 'bad');
+    this.showResult(hasChanged ? 'The approvals have changed meanwhile. Read the effect above, then approve again.' : messageOf(error), 'bad');
     try {
       this.show(await get(`requests/${this.request.id}`));
     } catch (other) {
@@ -199,10 +199,10 @@ class Entry {
  * @param {string} text
  */
 async function voteOnEach(confirmed, text) {
-  for (const entry of confirmed) entry.tell('Not sent yet.', 'plain');
+  for (const entry of confirmed) entry.showResult('Not sent yet.', 'plain');
   for (const entry of confirmed) {
     if (entry.tick.disabled) continue;
-    if (!entry.isTicked) entry.tell('Not sent, because it has got a warning meanwhile.', 'bad');
+    if (!entry.isTicked) entry.showResult('Not sent, because it has got a warning meanwhile.', 'bad');
     else if (!await entry.vote(text)) return;
   }
 }
@@ -229,7 +229,7 @@ async function followReports(entries, changed) {
     for (const entry of waiting) {
       await new Promise((resolve) => setTimeout(resolve, Math.max(1000 / waiting.length, 100)));
       if (!entry.element.isConnected) return;
-      await entry.lookAgain();
+      await entry.reload();
       changed();
     }
   }
@@ -258,8 +258,8 @@ export async function decideAlike(alike, verb) {
   const recount = () => {
     if (!list.isConnected) return;
     drawCommonNotes(entries, common);
-    say(odd, oddText());
-    say(buttons()[1], label());
+    setText(odd, oddText());
+    setText(buttons()[1], label());
     buttons()[1].toggleAttribute('hidden', ticked().length === 0);
   };
   list.addEventListener('change', recount);
@@ -284,7 +284,7 @@ export async function decideAlike(alike, verb) {
     list.removeAttribute('inert');
     const missed = confirmed.filter((entry) => !entry.hasVote).map((entry) => secretText(entry.request));
     if (missed.length === 0) return;
-    say(buttons()[0], 'Close');
+    setText(buttons()[0], 'Close');
     recount();
     const named = missed.slice(0, 3).join(', ') + (missed.length > 3 ? ` and ${missed.length - 3} more` : '');
     throw new Error(`You have ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +

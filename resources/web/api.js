@@ -55,7 +55,7 @@ const fieldNames = {
   '/text': 'The comment',
 };
 
-/** @param {{detail: string, errors?: Problem['errors']}} told A detail in lower case follows the name of its member. */
+/** @param {{detail: string, errors?: Problem['errors']}} body A lowercase detail is prefixed with the name of its field. */
 function messageIn({detail, errors = []}) {
   const sentences = errors.map((each) => {
     const key = /^\/key_values(?:_b64)?\/([^/]+)/.exec(each.pointer)?.[1].replaceAll('~1', '/').replaceAll('~0', '~');
@@ -67,16 +67,16 @@ function messageIn({detail, errors = []}) {
 
 /** @param {Response} reply */
 async function problemOf(reply) {
-  const told = reply.headers.get('Content-Type') === 'application/problem+json' && await reply.json().catch(() => undefined);
-  // A proxy answers in another format.
-  if (typeof told?.error !== 'string') {
+  const body = reply.headers.get('Content-Type') === 'application/problem+json' && await reply.json().catch(() => undefined);
+  // A proxy responds in a different format.
+  if (typeof body?.error !== 'string') {
     if (reply.status >= 500) return apiFailure();
     // Gateways send a page or 404 while they have no server.
     const text = `A proxy or another service has answered in place of the server, with the status ${reply.status}.`;
     return new Problem(reply.ok || reply.status === 404 ? 'offline' : 'proxy', text);
   }
-  const reference = told.error === 'internal_error' ? ` ${told.correlation_id}` : '';
-  const problem = new Problem(told.error, messageIn(told) + reference, told.errors);
+  const reference = body.error === 'internal_error' ? ` ${body.correlation_id}` : '';
+  const problem = new Problem(body.error, messageIn(body) + reference, body.errors);
   problem.maxAge = Number(/max_age="?(\d+)/.exec(reply.headers.get('WWW-Authenticate') ?? '')?.[1] ?? 0);
   return problem;
 }
@@ -181,19 +181,19 @@ export function remove(path) {
 }
 
 /**
- * Returns a function that posts for one button. Each press has its own Idempotency-Key. If an answer
+ * Returns a function that posts for one button. Each press has its own Idempotency-Key. If a response
  * is lost, the same call is repeated with the same key, so the server acts only once.
  */
 export function poster() {
-  let unanswered = {text: '', key: ''};
+  let pending = {text: '', key: ''};
   return async (/** @type {string} */ path, /** @type {unknown} */ body = undefined) => {
     const text = JSON.stringify([path, body]);
-    if (unanswered.text !== text) unanswered = {text, key: crypto.randomUUID()};
+    if (pending.text !== text) pending = {text, key: crypto.randomUUID()};
     for (let attempt = 1; ; ++attempt) {
       try {
-        const answer = await callSignedIn(path, {method: 'POST', body, key: unanswered.key});
-        unanswered = {text: '', key: ''};
-        return answer;
+        const result = await callSignedIn(path, {method: 'POST', body, key: pending.key});
+        pending = {text: '', key: ''};
+        return result;
       } catch (error) {
         // The server stores no refusal, so the key can serve the next press, too.
         if (attempt === 3 || !isProblem(error, 'offline', 'in_progress', 'unavailable')) throw error;

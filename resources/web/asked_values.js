@@ -1,7 +1,7 @@
 // Values that a requester asks of others: the colleague's form, the requester's link, and the page that the link opens.
 import {call, get, isProblem, poster, root, sizeOf} from './api.js';
 import {copy} from './clipboard.js';
-import {button, h, say, update} from './dom.js';
+import {button, h, setText, update} from './dom.js';
 import {Slip, ask, field, form, messageOf} from './forms.js';
 import {showGate} from './gate.js';
 import {reloadData} from './router.js';
@@ -45,15 +45,15 @@ function entry(wanted, maxKiB) {
 /** The part of the start page with what colleagues ask of the person. */
 export function wantedValues() {
   const list = h('div');
-  const told = h('p', {role: 'status'});
-  const element = h('section', {class: 'together', hidden: true}, h('h2', {}, 'Values asked of you'), list, told);
+  const statusLine = h('p', {role: 'status'});
+  const element = h('section', {class: 'together', hidden: true}, h('h2', {}, 'Values asked of you'), list, statusLine);
 
   /** @param {WantedValue} wanted */
   async function enter(wanted) {
     const {fields, sendWith} = entry(wanted);
     const post = poster();
     const action = () => sendWith((members) => post(`requests/${wanted.request_id}/values`, {key_name: wanted.key_name, ...members}));
-    if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) say(told, `You have entered “${visible(wanted.key_name)}”.`);
+    if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) setText(statusLine, `You have entered “${visible(wanted.key_name)}”.`);
     reloadData();
   }
 
@@ -68,7 +68,7 @@ export function wantedValues() {
       await post(`requests/${wanted.request_id}/decline`, {reason: reason.value.trim()});
     };
     if (await ask({title: 'Decline this request?', fields, submit: 'Decline request', isDangerous: true, action})) {
-      say(told, `You have declined “${visible(wanted.key_name)}”. The request is rejected.`);
+      setText(statusLine, `You have declined “${visible(wanted.key_name)}”. The request is rejected.`);
     }
     reloadData();
   }
@@ -79,7 +79,7 @@ export function wantedValues() {
     async load() {
       /** @type {WantedValue[]} */
       const all = await get('wanted-values');
-      element.hidden = all.length === 0 && !told.textContent;
+      element.hidden = all.length === 0 && !statusLine.textContent;
       update(list, ...all.map((wanted) => h('div', {class: 'card'}, h('p', {}, askText(wanted)), h('div', {class: 'buttons'},
         button('Decline…', () => decline(wanted), {'data-key': `decline ${wanted.request_id} ${wanted.key_name}`}),
         button('Enter value…', () => enter(wanted), {'class': 'primary', 'data-key': `${wanted.request_id} ${wanted.key_name}`})))));

@@ -1,10 +1,10 @@
 /** @type {(() => void) | undefined} */
-let tellReplaced;
+let onReplaced;
 
 /** @param {() => void} [next] */
 function replace(next) {
-  tellReplaced?.();
-  tellReplaced = next;
+  onReplaced?.();
+  onReplaced = next;
 }
 
 for (const type of ['copy', 'cut']) document.addEventListener(type, () => replace());

@@ -1,7 +1,7 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
-import {h, say, update} from './dom.js';
+import {h, setText, update} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {factsToDecide} from './request_facts.js';
@@ -37,8 +37,8 @@ async function confirm(request, {fields = [], ...dialog}, decide) {
 }
 
 /**
- * Not every warning comes with an event, and the page may be five minutes old. So the dialog looks again: at once, and while an agent is asked
- * for the keys.
+ * Not every warning comes with an event, and the page may be five minutes old. So the dialog reloads the request: immediately, and then
+ * while an agent is being asked for the keys.
  * @param {AccessRequest} first
  * @param {HTMLElement} effect
  * @param {(request: AccessRequest) => string | false} effectOf False leaves the effect as it is.
@@ -51,18 +51,18 @@ function liveFacts(first, effect, effectOf) {
   function show(request) {
     const isRefreshing = Boolean(request.key_changes?.is_refreshing);
     update(element, ...factsToDecide(request));
-    say(effect, effectOf(request) || (effect.textContent ?? ''));
+    setText(effect, effectOf(request) || (effect.textContent ?? ''));
     element.setAttribute('aria-busy', String(isRefreshing));
-    if (isRefreshing) setTimeout(() => element.isConnected && lookQuietly(request), 1000);
+    if (isRefreshing) setTimeout(() => element.isConnected && reloadQuietly(request), 1000);
   }
-  async function look() {
+  async function reload() {
     show(await get(`requests/${first.id}`));
     isFresh = true;
   }
-  // After a failure, the dialog goes on saying what it knows.
-  const lookQuietly = (/** @type {AccessRequest} */ known) => look().catch(() => show(known));
+  // If loading fails, the dialog keeps showing what it already has.
+  const reloadQuietly = (/** @type {AccessRequest} */ known) => reload().catch(() => show(known));
   show(first);
-  if (!isFresh) lookQuietly(first);
+  if (!isFresh) reloadQuietly(first);
   return {
     element,
     /** Throws if the person has confirmed facts that were out of date. */
@@ -70,7 +70,7 @@ function liveFacts(first, effect, effectOf) {
       if (isFresh) return;
       const shownText = () => `${effect.textContent} ${element.textContent}`;
       const before = shownText();
-      await look();
+      await reload();
       if (shownText() !== before) throw new Error('The request has changed meanwhile. Read the facts above, then approve again.');
     },
   };
@@ -95,7 +95,7 @@ export function approve(request) {
     } catch (error) {
       if (!isProblem(error, 'precondition_failed')) throw error;
       shown = await get(`requests/${request.id}`);
-      say(effect, approvalEffect(shown));
+      setText(effect, approvalEffect(shown));
       throw new Error('The approvals have changed meanwhile. Read the effect above, then approve again.');
     }
   });

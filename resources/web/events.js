@@ -11,16 +11,16 @@ const maxSilenceMs = 35000;
 /** Empty while the stream is not open. */
 let position = '';
 let positionAtCheck = '';
-/** An event that is not about a request has come since the last check. */
-let hasOtherNews = false;
+/** Whether an event unrelated to any request has arrived since the last check. */
+let hasOtherEvents = false;
 
 /**
  * Returns whether the stream has reported every change since the last call. An open transaction in the database holds events back, and the
  * stream's position stands still then. A quiet server looks the same, and can afford the calls.
  */
 export function checkStream() {
-  const hasReportedAll = position !== '' && position !== positionAtCheck && !hasOtherNews;
-  [positionAtCheck, hasOtherNews] = [position, false];
+  const hasReportedAll = position !== '' && position !== positionAtCheck && !hasOtherEvents;
+  [positionAtCheck, hasOtherEvents] = [position, false];
   return hasReportedAll;
 }
 
@@ -50,7 +50,7 @@ async function listen(changed) {
         if (event.request_id || isInspectionResult(event)) changed(event);
         // A colleague who is asked for a value may not see its request.
         else if (event.type === 'value.ask') changed();
-        else if (!isAgentProgress(event)) hasOtherNews = true;
+        else if (!isAgentProgress(event)) hasOtherEvents = true;
       }
     }
   } finally {

@@ -1,5 +1,5 @@
 // Fields, forms and the dialogs that hold them.
-import {button, h, heading, say} from './dom.js';
+import {button, h, heading, setText} from './dom.js';
 
 /** For names, paths and values, which no keyboard or browser may correct, complete or remember. */
 export const verbatim = {autocomplete: 'off', autocapitalize: 'off', autocorrect: 'off', spellcheck: 'false'};
@@ -81,7 +81,7 @@ export function runner(fault, area) {
   return async (/** @type {() => unknown} */ action) => {
     if (area.classList.contains('busy')) return;
     area.classList.add('busy');
-    say(fault, '');
+    setText(fault, '');
     for (const control of area.querySelectorAll('[aria-invalid]')) control.removeAttribute('aria-invalid');
     try {
       await action();
@@ -90,7 +90,7 @@ export function runner(fault, area) {
       const place = error instanceof Slip && error.control.closest('.field');
       if (place) place.append(fault);
       else if (fault.parentElement !== home) home?.insertBefore(fault, below);
-      say(fault, messageOf(error));
+      setText(fault, messageOf(error));
       if (error instanceof Slip) {
         error.control.setAttribute('aria-invalid', 'true');
         error.control.closest('details')?.setAttribute('open', '');

@@ -1,7 +1,7 @@
 // The tabs and the list of requests. They outlive the pages: on a wide screen, the list stands beside the open request.
 import {actionOfSet, alikePath, setsOf, withSets} from './alike_requests.js';
 import {wantedValues} from './asked_values.js';
-import {button, fill, h, heading, part, say, tag, update} from './dom.js';
+import {button, fill, h, heading, part, setText, tag, update} from './dom.js';
 import {isStep, mayAddEmergency, mayChangeQueue} from './event_effects.js';
 import {verbatim} from './forms.js';
 import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingCache} from './open_lists.js';
@@ -50,7 +50,7 @@ let whenLoaded;
 export const tabs = h('nav', {'aria-label': 'Pages'});
 const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'maxlength': 200, 'aria-label': 'Search requests', 'aria-keyshortcuts': '/',
   'placeholder': 'Search by secret, key, person or reason'});
-const told = h('p', {class: 'unseen', role: 'status'});
+const statusLine = h('p', {class: 'unseen', role: 'status'});
 const wanted = wantedValues();
 const running = section('Running access');
 const list = h('ul', {class: 'rows'});
@@ -180,7 +180,7 @@ export function drawInbox() {
   update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), commentTag(members[0]))));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('There are older requests. sbctl lists all of them.')));
-  if (shown) say(told, `${views[view()].title}: ${counted(count, 'request')}`);
+  if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
   const current = currentLink();
   // Only for another row, or each update would undo the person's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
@@ -241,7 +241,7 @@ export function stepInList(by) {
 }
 
 export function startInbox() {
-  fill(part('inbox'), h('div', {role: 'search'}, search), told, wanted.element, running.element, h('div', {}, list, below));
+  fill(part('inbox'), h('div', {role: 'search'}, search), statusLine, wanted.element, running.element, h('div', {}, list, below));
   search.addEventListener('input', () => {
     const id = /(?:^|\/requests\/)([0-9a-f]{8}-[0-9a-f-]{27})\b/i.exec(search.value.trim())?.[1];
     if (id) search.value = '';

@@ -6,7 +6,7 @@ import {form, messageOf} from './forms.js';
 import {showGate} from './gate.js';
 import {addressOf} from './router.js';
 import {accountInput} from './sign_in.js';
-import {tellTabs} from './tabs.js';
+import {notifyTabs} from './tabs.js';
 import {personText, visible} from './words.js';
 
 /**
@@ -55,7 +55,7 @@ export async function acceptInvitation() {
           offerSignIn('Your password is set, but you are not signed in', error);
           return;
         }
-        tellTabs('signed-in');
+        notifyTabs('signed-in');
         resolve(password);
       },
     })));

@@ -1,5 +1,5 @@
 // The keys of a new request, each with a value that is typed, pasted, loaded, or left to an agent or another person.
-import {button, fill, h, say, update} from './dom.js';
+import {button, fill, h, setText, update} from './dom.js';
 import {readEnv} from './env_text.js';
 import {Slip, ask, faultLine, field, newId, verbatim} from './forms.js';
 import {keyState, keySummary} from './key_changes.js';
@@ -140,8 +140,8 @@ export function keyRows(first, changed) {
     const fault = faultLine();
     const load = fileButton((bytes, name) => {
       text.value = fileText(bytes, name);
-      say(fault, '');
-    }, (message) => say(fault, message));
+      setText(fault, '');
+    }, (message) => setText(fault, message));
     const fields = [h('div', {}, field('Lines', text, 'KEY=value, one in each line. They replace keys with the same name.'), load), fault];
     return ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
       const {keys, unread, wrapped} = readEnv(text.value);
@@ -184,7 +184,7 @@ export function keyRows(first, changed) {
       update(offers, ...unused.map((name) => button(visible(name), () => take(name).focus(), {'aria-label': `Add ${visible(name)}`})));
       const changes = new Map(preview?.key_changes.keys.map((each) => [each.key_name, each]));
       for (const row of rows) fill(row.state, ...keyState(changes.get(row.keyName())));
-      say(summary, keySummary(preview?.key_changes));
+      setText(summary, keySummary(preview?.key_changes));
     },
     take,
     clear: () => rows.forEach(drop),

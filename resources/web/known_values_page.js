@@ -1,6 +1,6 @@
 // The report of the values that a person knows and that may still be in use, as a list of work.
 import {get, isProblem} from './api.js';
-import {h, heading, say, tag} from './dom.js';
+import {h, heading, setText, tag} from './dom.js';
 import {Slip, field, form, verbatim} from './forms.js';
 import {maxListSize} from './request_rows.js';
 import {addressOf} from './router.js';
@@ -48,16 +48,16 @@ export function knownValuesPage() {
     history.replaceState(null, '', addressOf(`${knownValuesPath}&${new URLSearchParams({email: address})}`));
     // The rows of one person must not stand below the address of another.
     work.show([]);
-    for (const line of [summary, gaps]) say(line, '');
+    for (const line of [summary, gaps]) setText(line, '');
     let hasMore = false;
     /** @type {{items: KnownValue[], summary: {text: string}, archive_note?: string}} */
     const report = await get('reports/known-values', {limit: String(maxListSize), ...address && {email: address}}, (headers) => hasMore = headers.has('Link'))
       .catch((error) => Promise.reject(isProblem(error, 'not_found') ? new Slip(email, error.message) : error));
     const inUse = report.items.filter(({state}) => state !== 'replaced');
     const replaced = report.items.length - inUse.length;
-    say(summary, [report.summary.text, report.archive_note, hasMore && 'This list is incomplete. “sbctl report known-values” has all rows.']
+    setText(summary, [report.summary.text, report.archive_note, hasMore && 'This list is incomplete. “sbctl report known-values” has all rows.']
       .filter(Boolean).join(' '));
-    say(gaps, `${replaced > 0 ? `The list leaves out ${counted(replaced, 'replaced value')}. ` : ''}A new value does not revoke the old one. `
+    setText(gaps, `${replaced > 0 ? `The list leaves out ${counted(replaced, 'replaced value')}. ` : ''}A new value does not revoke the old one. `
       + 'The report knows no direct reads in a store, and does not link equal values.');
     work.show(inUse.map(taskOf));
   }

@@ -1,5 +1,5 @@
 // Locked secrets. The pages come from the server, so they must neither sign nor see a value.
-import {h, say, tag} from './dom.js';
+import {h, setText, tag} from './dom.js';
 
 const programs = 'sbctl or the console';
 
@@ -47,7 +47,7 @@ export function formLock(target, values) {
     /** @param {RequestPreview} [preview] */
     show(preview) {
       if (preview?.is_locked) locked.add(JSON.stringify(target()));
-      say(element, isLocked() ? lockedSecretText : '');
+      setText(element, isLocked() ? lockedSecretText : '');
       values.hidden = isLocked();
     },
   };

@@ -1,7 +1,7 @@
 // The form for a new request.
 import {accessField} from './access.js';
 import {Problem, poster, sizeOf} from './api.js';
-import {h, heading, say} from './dom.js';
+import {h, heading, setText} from './dom.js';
 import {firstDraft} from './drafts.js';
 import {Slip, faultLine, field, form} from './forms.js';
 import {confirmEmpty, keyRows} from './key_rows.js';
@@ -105,9 +105,9 @@ export function newPage() {
   const keys = keyRows(first.keys, () => preview.check());
   const isWhole = () => write.checked && whole.checked && !wholeField.hidden;
   const lock = formLock(() => peek().target, keys.element);
-  const preview = previewer(peek, (...answer) => {
-    lock.show(answer[0]);
-    showPreview(...answer);
+  const preview = previewer(peek, (...args) => {
+    lock.show(args[0]);
+    showPreview(...args);
   });
   const demand = h('strong');
   const linkFault = faultLine();
@@ -130,13 +130,13 @@ export function newPage() {
     const rules = found?.approval_text ? found : undefined;
     keys.show(found);
     access.limitTo(rules?.max_access_seconds);
-    say(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
+    setText(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
   }
 
   /** @param {string} id */
   async function chooseLinked(id) {
     const secret = await findSecret(id);
-    if (!secret) say(linkFault, `The secret of this link does not exist, or ${me().email} is not allowed to see it.`);
+    if (!secret) setText(linkFault, `The secret of this link does not exist, or ${me().email} is not allowed to see it.`);
     if (!secret || picker.input.value) return;
     picker.choose(knownSecretOf({...secret, secret_id: id}));
   }

@@ -1,6 +1,6 @@
 // Where a secret is. A known secret fills these fields, so most people never open them.
 import {get} from './api.js';
-import {h, say} from './dom.js';
+import {h, setText} from './dom.js';
 import {Slip, field, verbatim} from './forms.js';
 import {providerTypes, visible} from './words.js';
 
@@ -31,7 +31,7 @@ export function placeFields(first, providerChosen) {
     cluster.setAttribute('placeholder', hasUnnamedStore() ? 'Without a name' : 'Automatic');
     providerChosen(provider.value);
     const pairs = Object.entries(tagsToSend() ?? {}).map(([name, value]) => visible(`${name}=${value}`));
-    say(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
+    setText(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
   }
   provider.addEventListener('change', followProvider);
   let hasProjects = false;

@@ -11,7 +11,7 @@ const refusals = ['missing_permission', 'invalid_field', 'invalid_value', 'inval
 /**
  * @param {() => {target?: object, keys: object}} read The members of the body. Without a secret, there is no target.
  * @param {(preview?: RequestPreview) => void} show
- * @param {number} [pause] Milliseconds between two looks while an agent is asked for the keys.
+ * @param {number} [pause] Milliseconds between polls while an agent is being asked for the keys.
  */
 export function previewer(read, show, pause = 1000) {
   const element = h('div', {class: 'remarks', role: 'status'});
@@ -31,11 +31,11 @@ export function previewer(read, show, pause = 1000) {
   /** @param {object} body */
   async function load(body) {
     const question = asked;
-    const {answer, error} = await call('requests/preview', {method: 'POST', body})
-      .then((found) => ({answer: found, error: undefined}), (thrown) => ({answer: undefined, error: thrown}));
+    const {response, error} = await call('requests/preview', {method: 'POST', body})
+      .then((found) => ({response: found, error: undefined}), (thrown) => ({response: undefined, error: thrown}));
     if (question !== asked || !element.isConnected) return;
     const hasFailed = error && !isProblem(error, ...refusals);
-    preview = answer;
+    preview = response;
     draw(hasFailed ? messageOf(error) : '');
     // The next refresh of the page asks again.
     if (hasFailed) asked = {...asked, keys: ''};

@@ -58,18 +58,18 @@ function takeLogin(state) {
 }
 
 /**
- * Takes the provider's answer out of the address, if the browser has just come back with one.
+ * Takes the provider's response out of the address, if the browser has just come back with one.
  * @returns {{errand?: Errand, proof?: {code: string, verifier: string}, fault: string} | undefined}
  */
 export function takeResponse() {
-  const answer = new URLSearchParams(location.hash.slice(1));
-  const state = answer.get('state');
+  const response = new URLSearchParams(location.hash.slice(1));
+  const state = response.get('state');
   if (!state) return undefined;
   history.replaceState(null, '', location.pathname + location.search);
   const login = takeLogin(state);
   // Anybody can write such an address, so its texts count only for a login that began here.
   if (!login) return {fault: 'This sign-in began in another browser or at another address. Sign in again here.'};
-  const code = answer.get('code');
+  const code = response.get('code');
   if (code) return {errand: login, proof: {code, verifier: login.verifier}, fault: ''};
-  return {errand: login, fault: `${answer.get('error_description')} Request ID: ${answer.get('request_id')}`};
+  return {errand: login, fault: `${response.get('error_description')} Request ID: ${response.get('request_id')}`};
 }

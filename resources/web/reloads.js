@@ -1,5 +1,5 @@
 // Decides when a part of the page is loaded again, so that many open windows do not overload the server.
-import {part, say} from './dom.js';
+import {part, setText} from './dom.js';
 import {messageOf} from './forms.js';
 
 /** So much of a load is the network's time, which costs the server nothing. */
@@ -33,7 +33,7 @@ export async function load(refresh) {
     problems.set(refresh, messageOf(error));
   }
   const [problem] = problems.values();
-  say(part('connection'), problems.size > 0 ? `This page may be out of date. ${problem}` : '');
+  setText(part('connection'), problems.size > 0 ? `This page may be out of date. ${problem}` : '');
 }
 
 /** @param {() => unknown} refresh Loads one part. All that happens during a load or a rest leads to one more load. */

@@ -5,7 +5,7 @@ import {get, getWithApprovers, isProblem, poster} from './api.js';
 import {createLink} from './asked_values.js';
 import {copy} from './clipboard.js';
 import {addComment, approve, approveInEmergency, callEmergency, closeReview, endAccess, reject, withdraw} from './decisions.js';
-import {button, fill, h, heading, say, update} from './dom.js';
+import {button, fill, h, heading, setText, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
 import {isStep, mayChangeRequest} from './event_effects.js';
 import {faultLine, messageOf, runner} from './forms.js';
@@ -68,11 +68,11 @@ function setOffer(request) {
 
 /** @param {() => AccessRequest} current */
 function links(current) {
-  const told = h('span', {class: 'hint', role: 'status'});
+  const statusLine = h('span', {class: 'hint', role: 'status'});
   const copyLink = () => copy(current().url ?? addressOf(`requests/${current().id}`))
-    .then(() => say(told, 'Link copied.'), (error) => say(told, messageOf(error)));
+    .then(() => setText(statusLine, 'Link copied.'), (error) => setText(statusLine, messageOf(error)));
   return h('p', {class: 'links'}, button('Copy link', copyLink, {class: 'quiet'}),
-    h('a', {class: 'button quiet with-desktop', href: `sbroker://request/${current().id}`}, 'Open in the console'), told);
+    h('a', {class: 'button quiet with-desktop', href: `sbroker://request/${current().id}`}, 'Open in the console'), statusLine);
 }
 
 /**
@@ -127,8 +127,8 @@ export function requestPage(id) {
 
   async function revealAgain() {
     /** @type {AccessRequest} */
-    const look = await post(`requests/${id}/reveal-again`).finally(reloadData);
-    if (!isClosed) await navigate(`requests/${look.id}`);
+    const repeatReveal = await post(`requests/${id}/reveal-again`).finally(reloadData);
+    if (!isClosed) await navigate(`requests/${repeatReveal.id}`);
   }
 
   const again = () => request.undoes_id ? undoAgain(request) : openForm(draftOf(request));
@@ -148,7 +148,7 @@ export function requestPage(id) {
     const isBelow = values.hasAny() && !isOpen(request);
     progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
     const next = request.may_decide ? approvalEffect(request) : progressText(request);
-    say(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
+    setText(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
       (isBelow ? 'Your values are below. Copy or save them before you leave.' : next) + reviewText(request));
     drawActions();
   }

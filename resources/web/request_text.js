@@ -49,8 +49,8 @@ export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(requ
 export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
-  const word = request.status === 'cancelled' ? 'withdrawn' : request.status;
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : word, resultTone(request));
+  const label = request.status === 'cancelled' ? 'withdrawn' : request.status;
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, resultTone(request));
 }
 
 /** @param {AccessRequest} request */
@@ -64,7 +64,7 @@ const levels = {warning: 'accent', danger: 'bad'};
 /** @type {Record<string, Tone | undefined>} */
 const remarkLevels = {warning: 'warning', danger: 'bad'};
 
-/** @param {Tag} told */
+/** @param {Tag} apiTag */
 export const levelTag = ({text, level, code}) => tag(text, code === 'production' ? 'production' : levels[level] ?? 'plain');
 
 /** @param {AccessRequest} request What is unusual about it. */

@@ -3,7 +3,7 @@
 import {get, isProblem, poster} from './api.js';
 import {fromBase64, textOf} from './bytes.js';
 import {copy} from './clipboard.js';
-import {button, h, say, update} from './dom.js';
+import {button, h, setText, update} from './dom.js';
 import {envLine} from './env_text.js';
 import {Cancelled, faultLine, runner} from './forms.js';
 import {reloadData} from './router.js';
@@ -51,11 +51,11 @@ export function revealedValues(requestId, wiped) {
   const list = h('ul', {class: 'values'});
   const all = h('div', {class: 'buttons'});
   const fault = faultLine();
-  const told = h('p', {class: 'unseen', role: 'status'});
+  const statusLine = h('p', {class: 'unseen', role: 'status'});
   const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'),
     h('p', {class: 'hint'},
       'You can reveal each value once. When you switch to another tab or app, what you have copied last is wiped here. The rest is hidden.'),
-    list, fault, told, all);
+    list, fault, statusLine, all);
   const run = runner(fault, element);
   const listening = new AbortController();
   /** False once the person has turned away, so that a late answer stays hidden. */
@@ -80,7 +80,7 @@ export function revealedValues(requestId, wiped) {
       held.set(wrap.id, {...heldFrom(value), isShown: isWatched});
       asked.delete(wrap.id);
       wrap.consumed = true;
-      say(told, `${nameOf(wrap)} is revealed. You can copy or save it.`);
+      setText(statusLine, `${nameOf(wrap)} is revealed. You can copy or save it.`);
       draw();
     }
     reloadData();
@@ -133,7 +133,7 @@ export function revealedValues(requestId, wiped) {
     if (text && verb === 'Copied') await copyValues(text, exact.map(({wrap}) => wrap.id));
     if (text && verb === 'Saved') save('values.env', new TextEncoder().encode(text), exact.map(({wrap}) => wrap.id));
     const result = `${verb} ${exact.length} of ${counted(wraps.length, 'value')}.`;
-    if (exact.length === wraps.length) return say(told, result);
+    if (exact.length === wraps.length) return setText(statusLine, result);
     const names = (/** @type {boolean} */ isHeld) =>
       lines.filter(({wrap, line}) => !line && held.has(wrap.id) === isHeld).map(({wrap}) => nameOf(wrap)).join(', ');
     throw new Error([result, names(true) && `Programs would misread these in a .env file, so copy or save them one by one: ${names(true)}.`,
@@ -150,7 +150,7 @@ export function revealedValues(requestId, wiped) {
     if (!value) return h('li', {}, name, h('span', {class: 'hint'}, wrap.consumed ? 'Revealed and wiped' : 'Expired'));
     const copyValue = async (/** @type {Held} */ now) => {
       await copyValues(now.text, [wrap.id]);
-      say(told, `${nameOf(wrap)} is copied.`);
+      setText(statusLine, `${nameOf(wrap)} is copied.`);
     };
     return h('li', {}, name,
       control(value.isShown ? 'Hide' : 'Show', 'show', () => withValue(wrap, (now) => now.isShown = !now.isShown)),

@@ -1,7 +1,7 @@
 // One secret: its keys, who must approve, what is open, its history, and where it is. Never its values.
 import {get, isProblem, poster} from './api.js';
 import {requestDelete} from './delete_dialog.js';
-import {button, fill, h, heading, say, tag, update} from './dom.js';
+import {button, fill, h, heading, setText, tag, update} from './dom.js';
 import {faultLine, runner} from './forms.js';
 import {lockedSecretText, lockedTag} from './locked.js';
 import {maxListSize, row, section, withSummary} from './request_rows.js';
@@ -124,7 +124,7 @@ export function secretPage(id) {
     const name = visible(secret.secret_name);
     body.hidden = false;
     setTitle(name);
-    say(title, name);
+    setText(title, name);
     fill(tags, secret.environment_type === 'prod' && tag('Production', 'production'), lockedTag(secret.is_locked), ...secretTags(secret));
     update(notes, ...remarks(secret, acknowledge));
     update(factList, ...facts(secret, (label, dialog) => secret.may_edit && button(label, () => dialog(secret).then(reloadPage), {class: 'quiet'})));
@@ -155,7 +155,7 @@ export function secretPage(id) {
     if (isClosed || load !== lastLoad) return;
     if (!found) {
       body.hidden = true;
-      say(title, 'Secret not found');
+      setText(title, 'Secret not found');
       fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
       fill(actions);
       return;

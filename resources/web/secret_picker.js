@@ -1,6 +1,6 @@
 // The field for a secret's name or path. It offers the secrets that agents have found.
 import {Problem, get} from './api.js';
-import {fill, h, say} from './dom.js';
+import {fill, h, setText} from './dom.js';
 import {Slip, field, messageOf, newId, verbatim} from './forms.js';
 import {placeText} from './secret_text.js';
 import {holds} from './session.js';
@@ -61,7 +61,7 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
   function choose(secret) {
     clearTimeout(timer);
     input.value = secret.secret_ref;
-    say(hint, `In ${placeText(secret)}`);
+    setText(hint, `In ${placeText(secret)}`);
     offer([]);
     chosen(secret);
   }
@@ -74,8 +74,8 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     const {items, total} = await find({search: text.trim(), limit: String(maxOffered)});
     if (text !== input.value || document.activeElement !== input) return;
     offer(items);
-    if (total === 0) say(hint, 'No known secret matches. For a new one, type its path and choose its store.');
-    else if (total > items.length) say(hint, `${total} secrets match. Type more to find yours.`);
+    if (total === 0) setText(hint, 'No known secret matches. For a new one, type its path and choose its store.');
+    else if (total > items.length) setText(hint, `${total} secrets match. Type more to find yours.`);
   }
 
   /** @param {string} typed */
@@ -90,15 +90,15 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     // The submission finds the store of a path by the same rules.
     if (secret.state !== 'present' && secret.location.effective_ref === typed) typeFound(secret.location.provider_type);
     else choose(knownSecretOf(secret));
-    if (secret.state === 'missing') say(hint, `There is no secret “${visible(secret.secret_name)}” yet. A change creates it.`);
+    if (secret.state === 'missing') setText(hint, `There is no secret “${visible(secret.secret_name)}” yet. A change creates it.`);
   }
 
   input.addEventListener('input', () => {
     edited();
-    say(hint, usualHint);
+    setText(hint, usualHint);
     offer(input.value.trim() ? offers : [], -1);
     clearTimeout(timer);
-    if (maySearch && input.value.trim()) timer = setTimeout(() => search().catch((error) => say(hint, messageOf(error))), 150);
+    if (maySearch && input.value.trim()) timer = setTimeout(() => search().catch((error) => setText(hint, messageOf(error))), 150);
   });
   input.addEventListener('blur', () => offer([]));
   input.addEventListener('keydown', (event) => {

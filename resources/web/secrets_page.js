@@ -1,6 +1,6 @@
 // The secrets that the person may list: what needs somebody, and all of them by project and environment.
 import {get} from './api.js';
-import {button, h, heading, say, tag, update} from './dom.js';
+import {button, h, heading, setText, tag, update} from './dom.js';
 import {choices, field, verbatim} from './forms.js';
 import {knownValuesPath, mayReadKnownValues} from './known_values_page.js';
 import {maxListSize} from './request_rows.js';
@@ -117,11 +117,11 @@ export function secretsPage() {
     if (load !== lastLoad) return;
     const none = words || filter.read() !== 'all' ? 'No secret matches.'
       : 'Agents have found no secret that you may see. You can still create a request with its path.';
-    say(alarmsText, summary.text);
+    setText(alarmsText, summary.text);
     alarms.classList.toggle('unseen', !summary.text);
     showDue.hidden = summary.overdue === 0;
     showOutside.hidden = summary.changed_outside === 0;
-    say(count, (total > items.length ? `${items.length} of ` : '') + counted(total, 'secret') + (note ? `. ${note}` : ''));
+    setText(count, (total > items.length ? `${items.length} of ` : '') + counted(total, 'secret') + (note ? `. ${note}` : ''));
     update(gaps, ...warnings, filter.read() === 'outside' && h('p', {class: 'note'}, summary.watch_note));
     update(list, ...isDue ? [] : groups(items));
     work.show(isDue ? items.map(taskOf) : []);

@@ -7,7 +7,7 @@ import {closeGate, showGate} from './gate.js';
 import {takeResponse} from './provider.js';
 import {concealPage, discardPage, reloadData} from './router.js';
 import {proveAgain, signIn, signInWithCode} from './sign_in.js';
-import {onNews, onReturn, tellTabs} from './tabs.js';
+import {notifyTabs, onReturn, onSessionChange} from './tabs.js';
 
 /** @type {User | undefined} */
 let user;
@@ -45,7 +45,7 @@ function startOver(address) {
 
 export async function signOut() {
   await call('auth/logout', {method: 'POST'}).catch((error) => isProblem(error, 'unauthenticated') || Promise.reject(error));
-  tellTabs('signed-out');
+  notifyTabs('signed-out');
   await startOver(user && !user.password_login ? 'login#provider-session' : 'login#signed-out');
 }
 
@@ -62,13 +62,13 @@ const changedNote = () => h('p', {class: 'note good'}, 'Your password is changed
  * @param {string} [password] If the person has just typed it.
  */
 async function establish(note, password = '') {
-  // If the server does not answer, the new page tells so.
+  // If the server is not responding, the new page reports that.
   const giveUp = () => signOut().catch(() => startOver());
   for (let found = await findSession(); ; found = await findSession()) {
     if (!found) {
       password = await signIn({before: user, note, findSession});
       note = faultNote('Your browser did not keep the sign-in. Allow cookies for this site, and sign in again.');
-      tellTabs('signed-in');
+      notifyTabs('signed-in');
     } else if (user && found.id !== user.id) {
       await startOver();
     } else if (found.must_change_password) {
@@ -146,7 +146,7 @@ async function finishProviderLogin() {
       form({submit: 'Go back', action: () => resolve(errand.inNewTab && window.close())})));
   }
   if (reason) return reason;
-  tellTabs(isProof ? 'proven' : 'signed-in');
+  notifyTabs(isProof ? 'proven' : 'signed-in');
   // If the browser refuses, the person can work in this tab, too.
   if (errand.inNewTab) window.close();
   return '';
@@ -168,9 +168,9 @@ export async function startSession(password) {
   closeGate();
   recoverWith(recover);
   document.addEventListener('input', () => lastInput = Date.now());
-  onNews('signed-out', () => startOver());
-  // Somebody else may have signed in in another tab. If the server does not answer, the next call tells so.
+  onSessionChange('signed-out', () => startOver());
+  // Someone else may have signed in from another tab. If the server is not responding, the next call reports that.
   const compare = () => findSession().then((found) => found && found.id !== me().id && startOver(), () => {});
-  onNews('signed-in', compare);
+  onSessionChange('signed-in', compare);
   onReturn(compare);
 }

@@ -1,6 +1,6 @@
 // One form for changes of several secrets. They share a reason, and each gets a request with values of its own.
 import {Problem, isProblem, poster} from './api.js';
-import {button, fill, h, heading, say} from './dom.js';
+import {button, fill, h, heading, setText} from './dom.js';
 import {Cancelled, Slip, ask, faultLine, field, form, messageOf, newId} from './forms.js';
 import {confirmEmpty, keyRows} from './key_rows.js';
 import {lockedSecretText} from './locked.js';
@@ -99,7 +99,7 @@ function secretPart({secret_name: secretName, location: where}, firstKeys, {paus
     if (error instanceof Cancelled || error instanceof Problem && error.names('/justification')) throw error;
     const isUnclear = isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error');
     mayExist = mayExist || isUnclear;
-    say(fault, [mayExist && 'It is unclear whether this request exists.', isUnclear && 'If you send it again unchanged, you get no second one.',
+    setText(fault, [mayExist && 'It is unclear whether this request exists.', isUnclear && 'If you send it again unchanged, you get no second one.',
       messageOf(error)].filter(Boolean).join(' '));
     if (isUnclear) throw error;
   }
@@ -113,7 +113,7 @@ function secretPart({secret_name: secretName, location: where}, firstKeys, {paus
     demand: () => demand,
     /** @param {Pick<Draft, 'keys' | 'justification'>} entered */
     async send(entered) {
-      say(fault, '');
+      setText(fault, '');
       try {
         /** @type {AccessRequest} */
         const request = await post('requests', bodyOf({type: 'patch', ...target, ...entered}));
@@ -144,7 +144,7 @@ export function severalPage() {
   let loading;
   let isClosed = false;
   const inState = (/** @type {PartState} */ state) => parts.filter((part) => part.state() === state);
-  const told = h('p', {class: 'note good', role: 'status', tabindex: -1});
+  const statusLine = h('p', {class: 'note good', role: 'status', tabindex: -1});
   const leftOut = h('div', {class: 'remarks'});
   const list = h('div', {'class': 'remarks', 'aria-busy': 'true'});
   const demands = h('strong');
@@ -164,11 +164,12 @@ export function severalPage() {
   function changed() {
     const open = inState('open');
     // The last secret may have been left out after its refusal.
-    if (open.length === 0) say(fault, '');
-    say(told, open.length === 0 && inState('sent').length > 0 ? createdText() : '');
-    say(send, `Create ${counted(open.length, 'request')}`);
+    if (open.length === 0) setText(fault, '');
+    setText(statusLine, open.length === 0 && inState('sent').length > 0 ? createdText() : '');
+    setText(send, `Create ${counted(open.length, 'request')}`);
     send.hidden = shared.hidden = open.length === 0;
-    say(demands, [...new Set(open.map((part) => part.demand()))].filter(Boolean).map((text) => `${text.replace(/[.!?]?$/, (end) => end || '.')} `).join(''));
+    setText(demands, [...new Set(open.map((part) => part.demand()))].filter(Boolean)
+      .map((text) => `${text.replace(/[.!?]?$/, (end) => end || '.')} `).join(''));
   }
 
   /**
@@ -200,7 +201,7 @@ export function severalPage() {
     await sendEach(entered).finally(() => freeze(false));
     const refused = inState('open').map((part) => part.name);
     if (refused.length > 0) throw new Error(`${createdText()} Correct or leave out ${refused.join(', ')}.`);
-    told.focus();
+    statusLine.focus();
   }
 
   async function load() {
@@ -219,7 +220,7 @@ export function severalPage() {
   changed();
   return {
     title,
-    content: [h('div', {class: 'narrow'}, heading(title), told, element)],
+    content: [h('div', {class: 'narrow'}, heading(title), statusLine, element)],
     async refresh() {
       loading = loading ?? load().catch((error) => {
         loading = undefined;

@@ -5,7 +5,7 @@ import {Cancelled, Slip, field, form, messageOf, verbatim} from './forms.js';
 import {showGate} from './gate.js';
 import {goToProvider} from './provider.js';
 import {provePassword} from './second_factor.js';
-import {onNews, onReturn} from './tabs.js';
+import {onReturn, onSessionChange} from './tabs.js';
 
 /** @param {boolean} [autofocus] */
 export function passwordInput(autofocus = false) {
@@ -49,10 +49,10 @@ export async function signIn({before, note, findSession}) {
   const methods = await call('auth/methods');
   const listening = new AbortController();
   return new Promise((resolve) => {
-    // Without an answer, the form stays, and tells so when it is used.
-    const look = async () => await findSession().catch(() => false) && resolve('');
-    onNews('signed-in', look, listening.signal);
-    onReturn(look, listening.signal);
+    // If the server is not responding, the form stays open and reports that on submit.
+    const checkSession = async () => await findSession().catch(() => false) && resolve('');
+    onSessionChange('signed-in', checkSession, listening.signal);
+    onReturn(checkSession, listening.signal);
     const show = () => {
       const provider = methods.identity_provider;
       // After a session has ended, no field gets the focus: the person may be typing a value.
@@ -101,7 +101,7 @@ export async function proveAgain(user, maxAge) {
   const listening = new AbortController();
   await new Promise((resolve, reject) => {
     const done = () => resolve(undefined);
-    onNews('proven', done, listening.signal);
+    onSessionChange('proven', done, listening.signal);
     const show = () => {
       const password = passwordInput(true);
       const others = [button('Cancel', () => reject(new Cancelled()))];
@@ -118,7 +118,7 @@ export async function proveAgain(user, maxAge) {
       const withProvider = {
         submit: `Continue with ${methods.identity_provider}`,
         action: () => {
-          // A phone may freeze this tab meanwhile, so that it misses the news.
+          // A phone may freeze this tab meanwhile, so that it misses the message from the other tab.
           onReturn(done, listening.signal);
           return goToProvider(methods, {maxAge, inNewTab: true});
         },

@@ -1,21 +1,21 @@
-// All tabs of a browser share one cookie, so they tell each other what happens to the session.
+// All tabs of a browser share one cookie, so they notify each other when the session changes.
 
-/** @typedef {'signed-in' | 'proven' | 'signed-out'} News */
+/** @typedef {'signed-in' | 'proven' | 'signed-out'} SessionChange */
 
 const channel = new BroadcastChannel('sb.session');
 
-/** @param {News} news */
-export function tellTabs(news) {
-  channel.postMessage(news);
+/** @param {SessionChange} change */
+export function notifyTabs(change) {
+  channel.postMessage(change);
 }
 
 /**
- * @param {News} news
+ * @param {SessionChange} change
  * @param {() => unknown} listener
  * @param {AbortSignal} [signal] Ends the listening.
  */
-export function onNews(news, listener, signal) {
-  channel.addEventListener('message', (event) => event.data === news && listener(), {signal});
+export function onSessionChange(change, listener, signal) {
+  channel.addEventListener('message', (event) => event.data === change && listener(), {signal});
 }
 
 /**

@@ -1,6 +1,6 @@
 // The field for one value, which is typed or loaded from a file.
 import {textOf, toBase64} from './bytes.js';
-import {button, h, say} from './dom.js';
+import {button, h, setText} from './dom.js';
 import {field, verbatim} from './forms.js';
 import {fileButton, refuseEmpty} from './value_files.js';
 
@@ -28,7 +28,7 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
   /** @param {boolean} isShown */
   function show(isShown) {
     input.classList.toggle('masked', !isShown);
-    say(toggle, isShown ? 'Hide' : 'Show');
+    setText(toggle, isShown ? 'Hide' : 'Show');
   }
 
   /**
@@ -39,7 +39,7 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
     entered = next;
     toggle.hidden = next.base64 !== undefined;
     hint.className = style;
-    say(hint, text);
+    setText(hint, text);
   }
 
   /** @type {Parameters<typeof fileButton>[0]} */

@@ -72,21 +72,22 @@ std::optional<QJsonArray> storesFrom(ObjectReader &reader)
 QStringList abilitiesFrom(ObjectReader &reader)
 {
     QStringList known;
-    const QStringList told = reader.textList(u"abilities").value_or(QStringList());
-    QStringList words{u"versions"_s, u"generate"_s};
-    if (told.contains(words[0]))
-        words << api::deleteAbility.toString();
+    const QStringList reported = reader.textList(u"abilities").value_or(QStringList());
+    QStringList accepted{u"versions"_s, u"generate"_s};
+    if (reported.contains(accepted[0]))
+        accepted << api::deleteAbility.toString();
     // `remove`, `undo` and `orders` build on `versions` and `generate`.
-    if (told.contains(words[0]) && told.contains(words[1]))
-        words << u"remove"_s << u"undo"_s << u"orders"_s;
+    if (reported.contains(accepted[0]) && reported.contains(accepted[1]))
+        accepted << u"remove"_s << u"undo"_s << u"orders"_s;
     // A job or warning that asks for `any_names` does not also ask for `remove` and `undo`. So
     // `any_names` counts only together with both.
-    if (words.contains(u"undo"_s) && told.contains(u"remove"_s) && told.contains(u"undo"_s))
-        words << api::anyNamesAbility.toString();
-    words << u"inspect"_s << u"discover_unnamed"_s;
-    for (const QString &word : told) {
-        if (words.contains(word) && !known.contains(word))
-            known.append(word);
+    if (accepted.contains(u"undo"_s) && reported.contains(u"remove"_s) &&
+        reported.contains(u"undo"_s))
+        accepted << api::anyNamesAbility.toString();
+    accepted << u"inspect"_s << u"discover_unnamed"_s;
+    for (const QString &ability : reported) {
+        if (accepted.contains(ability) && !known.contains(ability))
+            known.append(ability);
     }
     return known;
 }

@@ -519,7 +519,7 @@ bool jobs::finish(Transaction &tx, const QUuid &jobId, api::JobStatus status, co
         WHERE id = ? AND status IN ('queued', 'claimed'))"_s;
     const bool hasFailed = status == api::JobStatus::Failed;
     const QString none;
-    return tx.execute(finishJob, {api::toWord(status), hasFailed ? text : none,
+    return tx.execute(finishJob, {api::toName(status), hasFailed ? text : none,
                                   hasFailed ? none : text, jobId}) == 1;
 }
 

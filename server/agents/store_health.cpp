@@ -53,7 +53,7 @@ QString failedDiscoveryNote(const QString &error)
 void judgeHealth(api::Store &store, const HealthFacts &facts)
 {
     const auto [health, text] = healthAndText(store, facts);
-    store.health = api::Word<StoreHealth>(health);
+    store.health = api::OpenEnum<StoreHealth>(health);
     store.healthText = text;
 }
 

@@ -38,14 +38,14 @@ LinkState store_links::check(Transaction &tx, const QUuid &agentId,
             ON a.id = ? AND a.linked_at IS NOT NULL AND coalesce(?::jsonb, a.linked_stores) IS NOT DISTINCT FROM a.linked_stores)"_s;
     // Only agents whose store types are unknown need this query. As a statement of its own, the
     // query costs the other agents nothing.
-    static const QString findNews = uR"(
+    static const QString findChanges = uR"(
         SELECT FROM agents a
         WHERE a.id = ? AND (EXISTS (SELECT FROM stores WHERE created_at > a.linked_at) OR EXISTS (SELECT FROM %1)))"_s
-                                        .arg(requestsForAgent);
+                                           .arg(requestsForAgent);
 
     const Row row = tx.queryRow(findState, {agentId, storesText(stores)}).value();
     return {.isSettled = row.flag("has_same_report"_L1) &&
-                         (row.flag("has_known_types"_L1) || !tx.queryRow(findNews, {agentId})),
+                         (row.flag("has_known_types"_L1) || !tx.queryRow(findChanges, {agentId})),
             .hasRequestWithoutStore = row.flag("has_unplaced"_L1)};
 }
 
@@ -108,7 +108,7 @@ std::vector<domain::KnownStore> store_links::listKnown(Transaction &tx, const QU
         for (const QJsonValue one : arrayIn(row, "servers"_L1))
             known.back().servers.push_back({.agentId = QUuid::fromString(one["id"_L1].toString()),
                                             .reportedName = one["reported"_L1].toString(),
-                                            .meantName = one["name"_L1].toString(),
+                                            .effectiveName = one["name"_L1].toString(),
                                             .isServing = one["is_serving"_L1].toBool()});
     }
     return known;
@@ -160,7 +160,7 @@ void store_links::save(Transaction &tx, const QUuid &agentId,
     for (const domain::StoreLink &link : links.links)
         rows.append(QJsonObject{{u"id"_s, link.storeId.value().toString(QUuid::WithoutBraces)},
                                 {u"reported"_s, link.reported.name},
-                                {u"meant"_s, link.meantName},
+                                {u"meant"_s, link.effectiveName},
                                 {u"takes_scope"_s, link.reported.takesScope}});
     tx.execute(saveLinks, {jsonText(rows),
                            {"agent", agentId},

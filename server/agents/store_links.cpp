@@ -47,7 +47,8 @@ const KnownStore *storeToName(const StoreLink &link, const std::vector<KnownStor
         return nullptr;
     const auto mayAgree = [&](const StoreServer &one) {
         return one.agentId == agentId ||
-               (one.isServing && (one.meantName.isEmpty() || one.meantName == link.meantName));
+               (one.isServing &&
+                (one.effectiveName.isEmpty() || one.effectiveName == link.effectiveName));
     };
     return std::ranges::all_of(only->servers, mayAgree) ? &*only : nullptr;
 }
@@ -68,13 +69,14 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
     const auto &names = agent.scope.clusters;
     const bool isNamedByScope = reported.name.isEmpty() && names && names->size() == 1;
     StoreLink link{.reported = reported,
-                   .meantName = isNamedByScope ? names->first() : reported.name};
-    const KnownStore *store = storeWithName(known, reported.providerType, link.meantName);
-    if (!store && isOnlyOne && isNameInScope(agent.scope, link.meantName)) {
+                   .effectiveName = isNamedByScope ? names->first() : reported.name};
+    const KnownStore *store = storeWithName(known, reported.providerType, link.effectiveName);
+    if (!store && isOnlyOne && isNameInScope(agent.scope, link.effectiveName)) {
         store = storeToName(link, known, agent.id);
-        link.namesStore = store && std::ranges::all_of(store->servers, [&](const StoreServer &one) {
-                              return one.agentId == agent.id || one.meantName == link.meantName;
-                          });
+        link.namesStore =
+            store && std::ranges::all_of(store->servers, [&](const StoreServer &one) {
+                return one.agentId == agent.id || one.effectiveName == link.effectiveName;
+            });
     }
     // If no store has the reported name, the name means the store that the agent has already served
     // under that name.
@@ -83,7 +85,7 @@ WantedLink wantedLinkOf(const ReportingAgent &agent, const ReportedStore &report
         if (!store && own && each.providerType == reported.providerType &&
             !reported.name.isEmpty() && own->reportedName == reported.name) {
             store = &each;
-            link.meantName = own->meantName;
+            link.effectiveName = own->effectiveName;
         }
     }
     if (!store)
@@ -129,10 +131,10 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
 {
     const QString &type = one.link.reported.providerType;
     const QString &name = one.link.reported.name;
-    const bool isNamedByScope = name.isEmpty() && !one.link.meantName.isEmpty();
+    const bool isNamedByScope = name.isEmpty() && !one.link.effectiveName.isEmpty();
     if (isNamedByScope && (agent.typesNeedingName.contains(type) ||
                            (one.store && !one.own && one.store->isReportedByName)))
-        return wrongNameNote(type, name, {one.link.meantName});
+        return wrongNameNote(type, name, {one.link.effectiveName});
     const QStringList had = storesLeftOut(agent, type, wanted, known);
     // Under an earlier version of the server, an agent may have moved from the store without a name
     // to a named store. If that agent stops reporting the name, it must not get its former store
@@ -145,10 +147,10 @@ QString linkRefusalOf(const ReportingAgent &agent, const WantedLink &one,
                                         : QString();
     if (!had.isEmpty())
         return wrongNameNote(type, name, had);
-    if (!isNameInScope(agent.scope, one.link.meantName))
+    if (!isNameInScope(agent.scope, one.link.effectiveName))
         return wrongNameNote(type, name, *agent.scope.clusters);
-    if (one.store && one.store->name != one.link.meantName)
-        return foreignAliasNote(type, one.link.meantName, one.store->name);
+    if (one.store && one.store->name != one.link.effectiveName)
+        return foreignAliasNote(type, one.link.effectiveName, one.store->name);
     return {};
 }
 
@@ -156,7 +158,7 @@ bool isSameStore(const StoreLink &one, const StoreLink &other)
 {
     return one.storeId ? one.storeId == other.storeId
                        : one.reported.providerType == other.reported.providerType &&
-                             one.meantName == other.meantName;
+                             one.effectiveName == other.effectiveName;
 }
 
 } // namespace
@@ -187,8 +189,9 @@ std::vector<ReportedStore> impliedStores(const QUuid &agentId, const AgentScope 
         QStringList names;
         for (const KnownStore &store : known) {
             const StoreServer *own = serverOf(store, agentId);
-            if (store.providerType == type && own && own->isServing && !own->meantName.isEmpty())
-                names.append(own->meantName);
+            if (store.providerType == type && own && own->isServing &&
+                !own->effectiveName.isEmpty())
+                names.append(own->effectiveName);
         }
         const bool isCertain = !names.isEmpty() || workedTypes.contains(type) ||
                                (scope.providers && api::providerTypeNames().contains(type));
@@ -214,8 +217,9 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
     }
     // If two entries mean one store, the entry that reports the name wins against the entry that
     // takes the name from the agent's scope.
-    std::ranges::stable_partition(
-        wanted, [](const WantedLink &one) { return one.link.meantName == one.link.reported.name; });
+    std::ranges::stable_partition(wanted, [](const WantedLink &one) {
+        return one.link.effectiveName == one.link.reported.name;
+    });
     StoreLinks result;
     QString advice;
     for (const WantedLink &one : wanted) {
@@ -232,8 +236,8 @@ StoreLinks linkStores(ReportingAgent agent, const std::vector<ReportedStore> &re
             result.isSettled = false;
             continue;
         }
-        if (store.name.isEmpty() && !one.link.meantName.isEmpty()) {
-            advice = missingNameNote(store.providerType, one.link.meantName);
+        if (store.name.isEmpty() && !one.link.effectiveName.isEmpty()) {
+            advice = missingNameNote(store.providerType, one.link.effectiveName);
         } else if (one.store && !one.link.namesStore &&
                    !storeWithName(known, store.providerType, store.name)) {
             advice = unknownNameNote(store.providerType, store.name, one.store->name);

@@ -36,7 +36,7 @@ struct StoreServer
     QString reportedName = {};
     /// Equals `reportedName`, unless the agent reports no name and its scope has exactly one name.
     /// Then this is the name in the scope.
-    QString meantName = {};
+    QString effectiveName = {};
     /// The agent still serves the store, and is not revoked.
     bool isServing = false;
 };
@@ -71,10 +71,11 @@ struct ReportingAgent
 struct StoreLink
 {
     ReportedStore reported = {};
-    QString meantName = {};
+    QString effectiveName = {};
     /// Unset for a new store.
     std::optional<QUuid> storeId = {};
-    /// The store has no name and gets `meantName`, because all its agents now agree on that name.
+    /// The store has no name and gets `effectiveName`, because all its agents now agree on that
+    /// name.
     bool namesStore = false;
 };
 

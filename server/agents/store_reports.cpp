@@ -24,17 +24,18 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
         std::ranges::find(known, link.storeId.value_or(QUuid()), &domain::KnownStore::id);
     if (found == known.end() || found->isForgotten) {
         const api::Store store = storage::store_links::addStore(
-            tx, type, found == known.end() ? link.meantName : found->name, autoDiscover);
+            tx, type, found == known.end() ? link.effectiveName : found->name, autoDiscover);
         link.storeId = store.id;
         return {storeEvent(u"store.create"_s, store)};
     }
     if (!link.namesStore)
         return {};
-    storage::store_links::rename(tx, found->id, link.meantName);
-    return withEffectOf(tx, FirstFact::Name, found->id,
-                        storeEvent(u"store.rename"_s,
-                                   {.id = found->id, .providerType = type, .name = link.meantName},
-                                   {{u"previous_name"_s, found->name}}));
+    storage::store_links::rename(tx, found->id, link.effectiveName);
+    return withEffectOf(
+        tx, FirstFact::Name, found->id,
+        storeEvent(u"store.rename"_s,
+                   {.id = found->id, .providerType = type, .name = link.effectiveName},
+                   {{u"previous_name"_s, found->name}}));
 }
 
 /// A new default moves rights, so an administrator must confirm it. The correction of a mount that
@@ -119,10 +120,11 @@ std::vector<AuditEvent> acceptFirstMounts(storage::Transaction &tx)
 {
     std::vector<AuditEvent> events;
     for (const api::Store &store : storage::stores::acceptFirstMounts(tx)) {
-        const auto told = withEffectOf(tx, FirstFact::DefaultMount, store.id,
-                                       storeEvent(u"store.default_mount.set"_s, store,
-                                                  {{u"default_mount"_s, store.defaultMount}}));
-        events.insert(events.end(), told.begin(), told.end());
+        const auto mountEvents =
+            withEffectOf(tx, FirstFact::DefaultMount, store.id,
+                         storeEvent(u"store.default_mount.set"_s, store,
+                                    {{u"default_mount"_s, store.defaultMount}}));
+        events.insert(events.end(), mountEvents.begin(), mountEvents.end());
     }
     return events;
 }

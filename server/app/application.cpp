@@ -69,7 +69,7 @@ kms::VaultTransitKms *vaultIn(crypto::Kms &service)
     return dynamic_cast<kms::VaultTransitKms *>(both ? &both->current() : &service);
 }
 
-QString wordOf(sweepers::SweepOutcome outcome)
+QString outcomeName(sweepers::SweepOutcome outcome)
 {
     switch (outcome) {
     case sweepers::SweepOutcome::Success:
@@ -213,7 +213,7 @@ Result<void> Application::Parts::start()
                                      std::move(*fingerprints));
     if (const auto made = makeFirstAdmin(); !made)
         return made;
-    m_services->workflowAdmin.tellByDefault(sweepers::systemCall());
+    m_services->workflowAdmin.notifyByDefault(sweepers::systemCall());
     if (const auto loaded = loadTls(); !loaded)
         return loaded;
     if (const auto listening = listen(); !listening)
@@ -379,7 +379,7 @@ Result<void> Application::Parts::listenForMetrics()
 void Application::Parts::run(sweepers::Sweepers all)
 {
     const auto count = [this](const sweepers::SweepReport &report) {
-        m_metrics.countSweep(report.name, wordOf(report.outcome), report.took, report.changed);
+        m_metrics.countSweep(report.name, outcomeName(report.outcome), report.took, report.changed);
     };
     m_runners.push_back(
         std::make_unique<sweepers::SweeperRunner>(m_database, std::move(all.list), count));

@@ -60,7 +60,7 @@ AuditMetrics::AuditMetrics(metrics::Metrics &metrics) : m_metrics(metrics)
 
 void AuditMetrics::written(const WrittenRow &row)
 {
-    m_metrics.countAuditEvent(row.action, api::toWord(row.status));
+    m_metrics.countAuditEvent(row.action, api::toName(row.status));
     if (changesAccessByHand(row))
         m_metrics.countAccessChanges(row.action, 1);
     if (const char *outcome = wrapOutcome(row))

@@ -11,7 +11,7 @@ namespace sb::handlers {
 
 namespace {
 
-api::DryRunResponse answerFrom(const Response &response)
+api::DryRunResponse dryRunResponseFrom(const Response &response)
 {
     return {.status = response.status, .body = QJsonDocument::fromJson(response.body).object()};
 }
@@ -27,7 +27,7 @@ void addFindings(const DryRunParts &parts, const Request &outer, api::DryRunWith
 }
 
 /// Returns false if the time is over before the last call.
-bool addAnswers(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
+bool collectResponses(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
 {
     const auto end = std::chrono::steady_clock::now() + parts.timeout;
     for (std::size_t at = 0; at < calls.size(); ++at) {
@@ -36,7 +36,7 @@ bool addAnswers(const DryRunParts &parts, InnerCalls calls, api::DryRun &result)
         Request inner = calls.requestAt(at);
         const Response response = parts.pipeline(inner);
         calls.noteResponse(at, response);
-        result.answers.push_back(answerFrom(response));
+        result.responses.push_back(dryRunResponseFrom(response));
     }
     return true;
 }
@@ -56,11 +56,11 @@ bool mayTakeAccess(const api::DryRunCall &call)
 }
 
 /// The losses need all grants twice, which is too much for each preview of a form.
-api::DryRunWithLosses answersTo(const DryRunParts &parts, const Request &outer,
-                                const InnerCalls &calls, bool withLosses)
+api::DryRunWithLosses responsesTo(const DryRunParts &parts, const Request &outer,
+                                  const InnerCalls &calls, bool withLosses)
 {
     api::DryRunWithLosses result;
-    const auto changes = [&] { return addAnswers(parts, calls, result); };
+    const auto changes = [&] { return collectResponses(parts, calls, result); };
     result.effect = parts.coverage.effectOf(outer.call, calls.writes(), [&] {
         if (!withLosses)
             return changes();
@@ -86,15 +86,15 @@ void addDryRunRoute(Routes &routes, const DryRunParts &parts)
         api::DryRunWithLosses result;
         for (std::size_t at = 0; at < calls.size(); ++at) {
             if (const auto refusal = parts.refusal(calls.requestAt(at)))
-                result.answers.push_back(answerFrom(*refusal));
+                result.responses.push_back(dryRunResponseFrom(*refusal));
         }
         // Without a permitted call, nothing can change. Such a dry run must not delay those of
         // others.
-        if (result.answers.size() == calls.size())
+        if (result.responses.size() == calls.size())
             addFindings(parts, request, result);
         else
             orRefuse(parts.dryRun.perform(
-                request.call, [&] { result = answersTo(parts, request, calls, takesAccess); }));
+                request.call, [&] { result = responsesTo(parts, request, calls, takesAccess); }));
         if (result.effect && !takesAccess && std::ranges::any_of(input.calls, mayRemoveSomething))
             result.losses.emplace();
         return respondWith(result);

@@ -14,11 +14,11 @@ class MeteredKms final : public crypto::Kms
     template <typename Call> auto timed(const char *operation, Call &&call)
     {
         const auto began = std::chrono::steady_clock::now();
-        auto answer = std::forward<Call>(call)();
-        m_metrics.countKmsCall(operation, answer.has_value(),
+        auto result = std::forward<Call>(call)();
+        m_metrics.countKmsCall(operation, result.has_value(),
                                std::chrono::steady_clock::now() - began);
         noteAccessEnd();
-        return answer;
+        return result;
     }
 
     /// The readiness check calls the KMS often enough to keep this value current.

@@ -8,16 +8,17 @@ namespace {
 
 Q_LOGGING_CATEGORY(metricsLog, "sb.metrics")
 
-metrics::Counts countsOf(const std::vector<storage::WordCount> &rows)
+metrics::Counts countsOf(const std::vector<storage::LabelCount> &rows)
 {
     metrics::Counts counts;
-    for (const storage::WordCount &row : rows)
-        counts[{row.word.toStdString(), row.second.toStdString()}] = static_cast<double>(row.count);
+    for (const storage::LabelCount &row : rows)
+        counts[{row.label.toStdString(), row.second.toStdString()}] =
+            static_cast<double>(row.count);
     return counts;
 }
 
-metrics::Counts countsOf(const std::vector<storage::WordCount> &open,
-                         const std::vector<storage::WordCount> &ended)
+metrics::Counts countsOf(const std::vector<storage::LabelCount> &open,
+                         const std::vector<storage::LabelCount> &ended)
 {
     metrics::Counts counts = countsOf(open);
     counts.merge(countsOf(ended));

@@ -32,7 +32,7 @@ TlsReloader::TlsReloader(const config::TlsSettings &settings, metrics::Metrics &
                          std::chrono::milliseconds interval)
     : m_settings(settings), m_metrics(metrics)
 {
-    connect(&m_timer, &QTimer::timeout, this, &TlsReloader::look);
+    connect(&m_timer, &QTimer::timeout, this, &TlsReloader::reloadIfNeeded);
     m_timer.start(interval);
 }
 
@@ -61,7 +61,7 @@ void TlsReloader::reload()
     qCInfo(tlsLog, "The certificate and its key were loaded again.");
 }
 
-void TlsReloader::look()
+void TlsReloader::reloadIfNeeded()
 {
     // Retry without a file change: a certificate that was not valid yet becomes valid with time.
     if (stamps() != m_stamps || (m_isFailing && config::loadTls(m_settings)))

@@ -37,7 +37,7 @@ public:
     void reload();
 
 private:
-    void look();
+    void reloadIfNeeded();
     [[nodiscard]] QStringList stamps() const;
 
     config::TlsSettings m_settings;

@@ -22,7 +22,7 @@ namespace {
 constexpr qint64 rowsPerPage = 200;
 /// Rows examined for one page. The limit keeps a filter with few matches from occupying a worker
 /// for long.
-constexpr int rowsPerLook = 5000;
+constexpr int rowsPerScan = 5000;
 /// Rows examined per step of measure(), which only reads their time and position.
 constexpr int rowsPerSlice = 50'000;
 
@@ -98,17 +98,17 @@ Result<std::vector<domain::ChangeEvent>> AuditExport::next()
 
 std::vector<domain::ChangeEvent> AuditExport::list(Transaction &tx)
 {
-    const auto looked = storage::audit_stream::lookAhead(tx, m_position, *m_end, rowsPerLook);
-    if (!looked) {
+    const auto scanned = storage::audit_stream::scanAhead(tx, m_position, *m_end, rowsPerScan);
+    if (!scanned) {
         m_isOver = true;
         return {};
     }
     const qint64 room = m_request.limit.value_or(m_given + rowsPerPage) - m_given;
     const int limit = static_cast<int>(std::min(room, rowsPerPage));
-    auto events =
-        storage::audit_stream::listMatching(tx, m_request.filter, m_position, looked->count, limit);
+    auto events = storage::audit_stream::listMatching(tx, m_request.filter, m_position,
+                                                      scanned->count, limit);
     m_given += std::ssize(events);
-    m_position = std::ssize(events) < limit ? looked->last : events.back().position;
+    m_position = std::ssize(events) < limit ? scanned->last : events.back().position;
     m_isOver = m_request.limit && m_given >= *m_request.limit;
     // There was no match in so many rows, so the requested time range may lie elsewhere.
     const bool hasTime = m_request.filter.since || m_request.filter.until;

@@ -173,18 +173,19 @@ QString effectNote(const QJsonObject &effect)
 }
 
 /// Returns why an attempt has failed, or what a change means.
-QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects, QStringList &told)
+QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects,
+                    QStringList &usedMembers)
 {
     const QJsonObject &data = event.metadata;
     const auto take = [&](const QString &member) {
-        told.append(member);
+        usedMembers.append(member);
         return wordsOfValue(member, data.value(member), objects);
     };
     if (event.status != api::AuditStatus::Success) {
         // `error` is a code if there is a reason.
         QString why = take(data.contains("reason"_L1) ? u"reason"_s : u"error"_s);
         const QString kind = take(u"error_kind"_s);
-        told.append(u"error"_s);
+        usedMembers.append(u"error"_s);
         if (!why.contains(u' '))
             why = QString(why.isEmpty() ? kind : why).replace(u'_', u' ');
         return why.isEmpty() || why.endsWith(u'.') ? withCapital(why) : withCapital(why) + u'.';
@@ -200,19 +201,19 @@ QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects, Q
 
 } // namespace
 
-void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList told)
+void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList usedMembers)
 {
     const QJsonObject &data = event.metadata;
-    event.note = noteOfEvent(event, objects, told);
-    // Other words tell these, or they mean nothing to people.
-    told += {u"approves"_s,        u"became_approved"_s, u"change"_s,       u"comment_id"_s,
-             u"deletes_secret"_s,  u"effect"_s,          u"email_length"_s, u"job_id"_s,
-             u"job_status"_s,      u"job_type"_s,        u"request_type"_s, u"required"_s,
-             u"restores_secret"_s, u"session_id"_s,      u"store_id"_s,     u"target"_s,
-             u"token_id"_s};
+    event.note = noteOfEvent(event, objects, usedMembers);
+    // These members are described elsewhere, or mean nothing to a reader.
+    usedMembers += {u"approves"_s,        u"became_approved"_s, u"change"_s,       u"comment_id"_s,
+                    u"deletes_secret"_s,  u"effect"_s,          u"email_length"_s, u"job_id"_s,
+                    u"job_status"_s,      u"job_type"_s,        u"request_type"_s, u"required"_s,
+                    u"restores_secret"_s, u"session_id"_s,      u"store_id"_s,     u"target"_s,
+                    u"token_id"_s};
     for (const QString &option : {u"anyway"_s, u"fail_if_weaker"_s, u"weaken"_s}) {
         if (!data.value(option).toBool())
-            told.append(option);
+            usedMembers.append(option);
     }
     addChangedFacts(event, objects);
     if (data.value("required"_L1).toInt() > 0)
@@ -224,7 +225,7 @@ void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList t
         const bool isChange =
             (key == "before"_L1 || key == "after"_L1) && member.value().isObject();
         const QString text = wordsOfValue(key, member.value(), objects);
-        if (!told.contains(key) && !isChange && !text.isEmpty())
+        if (!usedMembers.contains(key) && !isChange && !text.isEmpty())
             event.facts.push_back({labelOfMember(key), text});
     }
 }

@@ -6,7 +6,8 @@
 
 namespace sb::domain {
 
-/// Sets `note` and `facts`. `told` has the members that the event's sentence tells.
-void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList told);
+/// Sets `note` and `facts`. `usedMembers` lists the metadata members that the event's sentence
+/// already covers.
+void addFacts(api::AuditEvent &event, const NamedObjects &objects, QStringList usedMembers);
 
 } // namespace sb::domain

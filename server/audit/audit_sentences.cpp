@@ -41,8 +41,9 @@ void collectIds(const QJsonValue &value, QSet<QUuid> &ids)
         collectIds(member, ids);
 }
 
-/// Returns `change`, `read`, `delete` or `restore`, or nothing if the members do not tell.
-QString deedIn(const QJsonObject &members)
+/// Returns `change`, `read`, `delete` or `restore`, or an empty string if the members don't
+/// identify the operation.
+QString operationIn(const QJsonObject &members)
 {
     if (members.value("restores_secret"_L1).toBool())
         return u"restore"_s;
@@ -62,7 +63,7 @@ public:
     {
         for (auto member = m_object.request.begin(); member != m_object.request.end(); ++member)
             m_data.insert(member.key(), member.value());
-        m_data.insert("deed"_L1, deedIn(m_data));
+        m_data.insert("deed"_L1, operationIn(m_data));
         m_data.insert("status"_L1, event.status.text());
         m_data.insert("by"_L1, m_actor.type);
         m_data.insert("on"_L1, m_resource.type);
@@ -72,7 +73,8 @@ public:
     void write()
     {
         for (const AuditPhrase &phrase : auditPhrases()) {
-            if (phrase.action == m_event.action && holds(phrase.condition) && tell(phrase.words))
+            if (phrase.action == m_event.action && holds(phrase.condition) &&
+                writePhrase(phrase.words))
                 return;
         }
         restart();
@@ -88,8 +90,8 @@ public:
 
     QString text;
     std::vector<api::AuditName> names;
-    /// The members of the metadata that the sentence has.
-    QStringList told;
+    /// The metadata members that the sentence uses.
+    QStringList usedMembers;
 
 private:
     [[nodiscard]] bool isDenied() const { return m_event.status == api::AuditStatus::Denied; }
@@ -113,7 +115,7 @@ private:
 
     QString take(const QString &member)
     {
-        told.append(member);
+        usedMembers.append(member);
         return m_data.value(member).toString();
     }
 
@@ -121,11 +123,11 @@ private:
     {
         text.clear();
         names.clear();
-        told.clear();
+        usedMembers.clear();
     }
 
-    /// Returns false if the event lacks something that the words need.
-    bool tell(QStringView words)
+    /// Returns false if the event lacks something that the phrase needs.
+    bool writePhrase(QStringView words)
     {
         restart();
         const qsizetype bar = words.indexOf(u'|');
@@ -237,7 +239,7 @@ private:
         // A user's address of today is in the sentence, so that of the event stays a fact.
         const QString email = m_data.value("email"_L1).toString();
         if (m_object.address.isEmpty() || m_object.address == email)
-            told.append(u"email"_s);
+            usedMembers.append(u"email"_s);
         const QString name = take(u"name"_s);
         addObject(m_resource.type, m_resource.id, name.isEmpty() ? email : name);
     }
@@ -246,7 +248,7 @@ private:
     {
         if (first.startsWith(u'#')) {
             const QJsonValue count = m_data.value(first.sliced(1));
-            told.append(first.sliced(1));
+            usedMembers.append(first.sliced(1));
             text += countText(count.toInteger(), second);
             return count.isDouble();
         }
@@ -273,7 +275,7 @@ private:
 
     void addSecret()
     {
-        told += {u"effective_ref"_s, u"target_secret_ref"_s, u"secret_ref"_s};
+        usedMembers += {u"effective_ref"_s, u"target_secret_ref"_s, u"secret_ref"_s};
         if (secretName().isEmpty())
             text += u"a secret"_s;
         else if (m_object.kind == "secret"_L1)
@@ -285,13 +287,13 @@ private:
 
     void addRequest()
     {
-        const QString deed = m_data.value("deed"_L1).toString();
-        if (deed.isEmpty()) {
+        const QString operation = m_data.value("deed"_L1).toString();
+        if (operation.isEmpty()) {
             text += u"a request"_s;
             return;
         }
-        const bool isOfKeys = deed == "change"_L1 || deed == "read"_L1;
-        text += (isOfKeys ? u"a %1 of "_s : u"a request to %1 "_s).arg(deed);
+        const bool isOfKeys = operation == "change"_L1 || operation == "read"_L1;
+        text += (isOfKeys ? u"a %1 of "_s : u"a request to %1 "_s).arg(operation);
         addSecret();
     }
 
@@ -349,7 +351,7 @@ void addWords(api::AuditEvent &event, const NamedObjects &objects)
     writer.write();
     event.text = writer.text;
     event.names = writer.names;
-    addFacts(event, objects, writer.told);
+    addFacts(event, objects, writer.usedMembers);
 }
 
 } // namespace sb::domain

@@ -140,7 +140,7 @@ int audit_stream::countBehind(Transaction &tx, domain::EventPosition after, int 
     return static_cast<int>(row.value().integer("behind"_L1));
 }
 
-std::optional<RowsAhead> audit_stream::lookAhead(Transaction &tx, domain::EventPosition after,
+std::optional<RowsAhead> audit_stream::scanAhead(Transaction &tx, domain::EventPosition after,
                                                  domain::EventPosition end, int maxRows)
 {
     static const QString findLast = uR"(

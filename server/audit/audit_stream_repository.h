@@ -53,7 +53,7 @@ inline const QString whyHeldBack = QStringLiteral(
 /// Counts the rows after `after`, up to `most`.
 [[nodiscard]] int countBehind(Transaction &tx, domain::EventPosition after, int most);
 /// Counts the rows between `after` and `end`, up to `maxRows`. Returns nullopt if there is none.
-[[nodiscard]] std::optional<RowsAhead> lookAhead(Transaction &tx, domain::EventPosition after,
+[[nodiscard]] std::optional<RowsAhead> scanAhead(Transaction &tx, domain::EventPosition after,
                                                  domain::EventPosition end, int maxRows);
 /// Returns the range of the next `rows` rows after `after`, by time, between the filter's
 /// `since` and `until`. Returns nullopt if there is none.

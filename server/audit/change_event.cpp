@@ -32,7 +32,7 @@ const QHash<QString, QString> &permissionsByType()
 
 } // namespace
 
-bool mayHear(const Caller &listener, const ChangeEvent &event)
+bool mayReceive(const Caller &listener, const ChangeEvent &event)
 {
     if (event.accessRequest)
         return false;

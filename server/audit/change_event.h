@@ -34,6 +34,6 @@ struct ChangeEvent
 /// see events of their own account. `audit.read` shows everything. Otherwise the permission that
 /// manages or lists the resource is needed. Each permission must be held globally.
 /// Events of an access request are shown to users who may see the request.
-[[nodiscard]] bool mayHear(const Caller &listener, const ChangeEvent &event);
+[[nodiscard]] bool mayReceive(const Caller &listener, const ChangeEvent &event);
 
 } // namespace sb::domain

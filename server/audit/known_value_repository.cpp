@@ -15,10 +15,10 @@ using domain::SecretPast;
 
 namespace {
 
-QString knowerIdsText(const Knowers &knowers)
+QString exposedUserIdsText(const ExposedUsers &exposedUsers)
 {
     QStringList ids;
-    for (const QUuid &id : knowers.ids)
+    for (const QUuid &id : exposedUsers.ids)
         ids.append(core::toText(id));
     return jsonText(ids);
 }
@@ -86,21 +86,21 @@ void known_values::addUnchangedKeys(Transaction &tx, const QUuid &requestId,
     tx.execute(insertKeys, {requestId, jsonText(keys)});
 }
 
-Knowers known_values::findKnowers(Transaction &tx, const KnowerFilter &filter)
+ExposedUsers known_values::findExposedUsers(Transaction &tx, const ExposedUserFilter &filter)
 {
     static const QString listUsers = uR"(
         SELECT id, email, created_at FROM users WHERE id = ?::uuid OR email = ?::text OR (NOT ?::boolean AND NOT enabled))"_s;
 
-    Knowers knowers{.since = {std::numeric_limits<std::int64_t>::max()}};
+    ExposedUsers exposedUsers{.since = {std::numeric_limits<std::int64_t>::max()}};
     for (const Row &row : tx.query(listUsers, {filter.userId, filter.email, filter.namesUser()})) {
-        knowers.ids.insert(row.uuid("id"_L1));
-        knowers.emails.emplace(row.uuid("id"_L1), row.text("email"_L1));
-        knowers.since = std::min(knowers.since, row.time("created_at"_L1));
+        exposedUsers.ids.insert(row.uuid("id"_L1));
+        exposedUsers.emails.emplace(row.uuid("id"_L1), row.text("email"_L1));
+        exposedUsers.since = std::min(exposedUsers.since, row.time("created_at"_L1));
     }
-    return knowers;
+    return exposedUsers;
 }
 
-std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const Knowers &knowers,
+std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const ExposedUsers &exposedUsers,
                                                   const std::optional<QStringList> &from)
 {
     // The first agents report no store. Until a type has one, its requests go to the same place.
@@ -127,12 +127,14 @@ std::vector<SecretPast> known_values::listSecrets(Transaction &tx, const Knowers
     const auto id = from ? std::optional(from->at(1)) : std::nullopt;
     std::vector<SecretPast> secrets;
     for (const Row &row :
-         tx.query(listTouched, {{"users", knowerIdsText(knowers)}, {"path", path}, {"id", id}}))
+         tx.query(listTouched,
+                  {{"users", exposedUserIdsText(exposedUsers)}, {"path", path}, {"id", id}}))
         secrets.push_back(secretPastFrom(row));
     return secrets;
 }
 
-std::vector<SecretPast> known_values::withRequests(Transaction &tx, const Knowers &knowers,
+std::vector<SecretPast> known_values::withRequests(Transaction &tx,
+                                                   const ExposedUsers &exposedUsers,
                                                    std::span<const SecretPast> secrets)
 {
     // The job keeps only the time of its last claim. A change of a disabled user is not written.
@@ -170,8 +172,8 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx, const Knower
     QStringList ids;
     for (const SecretPast &secret : secrets)
         ids.append(core::toText(secret.id));
-    for (const Row &row :
-         tx.query(listRequests, {{"secrets", jsonText(ids)}, {"users", knowerIdsText(knowers)}})) {
+    for (const Row &row : tx.query(listRequests, {{"secrets", jsonText(ids)},
+                                                  {"users", exposedUserIdsText(exposedUsers)}})) {
         SecretPast &secret = *std::ranges::find(filled, row.uuid("main_id"_L1), &SecretPast::id);
         secret.requests.push_back(pastRequestFrom(row, secret.location.providerType));
     }

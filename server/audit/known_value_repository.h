@@ -10,7 +10,7 @@
 namespace sb::storage {
 
 /// Without a member, all disabled users.
-struct KnowerFilter
+struct ExposedUserFilter
 {
     std::optional<QUuid> userId = {};
     /// As domain::normalisedEmail returns it.
@@ -19,7 +19,7 @@ struct KnowerFilter
     [[nodiscard]] bool namesUser() const { return userId || email; }
 };
 
-struct Knowers
+struct ExposedUsers
 {
     std::set<QUuid> ids = {};
     std::map<QUuid, QString> emails = {};
@@ -31,16 +31,18 @@ namespace known_values {
 
 void addUnchangedKeys(Transaction &tx, const QUuid &requestId, const QStringList &keys);
 
-[[nodiscard]] Knowers findKnowers(Transaction &tx, const KnowerFilter &filter);
+[[nodiscard]] ExposedUsers findExposedUsers(Transaction &tx, const ExposedUserFilter &filter);
 
 /// Lists the secrets of the requests in which the users have a part, by path and ID, and without
 /// those requests. `from` has the path and the ID of the first.
-[[nodiscard]] std::vector<domain::SecretPast> listSecrets(Transaction &tx, const Knowers &knowers,
+[[nodiscard]] std::vector<domain::SecretPast> listSecrets(Transaction &tx,
+                                                          const ExposedUsers &exposedUsers,
                                                           const std::optional<QStringList> &from);
 
 /// Returns the secrets with their changes, and with the reads that the users have revealed.
 [[nodiscard]] std::vector<domain::SecretPast>
-withRequests(Transaction &tx, const Knowers &knowers, std::span<const domain::SecretPast> secrets);
+withRequests(Transaction &tx, const ExposedUsers &exposedUsers,
+             std::span<const domain::SecretPast> secrets);
 
 } // namespace known_values
 

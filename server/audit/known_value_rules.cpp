@@ -51,7 +51,7 @@ struct StagedValue
 };
 
 /// A user has learnt the value that a key had in one of the stages from `first` to `last`.
-struct ValueSight
+struct ValueExposure
 {
     QUuid userId = {};
     api::KnownBy by = api::KnownBy::Revealed;
@@ -64,7 +64,7 @@ struct ValueSight
     bool isInDoubt = false;
 };
 
-struct SightVerdict
+struct ExposureVerdict
 {
     KnownValueState state = KnownValueState::Replaced;
     QStringView doubt = {};
@@ -88,21 +88,21 @@ bool touchesKey(const PastRequest &change, const QString &key)
 
 /// Returns who has given the value for a key of the change. Nobody has seen a random value, or the
 /// value that an undo sets back.
-std::optional<ValueSight> supplierOfKey(const PastRequest &change, const QString &key)
+std::optional<ValueExposure> supplierOfKey(const PastRequest &change, const QString &key)
 {
     if (change.undoesId || change.generatedKeys.contains(key) || change.removedKeys.contains(key))
         return std::nullopt;
     const auto asked = std::ranges::find(change.askedValues, key, &api::AskedValue::keyName);
     if (asked == change.askedValues.end())
-        return ValueSight{
+        return ValueExposure{
             .userId = change.requesterId, .by = api::KnownBy::Typed, .at = change.createdAt};
-    return ValueSight{.userId = asked->isByLink() ? change.requesterId : asked->userId,
-                      .by = asked->isByLink() ? api::KnownBy::Link : api::KnownBy::Entered,
-                      .at = asked->enteredAt.value_or(change.createdAt)};
+    return ValueExposure{.userId = asked->isByLink() ? change.requesterId : asked->userId,
+                         .by = asked->isByLink() ? api::KnownBy::Link : api::KnownBy::Entered,
+                         .at = asked->enteredAt.value_or(change.createdAt)};
 }
 
 /// The same for a key that the change names, or that lies within its whole value.
-std::optional<ValueSight> supplierAround(const PastRequest &change, const QString &key)
+std::optional<ValueExposure> supplierAround(const PastRequest &change, const QString &key)
 {
     return supplierOfKey(change, change.isWhole ? api::valueKey.toString() : key);
 }
@@ -145,48 +145,49 @@ public:
             m_stages.push_back({.doubt = doubts::outside});
     }
 
-    /// Returns what users have learnt through the request.
-    [[nodiscard]] std::vector<ValueSight> sightsOf(const PastRequest &request) const
+    /// Returns the values that the request exposed to users.
+    [[nodiscard]] std::vector<ValueExposure> exposuresOf(const PastRequest &request) const
     {
-        std::vector<ValueSight> sights;
+        std::vector<ValueExposure> exposures;
         if (mayHaveWritten(request)) {
             for (const QString &key : request.keys) {
-                auto sight = supplierOfKey(request, key);
-                if (!sight)
+                auto exposure = supplierOfKey(request, key);
+                if (!exposure)
                     continue;
-                sight->key = key;
-                sight->isWhole = request.isWhole;
-                sight->first = sight->last = m_stageOf.at(request.id);
-                sight->isInDoubt = request.effect == PastRequest::Effect::InDoubt;
-                sights.push_back(*sight);
+                exposure->key = key;
+                exposure->isWhole = request.isWhole;
+                exposure->first = exposure->last = m_stageOf.at(request.id);
+                exposure->isInDoubt = request.effect == PastRequest::Effect::InDoubt;
+                exposures.push_back(*exposure);
             }
         } else if (!request.reveals.empty()) {
             const auto [first, last] = stagesOfRead(request);
             for (const auto &[key, at] : request.reveals)
-                sights.push_back({.userId = request.requesterId,
-                                  .at = at,
-                                  .key = key,
-                                  .isWhole = api::isValueKey(m_secret.location.providerType, key),
-                                  .first = first,
-                                  .last = last});
+                exposures.push_back(
+                    {.userId = request.requesterId,
+                     .at = at,
+                     .key = key,
+                     .isWhole = api::isValueKey(m_secret.location.providerType, key),
+                     .first = first,
+                     .last = last});
         }
-        return sights;
+        return exposures;
     }
 
-    [[nodiscard]] SightVerdict verdictOn(const ValueSight &sight)
+    [[nodiscard]] ExposureVerdict verdictOn(const ValueExposure &exposure)
     {
         // The requests of such a secret may have gone to several stores.
         if (!m_secret.hasStore)
             return {.state = KnownValueState::Unclear, .doubt = doubts::noStore};
-        if (!sight.isWhole)
-            return verdictOnKey(sight, sight.key);
+        if (!exposure.isWhole)
+            return verdictOnKey(exposure, exposure.key);
         const bool areKeysKnown =
             m_secret.keys &&
             (m_lastChange == nullptr || m_lastChange->effect == PastRequest::Effect::Done);
-        SightVerdict worst;
+        ExposureVerdict worst;
         bool hasOtherValue = false;
         for (const QString &key : areKeysKnown ? *m_secret.keys : possibleKeys()) {
-            const SightVerdict verdict = verdictOnKey(sight, key);
+            const ExposureVerdict verdict = verdictOnKey(exposure, key);
             hasOtherValue = hasOtherValue || verdict.state != KnownValueState::Current;
             if (verdict.state > worst.state)
                 worst = verdict;
@@ -320,28 +321,27 @@ private:
         return {.oldest = stage, .stage = stage};
     }
 
-    [[nodiscard]] SightVerdict verdictOnKey(const ValueSight &sight, const QString &key)
+    [[nodiscard]] ExposureVerdict verdictOnKey(const ValueExposure &exposure, const QString &key)
     {
         std::vector<StagedValue> &values = m_values[key];
         while (values.size() < m_stages.size())
             values.push_back(nextValue(key, values));
         const StagedValue &now = values.back();
         // A later reveal of the key would prove that it is back.
-        if (now.isLost &&
-            (sight.by != api::KnownBy::Revealed || sight.isWhole || !values[sight.first].isLost))
+        if (now.isLost && (exposure.by != api::KnownBy::Revealed || exposure.isWhole ||
+                           !values[exposure.first].isLost))
             return {.state = KnownValueState::Replaced};
-        const bool isOneValue =
-            std::all_of(&values[sight.first], &values[sight.last] + 1, [&](const StagedValue &one) {
-                return one.stage == values[sight.first].stage;
-            });
-        for (std::size_t stage = sight.first; stage <= sight.last; ++stage) {
+        const bool isOneValue = std::all_of(
+            &values[exposure.first], &values[exposure.last] + 1,
+            [&](const StagedValue &one) { return one.stage == values[exposure.first].stage; });
+        for (std::size_t stage = exposure.first; stage <= exposure.last; ++stage) {
             const StagedValue &seen = values[stage];
             if (seen.oldest > now.stage || now.oldest > seen.stage ||
-                (seen.isLost && sight.isWhole))
+                (seen.isLost && exposure.isWhole))
                 continue;
             if (!isOneValue)
                 return {.state = KnownValueState::Unclear, .doubt = doubts::overlap};
-            if (seen.stage == now.stage && !sight.isInDoubt)
+            if (seen.stage == now.stage && !exposure.isInDoubt)
                 return {.state = KnownValueState::Current};
             return {.state = KnownValueState::Unclear,
                     .doubt = seen.stage > now.stage ? seen.doubt : now.doubt};
@@ -373,13 +373,13 @@ std::optional<QUuid> openChangeFor(const api::KnownValue &row, const SecretPast 
     return std::nullopt;
 }
 
-api::KnownValue rowOfSight(const SecretPast &secret, const PastRequest &request,
-                           const ValueSight &sight, const SightVerdict &verdict)
+api::KnownValue rowOfExposure(const SecretPast &secret, const PastRequest &request,
+                              const ValueExposure &exposure, const ExposureVerdict &verdict)
 {
-    return {.key = sight.key,
-            .allKeys = sight.isWhole,
-            .knownBy = sight.by,
-            .knownAt = sight.at,
+    return {.key = exposure.key,
+            .allKeys = exposure.isWhole,
+            .knownBy = exposure.by,
+            .knownAt = exposure.at,
             .state = verdict.state,
             .note = verdict.doubt.toString(),
             .requestId = request.id,
@@ -390,7 +390,7 @@ api::KnownValue rowOfSight(const SecretPast &secret, const PastRequest &request,
             .kvMount = secret.location.kvMount.value_or(QString()),
             .path = secret.location.effectiveRef,
             .secretId = secret.id,
-            .userId = sight.userId};
+            .userId = exposure.userId};
 }
 
 /// A change of the whole secret also replaces its key `value`, so that row comes first.
@@ -406,12 +406,13 @@ std::vector<api::KnownValue> knownValuesIn(const SecretPast &secret, const std::
     SecretStages stages(secret);
     std::map<std::pair<QString, QUuid>, api::KnownValue> mostUrgent;
     for (const PastRequest &request : secret.requests) {
-        for (const ValueSight &sight : stages.sightsOf(request)) {
-            if (!userIds.contains(sight.userId))
+        for (const ValueExposure &exposure : stages.exposuresOf(request)) {
+            if (!userIds.contains(exposure.userId))
                 continue;
-            const api::KnownValue row = rowOfSight(secret, request, sight, stages.verdictOn(sight));
+            const api::KnownValue row =
+                rowOfExposure(secret, request, exposure, stages.verdictOn(exposure));
             api::KnownValue &kept =
-                mostUrgent.try_emplace(std::pair(sight.key, sight.userId), row).first->second;
+                mostUrgent.try_emplace(std::pair(exposure.key, exposure.userId), row).first->second;
             if (urgencyOfRow(row) > urgencyOfRow(kept))
                 kept = row;
         }

@@ -32,16 +32,16 @@ namespace {
 
 QJsonObject recordOfFilter(const storage::ReportFilter &filter)
 {
-    QJsonObject told;
+    QJsonObject metadata;
     if (filter.projectId)
-        told.insert(u"project_id"_s, core::toText(*filter.projectId));
+        metadata.insert(u"project_id"_s, core::toText(*filter.projectId));
     if (filter.environmentType)
-        told.insert(u"environment_type"_s, *filter.environmentType);
+        metadata.insert(u"environment_type"_s, *filter.environmentType);
     if (filter.since)
-        told.insert(u"since"_s, QString::fromLatin1(core::toTextTn(*filter.since)));
+        metadata.insert(u"since"_s, QString::fromLatin1(core::toTextTn(*filter.since)));
     if (filter.until)
-        told.insert(u"until"_s, QString::fromLatin1(core::toTextTn(*filter.until)));
-    return told;
+        metadata.insert(u"until"_s, QString::fromLatin1(core::toTextTn(*filter.until)));
+    return metadata;
 }
 
 /// Some permissions take effect only in a grant without a scope.
@@ -108,14 +108,14 @@ QString gapNoteOf(Transaction &tx, const storage::ReportFilter &period, const QS
 
 /// Returns the rows of one secret that follow the cursor, by key and user.
 std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
-                                         const storage::Knowers &knowers,
+                                         const storage::ExposedUsers &exposedUsers,
                                          const api::SecretNames &names,
                                          const std::optional<QStringList> &after)
 {
-    std::vector<api::KnownValue> rows = domain::knownValuesIn(secret, knowers.ids);
+    std::vector<api::KnownValue> rows = domain::knownValuesIn(secret, exposedUsers.ids);
     const QString name = names.nameOf(secret.location);
     for (api::KnownValue &row : rows) {
-        row.user = knowers.emails.at(row.userId);
+        row.user = exposedUsers.emails.at(row.userId);
         row.secret = name;
     }
     const auto placeOfRow = [](const api::KnownValue &row) { return std::tie(row.key, row.user); };
@@ -128,11 +128,11 @@ std::vector<api::KnownValue> namedRowsOf(const domain::SecretPast &secret,
 }
 
 /// The first page goes through all secrets, for the counts of its summary.
-KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::Knowers &knowers,
+KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &exposedUsers,
                                   const domain::KeyPageRequest &page)
 {
     constexpr std::size_t secretsAtOnce = 100;
-    const auto secrets = storage::known_values::listSecrets(tx, knowers, page.after);
+    const auto secrets = storage::known_values::listSecrets(tx, exposedUsers, page.after);
     const api::SecretNames names = storage::secret_names::load(tx);
     KnownValuesPage found;
     std::vector<api::KnownValue> &items = found.report.items;
@@ -144,8 +144,8 @@ KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::Knowers &knowe
         const auto some =
             std::span(secrets).subspan(at, std::min(secretsAtOnce, secrets.size() - at));
         for (const domain::SecretPast &secret :
-             storage::known_values::withRequests(tx, knowers, some)) {
-            auto rows = namedRowsOf(secret, knowers, names, page.after);
+             storage::known_values::withRequests(tx, exposedUsers, some)) {
+            auto rows = namedRowsOf(secret, exposedUsers, names, page.after);
             if (found.report.summary)
                 domain::addToSummary(*found.report.summary, rows);
             if (!isFull())
@@ -233,35 +233,35 @@ Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &cal
 }
 
 Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &call,
-                                                  const storage::KnowerFilter &filter,
+                                                  const storage::ExposedUserFilter &filter,
                                                   const domain::KeyPageRequest &page) const
 {
     // The route has asked for audit.read.
     if (!domain::hasRoutePermission(call.actor, model::permissions::requestReadAll))
         return domain::lacksGlobally(model::permissions::requestReadAll);
-    const storage::Knowers knowers = m_unitOfWork.readOnce(
-        [&](Transaction &tx) { return storage::known_values::findKnowers(tx, filter); });
+    const storage::ExposedUsers exposedUsers = m_unitOfWork.readOnce(
+        [&](Transaction &tx) { return storage::known_values::findExposedUsers(tx, filter); });
     if (const QString pasted = api::validateTypedAddress(filter.email.value_or(QString()));
-        knowers.ids.empty() && !pasted.isEmpty())
+        exposedUsers.ids.empty() && !pasted.isEmpty())
         return failure(core::ErrorCode::NotFound,
                        u"There is no such user. The name %1."_s.arg(pasted));
-    // An empty report would say that the user knows nothing.
-    if (filter.namesUser() && knowers.ids.empty())
+    // An empty report would imply that the user knows nothing.
+    if (filter.namesUser() && exposedUsers.ids.empty())
         return filter.userId ? notFound(u"user")
                              : failure(core::ErrorCode::NotFound,
                                        u"There is no user with this e-mail address."_s);
     AuditEvent event{.action = u"report.known_values"_s, .resource = u"report:known_values"_s};
     QString email;
     if (filter.namesUser()) {
-        event.metadata.insert(u"user_id"_s, core::toText(knowers.emails.begin()->first));
-        email = knowers.emails.begin()->second;
+        event.metadata.insert(u"user_id"_s, core::toText(exposedUsers.emails.begin()->first));
+        email = exposedUsers.emails.begin()->second;
     }
     if (const auto audited = audit(call, event, !page.after); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
-        KnownValuesPage found = knownValuesPageOf(tx, knowers, page);
+        KnownValuesPage found = knownValuesPageOf(tx, exposedUsers, page);
         api::KnownValueReport &report = found.report;
-        report.archiveNote = gapNoteOf(tx, {.since = knowers.since},
+        report.archiveNote = gapNoteOf(tx, {.since = exposedUsers.since},
                                        u"This report lacks the values known from them."_s);
         if (report.summary)
             report.summary->text =

@@ -43,7 +43,7 @@ public:
                                                             const domain::PageRequest &page) const;
     /// Returns NotFound if the filter names a user that does not exist.
     [[nodiscard]] core::Result<KnownValuesPage>
-    knownValues(const domain::CallContext &call, const storage::KnowerFilter &filter,
+    knownValues(const domain::CallContext &call, const storage::ExposedUserFilter &filter,
                 const domain::KeyPageRequest &page) const;
 
 private:

@@ -14,7 +14,7 @@ namespace {
 storage::ReportFilter reportFilterFrom(const Request &request)
 {
     storage::ReportFilter filter{.projectId = orRefuse(uuidQuery(request, names::projectId)),
-                                 .environmentType = orRefuse(wordQuery<api::EnvironmentType>(
+                                 .environmentType = orRefuse(enumQuery<api::EnvironmentType>(
                                      request, names::environmentType)),
                                  .since = orRefuse(timeQuery(request, names::since)),
                                  .until = orRefuse(timeQuery(request, names::until))};
@@ -24,9 +24,9 @@ storage::ReportFilter reportFilterFrom(const Request &request)
     return filter;
 }
 
-storage::KnowerFilter knowerFilterFrom(const Request &request)
+storage::ExposedUserFilter exposedUserFilterFrom(const Request &request)
 {
-    storage::KnowerFilter filter{.userId = orRefuse(uuidQuery(request, names::userId))};
+    storage::ExposedUserFilter filter{.userId = orRefuse(uuidQuery(request, names::userId))};
     if (const auto email = request.queryText(names::email))
         filter.email = domain::normalisedEmail(*email);
     if (filter.userId && filter.email)
@@ -78,7 +78,7 @@ void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                 .query = {names::email, names::userId, names::limit, names::cursor}},
                [reports](const Request &request) {
                    using domain::KeyKind;
-                   const auto filter = knowerFilterFrom(request);
+                   const auto filter = exposedUserFilterFrom(request);
                    const auto page = orRefuse(keyPageRequestOf(
                        request, {KeyKind::Text, KeyKind::Uuid, KeyKind::Text, KeyKind::Text}));
                    return respondWithReport(

@@ -36,14 +36,14 @@ int checkArchiveAccess(const storage::Database &database)
 {
     const auto state = storage::Migrator(database, storage::embeddedMigrations()).state();
     if (state.fit != storage::SchemaFit::Current) {
-        complain(state.fault.isEmpty() ? u"Migrations are missing. Run sb-server migrate first."_s
-                                       : state.fault);
+        printError(state.fault.isEmpty() ? u"Migrations are missing. Run sb-server migrate first."_s
+                                         : state.fault);
         return exit_codes::failed;
     }
     if (!ownsTables(database)) {
-        complain(u"Only the owner of the tables can delete audit events. Set DATABASE_URL to a "
-                 u"connection as the owner. "
-                 "Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s);
+        printError(u"Only the owner of the tables can delete audit events. Set DATABASE_URL to a "
+                   u"connection as the owner. "
+                   "Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s);
         return exit_codes::usage;
     }
     return exit_codes::done;
@@ -59,21 +59,21 @@ QString textOfCounts(const domain::ArchiveCounts &counts)
                                   counted(counts.auditEvents, u"audit event"_s));
 }
 
-void sayArchived(const CommandLine &line, const services::Archived &archived)
+void printArchived(const CommandLine &line, const services::Archived &archived)
 {
     if (!archived.file) {
-        say(u"Nothing has ended before %1. No file was written."_s.arg(line.before));
+        print(u"Nothing has ended before %1. No file was written."_s.arg(line.before));
         return;
     }
     if (archived.isResumed)
-        say(u"%1 is from an earlier run and stays as it is."_s.arg(line.archiveFile));
-    say(u"%1 has %2."_s.arg(line.archiveFile, textOfCounts(archived.file->counts)));
-    say(u"SHA-256: "_s + archived.file->sha256);
-    say(u"Deleted %1 from the database."_s.arg(textOfCounts(archived.deleted)));
+        print(u"%1 is from an earlier run and stays as it is."_s.arg(line.archiveFile));
+    print(u"%1 has %2."_s.arg(line.archiveFile, textOfCounts(archived.file->counts)));
+    print(u"SHA-256: "_s + archived.file->sha256);
+    print(u"Deleted %1 from the database."_s.arg(textOfCounts(archived.deleted)));
     if (archived.kept > 0)
-        say(u"%1 of the file's records stay in the database, because they or their requests have "
-            u"changed since. "
-            "A later archive takes them."_s.arg(archived.kept));
+        print(u"%1 of the file's records stay in the database, because they or their requests have "
+              u"changed since. "
+              "A later archive takes them."_s.arg(archived.kept));
 }
 
 } // namespace
@@ -82,13 +82,13 @@ int runArchive(const CommandLine &line)
 {
     const QDate before = QDate::fromString(line.before, u"yyyy-MM-dd"_s);
     if (!before.isValid() || before > QDateTime::currentDateTimeUtc().date()) {
-        complain(
+        printError(
             u"--before must be a date such as 2025-01-31 that is not in the future (UTC), not %1."_s
                 .arg(core::quoted(line.before)));
         return exit_codes::usage;
     }
     if (line.archiveFile.isEmpty() || line.archiveFile == "-"_L1) {
-        complain(
+        printError(
             u"--file must name a file, because the command reads it again before it deletes."_s);
         return exit_codes::usage;
     }
@@ -103,7 +103,7 @@ int runArchive(const CommandLine &line)
         return access;
     const auto lock = storage::AdvisoryLock::tryTake(*database, u"archive"_s);
     if (!lock) {
-        complain(
+        printError(
             u"Another sb-server archive is running for this database. Try again when it has ended."_s);
         return exit_codes::failed;
     }
@@ -113,14 +113,14 @@ int runArchive(const CommandLine &line)
         const auto archived =
             services::Archiver(unitOfWork, before).moveTo(sweepers::systemCall(), line.archiveFile);
         if (!archived) {
-            complain(archived.error().message);
+            printError(archived.error().message);
             return archived.error().code == core::ErrorCode::InvalidValue ? exit_codes::usage
                                                                           : exit_codes::failed;
         }
-        sayArchived(line, *archived);
+        printArchived(line, *archived);
         return exit_codes::done;
     } catch (const storage::StorageError &fault) {
-        complain(
+        printError(
             u"The database failed: %1\nKeep %2 if it exists, and run the same command again."_s.arg(
                 fault.text(), line.archiveFile));
         return exit_codes::failed;

@@ -48,7 +48,7 @@ int runBackupScript(const QString &name, const CommandLine &line, const QString 
     arguments << (line.backupFile.startsWith(u'-') ? u"./"_s + line.backupFile : line.backupFile);
     script.start(u"/bin/bash"_s, arguments);
     if (!script.waitForFinished(-1) || script.exitStatus() != QProcess::NormalExit) {
-        complain(u"%1 failed: %2"_s.arg(path, script.errorString()));
+        printError(u"%1 failed: %2"_s.arg(path, script.errorString()));
         return exit_codes::failed;
     }
     return script.exitCode() == 0 ? exit_codes::done : exit_codes::failed;
@@ -58,7 +58,7 @@ bool namesBackupFile(const CommandLine &line)
 {
     const bool isFile = !line.backupFile.isEmpty() && line.backupFile != "-"_L1;
     if (!isFile)
-        complain(u"--file must name a file, because the command reads it more than once."_s);
+        printError(u"--file must name a file, because the command reads it more than once."_s);
     return isFile;
 }
 
@@ -97,9 +97,10 @@ int runRestore(const CommandLine &line)
             return code;
         const int code = migrateDatabase(url, appRole);
         if (code == exit_codes::done)
-            say(u"If this is the right backup, start the server with the key service that it had."_s);
+            print(
+                u"If this is the right backup, start the server with the key service that it had."_s);
         else
-            complain(
+            printError(
                 u"The backup is restored, but not migrated. Correct the error, then run sb-server migrate --app-role ROLE."_s);
         return code;
     });

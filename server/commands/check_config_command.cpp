@@ -28,21 +28,21 @@ int runCheckConfig(const CommandLine &line)
 {
     auto service = becomeService(line, u"DATABASE_URL"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     if (*service)
-        say(u"Checking the settings of the service, %1."_s.arg(line.envFile));
+        print(u"Checking the settings of the service, %1."_s.arg(line.envFile));
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;
-    say(u"The settings are complete."_s);
+    print(u"The settings are complete."_s);
     CheckReport report;
     checkStorageSettings(report, *config);
     const auto refusal = refusalToListen(config->listen);
     // Return to root, because only root can see which process uses the port.
     service->reset();
-    tellListener(report, config->listen, refusal, serviceState());
+    reportListener(report, config->listen, refusal, serviceState());
     return report.exitCode();
 }
 

@@ -13,24 +13,24 @@ namespace sb::app {
 class CheckReport
 {
 public:
-    void good(const QString &what, const QString &detail) { tell(u"ok", what, detail); }
+    void good(const QString &what, const QString &detail) { printFinding(u"ok", what, detail); }
 
-    void warn(const QString &what, const QString &detail) { tell(u"warn", what, detail); }
+    void warn(const QString &what, const QString &detail) { printFinding(u"warn", what, detail); }
 
     /// `code` is the exit code of `serve` for the same fault.
     void bad(const QString &what, const QString &detail, int code = exit_codes::failed)
     {
         m_exitCode = std::max(m_exitCode, code);
-        tell(u"FAIL", what, detail);
+        printFinding(u"FAIL", what, detail);
     }
 
     /// Returns the highest exit code of all faults, or `done` without a fault.
     [[nodiscard]] int exitCode() const { return m_exitCode; }
 
 private:
-    static void tell(QStringView word, const QString &what, const QString &detail)
+    static void printFinding(QStringView level, const QString &what, const QString &detail)
     {
-        say(QStringLiteral("%1 %2: %3").arg(word, -5).arg(what, -13).arg(detail));
+        print(QStringLiteral("%1 %2: %3").arg(level, -5).arg(what, -13).arg(detail));
     }
 
     int m_exitCode = exit_codes::done;

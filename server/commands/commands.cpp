@@ -55,14 +55,14 @@ std::optional<core::Result<void>> startPatiently(Application &application,
     QEventLoop pause;
     QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &pause,
                      [&] { isStopped = true; });
-    QString told;
+    QString lastMessage;
     while (!isStopped) {
         auto started = application.start();
         if (started || started.error().code != core::ErrorCode::RateLimited)
             return started;
-        if (told != started.error().message) {
-            told = started.error().message;
-            complain(u"The start waits for the key service. "_s + told);
+        if (lastMessage != started.error().message) {
+            lastMessage = started.error().message;
+            printError(u"The start waits for the key service. "_s + lastMessage);
         }
         notifier.extendTimeout(restOfStartTime);
         QTimer::singleShot(std::chrono::seconds(1), &pause, &QEventLoop::quit);
@@ -84,13 +84,13 @@ core::SecretBytes passwordFromStdin()
     return core::SecretBytes::takeFrom(line);
 }
 
-void complain(const QString &text)
+void printError(const QString &text)
 {
     const QByteArray line = "sb-server: " + text.toUtf8() + '\n';
     std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stderr);
 }
 
-void say(const QString &text)
+void print(const QString &text)
 {
     const QByteArray line = text.toUtf8() + '\n';
     std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stdout);
@@ -102,9 +102,9 @@ namespace {
 core::Result<config::ServerConfig> configurationOf(config::EnvironmentReading reading)
 {
     for (const QString &warning : reading.warnings)
-        complain(u"warning: "_s + warning);
+        printError(u"warning: "_s + warning);
     for (const QString &problem : reading.problems)
-        complain(problem);
+        printError(problem);
     if (!reading.problems.isEmpty())
         return core::failure(reading.hasProblemInFile ? core::ErrorCode::Unavailable
                                                       : core::ErrorCode::InvalidValue,
@@ -126,13 +126,13 @@ core::Result<config::ServerConfig> readConfigurationToServe()
         config::readEnvironment(QProcessEnvironment::systemEnvironment());
     if (!reading.problems.isEmpty()) {
         // A malformed setting counts as missing, so without this filter it would be reported twice.
-        const auto isTold = [known = reading.problems](const QString &refusal) {
+        const auto isReported = [known = reading.problems](const QString &refusal) {
             const QString name = refusal.section(u' ', 0, 0);
             return std::any_of(known.begin(), known.end(),
                                [&](const QString &problem) { return problem.startsWith(name); });
         };
         for (const QString &refusal : config::refusalsToServe(reading.config)) {
-            if (!isTold(refusal))
+            if (!isReported(refusal))
                 reading.problems.append(refusal);
         }
     }
@@ -142,12 +142,12 @@ core::Result<config::ServerConfig> readConfigurationToServe()
 bool hasDatabase(const config::ServerConfig &config)
 {
     if (config.databaseUrl.isEmpty()) {
-        complain(u"DATABASE_URL must be set."_s);
+        printError(u"DATABASE_URL must be set."_s);
         return false;
     }
     const QString fault = storage::validateConninfo(config.databaseUrl);
     if (!fault.isEmpty())
-        complain(u"DATABASE_URL "_s + fault);
+        printError(u"DATABASE_URL "_s + fault);
     return fault.isEmpty();
 }
 
@@ -158,11 +158,11 @@ int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
                                                                    : exit_codes::usage;
     const QStringList refusals = config::refusalsToServe(*config);
     for (const QString &refusal : refusals)
-        complain(refusal);
+        printError(refusal);
     const auto tls =
         config->tls ? config::loadTls(*config->tls) : core::Result<config::LoadedTls>();
     if (!tls)
-        complain(u"SB_TLS_CERT_FILE, SB_TLS_KEY_FILE: "_s + tls.error().message);
+        printError(u"SB_TLS_CERT_FILE, SB_TLS_KEY_FILE: "_s + tls.error().message);
     if (!refusals.isEmpty())
         return exit_codes::usage;
     if (!hasDatabase(*config))
@@ -176,11 +176,11 @@ int runServe(const CommandLine &line)
     if (!line.envFile.isEmpty()) {
         const auto ignored = loadSettingsFile(line.envFile);
         if (!ignored) {
-            complain(ignored.error().message);
+            printError(ignored.error().message);
             return exitCodeBeforeServing(core::failure(ignored));
         }
         if (!ignored->isEmpty())
-            complain(
+            printError(
                 u"warning: Ignoring %1 from the environment, because the settings come from %2."_s
                     .arg(core::enumeration(*ignored), line.envFile));
     }
@@ -191,7 +191,7 @@ int runServe(const CommandLine &line)
         qunsetenv(name.toLatin1().constData());
     installLog(config->logLevel);
     if (!raiseFileLimit(config->maxConnections))
-        complain(
+        printError(
             u"warning: The limit for open files (ulimit -n) is too low for SB_MAX_CONNECTIONS."_s);
     process::ProcessSignals signals_;
     process::ServiceNotifier notifier;
@@ -206,9 +206,9 @@ int runServe(const CommandLine &line)
         // The operator sees the internal cause. The second sentence ("Try again.") is only for API
         // clients.
         const core::Error &error = started->error();
-        complain(error.internal.isEmpty()
-                     ? error.message
-                     : error.message.section(u'.', 0, 0) + u": "_s + error.internal);
+        printError(error.internal.isEmpty()
+                       ? error.message
+                       : error.message.section(u'.', 0, 0) + u": "_s + error.internal);
         return isRefusedForGood(error.code) ? exit_codes::refused : exit_codes::failed;
     }
     QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &application,
@@ -221,7 +221,7 @@ int runServe(const CommandLine &line)
         notifier.ready();
     });
     QObject::connect(&application, &Application::stopped, qApp, &QCoreApplication::quit);
-    say(u"sb-server listens on "_s + application.url());
+    print(u"sb-server listens on "_s + application.url());
     notifier.ready();
     return QCoreApplication::exec();
 }
@@ -230,7 +230,7 @@ int runUserAdd(const CommandLine &line)
 {
     const auto service = becomeService(line, u"DATABASE_URL"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     const auto config = readConfiguration();
@@ -248,15 +248,15 @@ int runUserAdd(const CommandLine &line)
     user.password = line.passwordFromStdin ? passwordFromStdin() : services::makePassword(random);
     const auto added = services::UserService(unitOfWork).add(sweepers::systemCall(), user);
     if (!added) {
-        complain(core::textOf(added.error()));
+        printError(core::textOf(added.error()));
         return exit_codes::failed;
     }
-    say(u"Created %1 with the ID %2."_s.arg(added->email,
-                                            added->id.toString(QUuid::WithoutBraces)));
+    print(u"Created %1 with the ID %2."_s.arg(added->email,
+                                              added->id.toString(QUuid::WithoutBraces)));
     if (!line.passwordFromStdin)
-        say(u"Password, shown once, to be changed at the first login: "_s +
-            QString::fromLatin1(user.password.view().data(),
-                                static_cast<qsizetype>(user.password.size())));
+        print(u"Password, shown once, to be changed at the first login: "_s +
+              QString::fromLatin1(user.password.view().data(),
+                                  static_cast<qsizetype>(user.password.size())));
     return exit_codes::done;
 }
 

@@ -47,9 +47,9 @@ void finishRestore(const storage::Database &database);
 /// Returns the first line of standard input.
 [[nodiscard]] core::SecretBytes passwordFromStdin();
 /// Prints one line to standard error.
-void complain(const QString &text);
+void printError(const QString &text);
 /// Prints one line to standard output.
-void say(const QString &text);
+void print(const QString &text);
 
 [[nodiscard]] int runServe(const CommandLine &line);
 [[nodiscard]] int runDev(const CommandLine &line);

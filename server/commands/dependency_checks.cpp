@@ -54,16 +54,16 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
     return false;
 }
 
-/// Watches the oldest waiting commit. With `track_activities = off`, PostgreSQL does not tell since
-/// when it waits.
+/// Watches the oldest waiting commit. With `track_activities = off`, PostgreSQL doesn't report how
+/// long it has been waiting.
 bool isCommitStuck(const storage::Database &database)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT backend_xid::text AS id FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND backend_xid IS NOT NULL
         ORDER BY age(backend_xid) DESC LIMIT 1)"_s;
     const auto oldest = [&] {
         Transaction tx(database.connection(), storage::Access::OneSelect);
-        const auto row = tx.queryRow(look);
+        const auto row = tx.queryRow(sql);
         return row ? row->text("id"_L1) : QString();
     };
     const QString first = oldest();
@@ -78,7 +78,7 @@ bool isCommitStuck(const storage::Database &database)
 /// A replica that is cut off has only its slot, or its place in DATABASE_URL.
 void checkReplication(CheckReport &report, const storage::Database &database)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT EXISTS (SELECT FROM pg_stat_replication) OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical') AS has_replica,
                current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS waits)"_s;
     if (isCommitStuck(database))
@@ -86,7 +86,7 @@ void checkReplication(CheckReport &report, const storage::Database &database)
             u"replication"_s,
             u"Commits wait for a standby, so nobody can log in, request, vote or reveal. Start a standby that synchronous_standby_names allows."_s);
     Transaction tx(database.connection(), storage::Access::OneSelect);
-    const auto row = tx.queryRow(look).value();
+    const auto row = tx.queryRow(sql).value();
     const bool hasSeveralHosts =
         storage::conninfoValue(database.options().url, u"host"_s).contains(u',');
     if (!row.flag("waits"_L1) && (hasSeveralHosts || row.flag("has_replica"_L1)))
@@ -120,13 +120,13 @@ void checkSigning(CheckReport &report, const config::ServerConfig &config,
 bool checkDatabase(CheckReport &report, const storage::Database &database,
                    MissingMigrations missing)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT extract(epoch FROM clock_timestamp())::bigint AS seconds,
                pg_is_in_recovery() OR current_setting('default_transaction_read_only')::boolean AS read_only,
                current_setting('server_encoding') AS encoding, current_setting('server_version') AS version)"_s;
     database.refuseSharedSessions();
     Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const auto row = tx.queryRow(look).value();
+    const auto row = tx.queryRow(sql).value();
     tx.commit();
     if (row.flag("read_only"_L1))
         report.bad(u"database"_s, u"is read-only"_s);
@@ -196,9 +196,9 @@ std::optional<QAbstractSocket::SocketError> refusalToListen(const process::Liste
     return listener.serverError();
 }
 
-void tellListener(CheckReport &report, const process::ListenAddress &address,
-                  std::optional<QAbstractSocket::SocketError> refusal,
-                  const std::optional<ServiceState> &service)
+void reportListener(CheckReport &report, const process::ListenAddress &address,
+                    std::optional<QAbstractSocket::SocketError> refusal,
+                    const std::optional<ServiceState> &service)
 {
     const QString place = u"API_ADDR "_s + address.toText();
     if (!refusal) {

@@ -32,8 +32,8 @@ void checkKeyService(CheckReport &report, const config::ServerConfig &config,
 refusalToListen(const process::ListenAddress &address);
 
 /// Reports the result of refusalToListen(). Only root can see which process uses the port.
-void tellListener(CheckReport &report, const process::ListenAddress &address,
-                  std::optional<QAbstractSocket::SocketError> refusal,
-                  const std::optional<ServiceState> &service);
+void reportListener(CheckReport &report, const process::ListenAddress &address,
+                    std::optional<QAbstractSocket::SocketError> refusal,
+                    const std::optional<ServiceState> &service);
 
 } // namespace sb::app

@@ -31,7 +31,7 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
         const QString text = line.listen.isEmpty() ? u"127.0.0.1:8080"_s : line.listen;
         const auto address = process::listenAddressFromText(text);
         if (!address) {
-            complain(u"--listen must have the form ADDRESS:PORT, not “%1”."_s.arg(text));
+            printError(u"--listen must have the form ADDRESS:PORT, not “%1”."_s.arg(text));
             return std::nullopt;
         }
         config->listen = *address;
@@ -44,16 +44,16 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
     return std::move(*config);
 }
 
-void sayReady(const QString &url, const std::vector<SeededUser> &users)
+void printReady(const QString &url, const std::vector<SeededUser> &users)
 {
-    say(u"sb-server listens on "_s + url);
+    print(u"sb-server listens on "_s + url);
     for (const SeededUser &user : users) {
         if (user.isNew)
-            say(u"  %1  %2  password %3"_s.arg(user.role, -9)
-                    .arg(user.email, -30)
-                    .arg(user.password));
+            print(u"  %1  %2  password %3"_s.arg(user.role, -9)
+                      .arg(user.email, -30)
+                      .arg(user.password));
     }
-    say(u"Press Ctrl+C to stop it."_s);
+    print(u"Press Ctrl+C to stop it."_s);
 }
 
 Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const QString &readyFile)
@@ -77,7 +77,7 @@ int runDev(const CommandLine &line)
 {
     // With too few files, PostgreSQL would retry for a minute without an error message.
     if (!raiseFileLimit(0)) {
-        complain(u"The limit for open files (ulimit -n) must be at least 256."_s);
+        printError(u"The limit for open files (ulimit -n) must be at least 256."_s);
         return exit_codes::failed;
     }
     auto config = devConfiguration(line);
@@ -94,31 +94,31 @@ int runDev(const CommandLine &line)
     // Declared before the application, so that the database stops last.
     DevInstance instance(QFileInfo(line.dataDirectory).absoluteFilePath());
     if (const auto prepared = prepare(instance, *config, line.readyFile); !prepared) {
-        complain(prepared.error().message);
+        printError(prepared.error().message);
         return exit_codes::failed;
     }
     const QString databaseUrl = config->databaseUrl;
     const core::SecretBytes seedPassword = config->devSeedPassword.clone();
     Application application(std::move(*config));
     if (const auto started = application.start(); !started) {
-        complain(started.error().message);
+        printError(started.error().message);
         return exit_codes::failed;
     }
     const auto users = instance.seedUsers(application.users(), seedPassword);
     if (!users) {
-        complain(users.error().message);
+        printError(users.error().message);
         return exit_codes::failed;
     }
     QObject::connect(&signals_, &process::ProcessSignals::stopRequested, &application,
                      &Application::stop);
     QObject::connect(&application, &Application::stopped, qApp, &QCoreApplication::quit);
-    sayReady(application.url(), *users);
+    printReady(application.url(), *users);
     if (!line.readyFile.isEmpty()) {
         const auto written =
             writeReadyFile(line.readyFile,
                            {.url = application.url(), .databaseUrl = databaseUrl, .users = *users});
         if (!written) {
-            complain(written.error().message);
+            printError(written.error().message);
             return exit_codes::failed;
         }
     }

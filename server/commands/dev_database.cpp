@@ -27,9 +27,9 @@ bool askToAddTables()
     ::sigemptyset(&none);
     ::pthread_sigmask(SIG_SETMASK, &none, &blocked);
     std::fputs("Add the tables of Secret Broker to it? [y/N] ", stderr);
-    const QString answer = QTextStream(stdin).readLine().trimmed().toLower();
+    const QString typedAnswer = QTextStream(stdin).readLine().trimmed().toLower();
     ::pthread_sigmask(SIG_SETMASK, &blocked, nullptr);
-    return answer == "y"_L1 || answer == "yes"_L1;
+    return typedAnswer == "y"_L1 || typedAnswer == "yes"_L1;
 }
 
 } // namespace
@@ -38,21 +38,22 @@ bool confirmDevDatabase(const QString &url)
 {
     const storage::DatabaseSummary found = storage::summaryOf(storage::Database({.url = url}));
     const QString host = storage::conninfoValue(url, u"host"_s);
-    complain(u"Using the database %1%2, because %3 is set. Unset it for a private database."_s.arg(
-        core::quoted(found.name), host.isEmpty() ? QString() : QString(u" at "_s + host),
-        qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? u"DATABASE_URL"_s
-                                                         : u"DATABASE_URL_FILE"_s));
+    printError(
+        u"Using the database %1%2, because %3 is set. Unset it for a private database."_s.arg(
+            core::quoted(found.name), host.isEmpty() ? QString() : QString(u" at "_s + host),
+            qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? u"DATABASE_URL"_s
+                                                             : u"DATABASE_URL_FILE"_s));
     if (!found.hasOnlyForeignTables)
         return true;
     const QString warning = u"warning: This database has tables of another application."_s;
     if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDERR_FILENO) == 0) {
-        complain(warning + u" The server adds its own tables, which stay after it ends."_s);
+        printError(warning + u" The server adds its own tables, which stay after it ends."_s);
         return true;
     }
-    complain(warning);
+    printError(warning);
     if (askToAddTables())
         return true;
-    complain(u"Nothing was changed."_s);
+    printError(u"Nothing was changed."_s);
     return false;
 }
 

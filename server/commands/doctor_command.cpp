@@ -264,11 +264,11 @@ void checkRuleSettings(CheckReport &report, const config::ServerConfig &config,
 /// Returns `usualDatabaseFiles` when this role may not read the setting.
 QString databaseDirectory(const storage::Database &database)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT coalesce((SELECT setting FROM pg_settings WHERE name = 'data_directory'), ?) AS directory
         WHERE inet_server_addr() IS NULL OR inet_server_addr() << inet '127.0.0.0/8' OR inet_server_addr() = inet '::1')"_s;
     Transaction tx(database.connection(), storage::Access::ReadOnly);
-    const auto row = tx.queryRow(look, {usualDatabaseFiles});
+    const auto row = tx.queryRow(sql, {usualDatabaseFiles});
     tx.commit();
     return row ? row->text("directory"_L1) : QString();
 }
@@ -383,7 +383,7 @@ bool checkConfiguration(CheckReport &report, const config::EnvironmentReading &r
     return reading.problems.isEmpty();
 }
 
-void tellService(CheckReport &report, const ServiceState &state)
+void reportService(CheckReport &report, const ServiceState &state)
 {
     switch (state.kind) {
     case ServiceState::Kind::Running:
@@ -445,11 +445,11 @@ int runDoctor(const CommandLine &line)
     CheckReport report;
     const auto state = serviceState();
     if (state)
-        tellService(report, *state);
+        reportService(report, *state);
     checkSettingsFile(report, line.envFile);
     auto service = becomeService(line, u"DATABASE_URL"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     const auto reading = config::readEnvironment(QProcessEnvironment::systemEnvironment());
@@ -466,7 +466,7 @@ int runDoctor(const CommandLine &line)
     const auto refusal = refusalToListen(config.listen);
     // Return to root, because only root can see which process uses the port.
     service->reset();
-    tellListener(report, config.listen, refusal, state);
+    reportListener(report, config.listen, refusal, state);
     checkDisks(report, databaseFiles);
     return report.exitCode() == exit_codes::done ? exit_codes::done : exit_codes::failed;
 }

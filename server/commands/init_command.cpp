@@ -141,7 +141,7 @@ Result<void> checkKeys(const config::ServerConfig &config)
                        u"SB_KMS_BACKEND: "_s + (works.error().internal.isEmpty()
                                                     ? works.error().message
                                                     : works.error().internal));
-    say(u"ok: the key service encrypts and decrypts"_s);
+    print(u"ok: the key service encrypts and decrypts"_s);
     return {};
 }
 
@@ -155,15 +155,15 @@ bool isFit(const config::ServerConfig &config)
         if (refusal.startsWith("DATABASE_URL"_L1) || refusal.startsWith("SB_JWT_SECRET"_L1))
             continue;
         if (refusal.startsWith("API_ADDR"_L1) || refusal.startsWith("SB_METRICS_ADDR"_L1)) {
-            say(u"To do before the start: "_s + refusal);
+            print(u"To do before the start: "_s + refusal);
             continue;
         }
-        complain(refusal);
+        printError(refusal);
         isFit = false;
     }
     if (config.kms.backend == config::KmsBackend::AwsKms &&
         !qEnvironmentVariableIsEmpty("AWS_SESSION_TOKEN")) {
-        complain(
+        printError(
             u"AWS_SESSION_TOKEN belongs to credentials that expire within hours. Then the server "
             "cannot use its key service. Unset AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and "
             "AWS_SESSION_TOKEN, and give the server a role of its machine or permanent keys."_s);
@@ -182,11 +182,11 @@ int checkSettings(const QString &serviceUser)
         return exit_codes::usage;
     const auto keys = config ? checkKeys(*config) : Result<void>();
     if (!keys)
-        complain(keys.error().message);
+        printError(keys.error().message);
     if (config && keys)
         return exit_codes::done;
     if (service.isAnother())
-        complain(
+        printError(
             u"The settings were tested as the user %1, who runs the service."_s.arg(serviceUser));
     return config ? exit_codes::failed : exit_codes::usage;
 }
@@ -206,7 +206,7 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
                 ErrorCode::Conflict,
                 u"The database “%1” is from an interrupted trial, and may have its "
                 "accounts. Nothing was changed.\n%2"_s.arg(line.databaseName, besideEarlierData));
-        say(u"An earlier run was interrupted. This one continues it."_s);
+        print(u"An earlier run was interrupted. This one continues it."_s);
         return {};
     }
     // The database may be a real one, which must not get the accounts of a trial.
@@ -225,7 +225,7 @@ the same database, copy the settings of the first one. After an interrupted init
 replace all settings, add --take-over.)"_s.arg(line.appRole, line.envFile));
 }
 
-QString wayToRepeat(const CommandLine &line)
+QString retryAdvice(const CommandLine &line)
 {
     return line.trialEmail.isEmpty() ? u"run this again with --take-over."_s : u"run this again."_s;
 }
@@ -233,8 +233,8 @@ QString wayToRepeat(const CommandLine &line)
 /// Returns a URL with which the server's role can log in, verified by a test login. First tries the
 /// administrator's connection. If that is a local socket, it then tries 127.0.0.1. The socket may
 /// accept only a system user with the role's name.
-Result<QString> findServersWay(const QString &maintenanceUrl, const CommandLine &line,
-                               const SecretBytes &password)
+Result<QString> findServerLoginUrl(const QString &maintenanceUrl, const CommandLine &line,
+                                   const SecretBytes &password)
 {
     std::vector<std::pair<QString, QString>> changes{{u"dbname"_s, line.databaseName},
                                                      {u"user"_s, line.appRole},
@@ -261,7 +261,7 @@ Result<QString> findServersWay(const QString &maintenanceUrl, const CommandLine 
         ErrorCode::Unavailable,
         u"The role %1 of the server exists now, but cannot log in:\n%2\nNo settings were written. "
         "Allow the role to log in with a password (pg_hba.conf), then %3"_s.arg(
-            line.appRole, faults.join(u'\n'), wayToRepeat(line)));
+            line.appRole, faults.join(u'\n'), retryAdvice(line)));
 }
 
 /// Connects as the administrator and switches to the owner role, which has no password.
@@ -276,7 +276,7 @@ void makeSchema(const QString &maintenanceUrl, const CommandLine &line)
     const storage::Migrator migrator(owned, storage::embeddedMigrations());
     migrator.apply();
     migrator.grant(line.appRole, storage::embeddedGrants());
-    say(u"ok: the schema is current"_s);
+    print(u"ok: the schema is current"_s);
 }
 
 /// Creates roles, database, schema and rights. Returns the URL for the server's role.
@@ -293,9 +293,9 @@ Result<QString> prepareDatabase(const QString &maintenanceUrl, const CommandLine
             storage::markTrial(maintenance, names.app, names.database);
         storage::provision(maintenance, names, password);
     }
-    say(u"ok: database %1, owner role %2, server role %3"_s.arg(names.database, names.owner,
-                                                                names.app));
-    auto databaseUrl = findServersWay(maintenanceUrl, line, password);
+    print(u"ok: database %1, owner role %2, server role %3"_s.arg(names.database, names.owner,
+                                                                  names.app));
+    auto databaseUrl = findServerLoginUrl(maintenanceUrl, line, password);
     if (databaseUrl)
         makeSchema(maintenanceUrl, line);
     return databaseUrl;
@@ -315,8 +315,8 @@ Result<void> writeSettings(const CommandLine &line, const QByteArray &before,
                 (line.trialEmail.isEmpty()
                      ? u"\nThe database is prepared, but there is no administrator yet. "_s
                      : u"\n"_s) +
-                u"Correct the error, then "_s + wayToRepeat(line));
-    say(u"ok: the settings are in %1"_s.arg(path));
+                u"Correct the error, then "_s + retryAdvice(line));
+    print(u"ok: the settings are in %1"_s.arg(path));
     return {};
 }
 
@@ -339,16 +339,16 @@ Result<QString> makeAdmin(const QString &databaseUrl, const QString &email)
 }
 
 /// Must be the last step that can fail: the password is shown only once.
-void sayAdmin(const QString &email, const QString &password)
+void printAdmin(const QString &email, const QString &password)
 {
     if (password.isEmpty())
-        say(u"%1 already exists and keeps the password."_s.arg(email));
+        print(u"%1 already exists and keeps the password."_s.arg(email));
     else
-        say(u"Created the first administrator, %1.\nPassword, shown once, to be changed at the "
-            "first login: %2"_s.arg(email, password));
+        print(u"Created the first administrator, %1.\nPassword, shown once, to be changed at the "
+              "first login: %2"_s.arg(email, password));
 }
 
-void sayNext(const CommandLine &line)
+void printNext(const CommandLine &line)
 {
     // Options for doctor, needed when its defaults do not apply.
     const QString file =
@@ -376,15 +376,15 @@ void sayNext(const CommandLine &line)
                line.email)
         << u"Add an agent for your secret store (docs/agents.md). Without one, no request is carried out."_s
         << u"Let your team log in, with an identity provider (docs/sign-in.md) or as local users (docs/access.md)."_s;
-    say(u"\nNext steps:"_s);
+    print(u"\nNext steps:"_s);
     for (qsizetype at = 0; at < steps.size(); ++at)
-        say(u"  %1. %2"_s.arg(QString::number(at + 1), steps[at]));
+        print(u"  %1. %2"_s.arg(QString::number(at + 1), steps[at]));
 }
 
 /// Prints the error and returns its exit code.
 int endInit(const core::Error &error)
 {
-    complain(error.message);
+    printError(error.message);
     return error.code == ErrorCode::InvalidValue ? exit_codes::usage : exit_codes::failed;
 }
 
@@ -424,17 +424,18 @@ int install(const CommandLine &line, const QByteArray &before, const std::option
     if (trial) {
         const auto finished = trial->finish(*databaseUrl);
         if (!finished)
-            complain(core::textOf(finished.error()));
+            printError(core::textOf(finished.error()));
         return finished ? exit_codes::done : exit_codes::failed;
     }
     const auto adminPassword = makeAdmin(*databaseUrl, line.email);
     if (!adminPassword) {
-        complain(core::textOf(adminPassword.error()) +
-                 u"\nThe settings are complete. Create the first user with: sb-server user add"_s);
+        printError(
+            core::textOf(adminPassword.error()) +
+            u"\nThe settings are complete. Create the first user with: sb-server user add"_s);
         return exit_codes::failed;
     }
-    sayAdmin(line.email, *adminPassword);
-    sayNext(line);
+    printAdmin(line.email, *adminPassword);
+    printNext(line);
     return exit_codes::done;
 }
 
@@ -469,7 +470,7 @@ int runInit(const CommandLine &given)
     if (line.maintenanceUrl.isEmpty())
         line.maintenanceUrl = u"postgresql:///postgres"_s;
     if (const QString fault = storage::validateConninfo(line.maintenanceUrl); !fault.isEmpty()) {
-        complain(u"--database-url "_s + fault);
+        printError(u"--database-url "_s + fault);
         return exit_codes::usage;
     }
     if (line.email.isEmpty())

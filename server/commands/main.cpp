@@ -51,12 +51,12 @@ int run(const CommandLine &line)
     case Command::Recover:
         return runRecover(line);
     case Command::Version:
-        say(u"sb-server "_s + sb::core::versionText());
+        print(u"sb-server "_s + sb::core::versionText());
         return exit_codes::done;
     case Command::Help:
         break;
     }
-    say(helpText(line.helpOf));
+    print(helpText(line.helpOf));
     return exit_codes::done;
 }
 
@@ -96,7 +96,7 @@ int main(int argc, char *argv[])
     QCoreApplication::setApplicationName(u"sb-server"_s);
     const auto line = commandLineFrom(QCoreApplication::arguments().sliced(1));
     if (!line) {
-        complain(line.error().message + u" See sb-server --help."_s);
+        printError(line.error().message + u" See sb-server --help."_s);
         return exit_codes::usage;
     }
     // These two commands shut down in order. Ctrl+C ends all others immediately.
@@ -110,16 +110,16 @@ int main(int argc, char *argv[])
         // The output may contain a password that is shown only once, so a failed write is an error.
         if (code != exit_codes::done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0))
             return code;
-        complain(u"Standard output could not be written, so a part of the output is lost."_s);
+        printError(u"Standard output could not be written, so a part of the output is lost."_s);
         return exit_codes::failed;
     } catch (const sb::storage::StorageError &fault) {
         // Without an SQLSTATE the connection itself failed, so the message names the setting.
         const QString setting =
             line->command == Command::Init ? u"--database-url: "_s : u"DATABASE_URL: "_s;
-        complain((fault.sqlState().isEmpty() ? setting : QString()) + fault.text());
+        printError((fault.sqlState().isEmpty() ? setting : QString()) + fault.text());
         return exit_codes::failed;
     } catch (const std::exception &fault) {
-        complain(QString::fromUtf8(fault.what()));
+        printError(QString::fromUtf8(fault.what()));
         return exit_codes::failed;
     }
 }

@@ -29,22 +29,24 @@ void giveRights(const Migrator &migrator, const QString &named)
     for (const QString &role : roles)
         migrator.grant(role, storage::embeddedGrants());
     if (roles.isEmpty())
-        say(u"Only the owner of the tables has access. If the server connects as another role, "
-            "name it with --app-role."_s);
+        print(u"Only the owner of the tables has access. If the server connects as another role, "
+              "name it with --app-role."_s);
     else
-        say(u"%1 has access."_s.arg(roles.join(u", "_s)));
+        print(u"%1 has access."_s.arg(roles.join(u", "_s)));
 }
 
-void sayWhoGainsReach(const Database &database)
+void printWhoGainsReach(const Database &database)
 {
     const QStringList grants = grantsThatGainReach(database);
     if (!grants.isEmpty())
-        say(u"A role for a project or environment now also covers its secrets in KV mounts. These "
+        print(
+            u"A role for a project or environment now also covers its secrets in KV mounts. These "
             "grants cover more secrets than before:\n  "_s +
             grants.join(u"\n  "_s));
     const QStringList rules = rulesThatGainByDefaultMounts(database);
     if (!rules.isEmpty())
-        say(u"Once the agents of a Vault store report their default mount, a request that names it "
+        print(
+            u"Once the agents of a Vault store report their default mount, a request that names it "
             "and one without a mount count as the same. So a rule for that mount also applies to "
             "requests without one, and a grant without kv_mount also covers that mount. These may "
             "gain reach, and “sbctl policy lint” will name those that have:\n  "_s +
@@ -85,8 +87,8 @@ bool lacksSchemaGrant(const Database &database)
     const QString grant =
         role.isOwner ? storage::missingSchemaGrant(database, role.name) : QString();
     if (!grant.isEmpty())
-        complain(u"The owner of the database may not create tables in it. Run this in that "
-                 "database as PostgreSQL’s administrator, then try again:\n  %1;"_s.arg(grant));
+        printError(u"The owner of the database may not create tables in it. Run this in that "
+                   "database as PostgreSQL’s administrator, then try again:\n  %1;"_s.arg(grant));
     return !grant.isEmpty();
 }
 
@@ -95,13 +97,13 @@ int migrateDatabase(const QString &url, const QString &appRole)
     const Database database({.url = url, .applicationName = applicationName});
     // Check this first: the server could not use a migrated schema without rights to it.
     if (!appRole.isEmpty() && !storage::hasRole(database, appRole)) {
-        complain(u"There is no role “%1”. Nothing was changed."_s.arg(appRole));
+        printError(u"There is no role “%1”. Nothing was changed."_s.arg(appRole));
         return exit_codes::failed;
     }
     const Migrator migrator(database, storage::embeddedMigrations());
     const auto state = migrator.state();
     if (state.fit == storage::SchemaFit::Foreign) {
-        complain(state.fault);
+        printError(state.fault);
         return exit_codes::failed;
     }
     if (state.fit == storage::SchemaFit::Behind && !migrator.mayMigrate() &&
@@ -110,19 +112,20 @@ int migrateDatabase(const QString &url, const QString &appRole)
     if (const QString why =
             state.applied == 0 ? refusalToCreateTables(database, migrator) : QString();
         !why.isEmpty()) {
-        complain(why + u" Nothing was changed."_s);
+        printError(why + u" Nothing was changed."_s);
         return exit_codes::failed;
     }
-    sayWhoGainsReach(database);
+    printWhoGainsReach(database);
     const bool decidesStores = !hasStoresAsRows(database);
     const int applied = migrator.apply([] {
-        say(u"The database was moved from another PostgreSQL. Its audit trail now continues in order."_s);
+        print(
+            u"The database was moved from another PostgreSQL. Its audit trail now continues in order."_s);
     });
-    say(applied == 0 ? u"The schema is current."_s : u"Applied %1 migrations."_s.arg(applied));
+    print(applied == 0 ? u"The schema is current."_s : u"Applied %1 migrations."_s.arg(applied));
     for (const QString &note : decidesStores ? storeDecisions(database) : QStringList())
-        say(note);
+        print(note);
     for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())
-        say(note);
+        print(note);
     finishRestore(database);
     giveRights(migrator, appRole);
     return exit_codes::done;

@@ -11,7 +11,7 @@ int runMoveIdentities(const CommandLine &line)
 {
     const auto service = becomeService(line, u"DATABASE_URL"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     const auto config = readConfiguration();
@@ -19,7 +19,7 @@ int runMoveIdentities(const CommandLine &line)
         return exit_codes::usage;
     const QString &issuer = config->providerLogin.client.issuer;
     if (issuer.isEmpty() || issuer == line.oldIssuer) {
-        complain(u"SB_OIDC_ISSUER must be set to the new address of the identity provider."_s);
+        printError(u"SB_OIDC_ISSUER must be set to the new address of the identity provider."_s);
         return exit_codes::usage;
     }
     const storage::Database database(
@@ -29,15 +29,15 @@ int runMoveIdentities(const CommandLine &line)
     const auto done =
         services::moveLinks(unitOfWork, sweepers::systemCall(), line.oldIssuer, issuer);
     if (!done) {
-        complain(done.error().message);
+        printError(done.error().message);
         return exit_codes::failed;
     }
     const QString form = done->moved == 1 ? u"%1 account is now linked to %2."_s
                                           : u"%1 accounts are now linked to %2."_s;
-    say(form.arg(done->moved).arg(issuer));
+    print(form.arg(done->moved).arg(issuer));
     if (done->left.isEmpty())
         return exit_codes::done;
-    complain(
+    printError(
         u"These accounts stay as they are, because the person has logged in at the new address "
         "and got another account, or the account has a new link: %1. See “sbctl user link”."_s.arg(
             done->left.join(u", "_s)));

@@ -53,7 +53,7 @@ int runOpenApi(const CommandLine &line)
     const QJsonObject document = wholeDocument();
     const QByteArray text =
         line.asMarkdown ? openapi::apiPage(document) : QJsonDocument(document).toJson();
-    say(QString::fromUtf8(text).trimmed());
+    print(QString::fromUtf8(text).trimmed());
     return exit_codes::done;
 }
 

@@ -43,13 +43,13 @@ Result<QString> administratorsUrl(const QString &served, const QString &socketDi
 
 QString ownerOfTables(const QString &url)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT pg_get_userbyid(coalesce(
             (SELECT relowner FROM pg_class WHERE oid = to_regclass('schema_migrations')),
             (SELECT datdba FROM pg_database WHERE datname = current_database()))) AS owner)"_s;
     const storage::Database database({.url = url, .applicationName = u"sb-server owner"_s});
     storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
-    QString owner = tx.queryRow(look).value().text("owner"_L1);
+    QString owner = tx.queryRow(sql).value().text("owner"_L1);
     tx.commit();
     return owner;
 }
@@ -73,7 +73,7 @@ int asOwner(const CommandLine &line, const std::function<bool(const QString &url
     {
         const auto service = usesService ? becomeService(line, u"DATABASE_URL"_s) : nullptr;
         if (!service) {
-            complain(service.error().message);
+            printError(service.error().message);
             return exit_codes::usage;
         }
         const auto config = readConfiguration();
@@ -89,7 +89,7 @@ int asOwner(const CommandLine &line, const std::function<bool(const QString &url
     }
     const auto url = administratorsUrl(served, socketDirectory);
     if (!url) {
-        complain(url.error().message);
+        printError(url.error().message);
         return exit_codes::failed;
     }
     const PeerUser administrator(*url);

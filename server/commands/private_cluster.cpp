@@ -79,7 +79,7 @@ void PrivateCluster::start()
     const QDeadlineTimer deadline(startDeadline);
     do {
         launch();
-        if (waitUntilItAnswers())
+        if (waitUntilReady())
             return;
         std::this_thread::sleep_for(200ms);
     } while (!deadline.hasExpired());
@@ -162,7 +162,7 @@ void PrivateCluster::launch()
     m_server.waitForStarted();
 }
 
-bool PrivateCluster::waitUntilItAnswers()
+bool PrivateCluster::waitUntilReady()
 {
     const QByteArray target = url(owner(), u"postgres"_s).toUtf8();
     const QDeadlineTimer deadline(startDeadline);

@@ -49,7 +49,7 @@ private:
     void prepareDirectory();
     void initialise();
     void launch();
-    [[nodiscard]] bool waitUntilItAnswers();
+    [[nodiscard]] bool waitUntilReady();
     void chooseSocketPath();
     void confine(QProcess &process) const;
     [[nodiscard]] QString logTail() const;

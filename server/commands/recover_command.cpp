@@ -48,7 +48,7 @@ bool refusesRunningServer(const Database &database)
             return false;
         std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
-    complain(u"A server uses this database. Stop all servers, and run this again."_s);
+    printError(u"A server uses this database. Stop all servers, and run this again."_s);
     return true;
 }
 
@@ -64,14 +64,14 @@ int checkRecoverable(const Database &database)
         fault = u"Only the owner of the tables can do this. Set DATABASE_URL to a connection as "
                 "the owner. Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s;
     if (!fault.isEmpty())
-        complain(fault);
+        printError(fault);
     return !fault.isEmpty() || refusesRunningServer(database) ? exit_codes::failed
                                                               : exit_codes::done;
 }
 
-void sayEnded(const storage::EndedWork &ended)
+void printEnded(const storage::EndedWork &ended)
 {
-    say(u"Ended all that was open: %1."_s.arg(core::enumeration(
+    print(u"Ended all that was open: %1."_s.arg(core::enumeration(
         {countText(std::ssize(ended.requests), u"request"_s),
          countText(std::ssize(ended.values), u"stored value"_s),
          ended.accesses.size() == 1 ? u"1 timed access"_s
@@ -80,15 +80,16 @@ void sayEnded(const storage::EndedWork &ended)
          countText(ended.enrolments, u"enrolment token"_s)})));
 }
 
-void sayRecovered(const services::Recovered &recovered)
+void printRecovered(const services::Recovered &recovered)
 {
     if (!recovered.ended) {
-        say(u"Open requests and logins go on, because of --keep-open."_s);
+        print(u"Open requests and logins go on, because of --keep-open."_s);
         return;
     }
-    sayEnded(*recovered.ended);
+    printEnded(*recovered.ended);
     if (recovered.lastEventAt)
-        say(u"The database knows nothing after %1. What was revoked since then works again. Follow "
+        print(
+            u"The database knows nothing after %1. What was revoked since then works again. Follow "
             "“After a restore” in docs/operations.md."_s.arg(
                 QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
@@ -131,28 +132,29 @@ core::Result<QString> findLostKey(const Database &database, const config::Server
            "SB_WRAP_MASTER_KEY_PREVIOUS_FILE."_s;
 }
 
-void sayKeyLosses(const services::KeyLosses &losses)
+void printKeyLosses(const services::KeyLosses &losses)
 {
-    say(u"The losses include what the key in the settings can still decrypt.\n"
+    print(
+        u"The losses include what the key in the settings can still decrypt.\n"
         "With a new key, you lose for good:\n"
         "  all open requests, stored values, timed accesses, logins, invitations and enrolment tokens"_s);
     for (const storage::KeyUser &user : losses.secondFactors)
-        say(u"  the second factor of "_s + user.name);
+        print(u"  the second factor of "_s + user.name);
     for (const storage::KeyUser &server : losses.argocdServers)
-        say(u"  the Argo CD server %1, with its mappings"_s.arg(core::quoted(server.name)));
+        print(u"  the Argo CD server %1, with its mappings"_s.arg(core::quoted(server.name)));
 }
 
 bool isNewKeyConfirmed()
 {
     if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDOUT_FILENO) == 0) {
-        complain(u"Nothing was changed. To accept these losses, add --yes."_s);
+        printError(u"Nothing was changed. To accept these losses, add --yes."_s);
         return false;
     }
     std::fputs("To go on, type yes: ", stdout);
     std::fflush(stdout);
     const bool isYes = QTextStream(stdin).readLine().trimmed().toLower() == "yes"_L1;
     if (!isYes)
-        complain(u"Nothing was changed."_s);
+        printError(u"Nothing was changed."_s);
     return isYes;
 }
 
@@ -166,7 +168,7 @@ int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSet
     }
     const auto service = becomeService(line, u"DATABASE_URL"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     const auto config = readConfiguration();
@@ -174,16 +176,16 @@ int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSet
         return exit_codes::usage;
     const auto lost = findLostKey(database, *config);
     if (!lost) {
-        complain(u"Nothing was changed. "_s + lost.error().message);
+        printError(u"Nothing was changed. "_s + lost.error().message);
         return exit_codes::failed;
     }
     const services::Recovery recovery(database);
-    say(*lost);
-    sayKeyLosses(recovery.keyLosses());
+    print(*lost);
+    printKeyLosses(recovery.keyLosses());
     if (!line.isConfirmed && (!isNewKeyConfirmed() || refusesRunningServer(database)))
         return exit_codes::failed;
-    sayEnded(recovery.giveUpKey(sweepers::systemCall()));
-    say(u"Start the server. It then takes the key of its settings."_s);
+    printEnded(recovery.giveUpKey(sweepers::systemCall()));
+    print(u"Start the server. It then takes the key of its settings."_s);
     return exit_codes::done;
 }
 
@@ -192,7 +194,7 @@ int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSet
 void finishRestore(const Database &database)
 {
     if (const auto recovered = services::Recovery(database).finishRestore(sweepers::systemCall()))
-        sayRecovered(*recovered);
+        printRecovered(*recovered);
 }
 
 int runRecover(const CommandLine &line)
@@ -210,7 +212,7 @@ int runRecover(const CommandLine &line)
         return access;
     if (line.takesNewKey)
         return takeNewKey(line, *database, hasOwnSettings);
-    sayRecovered(services::Recovery(*database).recover(sweepers::systemCall()));
+    printRecovered(services::Recovery(*database).recover(sweepers::systemCall()));
     return exit_codes::done;
 }
 

@@ -16,7 +16,7 @@ constexpr int timeoutMilliseconds = 5'000;
 
 /// Returns the standard output of the program, or nothing when it is missing or runs longer than 5
 /// s.
-QByteArray told(const QString &program, const QStringList &arguments)
+QByteArray standardOutputOf(const QString &program, const QStringList &arguments)
 {
     QProcess process;
     process.start(program, arguments, QIODevice::ReadOnly);
@@ -40,7 +40,7 @@ std::map<QByteArray, QString> fieldsOf(const QByteArray &shown)
 
 } // namespace
 
-std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QString &lastWords)
+std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QString &lastLogLine)
 {
     auto fields = fieldsOf(shown);
     if (fields["LoadState"] != "loaded"_L1)
@@ -51,8 +51,8 @@ std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QStr
                            "cap_net_bind_service"_L1, Qt::CaseInsensitive)};
     const QString active = fields["ActiveState"];
     const QString since = fields["StateChangeTimestamp"];
-    const QString log = lastWords.isEmpty() ? u"“journalctl --unit sb-server” shows the cause."_s
-                                            : u"Last line of its log: "_s + lastWords;
+    const QString log = lastLogLine.isEmpty() ? u"“journalctl --unit sb-server” shows the cause."_s
+                                              : u"Last line of its log: "_s + lastLogLine;
     if (active == "active"_L1 || active == "reloading"_L1) {
         state.kind = Kind::Running;
         state.text = u"running since "_s + since;
@@ -78,15 +78,15 @@ std::optional<ServiceState> serviceState()
 {
     if (!QFile::exists(u"/run/systemd/system"_s))
         return std::nullopt;
-    const QByteArray shown =
-        told(u"systemctl"_s,
-             {u"show"_s, serverUnit,
-              u"--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,"
-              "MainPID,NRestarts,StateChangeTimestamp,AmbientCapabilities"_s});
-    const QByteArray lastWords =
-        told(u"journalctl"_s, {u"_SYSTEMD_UNIT="_s + serverUnit, u"--lines=1"_s, u"--output=cat"_s,
-                               u"--no-pager"_s, u"--quiet"_s});
-    return serviceStateFrom(shown, QString::fromUtf8(lastWords).simplified());
+    const QByteArray shown = standardOutputOf(
+        u"systemctl"_s,
+        {u"show"_s, serverUnit,
+         u"--property=LoadState,ActiveState,SubState,UnitFileState,Result,ExecMainStatus,"
+         "MainPID,NRestarts,StateChangeTimestamp,AmbientCapabilities"_s});
+    const QByteArray lastLogLine =
+        standardOutputOf(u"journalctl"_s, {u"_SYSTEMD_UNIT="_s + serverUnit, u"--lines=1"_s,
+                                           u"--output=cat"_s, u"--no-pager"_s, u"--quiet"_s});
+    return serviceStateFrom(shown, QString::fromUtf8(lastLogLine).simplified());
 }
 
 } // namespace sb::app

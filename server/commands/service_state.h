@@ -27,10 +27,10 @@ struct ServiceState
     bool mayTakeLowPorts = false;
 };
 
-/// Parses the NAME=VALUE lines of `systemctl show`. `lastWords` is the last log line of the
-/// service. Returns nullopt when the unit does not exist.
+/// Parses the NAME=VALUE lines of `systemctl show`. `lastLogLine` comes from the service's journal.
+/// Returns nullopt when the unit does not exist.
 [[nodiscard]] std::optional<ServiceState> serviceStateFrom(const QByteArray &shown,
-                                                           const QString &lastWords);
+                                                           const QString &lastLogLine);
 
 /// Queries systemd. Returns nullopt when systemd does not run, as in a container.
 [[nodiscard]] std::optional<ServiceState> serviceState();

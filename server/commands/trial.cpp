@@ -137,7 +137,8 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     QFile file(besideSettings(line, u"agent.env"_s));
     const QString identity = besideSettings(line, u"identity.json"_s);
     if (!file.exists() || !QFileInfo::exists(programBeside(u"sb-agent"_s))) {
-        say(u"No agent was created, because the package secret-broker-agent is not installed. Approved\nrequests wait until there is one (docs/agents.md)."_s);
+        print(
+            u"No agent was created, because the package secret-broker-agent is not installed. Approved\nrequests wait until there is one (docs/agents.md)."_s);
         return false;
     }
     if (!file.open(QIODevice::ReadOnly))
@@ -147,7 +148,8 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     // The package sets only the key. An agent with more may have access to real secrets.
     const auto key = known.find(agentKeySetting);
     if (key == known.end() || known.size() > 1 || QFileInfo::exists(identity)) {
-        say(u"No agent was created, because the one on this machine has its own settings or identity in %1.\nApproved requests wait until there is one (docs/agents.md)."_s
+        print(
+            u"No agent was created, because the one on this machine has its own settings or identity in %1.\nApproved requests wait until there is one (docs/agents.md)."_s
                 .arg(QFileInfo(identity).path()));
         return false;
     }
@@ -166,7 +168,7 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
         content += settingLine(name, value);
     if (const auto written = core::writePrivateFile(file.fileName(), content); !written)
         return failure(written);
-    say(u"ok: the agent “trial” serves the files in %1"_s.arg(*root));
+    print(u"ok: the agent “trial” serves the files in %1"_s.arg(*root));
     return true;
 }
 
@@ -178,7 +180,7 @@ Result<void> startUnit(const QString &unit)
             ErrorCode::Unavailable,
             u"%1 did not start. “journalctl --unit %1” shows the cause.\nCorrect it, then: systemctl enable --now sb-server sb-agent"_s
                 .arg(unit));
-    say(u"ok: %1 runs"_s.arg(unit));
+    print(u"ok: %1 runs"_s.arg(unit));
     return {};
 }
 
@@ -233,7 +235,7 @@ Result<void> Trial::readPassword()
         m_password = passwordFromStdin();
         return checkTrialPassword(m_password, m_line.email);
     }
-    say(u"Choose a password of at least 12 characters for %1."_s.arg(m_line.email));
+    print(u"Choose a password of at least 12 characters for %1."_s.arg(m_line.email));
     for (int question = 1;; ++question) {
         auto typed = process::promptTwice(u"New password"_s, u"--password-stdin"_s);
         if (typed)
@@ -242,7 +244,7 @@ Result<void> Trial::readPassword()
             typed ? checkTrialPassword(m_password, m_line.email) : Result<void>(failure(typed));
         if (fit || fit.error().code != ErrorCode::InvalidValue || question == passwordQuestions)
             return fit;
-        complain(fit.error().message);
+        printError(fit.error().message);
     }
 }
 
@@ -268,7 +270,7 @@ Result<void> Trial::addAccounts(const QString &databaseUrl) const
         if (!added)
             return failure(added);
     }
-    say(u"ok: the administrator %1 and %2 have this password"_s.arg(m_line.email, trialApprover));
+    print(u"ok: the administrator %1 and %2 have this password"_s.arg(m_line.email, trialApprover));
     return {};
 }
 
@@ -281,7 +283,7 @@ Result<void> Trial::finish(const QString &databaseUrl) const
         return failure(hasAgent.error().code, core::textOf(hasAgent.error()) + u'\n' + endOfTrial);
     auto started = start(*hasAgent);
     if (started)
-        sayNext(*hasAgent);
+        printNext(*hasAgent);
     return started;
 }
 
@@ -291,25 +293,26 @@ Result<void> Trial::start(bool hasAgent) const
         const auto server = startUnit(u"sb-server"_s);
         return server && hasAgent ? startUnit(u"sb-agent"_s) : server;
     }
-    say(u"\nNo service of systemd reads these settings. Start the programs yourself:"_s);
-    say(startCommand(QFileInfo(m_line.envFile).absoluteFilePath(),
-                     isPackaged(m_line) ? u"secret-broker"_s : QString(),
-                     shellWord(programBeside(u"sb-server"_s)) + u" serve"_s));
+    print(u"\nNo service of systemd reads these settings. Start the programs yourself:"_s);
+    print(startCommand(QFileInfo(m_line.envFile).absoluteFilePath(),
+                       isPackaged(m_line) ? u"secret-broker"_s : QString(),
+                       shellWord(programBeside(u"sb-server"_s)) + u" serve"_s));
     if (hasAgent)
-        say(startCommand(besideSettings(m_line, u"agent.env"_s), agentUserOf(m_line),
-                         shellWord(programBeside(u"sb-agent"_s))));
+        print(startCommand(besideSettings(m_line, u"agent.env"_s), agentUserOf(m_line),
+                           shellWord(programBeside(u"sb-agent"_s))));
     return {};
 }
 
-void Trial::sayNext(bool hasAgent) const
+void Trial::printNext(bool hasAgent) const
 {
-    say(u"\nThis is a trial: the master key is in the settings, and only this machine can connect.\nNext:"_s);
+    print(
+        u"\nThis is a trial: the master key is in the settings, and only this machine can connect.\nNext:"_s);
     if (m_url != u"http://"_s + trialAddress)
-        say(u"  export SB_SERVER="_s + m_url);
-    say(u"  sbctl login "_s + m_line.email);
+        print(u"  export SB_SERVER="_s + m_url);
+    print(u"  sbctl login "_s + m_line.email);
     if (!hasAgent)
         return;
-    say(uR"(  sbctl change app/db --key PASSWORD --reason "a first try"
+    print(uR"(  sbctl change app/db --key PASSWORD --reason "a first try"
 Requesters cannot approve their own requests, so open %1 in a browser,
 and sign in as %2 with the same password. Or, with the ID of the request:
   sbctl login %2

@@ -27,7 +27,7 @@ private:
     Trial(CommandLine line, QString url) : m_line(std::move(line)), m_url(std::move(url)) {}
 
     [[nodiscard]] core::Result<void> start(bool hasAgent) const;
-    void sayNext(bool hasAgent) const;
+    void printNext(bool hasAgent) const;
 
     CommandLine m_line;
     /// Where the server will listen.

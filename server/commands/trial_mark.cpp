@@ -25,10 +25,10 @@ void runOnRole(const Database &maintenance, const QString &pattern, const QStrin
 
 QString unfinishedTrialOf(const Database &maintenance, const QString &role)
 {
-    static const QString look =
+    static const QString sql =
         u"SELECT shobj_description(oid, 'pg_authid') AS comment FROM pg_roles WHERE rolname = ?"_s;
     Transaction tx(maintenance.connection(), Access::ReadOnly);
-    const auto row = tx.queryRow(look, {role});
+    const auto row = tx.queryRow(sql, {role});
     tx.commit();
     const QString comment = row ? row->text("comment"_L1) : QString();
     return comment.startsWith(trialMark) ? comment.sliced(trialMark.size()) : QString();

@@ -12,24 +12,24 @@ int runWebhookSecret(const CommandLine &line)
 {
     const auto service = becomeService(line, u"SB_WEBHOOK_SECRET"_s);
     if (!service) {
-        complain(service.error().message);
+        printError(service.error().message);
         return exit_codes::usage;
     }
     const auto config = readConfiguration();
     if (!config)
         return exit_codes::usage;
     if (config->notifications.webhookSecret.isEmpty()) {
-        complain(u"SB_WEBHOOK_SECRET must be set."_s);
+        printError(u"SB_WEBHOOK_SECRET must be set."_s);
         return exit_codes::usage;
     }
     const auto channel = domain::notificationChannelFrom(u"webhook:"_s + line.webhookUrl, {});
     if (!channel) {
-        complain(u"--url "_s + channel.error().message);
+        printError(u"--url "_s + channel.error().message);
         return exit_codes::usage;
     }
     const core::SecretBytes secret =
         notify::receiverSecret(config->notifications.webhookSecret, channel->address);
-    say(u"whsec_"_s + QString::fromLatin1(core::toBase64(secret.view())));
+    print(u"whsec_"_s + QString::fromLatin1(core::toBase64(secret.view())));
     return exit_codes::done;
 }
 

@@ -37,7 +37,7 @@ void readVaultLogin(SettingSource &settings, vault::Credentials &login)
     text(u"SB_KMS_VAULT_KUBERNETES_ROLE"_s, login.kubernetesRole);
     text(u"SB_KMS_VAULT_KUBERNETES_MOUNT_PATH"_s, login.kubernetesMountPath);
     text(u"SB_KMS_VAULT_KUBERNETES_TOKEN_PATH"_s, login.kubernetesTokenPath);
-    if (login.ways() > 1)
+    if (login.methodCount() > 1)
         settings.addProblem(u"SB_KMS_VAULT_TOKEN"_s,
                             u"is one of several logins. Set only one of SB_KMS_VAULT_TOKEN, "
                             "SB_KMS_VAULT_APPROLE_ROLE_ID and SB_KMS_VAULT_KUBERNETES_ROLE"_s);
@@ -117,7 +117,7 @@ KmsSettings readKmsSettings(SettingSource &settings)
     case KmsBackend::VaultTransit:
         need(settings, backend,
              {{u"SB_KMS_VAULT_ADDR"_s, !kms.vault.address.isEmpty()},
-              {u"SB_KMS_VAULT_TOKEN"_s, kms.vault.login.ways() > 0},
+              {u"SB_KMS_VAULT_TOKEN"_s, kms.vault.login.methodCount() > 0},
               {u"SB_KMS_VAULT_KEY"_s, !kms.vault.key.isEmpty()}});
         break;
     case KmsBackend::AwsKms:

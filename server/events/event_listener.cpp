@@ -27,7 +27,7 @@ bool mayConcern(const domain::Caller &identity, const FeedEvent &event)
     const auto isAbout = [&](QStringView type) { return event.audit.resource.startsWith(type); };
     const bool keepsRights =
         isAbout(u"job:") || isAbout(u"cluster:") || isAbout(u"secret:") || isAbout(u"agent:");
-    return !keepsRights || domain::mayHear(identity, event);
+    return !keepsRights || domain::mayReceive(identity, event);
 }
 
 } // namespace
@@ -83,7 +83,7 @@ std::vector<SharedEvent> EventListener::visibleOf(const std::vector<SharedEvent>
     std::copy_if(events.begin(), events.end(), std::back_inserter(visible),
                  [&](const SharedEvent &event) {
                      if (!event->accessRequest)
-                         return domain::mayHear(m_identity, *event);
+                         return domain::mayReceive(m_identity, *event);
                      return (domain::isAboutRollout(event->audit) ? own : seen)
                          .contains(*event->accessRequest);
                  });

@@ -114,14 +114,14 @@ void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
                     services::IdleAgents &idleAgents, services::QueueWatch &queueWatch)
 {
     routes.post(paths::agentClaim, agentPoll, [&](const Request &request) {
-        services::ClaimFilter wish;
+        services::ClaimFilter filter;
         readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
-            wish.exceptProviders = exceptionsAt(body, u"except_providers");
-            wish.exceptPatchesOf = exceptionsAt(body, u"except_patches_of");
-            wish.stores = storesFrom(body);
-            wish.abilities = abilitiesFrom(body);
+            filter.exceptProviders = exceptionsAt(body, u"except_providers");
+            filter.exceptPatchesOf = exceptionsAt(body, u"except_patches_of");
+            filter.stores = storesFrom(body);
+            filter.abilities = abilitiesFrom(body);
         });
-        const auto job = orRefuse(jobs.claim(request.call, wish));
+        const auto job = orRefuse(jobs.claim(request.call, filter));
         if (job)
             return Response::json(claimJson(*job));
         Response idle = Response::noContent();

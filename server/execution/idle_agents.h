@@ -17,20 +17,20 @@ public:
 
     /// An agent that asks again within this time waits at least as long.
     static constexpr std::chrono::milliseconds soon{1'000};
-    /// Time between two answers. It counts for all agents: in a long queue, nobody seems to ask
-    /// again soon. It also keeps the agents from coming back all at once.
+    /// Time between two responses. It applies across all agents, because in a long queue no agent
+    /// appears to ask again soon. It also keeps the agents from coming back all at once.
     static constexpr std::chrono::milliseconds spacing{5};
     static constexpr std::chrono::milliseconds maxPause{5'000};
 
-    /// Notes that there is no work for the agent. Returns how long the answer must wait. Safe from
-    /// any thread.
+    /// Records that there is no work for the agent. Returns how long to delay the response. Safe
+    /// from any thread.
     [[nodiscard]] std::chrono::milliseconds pauseFor(const QUuid &agentId,
                                                      Clock::time_point now = Clock::now());
 
 private:
     std::mutex m_mutex;
-    /// When each agent gets its last answer.
-    QHash<QUuid, Clock::time_point> m_answered;
+    /// When each agent's latest response was, or will be, sent.
+    QHash<QUuid, Clock::time_point> m_lastResponseAt;
     Clock::time_point m_tidiedAt;
     Clock::time_point m_nextTurn;
 };

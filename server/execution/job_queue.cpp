@@ -82,23 +82,24 @@ storage::WriteRecord withExistence(const api::Job &job, storage::WriteRecord rec
 
 /// Returns the outcome as the server keeps it. A delete has succeeded only if the agent has then
 /// seen no secret, and a restore only if it has seen the deleted version.
-JobOutcome believedOutcome(const api::Job &job, JobOutcome told)
+JobOutcome believedOutcome(const api::Job &job, JobOutcome outcome)
 {
-    for (QString *text : {&told.error, &told.note, &told.versionBefore, &told.versionAfter})
+    for (QString *text :
+         {&outcome.error, &outcome.note, &outcome.versionBefore, &outcome.versionAfter})
         *text = domain::failureReason(*text);
-    if (!job.requestId || !told.succeeded)
-        return told;
+    if (!job.requestId || !outcome.succeeded)
+        return outcome;
     const api::JobPayload payload = payloadOf(job);
-    const auto &seen = told.secret;
+    const auto &seen = outcome.secret;
     if ((payload.toDelete && (!seen || seen->exists)) ||
         (payload.toRestore &&
          (!seen || !seen->exists || seen->version != payload.toRestore->version)))
         return {.error = u"The agent has reported a success, but not that the secret is %1."_s.arg(
                     payload.toDelete ? u"gone"_s : u"back"_s),
                 .isUnproven = true};
-    if (payload.toDelete && told.versionBefore.isEmpty())
-        told.versionBefore = payload.toDelete->version;
-    return told;
+    if (payload.toDelete && outcome.versionBefore.isEmpty())
+        outcome.versionBefore = payload.toDelete->version;
+    return outcome;
 }
 
 /// Older agents tell only the versions of a patch. In Vault, the version 0 is no secret.
@@ -186,9 +187,10 @@ QString overtakenText(const api::Job &job)
 
 /// A claim reports stores like a heartbeat, and may come first. Requests that have waited for a
 /// store get it now, so that no later change passes them.
-Result<void> JobQueue::prepareClaim(const domain::CallContext &call, const ClaimFilter &wish) const
+Result<void> JobQueue::prepareClaim(const domain::CallContext &call,
+                                    const ClaimFilter &filter) const
 {
-    const auto stores = withoutHealth(wish.stores);
+    const auto stores = withoutHealth(filter.stores);
     const auto state = m_unitOfWork.readOnce(
         [&](Transaction &tx) { return storage::store_links::check(tx, call.actor.id, stores); });
     if (!state.isSettled) {
@@ -207,9 +209,9 @@ Result<void> JobQueue::prepareClaim(const domain::CallContext &call, const Claim
 }
 
 Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
-                                                const ClaimFilter &wish) const
+                                                const ClaimFilter &filter) const
 {
-    if (const auto ready = prepareClaim(call, wish); !ready)
+    if (const auto ready = prepareClaim(call, filter); !ready)
         return failure(ready);
     bool isOvertaken = false;
     const auto claimOnce = [&] {
@@ -220,10 +222,10 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                                                          .leaseSeconds = m_limits.leaseSeconds,
                                                          .maxAttempts = m_limits.maxAttempts,
                                                          .maxIdleClaims = m_limits.maxIdleClaims,
-                                                         .exceptProviders = wish.exceptProviders,
-                                                         .exceptPatchesOf = wish.exceptPatchesOf,
-                                                         .stores = wish.stores,
-                                                         .abilities = wish.abilities});
+                                                         .exceptProviders = filter.exceptProviders,
+                                                         .exceptPatchesOf = filter.exceptPatchesOf,
+                                                         .stores = filter.stores,
+                                                         .abilities = filter.abilities});
                 if (!claimed)
                     return MaybeAudited<std::optional<api::Job>>{};
                 isOvertaken = claimed->requestId && storage::jobs::isOvertaken(tx, claimed->id);
@@ -366,29 +368,29 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             if (!locked)
                 return notFound(u"job");
             const api::Job &job = *locked;
-            const JobOutcome told = believedOutcome(job, outcome);
-            const auto may =
-                domain::checkMayComplete(job, call.actor.id, outcome.claimId,
-                                         told.succeeded ? JobStatus::Succeeded : JobStatus::Failed);
+            const JobOutcome believed = believedOutcome(job, outcome);
+            const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
+                                                      believed.succeeded ? JobStatus::Succeeded
+                                                                         : JobStatus::Failed);
             if (!may)
                 return refused(job, u"job.complete"_s, may.error());
             if (*may == domain::Completion::Repeated)
                 return MaybeAudited<bool>{};
 
-            auto ended = end(tx, job, told);
+            auto ended = end(tx, job, believed);
             if (!ended)
                 return failure(ended);
             AuditEvent event =
                 eventFor(job, u"job.complete"_s,
-                         {{u"job_status"_s, told.succeeded ? u"succeeded"_s : u"failed"_s}});
-            const auto tell = [&](const QString &member, const QString &text) {
-                if (told.succeeded && !text.isEmpty())
+                         {{u"job_status"_s, believed.succeeded ? u"succeeded"_s : u"failed"_s}});
+            const auto addMetadata = [&](const QString &member, const QString &text) {
+                if (believed.succeeded && !text.isEmpty())
                     event.metadata.insert(member, text);
             };
-            tell(u"note"_s, told.note);
-            tell(u"version_before"_s, told.versionBefore);
-            tell(u"version_after"_s, told.versionAfter);
-            event.status = told.succeeded ? AuditStatus::Success : AuditStatus::Failure;
+            addMetadata(u"note"_s, believed.note);
+            addMetadata(u"version_before"_s, believed.versionBefore);
+            addMetadata(u"version_after"_s, believed.versionAfter);
+            event.status = believed.succeeded ? AuditStatus::Success : AuditStatus::Failure;
             ended->insert(ended->begin(), std::move(event));
             return MaybeAudited<bool>{.value = true, .events = std::move(*ended)};
         });
@@ -463,7 +465,7 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     std::vector<AuditEvent> events{
         {.action = u"request.transition"_s,
          .resource = requestResource(requestId),
-         .metadata = withDeleteFlagOfJob({{u"target"_s, domain::toWord(to)},
+         .metadata = withDeleteFlagOfJob({{u"target"_s, domain::toName(to)},
                                           {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
                                          job),
          .correlationId = requestId,

@@ -93,7 +93,7 @@ public:
     /// is left. Extends the expiry of the request's values to the time that its workflow allows for
     /// claimed jobs. A job from before a delete of its secret fails here, and no agent gets it.
     [[nodiscard]] core::Result<std::optional<api::Job>> claim(const domain::CallContext &call,
-                                                              const ClaimFilter &wish = {}) const;
+                                                              const ClaimFilter &filter = {}) const;
 
     /// Extends the caller's lease. Returns ClaimLost when the caller no longer holds the claim.
     [[nodiscard]] core::Result<Lease> renew(const domain::CallContext &call, const QUuid &jobId,
@@ -129,7 +129,7 @@ private:
     }
 
     [[nodiscard]] core::Result<void> prepareClaim(const domain::CallContext &call,
-                                                  const ClaimFilter &wish) const;
+                                                  const ClaimFilter &filter) const;
 
     /// Fails a job that the caller has just claimed.
     [[nodiscard]] core::Result<bool> failOvertaken(const domain::CallContext &call,

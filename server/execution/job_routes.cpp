@@ -37,8 +37,8 @@ storage::JobFilter jobFilterFrom(const Request &request)
 {
     return {
         .ids = orRefuse(idPrefixQuery(request)),
-        .status = orRefuse(wordQuery<api::JobStatus>(request, names::status)),
-        .jobType = orRefuse(wordQuery<api::JobType>(request, names::jobType)),
+        .status = orRefuse(enumQuery<api::JobStatus>(request, names::status)),
+        .jobType = orRefuse(enumQuery<api::JobType>(request, names::jobType)),
         .agentId = orRefuse(uuidQuery(request, names::agentId)),
         .requestId = orRefuse(uuidQuery(request, names::requestId)),
     };

@@ -79,15 +79,15 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
         isOff ? Result<std::vector<ArgocdApplication>>(failure(
                     ErrorCode::Unavailable, u"This Argo CD server is disabled. Enable it first."_s))
               : ask(*opened, project);
-    const auto told = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
+    const auto recorded = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // An abort by the shutdown is no sign of a problem with ArgoCD.
         if (!isOff && (found || !m_stop.stop_requested()))
             storage::argocd_endpoints::recordHealth(tx, endpointId,
                                                     found ? QString() : found.error().message);
         return Audited<bool>(true, discoverEvent(endpointId, project, found));
     });
-    if (!told)
-        return failure(told);
+    if (!recorded)
+        return failure(recorded);
     return found;
 }
 

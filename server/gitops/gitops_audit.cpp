@@ -52,11 +52,11 @@ AuditEvent finishedEvent(const api::GitopsObservation &observation, api::Polling
                          const std::optional<api::RolloutEvidence> &evidence, const QString &reason)
 {
     QJsonObject metadata{{u"application_name"_s, observation.applicationName},
-                         {u"polling_state"_s, api::toWord(state)}};
+                         {u"polling_state"_s, api::toName(state)}};
     insertIfPresent(metadata, u"application_namespace"_s, observation.applicationNamespace);
     insertIfPresent(metadata, u"reason"_s, reason);
     if (evidence)
-        metadata.insert(u"evidence"_s, api::toWord(*evidence));
+        metadata.insert(u"evidence"_s, api::toName(*evidence));
     AuditEvent event = observationEvent(u"finished"_s, observation.requestId, metadata);
     if (state == api::PollingState::Failed)
         event.status = AuditStatus::Failure;

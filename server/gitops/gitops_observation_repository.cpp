@@ -85,9 +85,9 @@ bool observations::store(Transaction &tx, const QUuid &id, const QUuid &claimId,
             terminal_at = CASE WHEN ?::boolean THEN clock_timestamp() END
         WHERE id = ? AND claim_id = ? AND polling_state = 'active')"_s;
 
-    const QString evidence = outcome.evidence ? api::toWord(*outcome.evidence) : QString();
+    const QString evidence = outcome.evidence ? api::toName(*outcome.evidence) : QString();
     const bool isOver = outcome.state != api::PollingState::Active;
-    return tx.execute(storePoll, {api::toWord(outcome.state), jsonText(outcome.observedState),
+    return tx.execute(storePoll, {api::toName(outcome.state), jsonText(outcome.observedState),
                                   outcome.progress.baselineRevision, outcome.progress.movedOn,
                                   outcome.progress.stablePolls, evidence, outcome.error, isOver, id,
                                   claimId}) == 1;

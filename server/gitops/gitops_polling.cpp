@@ -66,7 +66,7 @@ qint64 restMillis(std::chrono::milliseconds interval)
 } // namespace
 
 /// One observation of a batch with its result.
-struct GitopsPolling::Look
+struct GitopsPolling::Poll
 {
     ClaimedObservation claimed = {};
     /// False when the time budget was used up first.
@@ -85,7 +85,7 @@ struct GitopsPolling::Group
     std::optional<api::ArgocdEndpoint> endpoint = {};
     std::optional<storage::SealedToken> token = {};
     std::optional<gitops::ArgocdAccess> access = {};
-    std::vector<Look> looks = {};
+    std::vector<Poll> polls = {};
     /// Set after a call to ArgoCD. Empty text means healthy.
     std::optional<QString> health = {};
 };
@@ -98,7 +98,7 @@ int GitopsPolling::pollDue(const domain::CallContext &system) const
     for (Group &group : groups) {
         prepare(group);
         if (group.access)
-            running.push_back(std::async(std::launch::async, [this, &group] { look(group); }));
+            running.push_back(std::async(std::launch::async, [this, &group] { pollGroup(group); }));
     }
     for (std::future<void> &run : running)
         run.get();
@@ -116,11 +116,11 @@ int GitopsPolling::pollDue(const domain::CallContext &system) const
         keep([&] { storeHealth(system, group); });
         // Observations that are stored first are polled first next time. Without this order, a few
         // broken applications would block all others of their server.
-        std::stable_partition(group.looks.begin(), group.looks.end(),
-                              [](const Look &each) { return each.isPassedOver; });
-        for (const Look &each : group.looks)
-            keep([&] { storeLook(system, claimId, each); });
-        claimed += static_cast<int>(group.looks.size());
+        std::stable_partition(group.polls.begin(), group.polls.end(),
+                              [](const Poll &each) { return each.isPassedOver; });
+        for (const Poll &each : group.polls)
+            keep([&] { storePoll(system, claimId, each); });
+        claimed += static_cast<int>(group.polls.size());
     }
     if (fault)
         std::rethrow_exception(fault);
@@ -142,7 +142,7 @@ std::vector<GitopsPolling::Group> GitopsPolling::claimGroups(const domain::CallC
         });
     std::map<QUuid, Group> byEndpoint;
     for (const ClaimedObservation &each : *claimed)
-        byEndpoint[each.observation.endpointId].looks.push_back({.claimed = each});
+        byEndpoint[each.observation.endpointId].polls.push_back({.claimed = each});
     std::vector<Group> groups;
     for (auto &entry : byEndpoint) {
         const QUuid &id = entry.first;
@@ -176,14 +176,14 @@ void GitopsPolling::prepare(Group &group) const
         error = u"The key service cannot decrypt the token of this Argo CD server."_s;
         group.health = error;
     }
-    for (Look &each : group.looks) {
+    for (Poll &each : group.polls) {
         each.isDone = true;
         each.error = error;
         each.isHopeless = isDeleted;
     }
 }
 
-void GitopsPolling::look(Group &group) const
+void GitopsPolling::pollGroup(Group &group) const
 {
     const gitops::ArgocdClient client(m_transport, *group.access);
     const auto began = std::chrono::steady_clock::now();
@@ -195,7 +195,7 @@ void GitopsPolling::look(Group &group) const
     const int maxFaultsInRow = group.endpoint->healthError.isEmpty() ? 2 : 1;
     int faultsInRow = 0;
     QString lastFault;
-    for (Look &each : group.looks) {
+    for (Poll &each : group.polls) {
         if (faultsInRow == maxFaultsInRow) {
             each.isDone = true;
             each.isPassedOver = true;
@@ -235,36 +235,36 @@ void GitopsPolling::storeHealth(const domain::CallContext &system, const Group &
     Q_ASSERT(recorded);
 }
 
-void GitopsPolling::storeLook(const domain::CallContext &system, const QUuid &claimId,
-                              const Look &look) const
+void GitopsPolling::storePoll(const domain::CallContext &system, const QUuid &claimId,
+                              const Poll &poll) const
 {
-    const api::GitopsObservation &observation = look.claimed.observation;
+    const api::GitopsObservation &observation = poll.claimed.observation;
     const domain::RolloutProgress progress = progressOf(observation);
     PollOutcome outcome{.progress =
-                            look.isPassedOver ? progress : domain::afterFailedPoll(progress),
-                        .error = look.error};
-    if (look.state) {
-        const auto judgement = domain::judgeRollout(*look.state, progress, observation.executedAt,
-                                                    look.claimed.now, m_limits.soak);
+                            poll.isPassedOver ? progress : domain::afterFailedPoll(progress),
+                        .error = poll.error};
+    if (poll.state) {
+        const auto judgement = domain::judgeRollout(*poll.state, progress, observation.executedAt,
+                                                    poll.claimed.now, m_limits.soak);
         outcome = {.state = domain::stateAfter(judgement.verdict),
-                   .observedState = gitops::observedStateJson(*look.state),
+                   .observedState = gitops::observedStateJson(*poll.state),
                    .progress = judgement.progress,
                    .evidence = judgement.evidence};
-    } else if (look.isHopeless) {
+    } else if (poll.isHopeless) {
         outcome.state = PollingState::AppliedUnverified;
     }
     const auto stored =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-            MaybeAudited<bool> told{.whyNone = AuditExemption::PollResult};
-            if (!look.isDone) {
+            MaybeAudited<bool> result{.whyNone = AuditExemption::PollResult};
+            if (!poll.isDone) {
                 storage::observations::release(tx, observation.id, claimId);
-                return told;
+                return result;
             }
-            told.value = storage::observations::store(tx, observation.id, claimId, outcome);
-            if (told.value && outcome.state != PollingState::Active)
-                told.events.push_back(
-                    finishedEvent(observation, outcome.state, outcome.evidence, look.error));
-            return told;
+            result.value = storage::observations::store(tx, observation.id, claimId, outcome);
+            if (result.value && outcome.state != PollingState::Active)
+                result.events.push_back(
+                    finishedEvent(observation, outcome.state, outcome.evidence, poll.error));
+            return result;
         });
     Q_ASSERT(stored);
 }
@@ -273,14 +273,14 @@ int GitopsPolling::endOverdue(const domain::CallContext &system) const
 {
     const auto ended =
         m_unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
-            MaybeAudited<int> told{.whyNone = AuditExemption::NothingChanged};
+            MaybeAudited<int> result{.whyNone = AuditExemption::NothingChanged};
             for (const api::GitopsObservation &observation :
                  storage::observations::endOverdue(tx, overdueBatch)) {
-                told.events.push_back(finishedEvent(observation, PollingState::AppliedUnverified,
-                                                    std::nullopt, u"no verdict in time"_s));
-                ++told.value;
+                result.events.push_back(finishedEvent(observation, PollingState::AppliedUnverified,
+                                                      std::nullopt, u"no verdict in time"_s));
+                ++result.value;
             }
-            return told;
+            return result;
         });
     return ended.value_or(0);
 }

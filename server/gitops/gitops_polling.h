@@ -47,15 +47,15 @@ public:
     void stop() { m_stop.request_stop(); }
 
 private:
-    struct Look;
+    struct Poll;
     struct Group;
 
     [[nodiscard]] std::vector<Group> claimGroups(const domain::CallContext &system,
                                                  const QUuid &claimId) const;
     void prepare(Group &group) const;
-    void look(Group &group) const;
+    void pollGroup(Group &group) const;
     void storeHealth(const domain::CallContext &system, const Group &group) const;
-    void storeLook(const domain::CallContext &system, const QUuid &claimId, const Look &look) const;
+    void storePoll(const domain::CallContext &system, const QUuid &claimId, const Poll &poll) const;
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;

@@ -35,7 +35,7 @@ core::Failure refusal(int status)
 }
 
 /// Converts a connection error to one line of limited length for users.
-core::Failure wayFault(const core::Error &error)
+core::Failure connectionFault(const core::Error &error)
 {
     if (error.code == ErrorCode::PayloadTooLarge)
         return failure(ErrorCode::PayloadTooLarge, u"The response of Argo CD is too large."_s);
@@ -63,14 +63,14 @@ Result<QByteArray> ReadOnlyTransport::get(const ArgocdAccess &access,
         .timeout = m_timeout,
         .maxResponseSize = maxResponseSize,
         .stop = stop};
-    auto answer = m_https.get(request);
+    auto response = m_https.get(request);
     request.headers.clear();
     core::wipe(authorization);
-    if (!answer)
-        return wayFault(answer.error());
-    if (answer->status != 200)
-        return refusal(answer->status);
-    return std::move(answer->body);
+    if (!response)
+        return connectionFault(response.error());
+    if (response->status != 200)
+        return refusal(response->status);
+    return std::move(response->body);
 }
 
 } // namespace sb::gitops

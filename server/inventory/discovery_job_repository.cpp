@@ -38,7 +38,7 @@ std::vector<RunningDiscovery> discovery_jobs::lockRunning(Transaction &tx, const
         running.push_back({.id = row.uuid("id"_L1),
                            .payload = api::jobPayloadFrom(row.jsonObject("payload"_L1)).value(),
                            .claimedAt = row.time("claimed_at"_L1),
-                           .tellsFolders = row.flag("tells_folders"_L1)});
+                           .reportsFolders = row.flag("tells_folders"_L1)});
     return running;
 }
 

@@ -18,7 +18,7 @@ struct RunningDiscovery
     api::JobPayload payload = {};
     core::Timestamp claimedAt = {};
     /// Its agent is new enough to send `listed_only`.
-    bool tellsFolders = false;
+    bool reportsFolders = false;
 };
 
 /// What the reports of one claim have said together.

@@ -70,7 +70,7 @@ std::optional<SecretRow> secret_pages::find(Transaction &tx, const QUuid &id)
     SecretRow secret{
         .details = {.id = row->uuid("id"_L1),
                     .location = place.location,
-                    .state = api::fromWord<api::SecretState>(row->text("state"_L1)).value(),
+                    .state = api::fromName<api::SecretState>(row->text("state"_L1)).value(),
                     .labels = row->jsonObject("labels"_L1),
                     .version = row->text("version"_L1),
                     .lastSeenAt = row->optionalTime("last_seen_at"_L1),

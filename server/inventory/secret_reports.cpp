@@ -149,10 +149,10 @@ std::optional<QString> mountOf(const domain::DiscoveryReport &report)
     return mount.isEmpty() ? std::nullopt : std::optional(mount);
 }
 
-/// Older agents for Kubernetes may list only some namespaces, and do not say which.
-std::optional<QStringList> foldersOf(const domain::DiscoveryReport &report, bool tellsFolders)
+/// Older Kubernetes agents may list only some namespaces, without reporting which.
+std::optional<QStringList> foldersOf(const domain::DiscoveryReport &report, bool reportsFolders)
 {
-    if (report.listedOnly || tellsFolders || report.providerType != "kubernetes"_L1)
+    if (report.listedOnly || reportsFolders || report.providerType != "kubernetes"_L1)
         return report.listedOnly;
     QStringList namespaces;
     for (const domain::SecretSighting &item : report.items)
@@ -229,7 +229,7 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
              .added = static_cast<int>(
                  std::ranges::count(taken.differences, u"appeared"_s, &SecretDifference::kind)),
              .notListed = report.notListed,
-             .listedOnly = foldersOf(report, job->tellsFolders)});
+             .listedOnly = foldersOf(report, job->reportsFolders)});
     } else if (!claimId && running.empty()) {
         const api::JobPayload payload{.providerConfig = report.providerConfig};
         finishDiscovery(
@@ -354,11 +354,11 @@ AuditEvents takeJobReport(Transaction &tx, const api::Job &job, const JobReport 
                               : QString();
     const bool onlyConfirms = !known.isEmpty() && seen.exists && seen.version == known &&
                               !seen.keys && !seen.versionCreatedAt;
-    const domain::SecretReport told{.kind = onlyConfirms ? Kind::Confirmation : Kind::Read,
-                                    .seen = seen,
-                                    .startedAt = job.claimedAt};
-    return noticeOutsideChanges(tx, storage::secret_states::takeReport(tx, *job.secretId, told),
-                                job.id);
+    const domain::SecretReport secretReport{.kind = onlyConfirms ? Kind::Confirmation : Kind::Read,
+                                            .seen = seen,
+                                            .startedAt = job.claimedAt};
+    return noticeOutsideChanges(
+        tx, storage::secret_states::takeReport(tx, *job.secretId, secretReport), job.id);
 }
 
 AuditEvents takeLoss(Transaction &tx, const api::Job &job)

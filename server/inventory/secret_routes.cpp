@@ -37,7 +37,7 @@ Wanted wantedFrom(const Request &request)
                    .withKeys = orRefuse(flagQuery(request, names::withKeys)),
                    .dueBefore = orRefuse(timeQuery(request, names::dueBefore)),
                    .changedOutside = orRefuse(flagQuery(request, names::changedOutside)),
-                   .status = orRefuse(wordQuery<api::SecretStatus>(request, names::status))}};
+                   .status = orRefuse(enumQuery<api::SecretStatus>(request, names::status))}};
     for (const auto &[name, value] : request.query) {
         if (name != names::label)
             continue;
@@ -57,8 +57,8 @@ storage::SecretPageRequest secretPageOf(const Request &request)
 {
     const auto page = orRefuse(pageRequestOf(request));
     storage::SecretPageRequest wanted{.limit = page.limit};
-    if (const auto order = orRefuse(wordQuery<api::SecretOrder>(request, names::sort)))
-        wanted.order = api::fromWord<api::SecretOrder>(*order).value();
+    if (const auto order = orRefuse(enumQuery<api::SecretOrder>(request, names::sort)))
+        wanted.order = api::fromName<api::SecretOrder>(*order).value();
     if (page.after) {
         wanted.after = page.after->id;
         wanted.afterSortKey = page.after->time.micros;

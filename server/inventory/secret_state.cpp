@@ -88,8 +88,8 @@ void takeVersion(KnownState &state, const SecretState &seen, core::Timestamp now
     KnownVersion &version = state.version;
     ValueAge &age = state.dates.age;
     const Likeness likeness = likenessOf(state, seen);
-    const auto told = seen.versionCreatedAt ? seen.versionCreatedAt : seen.updatedAt;
-    const ValueAge ageOfSeen{.changedAt = std::min(told.value_or(now), now),
+    const auto reportedTime = seen.versionCreatedAt ? seen.versionCreatedAt : seen.updatedAt;
+    const ValueAge ageOfSeen{.changedAt = std::min(reportedTime.value_or(now), now),
                              .isExact = seen.versionCreatedAt.has_value()};
     if (likeness == Likeness::Other) {
         version = {.name = seen.version, .createdAt = seen.versionCreatedAt};
@@ -100,17 +100,17 @@ void takeVersion(KnownState &state, const SecretState &seen, core::Timestamp now
         version.name = seen.version;
     if (seen.versionCreatedAt && version.name == seen.version)
         version.createdAt = seen.versionCreatedAt;
-    if (!told)
+    if (!reportedTime)
         return;
     const core::Timestamp oldSince = age.changedAt.value_or(state.firstSeenAt);
     // Without versions to compare, a later time may be that of a new value.
-    if (likeness == Likeness::Unknown && *told > oldSince) {
+    if (likeness == Likeness::Unknown && *reportedTime > oldSince) {
         version.hasOlderValue = false;
         age = ageOfSeen;
     } else if (!age.isExact) {
         age = ageOfSeen.isExact && !version.hasOlderValue
                   ? ageOfSeen
-                  : ValueAge{.changedAt = std::min(*told, oldSince)};
+                  : ValueAge{.changedAt = std::min(*reportedTime, oldSince)};
     }
 }
 
@@ -128,8 +128,8 @@ void takePresence(KnownState &state, bool exists, core::Timestamp now)
 }
 
 /// Returns the difference to what the server knew.
-std::optional<SecretDifference> takeSight(KnownState &state, const SecretState &seen,
-                                          core::Timestamp now)
+std::optional<SecretDifference> takeObservation(KnownState &state, const SecretState &seen,
+                                                core::Timestamp now)
 {
     auto difference = differenceOf(state, seen);
     if (seen.exists)
@@ -200,7 +200,7 @@ void takeRestored(KnownState &state, const SecretState &restored,
                   const std::optional<ReplacedDates> &deleted, core::Timestamp now)
 {
     const bool isKnownVersion = likenessOf(state, restored) == Likeness::Same;
-    takeSight(state, restored, now);
+    takeObservation(state, restored, now);
     if (isKnownVersion || !deleted)
         return;
     state.dates.age = deleted->before.age;
@@ -214,7 +214,8 @@ ReportEffect afterWrite(KnownState state, const SecretState &after, const DonePa
                         core::Timestamp now)
 {
     const bool mayCompare = !patch.mayHaveBeenDeleted || isPresentIn(state);
-    const auto difference = patch.before ? takeSight(state, *patch.before, now) : std::nullopt;
+    const auto difference =
+        patch.before ? takeObservation(state, *patch.before, now) : std::nullopt;
     const ValueDates before = state.dates;
     switch (patch.kind) {
     case DonePatch::Kind::Change:
@@ -249,11 +250,11 @@ QStringList requestableKeys(QStringList keys)
 
 void takeKeys(KnownState &state, const SecretState &seen)
 {
-    const bool areTold = seen.exists && seen.keys;
-    state.form = areTold ? seen.form : QString();
-    state.jsonError = areTold ? seen.jsonError : QString();
-    state.keys = areTold ? std::optional(requestableKeys(*seen.keys)) : std::nullopt;
-    state.keyCount = areTold ? seen.keys->size() : 0;
+    const bool hasKeys = seen.exists && seen.keys;
+    state.form = hasKeys ? seen.form : QString();
+    state.jsonError = hasKeys ? seen.jsonError : QString();
+    state.keys = hasKeys ? std::optional(requestableKeys(*seen.keys)) : std::nullopt;
+    state.keyCount = hasKeys ? seen.keys->size() : 0;
 }
 
 } // namespace
@@ -277,7 +278,7 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
     if (report.kind == Kind::Write)
         effect = afterWrite(known, seen, report.patch, now);
     else
-        effect.difference = takeSight(effect.state, seen, now);
+        effect.difference = takeObservation(effect.state, seen, now);
 
     KnownState &state = effect.state;
     if (!keepsKeys)
@@ -290,10 +291,10 @@ std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &re
     return effect;
 }
 
-bool isNewsInListing(const KnownState &known, const SecretState &listed)
+bool hasChangedInListing(const KnownState &known, const SecretState &listed)
 {
     KnownState after = known;
-    // The present would only cut off times that are news anyway.
+    // Using the current time would only clamp timestamps that count as changes anyway.
     takeVersion(after, listed, {std::numeric_limits<std::int64_t>::max()});
     return !isPresentIn(known) || after.version != known.version || after.dates != known.dates;
 }

@@ -175,9 +175,9 @@ struct ReportEffect
 [[nodiscard]] std::optional<ReportEffect> afterReport(KnownState known, const SecretReport &report,
                                                       core::Timestamp now);
 
-/// Returns false if a listed secret is as the server knows it. Looks only at the status, the
-/// version, the age, the first sight and the type.
-[[nodiscard]] bool isNewsInListing(const KnownState &known, const SecretState &listed);
+/// Returns false if a listed secret matches what the server knows. Uses only the status, version,
+/// age, first-seen time and type.
+[[nodiscard]] bool hasChangedInListing(const KnownState &known, const SecretState &listed);
 
 /// The secrets of a store and mount that a discovery lists.
 struct DiscoveredPlace

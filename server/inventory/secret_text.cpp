@@ -106,15 +106,15 @@ QString keysText(const SecretFacts &facts, core::Timestamp now)
 
 QString deletionText(const SecretDeletion &deletion, bool mayRequest)
 {
-    const QString deed = u"%1 it on %2."_s.arg(
+    const QString action = u"%1 it on %2."_s.arg(
         deletion.isCertain ? u"deleted"_s : u"may have deleted"_s, timePlaceholder(deletion.at));
     if (!mayRequest)
         return u"A request %1 Whoever may request a delete of this secret can ask for an undo."_s
-            .arg(deed);
+            .arg(action);
     // The whole ID, because sbctl completes only the IDs of requests that the reader may see.
     return u"A request by %1 %2 To ask for an undo, run: sbctl request undo %3"_s.arg(
-        withDoubledBraces(core::personText(deletion.requesterName, deletion.requesterEmail)), deed,
-        core::toText(deletion.requestId));
+        withDoubledBraces(core::personText(deletion.requesterName, deletion.requesterEmail)),
+        action, core::toText(deletion.requestId));
 }
 
 QString deletedByText(const SecretDeletion &deletion, bool mayRequest)

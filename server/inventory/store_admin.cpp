@@ -266,12 +266,12 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             // A merge rewrites each request and job of the store that goes, and the older store
             // usually has far more of them.
             const QUuid kept = other && other->createdAt < store->createdAt ? other->id : id;
-            QJsonObject told{{u"previous_name"_s, store->name}};
+            QJsonObject metadata{{u"previous_name"_s, store->name}};
             if (other) {
                 const QUuid gone = kept == id ? other->id : id;
                 const QUuid served = other->agentCount > 0 || store->isForgotten ? other->id : id;
                 storage::store_merges::merge(tx, gone, kept, served);
-                told.insert(u"merged_store_id"_s, core::toText(gone));
+                metadata.insert(u"merged_store_id"_s, core::toText(gone));
             }
             storage::store_links::rename(tx, kept, edit.name);
             storage::secret_identity::moveInto(tx, kept, std::nullopt, edit.name);
@@ -280,7 +280,7 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
                                u"Two environments would then claim the same secrets, each under "
                                "another name of the store. Remove one of the two targets first."_s);
             api::Store renamed = findStore(tx, kept).value();
-            AuditEvent event = storeEvent(u"store.rename"_s, renamed, told);
+            AuditEvent event = storeEvent(u"store.rename"_s, renamed, metadata);
             return MaybeAudited<ChangedStore>{.value = ChangedStore{std::move(renamed)},
                                               .events = {std::move(event)}};
         });

@@ -48,8 +48,8 @@ AwsKms::AwsKms(config::AwsKmsSettings settings, CallTimes times, aws::JsonClient
              .caSetting = u"SB_KMS_AWS_CA_FILE"_s,
              .credentials = std::move(settings.credentials)},
             std::move(now)),
-      m_channel(times, [](const HttpsResponse &answer) -> QString {
-          return u"AWS KMS has failed: "_s + aws::errorTextOf(answer);
+      m_channel(times, [](const HttpsResponse &response) -> QString {
+          return u"AWS KMS has failed: "_s + aws::errorTextOf(response);
       })
 {}
 
@@ -71,13 +71,13 @@ Result<DataKey> AwsKms::generateDataKey()
 {
     codec::JsonWriter body;
     body.beginObject().field(u"KeyId", m_keyId).field(u"KeySpec", u"AES_256").endObject();
-    auto answer = call("GenerateDataKey", m_region, body.take());
-    if (!answer)
-        return failure(answer);
-    if (answer->status != 200)
-        return unavailable(u"AWS KMS did not create a data key: "_s + aws::errorTextOf(*answer));
-    const auto json = codec::JsonDocument::parseObject(answer->body);
-    core::wipe(answer->body);
+    auto response = call("GenerateDataKey", m_region, body.take());
+    if (!response)
+        return failure(response);
+    if (response->status != 200)
+        return unavailable(u"AWS KMS did not create a data key: "_s + aws::errorTextOf(*response));
+    const auto json = codec::JsonDocument::parseObject(response->body);
+    core::wipe(response->body);
     if (!json)
         return unavailable(u"The response of AWS KMS is not valid"_s);
     codec::ObjectReader reader(json->root(), codec::Strictness::Lenient);
@@ -103,19 +103,19 @@ Result<SecretBytes> AwsKms::decryptDataKey(const QByteArray &wrapped, const QStr
         .field(u"CiphertextBlob", QString::fromLatin1(core::toBase64(wrapped)))
         .field(u"KeyId", place->key)
         .endObject();
-    auto answer = call("Decrypt", place->region, body.take());
-    if (!answer)
-        return failure(answer);
-    if (answer->status != 200) {
-        const QString fault = aws::errorTextOf(*answer);
+    auto response = call("Decrypt", place->region, body.take());
+    if (!response)
+        return failure(response);
+    if (response->status != 200) {
+        const QString fault = aws::errorTextOf(*response);
         // The last means that the key is deleted for good.
         if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1 ||
             fault == "NotFoundException"_L1)
             return notOurs();
         return unavailable(u"AWS KMS did not decrypt the data key: "_s + fault);
     }
-    const auto json = codec::JsonDocument::parseObject(answer->body);
-    core::wipe(answer->body);
+    const auto json = codec::JsonDocument::parseObject(response->body);
+    core::wipe(response->body);
     if (!json)
         return unavailable(u"The response of AWS KMS is not valid"_s);
     codec::ObjectReader reader(json->root(), codec::Strictness::Lenient);

@@ -24,7 +24,8 @@ struct CallTerms
 
 /// Returns the result of `call`, or Unavailable if it throws. A library that reports impossible
 /// sizes can cause that.
-template <typename Call> [[nodiscard]] auto answerOf(Call &&call) -> std::invoke_result_t<Call>
+template <typename Call>
+[[nodiscard]] auto resultOrUnavailable(Call &&call) -> std::invoke_result_t<Call>
 {
     try {
         return std::forward<Call>(call)();
@@ -52,14 +53,15 @@ public:
         struct Work
         {
             Call call;
-            std::optional<std::invoke_result_t<Call>> answer = {};
+            std::optional<std::invoke_result_t<Call>> result = {};
         };
 
         const auto work = std::make_shared<Work>(Work{std::move(call)});
-        const auto back = perform([work] { work->answer.emplace(answerOf(work->call)); }, terms);
+        const auto back =
+            perform([work] { work->result.emplace(resultOrUnavailable(work->call)); }, terms);
         if (!back)
             return core::failure(back);
-        return std::move(*work->answer);
+        return std::move(*work->result);
     }
 
 private:

@@ -20,11 +20,11 @@ Q_LOGGING_CATEGORY(kmsLog, "sb.kms")
 
 constexpr int tooManyRequests = 429;
 
-bool isFinal(const Result<HttpsResponse> &answer)
+bool isFinal(const Result<HttpsResponse> &response)
 {
-    if (answer)
-        return answer->status < 500 && answer->status != tooManyRequests;
-    return answer.error().code != ErrorCode::Unavailable;
+    if (response)
+        return response->status < 500 && response->status != tooManyRequests;
+    return response.error().code != ErrorCode::Unavailable;
 }
 
 } // namespace
@@ -53,16 +53,16 @@ Result<HttpsResponse> KmsChannel::call(const Attempt &attempt)
     QString reason;
     for (;;) {
         const auto left = std::chrono::duration_cast<milliseconds>(until - Clock::now());
-        auto answer = attempt(std::clamp(left, milliseconds(1), m_times.oneTry));
-        if (isFinal(answer)) {
-            if (!answer)
-                return unavailable(answer.error().message);
+        auto response = attempt(std::clamp(left, milliseconds(1), m_times.oneTry));
+        if (isFinal(response)) {
+            if (!response)
+                return unavailable(response.error().message);
             m_failures = 0;
-            return answer;
+            return response;
         }
         // An attempt that has only the rest of the time may just run out of it.
         if (reason.isEmpty() || left >= m_times.oneTry)
-            reason = answer ? m_explain(*answer) : answer.error().message;
+            reason = response ? m_explain(*response) : response.error().message;
         // Half of the delay is random, so that servers do not all retry at the same time.
         const auto jitter =
             milliseconds(QRandomGenerator::global()->bounded(qint64(pause.count()) + 1));

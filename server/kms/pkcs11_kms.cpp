@@ -112,7 +112,7 @@ auto Pkcs11Kms::TokenKeeper::withToken(const QString &keyLabel, Use &&use)
         const auto token = enter();
         if (!token)
             return failure(token);
-        auto used = answerOf([&] { return use(**token); });
+        auto used = resultOrUnavailable([&] { return use(**token); });
         const ErrorCode fault = used ? ErrorCode::InvalidValue : used.error().code;
         // A key named in a database row may never have existed in this token. The configured key
         // must exist.

@@ -40,24 +40,24 @@ std::optional<TransitKey> transitKeyOf(const QString &keyId)
     return TransitKey{.mount = match.captured(1).chopped(1), .key = match.captured(2)};
 }
 
-QString vaultFaultOf(const HttpsResponse &answer)
+QString vaultFaultOf(const HttpsResponse &response)
 {
-    return vault::wordsFor(vault::refusalOf(answer.status, answer.body), answer.status);
+    return vault::wordsFor(vault::refusalOf(response.status, response.body), response.status);
 }
 
-core::Failure unusableKey(const HttpsResponse &answer, const TransitKey &place)
+core::Failure unusableKey(const HttpsResponse &response, const TransitKey &place)
 {
     return unavailable(u"%1 Check that the transit engine at %2/ has the key %3."_s.arg(
-        vaultFaultOf(answer), place.mount, place.key));
+        vaultFaultOf(response), place.mount, place.key));
 }
 
 /// Passes the member `data` of Vault's response to `take` and returns the result.
 template <typename Take>
-auto dataOf(HttpsResponse &answer, Take &&take)
+auto dataOf(HttpsResponse &response, Take &&take)
     -> decltype(take(std::declval<codec::ObjectReader &>()))
 {
-    const auto body = codec::JsonDocument::parseObject(answer.body);
-    core::wipe(answer.body);
+    const auto body = codec::JsonDocument::parseObject(response.body);
+    core::wipe(response.body);
     const auto data = body ? body->root().member(u"data") : std::nullopt;
     if (!data)
         return unavailable(u"The response of Vault is not valid"_s);
@@ -83,10 +83,11 @@ bool VaultTransitKms::hasRootToken() const
 {
     if (!m_settings.login.isGivenToken())
         return false;
-    const auto answer = sender()({.path = u"auth/token/lookup-self"_s}, m_settings.login.token, {});
-    if (!answer)
+    const auto response =
+        sender()({.path = u"auth/token/lookup-self"_s}, m_settings.login.token, {});
+    if (!response)
         return false;
-    const auto body = codec::JsonDocument::parseObject(viewOf(answer->body));
+    const auto body = codec::JsonDocument::parseObject(viewOf(response->body));
     const auto data = body ? body->root().member(u"data") : std::nullopt;
     if (!data)
         return false;
@@ -136,12 +137,12 @@ vault::Send VaultTransitKms::sender() const
         auto request = requestFor(call.path, token);
         request.timeout = m_oneTry;
         request.stop = stop;
-        auto answer =
+        auto response =
             call.method == "GET" ? m_client.get(request) : m_client.post(request, call.body);
-        if (!answer)
-            return failure(answer);
-        return vault::Response{.status = answer->status,
-                               .body = SecretBytes::takeFrom(answer->body)};
+        if (!response)
+            return failure(response);
+        return vault::Response{.status = response->status,
+                               .body = SecretBytes::takeFrom(response->body)};
     };
 }
 
@@ -158,16 +159,16 @@ Result<HttpsResponse> VaultTransitKms::put(const QString &path, const QByteArray
     const auto token = m_session.token(send, {});
     if (!token)
         return unavailable(token.error().message);
-    auto answer = once(*token);
-    if (!answer || answer->status != 403)
-        return answer;
+    auto response = once(*token);
+    if (!response || response->status != 403)
+        return response;
     const auto another = m_session.tokenAfter(*token, send, {});
     if (!another)
         return unavailable(another.error().message);
     if (!another->equals(*token)) {
-        answer = once(*another);
-        if (!answer || answer->status != 403)
-            return answer;
+        response = once(*another);
+        if (!response || response->status != 403)
+            return response;
     }
     const auto lives = m_session.check(*another, {}, send, {});
     return unavailable(
@@ -179,13 +180,13 @@ Result<HttpsResponse> VaultTransitKms::put(const QString &path, const QByteArray
 
 Result<DataKey> VaultTransitKms::generateDataKey()
 {
-    auto answer =
+    auto response =
         put(m_settings.mount + u"/datakey/plaintext/"_s + m_settings.key, R"({"bits":256})");
-    if (!answer)
-        return failure(answer);
-    if (answer->status != 200)
-        return unusableKey(*answer, {.mount = m_settings.mount, .key = m_settings.key});
-    return dataOf(*answer, [&](codec::ObjectReader &data) -> Result<DataKey> {
+    if (!response)
+        return failure(response);
+    if (response->status != 200)
+        return unusableKey(*response, {.mount = m_settings.mount, .key = m_settings.key});
+    return dataOf(*response, [&](codec::ObjectReader &data) -> Result<DataKey> {
         auto plaintext = data.base64(u"plaintext");
         const QByteArray wrapped = data.text(u"ciphertext").value_or(QString()).toLatin1();
         if (!plaintext || plaintext->size() != crypto::dataKeyBytes ||
@@ -203,22 +204,22 @@ Result<SecretBytes> VaultTransitKms::decryptDataKey(const QByteArray &wrapped, c
         return notOurs();
     codec::JsonWriter body;
     body.beginObject().field(u"ciphertext", QString::fromLatin1(wrapped)).endObject();
-    auto answer = put(place->mount + u"/decrypt/"_s + place->key, body.take());
-    if (!answer)
-        return failure(answer);
+    auto response = put(place->mount + u"/decrypt/"_s + place->key, body.take());
+    if (!response)
+        return failure(response);
     // The key exists, but its settings prevent decryption.
-    if (answer->status == 400 && answer->body.contains("too old"))
+    if (response->status == 400 && response->body.contains("too old"))
         return unavailable(
             u"The key %1 in Vault no longer decrypts this version: lower its "
             "min_decryption_version, run “sbctl kms rewrap”, and raise it again"_s.arg(place->key));
-    if (answer->status == 400 && answer->body.contains("soft-deleted"))
+    if (response->status == 400 && response->body.contains("soft-deleted"))
         return unavailable(u"The key %1 in Vault is soft-deleted. Restore it"_s.arg(place->key));
     // The bytes were not wrapped by this key.
-    if (answer->status == 400)
+    if (response->status == 400)
         return notOurs();
-    if (answer->status != 200)
-        return unusableKey(*answer, *place);
-    return dataOf(*answer, [&](codec::ObjectReader &data) -> Result<SecretBytes> {
+    if (response->status != 200)
+        return unusableKey(*response, *place);
+    return dataOf(*response, [&](codec::ObjectReader &data) -> Result<SecretBytes> {
         auto plaintext = data.base64(u"plaintext");
         if (!plaintext || plaintext->size() != crypto::dataKeyBytes)
             return unavailable(u"The data key in the response of Vault is not valid"_s);

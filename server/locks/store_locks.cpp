@@ -1,6 +1,6 @@
 #include "server/locks/store_locks.h"
 
-#include "server/platform/common/word_table.h"
+#include "server/platform/common/enum_names.h"
 #include "shared/core/wording.h"
 #include "shared/lock/order_rules.h"
 
@@ -65,7 +65,7 @@ core::Result<void> checkIsInLocks(const StoreLocks &locks, const api::Location &
 {
     const auto mayTakeIt = [&](const StoreLock &one) {
         return !one.isReported || std::ranges::any_of(one.places, [&](const lock::Place &place) {
-            return place.isLocked() || place.unsignedJobs.contains(toWord(type));
+            return place.isLocked() || place.unsignedJobs.contains(toName(type));
         });
     };
     if (locks.empty() || std::ranges::any_of(locks, mayTakeIt))

@@ -9,7 +9,7 @@ Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
     static const QString forgetSessions = uR"(
         DELETE FROM sessions WHERE id IN (
             SELECT id FROM sessions WHERE expires_at < now() - interval '7 days' LIMIT ?))"_s;
-    static const QString forgetAnswers = uR"(
+    static const QString forgetResponses = uR"(
         DELETE FROM idempotency_keys WHERE ctid IN (
             SELECT ctid FROM idempotency_keys WHERE expires_at < now() LIMIT ? FOR UPDATE SKIP LOCKED))"_s;
     static const QString forgetCounters = uR"(
@@ -32,7 +32,7 @@ Forgotten housekeeping::forgetOld(Transaction &tx, int limit)
             SELECT id FROM notification_outbox WHERE finished_at < now() - interval '30 days' LIMIT ?))"_s;
 
     return {.sessions = tx.execute(forgetSessions, {limit}),
-            .idempotencyKeys = tx.execute(forgetAnswers, {limit}),
+            .idempotencyKeys = tx.execute(forgetResponses, {limit}),
             .loginCounters = tx.execute(forgetCounters, {limit}),
             .callRates = tx.execute(forgetRates, {limit}),
             .issuedDeks = tx.execute(forgetDeks, {limit}),

@@ -11,31 +11,31 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::vector<WordCount> countsOf(Transaction &tx, const QString &sql)
+std::vector<LabelCount> countsOf(Transaction &tx, const QString &sql)
 {
-    std::vector<WordCount> counts;
+    std::vector<LabelCount> counts;
     for (const Row &row : tx.query(sql))
-        counts.push_back({.word = row.text("word"_L1),
+        counts.push_back({.label = row.text("word"_L1),
                           .second = row.text("second"_L1),
                           .count = row.integer("how_many"_L1)});
     return counts;
 }
 
-std::vector<WordCount> agentCountsOf(Transaction &tx)
+std::vector<LabelCount> agentCountsOf(Transaction &tx)
 {
     const api::AgentStats counted = agents::countByStatus(tx);
-    return {{.word = u"active"_s, .count = counted.active},
-            {.word = u"never_connected"_s, .count = counted.neverConnected},
-            {.word = u"stale"_s, .count = counted.stale},
-            {.word = u"revoked"_s, .count = counted.revoked}};
+    return {{.label = u"active"_s, .count = counted.active},
+            {.label = u"never_connected"_s, .count = counted.neverConnected},
+            {.label = u"stale"_s, .count = counted.stale},
+            {.label = u"revoked"_s, .count = counted.revoked}};
 }
 
-std::vector<WordCount> storeCountsOf(Transaction &tx)
+std::vector<LabelCount> storeCountsOf(Transaction &tx)
 {
     const QMap<QString, int> byHealth = stores::countByHealth(tx);
-    std::vector<WordCount> counts;
-    for (const QString &word : api::allWords<api::StoreHealth>())
-        counts.push_back({.word = word, .count = byHealth.value(word)});
+    std::vector<LabelCount> counts;
+    for (const QString &label : api::allNames<api::StoreHealth>())
+        counts.push_back({.label = label, .count = byHealth.value(label)});
     return counts;
 }
 

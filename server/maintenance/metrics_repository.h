@@ -11,9 +11,9 @@
 namespace sb::storage {
 
 /// Number of rows with one value, such as a status, or with a pair of values.
-struct WordCount
+struct LabelCount
 {
-    QString word = {};
+    QString label = {};
     QString second = {};
     std::int64_t count = 0;
 };
@@ -22,15 +22,15 @@ struct WordCount
 struct DatabaseMetrics
 {
     /// By status.
-    std::vector<WordCount> openRequests = {};
+    std::vector<LabelCount> openRequests = {};
     /// By type and status. This and the next leave out automatic jobs.
-    std::vector<WordCount> openJobs = {};
+    std::vector<LabelCount> openJobs = {};
     /// By type. The count is the age in seconds of the oldest queued job.
-    std::vector<WordCount> oldestJobs = {};
+    std::vector<LabelCount> oldestJobs = {};
     /// By status.
-    std::vector<WordCount> agents = {};
+    std::vector<LabelCount> agents = {};
     /// By health.
-    std::vector<WordCount> stores = {};
+    std::vector<LabelCount> stores = {};
     /// Undelivered messages in the outbox, and the age of the oldest one in seconds.
     std::int64_t waitingNotifications = 0;
     std::int64_t oldestNotification = 0;
@@ -44,11 +44,11 @@ struct DatabaseMetrics
 struct TableTotals
 {
     /// By status.
-    std::vector<WordCount> endedRequests = {};
+    std::vector<LabelCount> endedRequests = {};
     /// By type and status, without automatic jobs.
-    std::vector<WordCount> endedJobs = {};
+    std::vector<LabelCount> endedJobs = {};
     /// By status.
-    std::vector<WordCount> secrets = {};
+    std::vector<LabelCount> secrets = {};
     std::int64_t overdueSecrets = 0;
 };
 

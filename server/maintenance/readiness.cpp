@@ -15,9 +15,9 @@ namespace {
 
 Q_LOGGING_CATEGORY(readinessLog, "sb.readiness")
 
-constexpr std::chrono::seconds lookLasts{1};
+constexpr std::chrono::seconds probeCacheLifetime{1};
 /// A check that runs longer than this is reported as hanging.
-constexpr std::chrono::seconds maxLook{5};
+constexpr std::chrono::seconds maxProbeTime{5};
 
 QString reasonOf(const storage::StorageError &error)
 {
@@ -42,8 +42,8 @@ QString schemaFault(const storage::SchemaState &state)
 } // namespace
 
 Readiness::Readiness(const storage::Database &database, const storage::Migrator &migrator,
-                     crypto::Kms &kms, std::chrono::milliseconds kmsLookLasts)
-    : m_database(database), m_migrator(migrator), m_kms(kms), m_kmsLookLasts(kmsLookLasts)
+                     crypto::Kms &kms, std::chrono::milliseconds kmsCheckLifetime)
+    : m_database(database), m_migrator(migrator), m_kms(kms), m_kmsCheckLifetime(kmsCheckLifetime)
 {}
 
 Readiness::Failures Readiness::checked(Probe &probe)
@@ -52,36 +52,37 @@ Readiness::Failures Readiness::checked(Probe &probe)
         return {{u"manual_gate"_s, u"draining"_s}};
     {
         std::unique_lock lock(m_mutex);
-        m_lookEnded.wait_for(lock, maxLook, [&] { return probe.lookedAt || !probe.looksSince; });
+        m_checksEnded.wait_for(lock, maxProbeTime,
+                               [&] { return probe.checkedAt || !probe.runningSince; });
         const auto now = Clock::now();
-        if (probe.looksSince && now - *probe.looksSince >= maxLook)
-            return {{probe.looksAt, u"does not answer"_s}};
-        if (probe.looksSince || (probe.lookedAt && now - *probe.lookedAt < lookLasts))
+        if (probe.runningSince && now - *probe.runningSince >= maxProbeTime)
+            return {{probe.currentCheck, u"does not answer"_s}};
+        if (probe.runningSince || (probe.checkedAt && now - *probe.checkedAt < probeCacheLifetime))
             return probe.last;
-        probe.looksSince = now;
+        probe.runningSince = now;
     }
     const auto over = qScopeGuard([&] {
         const std::lock_guard lock(m_mutex);
-        probe.looksSince.reset();
-        m_lookEnded.notify_all();
+        probe.runningSince.reset();
+        m_checksEnded.notify_all();
     });
-    Failures found = look(probe);
+    Failures found = runChecks(probe);
     const std::lock_guard lock(m_mutex);
     probe.last = found;
-    probe.lookedAt = Clock::now();
+    probe.checkedAt = Clock::now();
     return found;
 }
 
-void Readiness::looksAt(Probe &probe, const QString &check)
+void Readiness::setCurrentCheck(Probe &probe, const QString &check)
 {
     const std::lock_guard lock(m_mutex);
-    probe.looksAt = check;
+    probe.currentCheck = check;
 }
 
-Readiness::Failures Readiness::look(Probe &probe)
+Readiness::Failures Readiness::runChecks(Probe &probe)
 {
     Failures failures;
-    looksAt(probe, u"postgres"_s);
+    setCurrentCheck(probe, u"postgres"_s);
     try {
         const QString schema = schemaFault(m_migrator.state());
         if (!schema.isEmpty())
@@ -95,7 +96,7 @@ Readiness::Failures Readiness::look(Probe &probe)
     }
     if (probe.isForRouting)
         return failures;
-    looksAt(probe, u"kms"_s);
+    setCurrentCheck(probe, u"kms"_s);
     if (!kmsWorks())
         failures[u"kms"_s] = u"cannot encrypt and decrypt"_s;
     return failures;
@@ -136,7 +137,7 @@ bool Readiness::opensWhatIsStored()
 bool Readiness::kmsWorks()
 {
     const auto now = Clock::now();
-    if (m_kmsAskedAt && now - *m_kmsAskedAt < m_kmsLookLasts)
+    if (m_kmsAskedAt && now - *m_kmsAskedAt < m_kmsCheckLifetime)
         return m_kmsWorks;
     m_kmsWorks = false;
     if (const auto key = m_kms.generateDataKey()) {

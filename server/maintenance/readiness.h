@@ -23,9 +23,9 @@ public:
     using Failures = std::map<QString, QString>;
 
     /// All references must outlive this object. The result of the KMS check is cached for
-    /// `kmsLookLasts`.
+    /// `kmsCheckLifetime`.
     Readiness(const storage::Database &database, const storage::Migrator &migrator,
-              crypto::Kms &kms, std::chrono::milliseconds kmsLookLasts);
+              crypto::Kms &kms, std::chrono::milliseconds kmsCheckLifetime);
 
     /// Checks postgres, schema, audit and kms, and caches the result for 1 s. One caller runs the
     /// checks. Concurrent callers get the last result, or the name of a check that hangs. Before
@@ -42,15 +42,15 @@ private:
     struct Probe
     {
         bool isForRouting = false;
-        std::optional<Clock::time_point> lookedAt = {};
-        std::optional<Clock::time_point> looksSince = {};
-        QString looksAt = {};
+        std::optional<Clock::time_point> checkedAt = {};
+        std::optional<Clock::time_point> runningSince = {};
+        QString currentCheck = {};
         Failures last{{QStringLiteral("manual_gate"), QStringLiteral("starting")}};
     };
 
     [[nodiscard]] Failures checked(Probe &probe);
-    [[nodiscard]] Failures look(Probe &probe);
-    void looksAt(Probe &probe, const QString &check);
+    [[nodiscard]] Failures runChecks(Probe &probe);
+    void setCurrentCheck(Probe &probe, const QString &check);
     [[nodiscard]] bool canAppendAudit() const;
     [[nodiscard]] bool kmsWorks();
     [[nodiscard]] bool opensWhatIsStored();
@@ -58,11 +58,11 @@ private:
     const storage::Database &m_database;
     const storage::Migrator &m_migrator;
     crypto::Kms &m_kms;
-    std::chrono::milliseconds m_kmsLookLasts;
+    std::chrono::milliseconds m_kmsCheckLifetime;
     std::atomic<bool> m_isDraining = false;
     /// Guards both probes.
     std::mutex m_mutex;
-    std::condition_variable m_lookEnded;
+    std::condition_variable m_checksEnded;
     Probe m_whole;
     Probe m_routing{.isForRouting = true};
     /// Only used by the caller that runs the checks of m_whole.

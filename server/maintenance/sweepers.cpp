@@ -14,13 +14,13 @@ constexpr int rowsAtOnce = 1000;
 
 /// Attempts are audited once a minute, with the count of the attempts before. The count of the last
 /// minute has no later attempt to report it, so it is written here.
-Swept tellOfAttempts(const services::UnitOfWork &unitOfWork)
+Swept auditRemainingAttempts(const services::UnitOfWork &unitOfWork)
 {
     const auto minutes = unitOfWork.write(
         systemCall(), [&](storage::Transaction &tx) -> core::Result<MaybeAudited<int>> {
             const auto finished = storage::failed_attempts::takeFinished(tx, rowsAtOnce);
             return MaybeAudited<int>{.value = finished.minutes,
-                                     .events = services::untoldEvents(finished),
+                                     .events = services::unreportedEvents(finished),
                                      .whyNone = services::AuditExemption::LoginCounters};
         });
     return {.changed = minutes.value_or(0), .more = minutes.value_or(0) == rowsAtOnce};
@@ -54,7 +54,7 @@ Swept forgetOld(const services::UnitOfWork &unitOfWork)
 void addHousekeeping(Sweepers &sweepers, const services::UnitOfWork &unitOfWork)
 {
     sweepers.add(u"housekeeping"_s, std::chrono::minutes(10), [&unitOfWork] {
-        const Swept attempts = tellOfAttempts(unitOfWork);
+        const Swept attempts = auditRemainingAttempts(unitOfWork);
         const Swept others = forgetOld(unitOfWork);
         return Swept{.changed = attempts.changed + others.changed,
                      .more = attempts.more || others.more};

@@ -35,14 +35,14 @@ QString entityTagOf(const Response &response)
     return found == response.headers.end() ? QString() : QString::fromLatin1(found->second);
 }
 
-Response responseOf(const services::CallResponse &answer, const http::Request &request)
+Response responseOf(const services::CallResponse &stored, const http::Request &request)
 {
-    Response response = Response::json(answer.body, answer.status);
-    response.resourceId = answer.resourceId;
-    if (answer.body.isEmpty())
+    Response response = Response::json(stored.body, stored.status);
+    response.resourceId = stored.resourceId;
+    if (stored.body.isEmpty())
         response.contentType.clear();
-    if (!answer.entityTag.isEmpty())
-        response.headers.emplace_back(entityTagHeader, answer.entityTag.toLatin1());
+    if (!stored.entityTag.isEmpty())
+        response.headers.emplace_back(entityTagHeader, stored.entityTag.toLatin1());
     if (request.route->adaptReplay)
         response = request.route->adaptReplay(request, response);
     response.headers.emplace_back("Idempotency-Replayed", "true");
@@ -68,7 +68,7 @@ Result<Response> resultOf(const http::Handler &handler, const http::Request &req
     }
 }
 
-Result<Response> answerOf(const http::Request &request)
+Result<Response> callHandler(const http::Request &request)
 {
     return resultOf(request.route->handler, request);
 }
@@ -77,9 +77,9 @@ Result<Response> answerOf(const http::Request &request)
 
 Response Pipeline::handle(http::Request &request) const
 {
-    Response response = answer(request);
-    response.headers.insert(response.headers.end(), request.answerHeaders.begin(),
-                            request.answerHeaders.end());
+    Response response = dispatch(request);
+    response.headers.insert(response.headers.end(), request.responseHeaders.begin(),
+                            request.responseHeaders.end());
     return response;
 }
 
@@ -87,15 +87,15 @@ Response Pipeline::handleInner(http::Request &request) const
 {
     if (const auto admitted = m_parts.admission.authenticate(request); !admitted)
         return http::problem(admitted.error(), request);
-    auto answered = answerOf(request);
-    return answered ? std::move(*answered) : http::problem(answered.error(), request);
+    auto result = callHandler(request);
+    return result ? std::move(*result) : http::problem(result.error(), request);
 }
 
 Result<Response> Pipeline::performInner(http::Request &request) const
 {
     if (const auto admitted = m_parts.admission.admit(request); !admitted)
         return failure(admitted);
-    return answerOf(request);
+    return callHandler(request);
 }
 
 std::optional<Response> Pipeline::refuseInner(const http::Request &request)
@@ -104,16 +104,16 @@ std::optional<Response> Pipeline::refuseInner(const http::Request &request)
     return may ? std::nullopt : std::optional(http::problem(may.error(), request));
 }
 
-Response Pipeline::answer(http::Request &request) const
+Response Pipeline::dispatch(http::Request &request) const
 {
     core::Error error;
     try {
-        auto answered = run(request);
-        if (answered) {
-            addLocation(*answered, request);
-            return std::move(*answered);
+        auto result = run(request);
+        if (result) {
+            addLocation(*result, request);
+            return std::move(*result);
         }
-        error = answered.error();
+        error = result.error();
         // Audits refusals that occurred outside a unit of work. Those of unauthenticated callers
         // are counted elsewhere.
         if (request.call.actor.kind != domain::IdentityKind::Anonymous)
@@ -146,14 +146,14 @@ Result<Response> Pipeline::run(http::Request &request) const
         request.body.clear();
     const auto key = request.header("idempotency-key");
     if (!key || request.route->idempotency == http::Idempotency::None) {
-        auto answered = answerOf(request);
-        return answered ? http::unlessKnown(std::move(*answered), request) : std::move(answered);
+        auto result = callHandler(request);
+        return result ? http::unlessKnown(std::move(*result), request) : std::move(result);
     }
     if (!isKey(*key))
         return failure(
             ErrorCode::InvalidHeader,
             u"The header Idempotency-Key must have 1 to 255 visible ASCII characters."_s);
-    return request.route->idempotency == http::Idempotency::Handler ? answerOf(request)
+    return request.route->idempotency == http::Idempotency::Handler ? callHandler(request)
                                                                     : runOnce(request, *key);
 }
 
@@ -166,28 +166,28 @@ Result<Response> Pipeline::runOnce(const http::Request &request, const QByteArra
                                         .body = request.body,
                                         .isSecret = request.route->idempotency ==
                                                     http::Idempotency::Secret};
-    const auto answer = m_parts.idempotentCalls.perform(
+    const auto response = m_parts.idempotentCalls.perform(
         request.call, call, [&]() -> Result<services::CallResponse> {
-            auto answered = answerOf(request);
-            if (!answered)
-                return failure(answered);
-            fresh = std::move(*answered);
+            auto result = callHandler(request);
+            if (!result)
+                return failure(result);
+            fresh = std::move(*result);
             return services::CallResponse{.status = fresh.status,
                                           // A response that is not stored needs no copy.
                                           .body = call.isSecret ? QByteArray() : fresh.body,
                                           .resourceId = fresh.resourceId,
                                           .entityTag = entityTagOf(fresh)};
         });
-    if (!answer)
-        return failure(answer);
-    if (!answer->isReplayed)
+    if (!response)
+        return failure(response);
+    if (!response->isReplayed)
         return fresh;
     // The caller may have lost the right to see the response, or uses another token than before.
     if (request.route->replayCheck) {
         if (const auto allowed = resultOf(request.route->replayCheck, request); !allowed)
             return failure(allowed);
     }
-    return resultOf([&](const http::Request &replay) { return responseOf(*answer, replay); },
+    return resultOf([&](const http::Request &replay) { return responseOf(*response, replay); },
                     request);
 }
 

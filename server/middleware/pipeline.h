@@ -42,7 +42,7 @@ public:
     [[nodiscard]] core::Result<QString> checkHead(const http::Request &request) const;
 
 private:
-    [[nodiscard]] http::Response answer(http::Request &request) const;
+    [[nodiscard]] http::Response dispatch(http::Request &request) const;
     [[nodiscard]] core::Result<http::Response> run(http::Request &request) const;
     [[nodiscard]] core::Result<http::Response> runOnce(const http::Request &request,
                                                        const QByteArray &key) const;

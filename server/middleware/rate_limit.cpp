@@ -10,13 +10,14 @@ using http::OverRate;
 
 namespace {
 
-void tell(http::Request &request, int perMinute, const services::TokenBuckets::Taken &taken)
+void addRateLimitHeaders(http::Request &request, int perMinute,
+                         const services::TokenBuckets::Taken &taken)
 {
-    request.answerHeaders.emplace_back("RateLimit-Policy",
-                                       "\"default\";q=" + QByteArray::number(perMinute) + ";w=60");
-    request.answerHeaders.emplace_back("RateLimit",
-                                       "\"default\";r=" + QByteArray::number(taken.remaining) +
-                                           ";t=" + QByteArray::number(taken.secondsToFull));
+    request.responseHeaders.emplace_back(
+        "RateLimit-Policy", "\"default\";q=" + QByteArray::number(perMinute) + ";w=60");
+    request.responseHeaders.emplace_back("RateLimit",
+                                         "\"default\";r=" + QByteArray::number(taken.remaining) +
+                                             ";t=" + QByteArray::number(taken.secondsToFull));
 }
 
 } // namespace
@@ -36,7 +37,7 @@ Result<std::optional<http::Response>> RateLimit::count(http::Request &request)
     const auto taken = m_calls->take(request.call);
     if (request.route->overRate == OverRate::NoContent)
         return taken.isAdmitted ? std::optional<http::Response>() : http::Response::noContent();
-    tell(request, m_calls->perMinute(), taken);
+    addRateLimitHeaders(request, m_calls->perMinute(), taken);
     if (taken.isAdmitted)
         return std::optional<http::Response>();
     return core::failure(core::Error{

@@ -19,7 +19,7 @@ public:
 
     /// Counts a call once, however often it runs while it waits. Returns nullopt if the call may
     /// continue and RateLimited with Retry-After if not. Routes that hide the limit from agents get
-    /// a 204 instead. Adds the remaining quota of users to `request.answerHeaders` (RateLimit and
+    /// a 204 instead. Adds the remaining quota of users to `request.responseHeaders` (RateLimit and
     /// RateLimit-Policy of draft-ietf-httpapi-ratelimit-headers). Callable from any thread.
     [[nodiscard]] core::Result<std::optional<http::Response>> count(http::Request &request);
 

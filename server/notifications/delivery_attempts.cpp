@@ -10,7 +10,7 @@ void DeliveryAttempts::start(const QUuid &claimId, const domain::Notification &n
         m_running.end(), DeliveryAttempt{.claimId = claimId, .notification = notification});
     auto forget = qScopeGuard([&] { m_running.erase(place); });
     place->outcome = std::async(std::launch::async, [this, place] {
-        const auto tell = qScopeGuard([&] {
+        const auto markEnded = qScopeGuard([&] {
             const std::lock_guard lock(m_mutex);
             m_ended.push_back(place);
             m_come.notify_one();

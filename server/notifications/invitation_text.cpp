@@ -13,22 +13,22 @@ Mail invitationMailOf(const domain::Notification &notification, const OwnAddress
     const QString headline = u"%1 invites you to Secret Broker"_s.arg(
         core::personText(notification.actorName, notification.actorEmail));
     QString next = u"There, you request and approve changes and reads of secrets. "_s;
-    Line way{u"Set password"_s, invitation.link};
+    Line action{u"Set password"_s, invitation.link};
     if (!invitation.link.isEmpty()) {
         next += u"The link works once, until %1. Do not pass it on: it opens your account."_s.arg(
             utcText(invitation.expiresAt));
     } else {
         next += u"Sign in with the account of your company."_s;
-        way = {u"Sign in"_s, own.pages.isEmpty()
-                                 ? u"sbctl login --sso --server %1"_s.arg(own.server)
-                                 : u"%1/"_s.arg(own.pages)};
+        action = {u"Sign in"_s, own.pages.isEmpty()
+                                    ? u"sbctl login --sso --server %1"_s.arg(own.server)
+                                    : u"%1/"_s.arg(own.pages)};
     }
     const bool isCommand = invitation.link.isEmpty() && own.pages.isEmpty();
     const QString html = u"<p>%1</p>\n%2"_s.arg(
         next.toHtmlEscaped(),
-        isCommand ? htmlTable({way}, u"font-family:monospace"_s) : htmlButton(way));
+        isCommand ? htmlTable({action}, u"font-family:monospace"_s) : htmlButton(action));
     return {.subject = headline,
-            .text = u"%1.\n\n%2\n\n%3"_s.arg(headline, next, plainLines({way})),
+            .text = u"%1.\n\n%2\n\n%3"_s.arg(headline, next, plainLines({action})),
             .html = htmlMail(headline, false, html)};
 }
 

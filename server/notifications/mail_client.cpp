@@ -52,7 +52,7 @@ std::size_t giveBytes(char *target, std::size_t, std::size_t room, void *context
 }
 
 /// libcurl calls this for each reply line of the server.
-std::size_t hearReply(char *line, std::size_t, std::size_t size, void *context)
+std::size_t onReplyLine(char *line, std::size_t, std::size_t size, void *context)
 {
     auto &upload = *static_cast<Upload *>(context);
     const QByteArray reply = QByteArray(line, static_cast<qsizetype>(size)).trimmed();
@@ -150,12 +150,12 @@ bool isAboutRecipient(const QByteArray &refusal)
 core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &verdict)
 {
     QString reason = QString::fromUtf8(*detail ? detail : curl_easy_strerror(code));
-    // The reply to a login may quote the credentials, so only its codes are told: `535 5.7.139`.
+    // The reply to a login may quote the credentials, so report only its codes: `535 5.7.139`.
     static const QRegularExpression codes(uR"(^\d{3}([ -][45]\.\d{1,3}\.\d{1,3}(?!\S))?)"_s);
     const QString reply = QString::fromUtf8(verdict).left(maxReasonLength);
-    const QString told = code == CURLE_LOGIN_DENIED ? codes.match(reply).captured() : reply;
-    if (!told.isEmpty())
-        reason += u" ("_s + told + u')';
+    const QString safeReply = code == CURLE_LOGIN_DENIED ? codes.match(reply).captured() : reply;
+    if (!safeReply.isEmpty())
+        reason += u" ("_s + safeReply + u')';
     if (code == CURLE_USE_SSL_FAILED)
         reason =
             u"%1. Use a port with TLS in SB_SMTP_URL, or allow unencrypted mail with "
@@ -282,7 +282,7 @@ std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail
         curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, command.constData());
         curl_easy_setopt(curl, CURLOPT_NOBODY, 1L);
     }
-    curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, hearReply);
+    curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, onReplyLine);
     curl_easy_setopt(curl, CURLOPT_HEADERDATA, &upload);
     curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, mustStopUpload);
     curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &upload);

@@ -21,7 +21,7 @@ bool asksForDecision(NotificationEvent event)
     return event == Submitted || event == Waiting || event == Reminded || event == EmergencyCalled;
 }
 
-QStringList keysAskedOf(const Notification &notification, const ToldRequest &request)
+QStringList keysAskedOf(const Notification &notification, const NotifiedRequest &request)
 {
     QStringList keys;
     for (const api::AskedValue &value : request.askedValues) {
@@ -31,7 +31,7 @@ QStringList keysAskedOf(const Notification &notification, const ToldRequest &req
     return keys;
 }
 
-bool isOutdated(const Notification &notification, const ToldRequest &request)
+bool isOutdated(const Notification &notification, const NotifiedRequest &request)
 {
     if (notification.channel.startsWith(u"webhook:"))
         return false;

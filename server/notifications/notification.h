@@ -16,9 +16,9 @@
 
 namespace sb::domain {
 
-/// A request as it is at the time of an attempt. It has its warnings if the message asks for a
-/// decision, or tells of an approval. It has its votes if the message tells of a rejection.
-struct ToldRequest : AccessRequest
+/// A request's state at the time of a delivery attempt. Includes its warnings if the message asks
+/// for a decision or reports an approval, and its votes if the message reports a rejection.
+struct NotifiedRequest : AccessRequest
 {
     QString projectName = {};
     bool isOverdue = false;
@@ -42,8 +42,8 @@ struct Notification
 
     /// Several for a burst of one requester, and for a list of what waits for a person.
     QList<QUuid> requestIds = {};
-    /// Those of `requestIds` of which there is still something to say.
-    std::vector<ToldRequest> requests = {};
+    /// The requests in `requestIds` that still have something to report.
+    std::vector<NotifiedRequest> requests = {};
     /// Number of further requests that wait for the person.
     qsizetype moreCount = 0;
     /// Whoever has caused the message, such as the author of a comment.
@@ -63,14 +63,14 @@ struct Notification
 };
 
 /// Most requests in one message.
-inline constexpr int maxToldAtOnce = 100;
+inline constexpr int maxRequestsPerMessage = 100;
 
 [[nodiscard]] bool asksForDecision(NotificationEvent event);
 /// Returns the keys whose values the receiver of a mail has still to enter.
-QStringList keysAskedOf(const Notification &notification, const ToldRequest &request);
-/// Returns whether the message would ask a person for something that is no longer needed, or tell
-/// what a later one says better. Webhooks get all events.
-bool isOutdated(const Notification &notification, const ToldRequest &request);
+QStringList keysAskedOf(const Notification &notification, const NotifiedRequest &request);
+/// Returns whether the message would ask a person for something that is no longer needed, or is
+/// superseded by a later message. Webhooks get all events.
+bool isOutdated(const Notification &notification, const NotifiedRequest &request);
 
 /// Returns the delay before the next attempt after `attempts` failed ones. It doubles from 5 s up
 /// to one hour. `draw` (0 to 1) varies it by up to 20 %.

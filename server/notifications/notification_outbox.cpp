@@ -36,7 +36,7 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
         message.requestIds =
             person ? storage::reminders::takeList(tx, viewerOf(*person)) : QList<QUuid>();
     }
-    const QList<QUuid> ids = message.requestIds.mid(0, domain::maxToldAtOnce);
+    const QList<QUuid> ids = message.requestIds.mid(0, domain::maxRequestsPerMessage);
     message.moreCount = message.requestIds.size() - ids.size();
     // The other messages are about a comment or an end, or go to an asked colleague.
     const bool warns = domain::asksForDecision(message.event) ||
@@ -57,14 +57,15 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
         storage::OpenedRequest opened = found.take(id);
         if (warns)
             RequestQuery::addWarnings(opened, message.goesTo(opened.request.requesterEmail)
-                                                  ? domain::KeySight::Result
-                                                  : domain::KeySight::OwnKeys);
+                                                  ? domain::KeyVisibility::Result
+                                                  : domain::KeyVisibility::OwnKeys);
         if (voted.contains(id))
             opened.request.approvals = voted.value(id).approvals;
         opened.request.valuesExpireAt = opened.warnings.valuesExpireAt;
-        domain::ToldRequest told{std::move(opened.request), opened.projectName, opened.isOverdue};
-        if (!domain::isOutdated(message, told))
-            message.requests.push_back(std::move(told));
+        domain::NotifiedRequest notified{std::move(opened.request), opened.projectName,
+                                         opened.isOverdue};
+        if (!domain::isOutdated(message, notified))
+            message.requests.push_back(std::move(notified));
     }
 }
 
@@ -95,21 +96,21 @@ int NotificationOutbox::remindApprovers(const domain::CallContext &system, int l
     return taken.value_or(0);
 }
 
-int NotificationOutbox::tellDueSecrets(const domain::CallContext &system) const
+int NotificationOutbox::notifyAboutDueSecrets(const domain::CallContext &system) const
 {
-    const auto told = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
+    const auto queued = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<int>> {
         return Unaudited<int>{AuditExemption::Outbox, storage::watch_messages::queueDueLists(tx)};
     });
-    return told.value_or(0);
+    return queued.value_or(0);
 }
 
-bool NotificationOutbox::tellOutsideChanges(const domain::CallContext &system) const
+bool NotificationOutbox::notifyAboutOutsideChanges(const domain::CallContext &system) const
 {
-    const auto told = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
+    const auto queued = m_unitOfWork.write(system, [&](Transaction &tx) -> Result<Unaudited<bool>> {
         return Unaudited<bool>{AuditExemption::Outbox,
                                storage::watch_messages::queueOutsideChanges(tx)};
     });
-    return told.value_or(false);
+    return queued.value_or(false);
 }
 
 std::vector<domain::Notification>

@@ -26,9 +26,9 @@ public:
     /// Queues the reminders of up to `limit` requests, and returns the number of these requests.
     int remindApprovers(const domain::CallContext &system, int limit) const;
     /// Queues the lists of due secrets, and returns the number of their environments.
-    int tellDueSecrets(const domain::CallContext &system) const;
+    int notifyAboutDueSecrets(const domain::CallContext &system) const;
     /// Queues the changes outside that one job has noticed. Returns false if no job is left.
-    bool tellOutsideChanges(const domain::CallContext &system) const;
+    bool notifyAboutOutsideChanges(const domain::CallContext &system) const;
     /// Claims due messages within the limits in `room`. A claim lasts 6 min for mails and 1 min for
     /// others, so deliver them within that time.
     [[nodiscard]] ClaimedNotifications claimDue(const domain::CallContext &system,

@@ -23,7 +23,7 @@ domain::Notification notificationFrom(const Row &row)
 {
     domain::Notification notification{
         .id = row.uuid("id"_L1),
-        .event = domain::notificationEventFromWord(row.text("event"_L1)).value(),
+        .event = domain::notificationEventFromName(row.text("event"_L1)).value(),
         .channel = row.text("channel"_L1),
         .receiver = row.text("receiver"_L1),
         .attempts = static_cast<int>(row.integer("attempts"_L1)),
@@ -97,7 +97,8 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
                to_jsonb(array_remove(c.request_id || c.burst, NULL)) AS request_ids,
                c.actor_id, actor.display_name AS actor_name, actor.email AS actor_email
         FROM claimed c LEFT JOIN users actor ON actor.id = c.actor_id
-        ORDER BY c.created_at)"_s.arg(joinsBursts, QString::number(domain::maxToldAtOnce - 1));
+        ORDER BY c.created_at)"_s.arg(joinsBursts,
+                                      QString::number(domain::maxRequestsPerMessage - 1));
 
     QJsonObject running;
     for (auto at = room.running.begin(); at != room.running.end(); ++at)
@@ -106,7 +107,7 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
         QString::fromUtf8(QJsonDocument(running).toJson(QJsonDocument::Compact));
     std::vector<domain::Notification> notifications;
     for (const Row &row : tx.query(
-             claim, {jsonText(domain::notificationEventWords()), jsonText(room.busyChannels),
+             claim, {jsonText(domain::notificationEventNames()), jsonText(room.busyChannels),
                      u'{' + room.lackingKinds.join(u',') + u'}', room.burstPause.count(), room.each,
                      runningText, room.overall, claimId, lease.mail.count(), lease.call.count()}))
         notifications.push_back(notificationFrom(row));

@@ -1,6 +1,6 @@
 #include "server/notifications/notification_text.h"
 
-#include "server/notifications/request_news.h"
+#include "server/notifications/message_content.h"
 #include "server/notifications/watch_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/request_text.h"
@@ -44,16 +44,16 @@ QString shortened(QString name)
     return name.replace(head, name.size() - head - tail, u'…');
 }
 
-QString firstLineOf(const News &news)
+QString firstLineOf(const MessageContent &content)
 {
-    return QString(news.headline + u". "_s + news.next).trimmed();
+    return QString(content.headline + u". "_s + content.next).trimmed();
 }
 
 /// Returns the query of the page that has all requests of a burst as one set, or an empty text if
 /// they must be decided one by one.
 QString queryOfSet(const Notification &notification)
 {
-    const domain::ToldRequest &first = notification.requests.at(0);
+    const domain::NotifiedRequest &first = notification.requests.at(0);
     const auto isAlike = [&](api::AccessRequest request) {
         // The page finds out what its reader may decide.
         request.mayDecide = true;
@@ -91,7 +91,7 @@ Line commandOf(const Notification &notification, const OwnAddresses &own)
     if (!linkOf(notification, own).value.isEmpty() ||
         notification.event == NotificationEvent::ValueUnneeded)
         return {};
-    const domain::ToldRequest &request = notification.requests.at(0);
+    const domain::NotifiedRequest &request = notification.requests.at(0);
     const QString id = core::toText(request.id);
     const auto command = [&](const QString &title, const QString &words) {
         return Line{title, u"sbctl "_s + words +
@@ -126,30 +126,30 @@ void writeGroups(JsonWriter &json, const api::Quorum &quorum)
 QString subjectOf(const Notification &notification)
 {
     return notification.report ? watch_text::headline(notification)
-                               : newsOf(notification, Medium::Mail, shortened).headline;
+                               : messageContentOf(notification, Medium::Mail, shortened).headline;
 }
 
 QString mailTextOf(const Notification &notification, const OwnAddresses &own)
 {
     if (notification.report)
         return watch_text::mailText(notification, own);
-    const News news = newsOf(notification, Medium::Mail, asTyped);
-    QString way;
-    for (const ToldWarning &warning : news.warnings)
-        way += u"Warning: %1\n"_s.arg(warning.text);
-    way += plainLines(withValues({linkOf(notification, own), commandOf(notification, own)}));
-    return firstLineOf(news) + u"\n\n"_s + (way.isEmpty() ? way : way + u'\n') +
-           plainLines(news.facts);
+    const MessageContent content = messageContentOf(notification, Medium::Mail, asTyped);
+    QString middle;
+    for (const MessageWarning &warning : content.warnings)
+        middle += u"Warning: %1\n"_s.arg(warning.text);
+    middle += plainLines(withValues({linkOf(notification, own), commandOf(notification, own)}));
+    return firstLineOf(content) + u"\n\n"_s + (middle.isEmpty() ? middle : middle + u'\n') +
+           plainLines(content.facts);
 }
 
 QString mailHtmlOf(const Notification &notification, const OwnAddresses &own)
 {
     if (notification.report)
         return watch_text::mailHtml(notification, own);
-    const News news = newsOf(notification, Medium::Mail, asTyped);
+    const MessageContent content = messageContentOf(notification, Medium::Mail, asTyped);
     QString html =
-        news.next.isEmpty() ? QString() : u"<p>%1</p>\n"_s.arg(news.next.toHtmlEscaped());
-    for (const ToldWarning &warning : news.warnings)
+        content.next.isEmpty() ? QString() : u"<p>%1</p>\n"_s.arg(content.next.toHtmlEscaped());
+    for (const MessageWarning &warning : content.warnings)
         html +=
             u"<p style=\"border-left:6px solid %1;padding-left:10px\"><b>Warning:</b> %2</p>\n"_s
                 .arg(warning.isMistake ? u"#b0221b"_s : u"#838e9e"_s, warning.text.toHtmlEscaped());
@@ -157,17 +157,17 @@ QString mailHtmlOf(const Notification &notification, const OwnAddresses &own)
         html += htmlButton(link);
     if (const Line command = commandOf(notification, own); !command.value.isEmpty())
         html += htmlTable({command}, u"font-family:monospace"_s);
-    return htmlMail(news.headline, news.isProduction, html + htmlTable(news.facts, {}));
+    return htmlMail(content.headline, content.isProduction, html + htmlTable(content.facts, {}));
 }
 
 QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &own)
 {
     if (notification.report)
         return watch_text::webhookBody(notification, own);
-    const domain::ToldRequest &request = notification.requests.at(0);
+    const domain::NotifiedRequest &request = notification.requests.at(0);
     JsonWriter json;
     json.beginObject()
-        .field(u"type", u"request."_s + domain::toWord(notification.event))
+        .field(u"type", u"request."_s + domain::toName(notification.event))
         .field(u"timestamp", notification.at, TimeFormat::Tn)
         .key(u"data")
         .beginObject()
@@ -216,13 +216,13 @@ QByteArray slackBodyOf(const Notification &notification, const OwnAddresses &own
 {
     if (notification.report)
         return watch_text::slackBody(notification, own);
-    News news = newsOf(notification, Medium::Chat, asCode);
+    MessageContent content = messageContentOf(notification, Medium::Chat, asCode);
     const Line command = commandOf(notification, own);
-    news.facts.push_back({command.title, asCode(command.value)});
-    QString text = escapedForSlack(firstLineOf(news)) + u'\n';
+    content.facts.push_back({command.title, asCode(command.value)});
+    QString text = escapedForSlack(firstLineOf(content)) + u'\n';
     if (const Line link = linkOf(notification, own); !link.value.isEmpty())
         text += u"<%1|%2>\n"_s.arg(escapedForSlack(link.value), link.title);
-    text += escapedForSlack(plainLines(withValues(std::move(news.facts))));
+    text += escapedForSlack(plainLines(withValues(std::move(content.facts))));
     JsonWriter json;
     json.beginObject().field(u"text", text.trimmed()).endObject();
     return json.take();
@@ -232,10 +232,10 @@ QByteArray teamsBodyOf(const Notification &notification, const OwnAddresses &own
 {
     if (notification.report)
         return watch_text::teamsBody(notification, own);
-    News news = newsOf(notification, Medium::Chat, asTyped);
-    news.facts.push_back(commandOf(notification, own));
-    QJsonArray blocks{textBlock({textRun(firstLineOf(news), true)})};
-    for (const Line &line : withValues(std::move(news.facts)))
+    MessageContent content = messageContentOf(notification, Medium::Chat, asTyped);
+    content.facts.push_back(commandOf(notification, own));
+    QJsonArray blocks{textBlock({textRun(firstLineOf(content), true)})};
+    for (const Line &line : withValues(std::move(content.facts)))
         blocks.append(textBlock({textRun(line.title + u": "_s, true), textRun(line.value, false)}));
     const Line link = linkOf(notification, own);
     return teamsCard(blocks, link.value.isEmpty()

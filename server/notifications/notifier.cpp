@@ -32,15 +32,15 @@ constexpr int maxRetryAfter = 24 * 3600;
 
 /// Returns the seconds that the Retry-After header asks for (RFC 9110: a number or a date), or 0
 /// without one.
-int retryAfterOf(const outbound::HttpsResponse &answer)
+int retryAfterOf(const outbound::HttpsResponse &response)
 {
-    const auto said = answer.header("retry-after");
-    if (!said)
+    const auto retryAfter = response.header("retry-after");
+    if (!retryAfter)
         return 0;
     bool isNumber = false;
-    qint64 seconds = said->toLongLong(&isNumber);
+    qint64 seconds = retryAfter->toLongLong(&isNumber);
     if (!isNumber) {
-        QDateTime time = QLocale::c().toDateTime(QString::fromLatin1(*said),
+        QDateTime time = QLocale::c().toDateTime(QString::fromLatin1(*retryAfter),
                                                  u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s);
         time.setTimeSpec(Qt::UTC);
         seconds = time.isValid() ? QDateTime::currentDateTimeUtc().secsTo(time) : 0;
@@ -56,22 +56,23 @@ QString slacksReasonIn(const QByteArray &body)
     return word.match(QString::fromLatin1(body.trimmed())).captured();
 }
 
-Result<void> judged(const Result<outbound::HttpsResponse> &answer)
+Result<void> judged(const Result<outbound::HttpsResponse> &response)
 {
-    if (!answer) {
+    if (!response) {
         // Retry even when the address was refused: an administrator can still allow its network.
-        return failure(ErrorCode::Unavailable, answer.error().message);
+        return failure(ErrorCode::Unavailable, response.error().message);
     }
-    if (answer->status >= 200 && answer->status < 300)
+    if (response->status >= 200 && response->status < 300)
         return {};
-    core::Error error{.code = answer->status == gone ? ErrorCode::NotFound : ErrorCode::Unavailable,
-                      .message = u"the receiver responded with the status %1"_s.arg(answer->status),
-                      .retryAfterSeconds = retryAfterOf(*answer)};
-    if (const QString reason = slacksReasonIn(answer->body); !reason.isEmpty()) {
+    core::Error error{
+        .code = response->status == gone ? ErrorCode::NotFound : ErrorCode::Unavailable,
+        .message = u"the receiver responded with the status %1"_s.arg(response->status),
+        .retryAfterSeconds = retryAfterOf(*response)};
+    if (const QString reason = slacksReasonIn(response->body); !reason.isEmpty()) {
         error.message += u" (%1)"_s.arg(reason);
-        if (answer->status == notFound)
+        if (response->status == notFound)
             error.code = ErrorCode::NotFound;
-        else if (answer->status == badRequest || answer->status == forbidden)
+        else if (response->status == badRequest || response->status == forbidden)
             error.code = ErrorCode::InvalidValue;
     }
     return failure(std::move(error));
@@ -114,9 +115,9 @@ QStringList Notifier::lackingKinds() const
 {
     QStringList lacking;
     if (m_webhookSecret.isEmpty())
-        lacking.append(toWord(ChannelKind::Webhook));
+        lacking.append(toName(ChannelKind::Webhook));
     if (!m_mail)
-        lacking.append(toWord(ChannelKind::Email));
+        lacking.append(toName(ChannelKind::Email));
     return lacking;
 }
 

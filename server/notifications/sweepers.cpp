@@ -17,10 +17,10 @@ void addWatchMessages(Sweepers &sweepers, const services::NotificationOutbox &ou
                       std::chrono::milliseconds outsideInterval)
 {
     sweepers.add(u"secrets-due"_s, dueInterval,
-                 [&] { return Swept{.changed = outbox.tellDueSecrets(systemCall())}; });
+                 [&] { return Swept{.changed = outbox.notifyAboutDueSecrets(systemCall())}; });
     sweepers.add(u"outside-changes-told"_s, outsideInterval, [&] {
-        const bool hasTold = outbox.tellOutsideChanges(systemCall());
-        return Swept{.changed = hasTold ? 1 : 0, .more = hasTold};
+        const bool hasNotified = outbox.notifyAboutOutsideChanges(systemCall());
+        return Swept{.changed = hasNotified ? 1 : 0, .more = hasNotified};
     });
 }
 

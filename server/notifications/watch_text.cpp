@@ -33,7 +33,7 @@ bool isDueList(const Notification &notification)
 
 bool isAboutProduction(const Notification &notification)
 {
-    return notification.report.value().environmentType == api::toWord(api::EnvironmentType::Prod);
+    return notification.report.value().environmentType == api::toName(api::EnvironmentType::Prod);
 }
 
 QString dueSummary(const WatchReport &report)

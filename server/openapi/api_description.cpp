@@ -70,9 +70,9 @@ Operation operationFrom(const QJsonObject &object, const QString &group)
                         .takesIfMatch = object.value("ifMatch"_L1).toBool(),
                         .headers = textsOf(object.value("headers"_L1)),
                         .query = object.value("query"_L1).toObject()};
-    const QJsonObject answers = object.value("answers"_L1).toObject();
-    for (auto answer = answers.begin(); answer != answers.end(); ++answer)
-        operation.answers.emplace(answer.key().toInt(), answer.value().toString());
+    const QJsonObject responses = object.value("answers"_L1).toObject();
+    for (auto response = responses.begin(); response != responses.end(); ++response)
+        operation.responses.emplace(response.key().toInt(), response.value().toString());
     const QJsonObject media = object.value("media"_L1).toObject();
     for (auto type = media.begin(); type != media.end(); ++type)
         operation.otherMedia.emplace(type.key(), type.value().toString());
@@ -83,7 +83,7 @@ Operation operationFrom(const QJsonObject &object, const QString &group)
 void addRevalidation(Operation &operation)
 {
     operation.headers.append(u"If-None-Match"_s);
-    operation.answers.emplace(304, QString());
+    operation.responses.emplace(304, QString());
 }
 
 void mergeInto(QJsonObject &all, const QJsonObject &more)

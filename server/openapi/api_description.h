@@ -22,7 +22,7 @@ struct Operation
     QString body = {};
     bool mayOmitBody = false;
     /// Name of the response's schema by status. `Name[]` is a list of them. Empty means no content.
-    std::map<int, QString> answers = {};
+    std::map<int, QString> responses = {};
     /// One-line descriptions of 200 responses in other formats, by media type.
     std::map<QString, QString> otherMedia = {};
     /// Error codes specific to this route (docs/errors.md). Codes that follow from its row in the

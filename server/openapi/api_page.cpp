@@ -79,7 +79,7 @@ QString cell(QString text)
 }
 
 /// Returns the type of a value, followed by its description.
-QString told(const QJsonObject &schema, const QString &about)
+QString typeAndDescription(const QJsonObject &schema, const QString &about)
 {
     const QString kind = kindOf(schema);
     return cell(about.isEmpty() ? kind : kind.isEmpty() ? about : kind + u": "_s + about);
@@ -103,7 +103,8 @@ void addParameters(QString &page, const QJsonArray &parameters)
         const QJsonObject parameter = value.toObject();
         page += u"| `%1` | %2 | %3 |\n"_s.arg(
             textOf(parameter, "name"_L1), textOf(parameter, "in"_L1),
-            told(parameter.value("schema"_L1).toObject(), textOf(parameter, "description"_L1)));
+            typeAndDescription(parameter.value("schema"_L1).toObject(),
+                               textOf(parameter, "description"_L1)));
     }
 }
 
@@ -193,7 +194,7 @@ void addSchema(QString &page, const QString &name, const QJsonObject &schema)
             continue;
         page += u"| `%1` | %2 | %3 |\n"_s.arg(
             member.key(), required.contains(member.key()) ? u"always"_s : u"optional"_s,
-            told(about, textOf(about, "description"_L1)));
+            typeAndDescription(about, textOf(about, "description"_L1)));
     }
     addExample(page, schema.value("examples"_L1).toArray().at(0));
 }

@@ -2,8 +2,8 @@
 // `schemaName` is described once under that name, and other schemas refer to it.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -22,7 +22,7 @@ namespace sb::openapi {
 /// Bytes are base64.
 [[nodiscard]] QJsonObject bytesSchema();
 
-template <api::HasFields Object> [[nodiscard]] QJsonObject answerSchema();
+template <api::HasFields Object> [[nodiscard]] QJsonObject responseSchema();
 
 template <typename Value> QJsonObject schemaOf(api::Limits limits = {})
 {
@@ -50,13 +50,13 @@ template <typename Value> QJsonObject schemaOf(api::Limits limits = {})
     else if constexpr (requires { Value::schemaName; })
         return schemaRef(QString(Value::schemaName));
     else if constexpr (api::HasFields<Value>)
-        return answerSchema<Value>();
-    else if constexpr (api::isWord<Value>) {
-        QJsonArray words;
-        for (const auto &[value, word] : wordsOf(typename Value::Type{}))
-            words.append(word.toString());
+        return responseSchema<Value>();
+    else if constexpr (api::isOpenEnum<Value>) {
+        QJsonArray names;
+        for (const auto &[value, name] : enumNames(typename Value::Type{}))
+            names.append(name.toString());
         QJsonObject schema = textSchema();
-        schema.insert(u"enum"_s, words);
+        schema.insert(u"enum"_s, names);
         return schema;
     } else {
         static_assert(std::is_same_v<Value, QString>);
@@ -83,7 +83,7 @@ template <typename... Parts> QJsonObject schemaOfParts(const api::FieldList<Part
     return {{u"type"_s, u"object"_s}, {u"required"_s, required}, {u"properties"_s, properties}};
 }
 
-template <api::HasFields Object> QJsonObject answerSchema()
+template <api::HasFields Object> QJsonObject responseSchema()
 {
     return schemaOfParts(Object::fields());
 }

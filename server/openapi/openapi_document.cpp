@@ -129,10 +129,10 @@ QJsonObject rateHeaders(const Route &route)
 QJsonObject successOf(int status, const QString &schema, const Route &route,
                       const Operation &operation)
 {
-    QJsonObject answer{
+    QJsonObject response{
         {u"description"_s, schema.isEmpty() ? u"Success without content."_s : schema}};
     if (status == 304)
-        answer.insert(u"description"_s, u"The caller already has this version."_s);
+        response.insert(u"description"_s, u"The caller already has this version."_s);
     QJsonObject content;
     if (!schema.isEmpty())
         content = contentOf(u"application/json"_s, schemaOf(schema));
@@ -143,11 +143,11 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
                            QJsonObject{{u"schema"_s, QJsonObject{{u"type"_s, u"string"_s},
                                                                  {u"description"_s, about}}}});
             if (schema.isEmpty())
-                answer.insert(u"description"_s, about);
+                response.insert(u"description"_s, about);
         }
     }
     if (!content.isEmpty())
-        answer.insert(u"content"_s, content);
+        response.insert(u"content"_s, content);
     QJsonObject headers = rateHeaders(route);
     if (route.idempotency == Idempotency::Replay)
         headers.insert(
@@ -160,14 +160,14 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
     if (route.query.contains(u"cursor"_s))
         headers.insert(u"Link"_s, headerObject(u"`rel=\"next\"` if there are more results."_s));
     if (!headers.isEmpty())
-        answer.insert(u"headers"_s, headers);
-    return answer;
+        response.insert(u"headers"_s, headers);
+    return response;
 }
 
 QJsonObject failureOf(int status, const QStringList &codes, const Route &route)
 {
     const bool isScim = route.auth == AuthClass::Scim;
-    QJsonObject answer{
+    QJsonObject response{
         {u"description"_s, u"`"_s + codes.join(u"`, `"_s) + u"`"_s},
         {u"content"_s, isScim ? contentOf(u"application/scim+json"_s, refTo(u"ScimError"_s))
                               : contentOf(u"application/problem+json"_s, refTo(u"Problem"_s))},
@@ -178,8 +178,8 @@ QJsonObject failureOf(int status, const QStringList &codes, const Route &route)
     if (status == 401)
         headers.insert(u"WWW-Authenticate"_s, headerObject(u"RFC 9110."_s));
     if (!headers.isEmpty())
-        answer.insert(u"headers"_s, headers);
-    return answer;
+        response.insert(u"headers"_s, headers);
+    return response;
 }
 
 QJsonObject responsesOf(const Route &route, const Operation &operation)
@@ -188,7 +188,7 @@ QJsonObject responsesOf(const Route &route, const Operation &operation)
     for (const auto &[status, codes] : errorsOf(route, operation))
         responses.insert(QString::number(status), failureOf(status, codes, route));
     // A status that the route describes itself, such as readiness with 503, is no problem document.
-    for (const auto &[status, schema] : operation.answers)
+    for (const auto &[status, schema] : operation.responses)
         responses.insert(QString::number(status), successOf(status, schema, route, operation));
     return responses;
 }

@@ -30,9 +30,9 @@ public:
                                                           const QUuid &id, const api::Policy &draft,
                                                           const domain::RevisionMatch &match) const;
     /// Returns NotFound, PreconditionFailed, or Conflict for a system policy.
-    [[nodiscard]] core::Result<api::EffectAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id,
-                                                         const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::EffectResponse>
+    remove(const domain::CallContext &call, const QUuid &id,
+           const domain::RevisionMatch &match) const;
     /// Returns all findings for the current policies.
     [[nodiscard]] core::Result<std::vector<api::LintFinding>>
     lint(const domain::CallContext &call) const;

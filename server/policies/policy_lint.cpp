@@ -1,9 +1,9 @@
 #include "server/policies/policy_lint.h"
 
+#include "server/platform/common/enum_names.h"
 #include "server/platform/common/prefix_lint.h"
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
-#include "server/platform/common/word_table.h"
 #include "server/policies/approver_lint.h"
 #include "server/policies/policy_resolution.h"
 #include "server/policies/selector_overlap.h"
@@ -83,23 +83,23 @@ public:
     {
         for (std::size_t at = 0; at < m_rules.size(); ++at) {
             const LiveRule &rule = m_rules[at];
-            lookAtPrefix(rule);
+            checkPrefix(rule);
             const QString dead = validateReach(rule);
             if (!dead.isEmpty()) {
                 report(LintCode::NeverMatches, rule, u"This rule matches no request. "_s + dead);
                 continue;
             }
-            if (lookForShadow(rule))
+            if (checkShadow(rule))
                 continue;
-            lookForLaxerInProduction(at);
-            lookAtApprovers(rule);
-            lookForStricter(rule);
-            lookForWayOut(at);
-            lookForMissingTargets(at);
+            checkLaxerInProduction(at);
+            checkApprovers(rule);
+            checkStricter(rule);
+            checkMountBypass(at);
+            checkMissingTargets(at);
         }
-        lookForBareProduction();
-        lookForDeadTargets();
-        lookForDeadGrants();
+        checkBareProduction();
+        checkDeadTargets();
+        checkDeadGrants();
         return std::move(m_findings);
     }
 
@@ -153,7 +153,7 @@ private:
                                                const PlaceTest &isWanted) const
     {
         EnvironmentKeys found;
-        const Bounds production{.environmentType = toWord(api::EnvironmentType::Prod)};
+        const Bounds production{.environmentType = toName(api::EnvironmentType::Prod)};
         (void)anyPlace(rule, production.within(narrower), [&](const ScopeTarget &place) {
             const std::pair key(place.projectId.value(), place.environment.value());
             if (!found.contains(key) && isWanted(place))
@@ -170,12 +170,13 @@ private:
         });
     }
 
-    /// Whether `loser` matches a request for `meant`, and `winner` decides that request for `sent`.
+    /// Whether `loser` matches a request for `intended`, and `winner` decides that request for
+    /// `sent`.
     [[nodiscard]] bool takes(const Policy *winner, const ScopeTarget &sent, const Policy &loser,
-                             const ScopeTarget &meant) const
+                             const ScopeTarget &intended) const
     {
         return std::ranges::any_of(ruledTypes, [&](api::RequestType type) {
-            return selectorMatches(loser.selector, meant, type) &&
+            return selectorMatches(loser.selector, intended, type) &&
                    m_places.index().choiceAt(sent, type).policy == winner;
         });
     }
@@ -200,7 +201,7 @@ private:
         return m_findings.back();
     }
 
-    void lookAtPrefix(const LiveRule &rule)
+    void checkPrefix(const LiveRule &rule)
     {
         // validateReach() tells of a prefix that matches nothing.
         for (const LintFinding &finding : lintPrefix(rule.policy->selector)) {
@@ -209,7 +210,7 @@ private:
         }
     }
 
-    void lookAtApprovers(const LiveRule &rule)
+    void checkApprovers(const LiveRule &rule)
     {
         if (m_input.subjects && !m_input.subjects->contains(rule.policy->id))
             return;
@@ -242,7 +243,7 @@ private:
         return {};
     }
 
-    bool lookForShadow(const LiveRule &rule)
+    bool checkShadow(const LiveRule &rule)
     {
         const Policy *shadow = m_places.shadowOf(*rule.policy);
         if (!shadow)
@@ -257,12 +258,12 @@ private:
 
     [[nodiscard]] bool isOnlyForProduction(const Policy &policy) const
     {
-        return covers({{environmentTypeKey, toWord(api::EnvironmentType::Prod)}},
+        return covers({{environmentTypeKey, toName(api::EnvironmentType::Prod)}},
                       withImpliedType(policy.selector, m_input.environments));
     }
 
     /// Finds earlier rules that give a part of production less than this one promises.
-    void lookForLaxerInProduction(std::size_t at)
+    void checkLaxerInProduction(std::size_t at)
     {
         const Policy &strict = *m_rules[at].policy;
         for (std::size_t before = 0; before < at; ++before) {
@@ -325,7 +326,7 @@ private:
             [&](const ScopeTarget &place) { return takes(lax.policy, place, anywhere, place); });
     }
 
-    void lookForStricter(const LiveRule &rule)
+    void checkStricter(const LiveRule &rule)
     {
         const Selector &selector = rule.policy->selector;
         if (!namesOwner(selector) || selector.contains(refPrefixKey) || selector.contains(mountKey))
@@ -376,7 +377,7 @@ private:
 
     /// Where the server does not know the default mount, agents fill in their own. So a request can
     /// avoid a rule by leaving out the mount. The server always fills in the store.
-    void lookForWayOut(std::size_t at)
+    void checkMountBypass(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
         if (rule.bounds.mount.isEmpty())
@@ -421,7 +422,7 @@ private:
 
     /// A rule for a type seems to cover all its environments. But a request belongs to one without
     /// targets only if it names it.
-    void lookForMissingTargets(std::size_t at)
+    void checkMissingTargets(std::size_t at)
     {
         const LiveRule &rule = m_rules[at];
         if (!rule.policy->selector.contains(environmentTypeKey))
@@ -448,7 +449,7 @@ private:
                softer->policy);
     }
 
-    void lookForBareProduction()
+    void checkBareProduction()
     {
         const auto fallback = std::find_if(m_rules.cbegin(), m_rules.cend(), isDefault);
         const QString listed = listEnvironments([&](const api::Environment &environment) {
@@ -481,7 +482,7 @@ private:
         m_findings.push_back(std::move(finding));
     }
 
-    void lookForDeadTargets()
+    void checkDeadTargets()
     {
         for (const api::Environment &environment : m_input.environments) {
             for (const api::EnvironmentTarget &target : environment.targets) {
@@ -499,7 +500,7 @@ private:
         }
     }
 
-    void lookForDeadGrants()
+    void checkDeadGrants()
     {
         for (const GrantedPrefix &granted : m_input.grantedPrefixes) {
             if (const QString dead = api::validateNamePrefix(granted.prefix); !dead.isEmpty())

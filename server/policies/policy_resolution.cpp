@@ -1,10 +1,10 @@
 #include "server/policies/policy_resolution.h"
 
+#include "server/platform/common/enum_names.h"
 #include "server/platform/common/selector_keys.h"
-#include "server/platform/common/word_table.h"
 #include "server/policies/ticket_rules.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/json_pointer.h"
 
 #include <algorithm>
@@ -23,7 +23,7 @@ namespace {
 bool keyMatches(const QString &key, const QString &rule, const ScopeTarget &place,
                 api::RequestType type)
 {
-    return key == typeKey ? toWord(type) == rule : ruleMatches(place, key, rule);
+    return key == typeKey ? toName(type) == rule : ruleMatches(place, key, rule);
 }
 
 std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const ScopeTarget &place,
@@ -33,7 +33,7 @@ std::vector<SelectorMismatch> mismatchesOf(const Selector &selector, const Scope
     for (const auto &[key, rule] : selector) {
         if (!keyMatches(key, rule, place, type))
             mismatches.push_back(
-                {key, rule, key == typeKey ? std::optional(toWord(type)) : placeValue(place, key)});
+                {key, rule, key == typeKey ? std::optional(toName(type)) : placeValue(place, key)});
     }
     return mismatches;
 }
@@ -59,8 +59,8 @@ const Workflow *defaultWorkflow(const std::vector<Workflow> &workflows)
 /// Returns the error in one rule of a selector. Empty: no error.
 QString validateRule(const QString &key, const QString &rule)
 {
-    if (key == typeKey && !fromWord<api::RequestType>(rule))
-        return api::unknownWord<api::RequestType>(u"type", rule);
+    if (key == typeKey && !fromName<api::RequestType>(rule))
+        return api::unknownName<api::RequestType>(u"type", rule);
     if (key == u"provider_type"_s && !api::providerTypeNames().contains(rule))
         return core::unknownWord(u"provider type", rule, api::providerTypeNames());
     return {};

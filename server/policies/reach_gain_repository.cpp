@@ -60,7 +60,7 @@ std::vector<domain::ReachGain> reachGainsFrom(const std::vector<Row> &rows)
 
 std::vector<domain::ReachGain> reach_gains::listBeforeUpgrade(Transaction &tx)
 {
-    static const QString lookAround = uR"(
+    static const QString inspectSchema = uR"(
         SELECT to_regclass('group_roles') IS NOT NULL AS has_groups FROM pg_class c
         WHERE c.oid = to_regclass('secrets') AND pg_has_role(c.relowner, 'USAGE') AND to_regclass('stores') IS NULL)"_s;
     static const QString anyDefault = uR"(
@@ -70,10 +70,10 @@ std::vector<domain::ReachGain> reach_gains::listBeforeUpgrade(Transaction &tx)
     static const QString listAll = listGainsByDefaults.arg(anyDefault, grantsOfGroups);
     static const QString listWithoutGroups = listGainsByDefaults.arg(anyDefault, QString());
 
-    const auto around = tx.queryRow(lookAround);
-    if (!around)
+    const auto schema = tx.queryRow(inspectSchema);
+    if (!schema)
         return {};
-    return reachGainsFrom(tx.query(around->flag("has_groups"_L1) ? listAll : listWithoutGroups));
+    return reachGainsFrom(tx.query(schema->flag("has_groups"_L1) ? listAll : listWithoutGroups));
 }
 
 std::vector<domain::ReachGain> reach_gains::listRecent(Transaction &tx)

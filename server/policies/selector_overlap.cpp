@@ -53,7 +53,7 @@ public:
     explicit Rules(const Selector &selector)
         : m_environment(ruleOf(selector, environmentKey)),
           m_type(ruleOf(selector, environmentTypeKey)),
-          m_knownType(m_type ? api::fromWord<api::EnvironmentType>(*m_type) : std::nullopt)
+          m_knownType(m_type ? api::fromName<api::EnvironmentType>(*m_type) : std::nullopt)
     {
         // Projects are compared as text elsewhere, so only the usual form of an id matches.
         if (const QString *project = ruleOf(selector, projectKey)) {
@@ -88,9 +88,9 @@ QString validateProjectEnvironment(const Selector &selector, const std::vector<P
                                    const std::vector<Environment> &environments)
 {
     const Rules rules(selector);
-    const auto isActive = [&](const auto &isMeant) {
+    const auto isActive = [&](const auto &isSelected) {
         return std::any_of(projects.begin(), projects.end(), [&](const Project &project) {
-            return project.isActive() && isMeant(project);
+            return project.isActive() && isSelected(project);
         });
     };
     if (rules.nameProject() &&

@@ -179,7 +179,7 @@ QStringList WorkflowAdmin::usualChannels() const
                                  : QStringList();
 }
 
-void WorkflowAdmin::tellByDefault(const domain::CallContext &system) const
+void WorkflowAdmin::notifyByDefault(const domain::CallContext &system) const
 {
     if (!m_means.hasMailServer)
         return;
@@ -247,10 +247,10 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
         });
 }
 
-Result<api::EffectAnswer> WorkflowAdmin::remove(const domain::CallContext &call, const QUuid &id,
-                                                const domain::RevisionMatch &match) const
+Result<api::EffectResponse> WorkflowAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                                                  const domain::RevisionMatch &match) const
 {
-    using Removed = Audited<api::EffectAnswer>;
+    using Removed = Audited<api::EffectResponse>;
     return m_unitOfWork.writePolicy(call, [&](Transaction &tx) -> Result<Removed> {
         const auto current = storage::workflows::findForUpdate(tx, id);
         if (!current)

@@ -42,14 +42,14 @@ public:
            const domain::RevisionMatch &match) const;
     /// Returns NotFound or PreconditionFailed. Returns Conflict for a system workflow, or while
     /// policies use it.
-    [[nodiscard]] core::Result<api::EffectAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id,
-                                                         const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::EffectResponse>
+    remove(const domain::CallContext &call, const QUuid &id,
+           const domain::RevisionMatch &match) const;
 
     /// Returns the channels of a new workflow that names none.
     [[nodiscard]] QStringList usualChannels() const;
     /// Gives them to the workflow of a new installation, unless somebody has edited it.
-    void tellByDefault(const domain::CallContext &system) const;
+    void notifyByDefault(const domain::CallContext &system) const;
 
 private:
     /// Checks that the roles of the further groups exist, keeps them from being deleted, and adds

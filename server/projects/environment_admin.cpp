@@ -81,7 +81,7 @@ core::Failure noSuchEnvironment()
 
 /// Rejects a location with invisible characters. No request can name it, so the claim would be
 /// useless.
-Result<void> checkSight(const EnvironmentTarget &target, const QString &pointer)
+Result<void> checkVisibleLocation(const EnvironmentTarget &target, const QString &pointer)
 {
     for (const auto &[member, text] :
          {std::pair(u"cluster_name"_s, target.clusterName.value_or(QString())),
@@ -180,10 +180,11 @@ Result<Environment> EnvironmentAdmin::toEdit(Transaction &tx, const domain::Call
     return std::move(*environment);
 }
 
-Result<api::EffectAnswer> EnvironmentAdmin::remove(const domain::CallContext &call, const QUuid &id,
-                                                   const domain::RevisionMatch &match) const
+Result<api::EffectResponse> EnvironmentAdmin::remove(const domain::CallContext &call,
+                                                     const QUuid &id,
+                                                     const domain::RevisionMatch &match) const
 {
-    using Removed = Audited<api::EffectAnswer>;
+    using Removed = Audited<api::EffectResponse>;
     return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Removed> {
         const auto current = toEdit(tx, call, id, match);
         if (!current)
@@ -208,7 +209,7 @@ Result<void> EnvironmentAdmin::checkClaims(Transaction &tx, const domain::CallCo
             same->environment == environment.name)
             continue;
         const QString pointer = core::jsonPointer(targetsPointer, QString::number(at));
-        if (const auto seen = checkSight(targets[at], pointer); !seen)
+        if (const auto seen = checkVisibleLocation(targets[at], pointer); !seen)
             return seen;
         if (isClaimed)
             return failure(ErrorCode::Conflict,

@@ -33,9 +33,9 @@ public:
                                                      const QUuid &id) const;
     /// Also releases the claimed locations. Returns NotFound, MissingPermission or
     /// PreconditionFailed.
-    [[nodiscard]] core::Result<api::EffectAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id,
-                                                         const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::EffectResponse>
+    remove(const domain::CallContext &call, const QUuid &id,
+           const domain::RevisionMatch &match) const;
     /// Replaces the locations that the environment claims. Returns InvalidValue for invalid
     /// targets, and MissingPermission for locations that the caller may not assign. Returns
     /// Conflict when another environment claims one of them. Also returns NotFound or

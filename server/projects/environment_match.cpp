@@ -129,8 +129,8 @@ completeProjectEnvironment(const ProjectEnvironment &sent, const Location &locat
     return ProjectEnvironment{.projectId = claim->projectId, .environment = claim->environment};
 }
 
-std::vector<ScopeTarget> placesMeant(const ProjectEnvironment &sent, const Location &location,
-                                     const std::vector<EnvironmentClaim> &claims)
+std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
+                                         const std::vector<EnvironmentClaim> &claims)
 {
     const auto placeOf = [](const EnvironmentClaim &claim, const Location &where) {
         return ScopeTarget{.projectId = claim.projectId,

@@ -58,8 +58,8 @@ completeProjectEnvironment(const ProjectEnvironment &sent, const Location &locat
 
 /// Returns every place that the request may refer to while it leaves out a cluster or mount that
 /// claims name. Never empty.
-std::vector<ScopeTarget> placesMeant(const ProjectEnvironment &sent, const Location &location,
-                                     const std::vector<EnvironmentClaim> &claims);
+std::vector<ScopeTarget> candidatePlaces(const ProjectEnvironment &sent, const Location &location,
+                                         const std::vector<EnvironmentClaim> &claims);
 
 /// Returns the stored spelling of the environment's name. Composed and decomposed accents are
 /// treated as equal. Returns `sent` if no name matches.

@@ -73,7 +73,7 @@ std::vector<domain::EnvironmentClaim> claimsFrom(const std::vector<Row> &rows)
             {.projectId = row.uuid("project_id"_L1),
              .environment = row.text("name"_L1),
              .target = objectFrom<EnvironmentTarget>(row),
-             .environmentType = api::fromWord<api::EnvironmentType>(row.text("type"_L1)).value(),
+             .environmentType = api::fromName<api::EnvironmentType>(row.text("type"_L1)).value(),
              .maxAgeSeconds = row.integer("max_age_seconds"_L1),
              .projectName = row.text("project_name"_L1)});
     }
@@ -248,7 +248,7 @@ void environments::setType(Transaction &tx, const QUuid &id, api::EnvironmentTyp
     static const QString changeType =
         u"UPDATE environments SET type = ?, revision = revision + 1 WHERE id = ?"_s;
 
-    tx.execute(changeType, {api::toWord(type), id});
+    tx.execute(changeType, {api::toName(type), id});
 }
 
 std::vector<std::pair<QString, domain::WatchGap>>

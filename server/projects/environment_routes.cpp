@@ -1,7 +1,7 @@
 #include "server/platform/rest/routes.h"
 #include "server/projects/environment_admin.h"
 #include "server/projects/routes.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 
 namespace sb::handlers {
 
@@ -12,11 +12,11 @@ namespace {
 const std::vector<domain::KeyKind> environmentSortKeys{domain::KeyKind::Uuid,
                                                        domain::KeyKind::Text};
 
-core::Result<void> checkType(const api::Word<api::EnvironmentType> &type)
+core::Result<void> checkType(const api::OpenEnum<api::EnvironmentType> &type)
 {
     if (!type.isKnown())
         return core::failure(core::ErrorCode::InvalidValue,
-                             api::unknownWord<api::EnvironmentType>(u"type", type.text()),
+                             api::unknownName<api::EnvironmentType>(u"type", type.text()),
                              u"/type"_s);
     return {};
 }

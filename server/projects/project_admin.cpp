@@ -86,12 +86,13 @@ Result<Project> ProjectAdmin::get(const domain::CallContext &call, const QUuid &
     });
 }
 
-Result<api::EffectAnswer> ProjectAdmin::setStatus(const domain::CallContext &call, const QUuid &id,
-                                                  api::ProjectStatus status) const
+Result<api::EffectResponse> ProjectAdmin::setStatus(const domain::CallContext &call,
+                                                    const QUuid &id,
+                                                    api::ProjectStatus status) const
 {
     if (!domain::maySeeProject(domain::scopesOf(call.actor), id))
         return noSuchProject();
-    using Changed = MaybeAudited<api::EffectAnswer>;
+    using Changed = MaybeAudited<api::EffectResponse>;
     // Requesters can name a project that is restored, and so get its policies.
     return m_unitOfWork.writeRules(call, [&](Transaction &tx) -> Result<Changed> {
         const auto current = storage::projects::findForUpdate(tx, id);

@@ -24,7 +24,7 @@ public:
     [[nodiscard]] core::Result<api::Project> get(const domain::CallContext &call,
                                                  const QUuid &id) const;
     /// Archived projects accept no new requests. Returns NotFound or MissingPermission.
-    [[nodiscard]] core::Result<api::EffectAnswer>
+    [[nodiscard]] core::Result<api::EffectResponse>
     setStatus(const domain::CallContext &call, const QUuid &id, api::ProjectStatus status) const;
 
 private:

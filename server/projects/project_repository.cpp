@@ -96,7 +96,7 @@ void projects::setStatus(Transaction &tx, const QUuid &id, api::ProjectStatus st
 {
     static const QString setProjectStatus = u"UPDATE projects SET status = ? WHERE id = ?"_s;
 
-    tx.execute(setProjectStatus, {api::toWord(status), id});
+    tx.execute(setProjectStatus, {api::toName(status), id});
 }
 
 } // namespace sb::storage

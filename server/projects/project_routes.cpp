@@ -1,7 +1,7 @@
 #include "server/platform/rest/routes.h"
 #include "server/projects/project_admin.h"
 #include "server/projects/routes.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 
 namespace sb::handlers {
 
@@ -13,7 +13,7 @@ core::Result<void> checkStatus(const api::Project &project)
 {
     if (!project.status.isKnown())
         return core::failure(core::ErrorCode::InvalidValue,
-                             api::unknownWord<api::ProjectStatus>(u"status", project.status.text()),
+                             api::unknownName<api::ProjectStatus>(u"status", project.status.text()),
                              u"/status"_s);
     return {};
 }

@@ -1,7 +1,7 @@
 // An access request with what only the server keeps of it (table access_requests).
 #pragma once
 
-#include "server/platform/common/word_table.h"
+#include "server/platform/common/enum_names.h"
 #include "server/policies/snapshot.h"
 #include "shared/api/access_request.h"
 

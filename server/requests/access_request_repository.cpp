@@ -216,19 +216,18 @@ OpenedRequest openedFrom(Transaction &tx, const Row &row, RequestExtras extras)
     return opened;
 }
 
-/// Calls `visit` with the columns of a new row. The database sets the times that every request has.
-/// It takes the pipeline's run from the caller's login. What only the end of a request tells is
-/// NULL until then.
+/// Calls `visit` with the columns of a new row. The database sets the timestamps that every request
+/// has, and takes the pipeline run from the caller's login. Columns that are only known when a
+/// request ends are NULL until then.
 template <api::HasFields Object, typename Visit> void forEachInserted(Visit visit)
 {
     forEachColumn<Object>([&]<typename Field>(const Field &field) {
         if constexpr (!std::is_same_v<typename Field::Type, core::Timestamp>) {
-            static constexpr std::array toldAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
-                                                     "outcome"_L1,       "version_before"_L1,
-                                                     "version_after"_L1, "version_read"_L1};
+            static constexpr std::array setAtTheEnd{"reject_reason"_L1, "failure_reason"_L1,
+                                                    "outcome"_L1,       "version_before"_L1,
+                                                    "version_after"_L1, "version_read"_L1};
             if (field.name != "pipeline_run"_L1 &&
-                std::find(toldAtTheEnd.begin(), toldAtTheEnd.end(), field.name) ==
-                    toldAtTheEnd.end())
+                std::find(setAtTheEnd.begin(), setAtTheEnd.end(), field.name) == setAtTheEnd.end())
                 visit(field);
         }
     });

@@ -1,12 +1,12 @@
 #include "server/requests/notification_event.h"
 
-#include "server/platform/common/word_table.h"
+#include "server/platform/common/enum_names.h"
 
 namespace sb::domain {
 
 namespace {
 
-constexpr WordTable<NotificationEvent, 19> eventWords{
+constexpr EnumNames<NotificationEvent, 19> eventNames{
     {{NotificationEvent::Submitted, u"submitted"},
      {NotificationEvent::Approved, u"approved"},
      {NotificationEvent::Rejected, u"rejected"},
@@ -29,22 +29,22 @@ constexpr WordTable<NotificationEvent, 19> eventWords{
 
 } // namespace
 
-QString toWord(NotificationEvent event)
+QString toName(NotificationEvent event)
 {
-    return wordOf(eventWords, event);
+    return toName(eventNames, event);
 }
 
-std::optional<NotificationEvent> notificationEventFromWord(QStringView word)
+std::optional<NotificationEvent> notificationEventFromName(QStringView name)
 {
-    return fromWord(eventWords, word);
+    return fromName(eventNames, name);
 }
 
-QStringList notificationEventWords()
+QStringList notificationEventNames()
 {
-    QStringList words;
-    for (const auto &[event, word] : eventWords)
-        words.append(word.toString());
-    return words;
+    QStringList names;
+    for (const auto &[event, name] : eventNames)
+        names.append(name.toString());
+    return names;
 }
 
 } // namespace sb::domain

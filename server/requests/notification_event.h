@@ -40,9 +40,9 @@ enum class NotificationEvent {
     Invited,
 };
 
-/// Words used in the database.
-QString toWord(NotificationEvent event);
-std::optional<NotificationEvent> notificationEventFromWord(QStringView word);
-QStringList notificationEventWords();
+/// The names used in the database.
+QString toName(NotificationEvent event);
+std::optional<NotificationEvent> notificationEventFromName(QStringView name);
+QStringList notificationEventNames();
 
 } // namespace sb::domain

@@ -14,7 +14,7 @@ void outbox::add(Transaction &tx, const QUuid &requestId, domain::NotificationEv
         SELECT ?::uuid, ?::text, ?::uuid, jsonb_array_elements_text(?::jsonb))"_s;
 
     if (!channels.isEmpty())
-        tx.execute(addMessages, {requestId, domain::toWord(event), actorId, jsonText(channels)});
+        tx.execute(addMessages, {requestId, domain::toName(event), actorId, jsonText(channels)});
 }
 
 } // namespace sb::storage

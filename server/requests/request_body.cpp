@@ -3,7 +3,7 @@
 #include "server/platform/http/refusal.h"
 #include "server/platform/rest/claimed_identity.h"
 #include "shared/api/object_json.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -83,9 +83,10 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     return ask;
 }
 
-/// Reads an object that stands in place of a value. `rule` is the fault of an unknown one.
-SubmittedValue wishFrom(ObjectReader &reader, const QString &name, const JsonNode &node,
-                        const QString &rule)
+/// Reads an object that was sent in place of a value. `rule` is the error for an unrecognized
+/// object.
+SubmittedValue valueFromObject(ObjectReader &reader, const QString &name, const JsonNode &node,
+                               const QString &rule)
 {
     if (node.member(u"remove")) {
         if (!isOnly(node, u"remove"_s))
@@ -111,7 +112,7 @@ void readValues(ObjectReader &reader, Submission &submission)
             return;
         for (const auto &[name, node] : object->members()) {
             if (node.isObject()) {
-                submission.values.push_back(wishFrom(reader, name, node, rule));
+                submission.values.push_back(valueFromObject(reader, name, node, rule));
                 continue;
             }
             std::optional<core::SecretBytes> value = node.isString() ? valueOf(node) : std::nullopt;
@@ -146,7 +147,7 @@ Submission readSubmission(const http::Request &request, const ReadMore &readMore
     orRefuse(reader.finish());
     if (!submission.type.isKnown())
         http::refuse(core::ErrorCode::InvalidValue,
-                     api::unknownWord<api::RequestType>(u"type", submission.type.text()),
+                     api::unknownName<api::RequestType>(u"type", submission.type.text()),
                      u"/type"_s);
     orRefuse(checkClaimedIdentity(request.call.actor, requester, u"/requester_id"_s));
     return submission;

@@ -36,14 +36,14 @@ Result<bool> RequestExpiry::expire(const domain::CallContext &system, const QUui
             return MaybeAudited<bool>{.value = false};
         const bool jobExpired = job && storage::jobs::expireByRequest(tx, requestId);
         const int shredded = storage::wraps::shredByRequest(tx, requestId);
-        QJsonObject told{{u"from"_s, domain::toWord(request->status)},
-                         {u"job_expired"_s, jobExpired},
-                         {u"shredded_wraps"_s, shredded}};
-        told = withDeleteFlag(told, *request);
+        QJsonObject metadata{{u"from"_s, domain::toName(request->status)},
+                             {u"job_expired"_s, jobExpired},
+                             {u"shredded_wraps"_s, shredded}};
+        metadata = withDeleteFlag(metadata, *request);
         if (request->lacksValues())
-            told.insert(u"waited_for"_s, api::missingSuppliers(request->askedValues));
-        return MaybeAudited<bool>{.value = true,
-                                  .events = {requestEvent(u"request.expire"_s, requestId, told)}};
+            metadata.insert(u"waited_for"_s, api::missingSuppliers(request->askedValues));
+        return MaybeAudited<bool>{
+            .value = true, .events = {requestEvent(u"request.expire"_s, requestId, metadata)}};
     });
 }
 

@@ -37,14 +37,14 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
     if (!storage::requests::transition(tx, request.id, request.status, to, fields))
         return failure(core::ErrorCode::NotPending,
                        u"Somebody else has just changed this request. Look at it again."_s);
-    QJsonObject told{{u"shredded_wraps"_s, storage::wraps::shredByRequest(tx, request.id)}};
+    QJsonObject metadata{{u"shredded_wraps"_s, storage::wraps::shredByRequest(tx, request.id)}};
     if (request.status != RequestStatus::Pending)
-        told.insert(u"from"_s, domain::toWord(request.status));
+        metadata.insert(u"from"_s, domain::toName(request.status));
     if (request.status == RequestStatus::Approved && request.jobId)
-        told.insert(u"job_expired"_s,
-                    storage::jobs::finish(tx, *request.jobId, api::JobStatus::Expired,
-                                          u"The request was stopped."_s));
-    return told;
+        metadata.insert(u"job_expired"_s,
+                        storage::jobs::finish(tx, *request.jobId, api::JobStatus::Expired,
+                                              u"The request was stopped."_s));
+    return metadata;
 }
 
 std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequest &first,
@@ -58,24 +58,24 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
         by == AccessEnder::Requester ? RequestStatus::Cancelled : RequestStatus::Rejected;
     std::vector<AuditEvent> events;
     int shredded = 0;
-    for (const QUuid &id : storage::timed_access::lockOpenLooks(tx, first.id)) {
-        auto told =
+    for (const QUuid &id : storage::timed_access::lockOpenRepeatReveals(tx, first.id)) {
+        auto metadata =
             end(tx, storage::requests::find(tx, id).value(), to, u"The access was ended."_s);
         // A request with a revealed value stays executed.
-        if (!told) {
+        if (!metadata) {
             shredded += storage::wraps::shredByRequest(tx, id);
             continue;
         }
-        shredded += told->value("shredded_wraps"_L1).toInt();
-        told->insert(u"target"_s, domain::toWord(to));
-        told->insert(u"cause"_s, u"access ended"_s);
-        events.push_back(requestEvent(u"request.transition"_s, id, *told));
+        shredded += metadata->value("shredded_wraps"_L1).toInt();
+        metadata->insert(u"target"_s, domain::toName(to));
+        metadata->insert(u"cause"_s, u"access ended"_s);
+        events.push_back(requestEvent(u"request.transition"_s, id, *metadata));
     }
-    QJsonObject told{{u"stopped_looks"_s, static_cast<qint64>(events.size())},
-                     {u"shredded_wraps"_s, shredded}};
+    QJsonObject metadata{{u"stopped_looks"_s, static_cast<qint64>(events.size())},
+                         {u"shredded_wraps"_s, shredded}};
     if (by == AccessEnder::Disabling)
-        told.insert(u"cause"_s, u"requester disabled"_s);
-    events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, told));
+        metadata.insert(u"cause"_s, u"requester disabled"_s);
+    events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, metadata));
     return events;
 }
 
@@ -97,15 +97,15 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
         // A pending request needs no action: it cannot be approved while its requester is disabled.
         if (!request || request->status == RequestStatus::Pending)
             continue;
-        auto told = RequestStop().end(tx, *request, RequestStatus::Rejected,
-                                      u"The account of the requester was disabled."_s);
-        if (!told) {
+        auto metadata = RequestStop().end(tx, *request, RequestStatus::Rejected,
+                                          u"The account of the requester was disabled."_s);
+        if (!metadata) {
             ++ended.tooLate;
             continue;
         }
-        told->insert(u"target"_s, domain::toWord(RequestStatus::Rejected));
-        told->insert(u"cause"_s, u"requester disabled"_s);
-        ended.events.push_back(requestEvent(u"request.transition"_s, id, *told));
+        metadata->insert(u"target"_s, domain::toName(RequestStatus::Rejected));
+        metadata->insert(u"cause"_s, u"requester disabled"_s);
+        ended.events.push_back(requestEvent(u"request.transition"_s, id, *metadata));
     }
     // A reveal that the loop has waited for can have started an access. The order of locks is
     // reversed here, but cannot deadlock: whoever locks a running access has locked its requester

@@ -40,11 +40,11 @@ bool requests::transition(Transaction &tx, const QUuid &id, domain::RequestStatu
         WHERE id = ? AND status = ?)"_s;
 
     return tx.execute(moveRequest,
-                      {api::toWord(to), fields.rejectReason, fields.failureReason, fields.outcome,
+                      {api::toName(to), fields.rejectReason, fields.failureReason, fields.outcome,
                        fields.versionBefore, fields.versionAfter, fields.versionRead,
                        fields.keyResults ? std::optional(jsonText(std::vector{*fields.keyResults}))
                                          : std::nullopt,
-                       fields.replacedDates, isDecision(to), isFinal(to), id, api::toWord(from)}) ==
+                       fields.replacedDates, isDecision(to), isFinal(to), id, api::toName(from)}) ==
            1;
 }
 

@@ -19,12 +19,12 @@ enum class RequestType { Patch, Read };
 enum class RequestStatus { Pending, Approved, Rejected, Cancelled, Executed, Failed, Expired };
 enum class Decision { Approve, Reject };
 
-constexpr WordTable<RequestType, 2> wordsOf(RequestType)
+constexpr EnumNames<RequestType, 2> enumNames(RequestType)
 {
     return {{{RequestType::Patch, u"patch"}, {RequestType::Read, u"read"}}};
 }
 
-constexpr WordTable<RequestStatus, 7> wordsOf(RequestStatus)
+constexpr EnumNames<RequestStatus, 7> enumNames(RequestStatus)
 {
     return {{{RequestStatus::Pending, u"pending"},
              {RequestStatus::Approved, u"approved"},
@@ -35,7 +35,7 @@ constexpr WordTable<RequestStatus, 7> wordsOf(RequestStatus)
              {RequestStatus::Expired, u"expired"}}};
 }
 
-constexpr WordTable<Decision, 2> wordsOf(Decision)
+constexpr EnumNames<Decision, 2> enumNames(Decision)
 {
     return {{{Decision::Approve, u"approve"}, {Decision::Reject, u"reject"}}};
 }
@@ -48,7 +48,7 @@ struct Approval
     QUuid approverId = {};
     QString approverName = {};
     QString approverEmail = {};
-    Word<Decision> decision = Decision::Approve;
+    OpenEnum<Decision> decision = Decision::Approve;
     QString comment = {};
     /// False if the voter was disabled or lost the right to vote before the request was decided.
     bool counts = true;
@@ -174,9 +174,9 @@ struct AccessRequest
     QString requesterName = {};
     /// People can choose their name at some identity providers, but not their address.
     QString requesterEmail = {};
-    Word<RequestType> type = RequestType::Patch;
+    OpenEnum<RequestType> type = RequestType::Patch;
     QString justification = {};
-    Word<RequestStatus> status = RequestStatus::Pending;
+    OpenEnum<RequestStatus> status = RequestStatus::Pending;
     QUuid workflowId = {};
     std::optional<QUuid> policyId = {};
     QString targetProviderType = {};
@@ -230,7 +230,7 @@ struct AccessRequest
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     /// The type that the environment had at the submission.
-    std::optional<Word<EnvironmentType>> environmentType = {};
+    std::optional<OpenEnum<EnvironmentType>> environmentType = {};
     /// A target of the environment claims the location. Otherwise, the request only named its
     /// project and environment, if any.
     bool isOwned = false;
@@ -374,8 +374,8 @@ struct AccessRequest
         return status == RequestStatus::Executed && valuesExpireAt.has_value();
     }
 
-    /// A body with a field that only answers have is an error.
-    static constexpr bool refusesAnswerFields = true;
+    /// A request body that contains a response-only field is rejected.
+    static constexpr bool refusesResponseFields = true;
 
     // NOLINTNEXTLINE(readability-function-size): a table with one line for each member
     static constexpr auto fields()

@@ -1,4 +1,4 @@
-// The access that people have, as lists and the answers to changes tell it.
+// The access that people have, as reported in lists and in responses to changes.
 #pragma once
 
 #include "shared/api/group_role.h"
@@ -67,8 +67,8 @@ template <HasFields Object> struct WithAccess : Object
     }
 };
 
-/// The answer to a client that grants a role to a user.
-struct GrantAnswer : WithAccess<WrittenUserRole>
+/// The response to granting a role to a user.
+struct GrantResponse : WithAccess<WrittenUserRole>
 {
     /// As in HeldRole.
     QStringList fromGroups = {};
@@ -76,21 +76,21 @@ struct GrantAnswer : WithAccess<WrittenUserRole>
     static constexpr auto fields()
     {
         return WithAccess<WrittenUserRole>::fields().with(
-            field("from_groups", &GrantAnswer::fromGroups).readableIfSet());
+            field("from_groups", &GrantResponse::fromGroups).readableIfSet());
     }
 };
 
-using GroupRoleAnswer = WithAccess<WrittenGroupRole>;
+using GroupRoleResponse = WithAccess<WrittenGroupRole>;
 
-/// The answer to a change that has no object to return.
-struct AccessAnswer
+/// The response to a change that has no object to return.
+struct AccessResponse
 {
     /// Unset within a series of changes, whose later calls can make it untrue.
     std::optional<AccessResult> access = {};
 
     static constexpr auto fields()
     {
-        return FieldList{field("access", &AccessAnswer::access).readable()};
+        return FieldList{field("access", &AccessResponse::access).readable()};
     }
 };
 

@@ -1,8 +1,8 @@
 // Agents, which carry out jobs next to a secret store.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -10,7 +10,7 @@ namespace sb::api {
 /// before it has connected.
 enum class AgentStatus { Active, Stale, Revoked };
 
-constexpr WordTable<AgentStatus, 3> wordsOf(AgentStatus)
+constexpr EnumNames<AgentStatus, 3> enumNames(AgentStatus)
 {
     return {{{AgentStatus::Active, u"active"},
              {AgentStatus::Stale, u"stale"},
@@ -45,7 +45,7 @@ struct Agent
 {
     QUuid id = {};
     QString name = {};
-    Word<AgentStatus> status = AgentStatus::Active;
+    OpenEnum<AgentStatus> status = AgentStatus::Active;
     /// As sent when the agent was created.
     QJsonObject scope = {};
     core::Timestamp createdAt = {};

@@ -1,14 +1,14 @@
 // Rows of the audit trail.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 enum class AuditStatus { Success, Failure, Denied };
 
-constexpr WordTable<AuditStatus, 3> wordsOf(AuditStatus)
+constexpr EnumNames<AuditStatus, 3> enumNames(AuditStatus)
 {
     return {{{AuditStatus::Success, u"success"},
              {AuditStatus::Failure, u"failure"},
@@ -62,7 +62,7 @@ struct AuditEvent
     QString actorDisplay = {};
     QString action = {};
     QString resource = {};
-    Word<AuditStatus> status = AuditStatus::Success;
+    OpenEnum<AuditStatus> status = AuditStatus::Success;
     QUuid correlationId = {};
     QJsonObject metadata = {};
     /// The X-Request-Id of the HTTP request.

@@ -1,8 +1,8 @@
 // What the rules do to the secrets that the server knows.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -142,7 +142,7 @@ enum class PathState {
     Dead,
 };
 
-constexpr WordTable<PathState, 5> wordsOf(PathState)
+constexpr EnumNames<PathState, 5> enumNames(PathState)
 {
     return {{{PathState::Covers, u"covers"},
              {PathState::Unknown, u"unknown"},
@@ -153,7 +153,7 @@ constexpr WordTable<PathState, 5> wordsOf(PathState)
 
 enum class RuleKind { Policy, Target, Grant };
 
-constexpr WordTable<RuleKind, 3> wordsOf(RuleKind)
+constexpr EnumNames<RuleKind, 3> enumNames(RuleKind)
 {
     return {{{RuleKind::Policy, u"policy"},
              {RuleKind::Target, u"target"},
@@ -165,8 +165,8 @@ struct PathCheck
 {
     static constexpr QLatin1StringView schemaName{"PathCheck"};
 
-    Word<PathState> state = PathState::Empty;
-    Word<RuleKind> kind = RuleKind::Policy;
+    OpenEnum<PathState> state = PathState::Empty;
+    OpenEnum<RuleKind> kind = RuleKind::Policy;
     /// The name of the policy, of the target's environment, or of the granted role.
     QString rule = {};
     /// The rule's provider_type, cluster_name, kv_mount and secret_ref_prefix, as typed.

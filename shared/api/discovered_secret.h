@@ -1,16 +1,16 @@
 // Secrets that agents found in their stores: names and metadata, never values.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/location.h"
 #include "shared/api/request_summary.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 enum class SecretStatus { Present, Missing };
 
-constexpr WordTable<SecretStatus, 2> wordsOf(SecretStatus)
+constexpr EnumNames<SecretStatus, 2> enumNames(SecretStatus)
 {
     return {{{SecretStatus::Present, u"present"}, {SecretStatus::Missing, u"missing"}}};
 }
@@ -19,7 +19,7 @@ constexpr WordTable<SecretStatus, 2> wordsOf(SecretStatus)
 /// project and environment, and secrets without them last.
 enum class SecretOrder { Name, Due, Project };
 
-constexpr WordTable<SecretOrder, 3> wordsOf(SecretOrder)
+constexpr EnumNames<SecretOrder, 3> enumNames(SecretOrder)
 {
     return {{{SecretOrder::Name, u"name"},
              {SecretOrder::Due, u"due"},
@@ -41,12 +41,12 @@ struct DiscoveredSecret
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     QString projectName = {};
-    std::optional<Word<EnvironmentType>> environmentType = {};
+    std::optional<OpenEnum<EnvironmentType>> environmentType = {};
     /// Values are strings.
     QJsonObject labels = {};
     QString version = {};
     QString checksum = {};
-    Word<SecretStatus> status = SecretStatus::Present;
+    OpenEnum<SecretStatus> status = SecretStatus::Present;
     /// As reported by the provider.
     std::optional<core::Timestamp> createdAtSource = {};
     std::optional<core::Timestamp> updatedAtSource = {};

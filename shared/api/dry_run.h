@@ -2,14 +2,14 @@
 // all of them or none.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/policy.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 enum class DryRunMethod { Post, Put, Delete };
 
-constexpr WordTable<DryRunMethod, 3> wordsOf(DryRunMethod)
+constexpr EnumNames<DryRunMethod, 3> enumNames(DryRunMethod)
 {
     return {{{DryRunMethod::Post, u"POST"},
              {DryRunMethod::Put, u"PUT"},
@@ -21,11 +21,11 @@ struct DryRunCall
 {
     static constexpr QLatin1StringView schemaName{"DryRunCall"};
 
-    Word<DryRunMethod> method = DryRunMethod::Post;
+    OpenEnum<DryRunMethod> method = DryRunMethod::Post;
     QString path = {};
     QJsonObject body = {};
     /// Stands for the new object in later calls, because the client cannot know its id. If the
-    /// object is not created, those calls get the answer for an unknown id.
+    /// object is not created, those calls get the response for an unknown id.
     std::optional<QUuid> newId = {};
     /// The value of the call's header If-Match. Empty: the call has none.
     QString ifMatch = {};
@@ -80,16 +80,17 @@ struct DryRunResponse
 struct DryRun
 {
     /// In the order of the calls. Shorter than their list if the time was not sufficient.
-    std::vector<DryRunResponse> answers = {};
+    std::vector<DryRunResponse> responses = {};
     /// Everything that the policy lint would report after the calls. Absent if the caller may not
-    /// run the lint, or if a call has no answer.
+    /// run the lint, or if a call has no response.
     std::optional<std::vector<LintFinding>> findings = {};
-    /// Of all calls together. Absent if a call has no answer, or if the caller may make none.
+    /// The combined effect of all calls. Absent if a call has no response, or if the caller may not
+    /// make any of them.
     std::optional<Effect> effect = {};
 
     static constexpr auto fields()
     {
-        return FieldList{field("answers", &DryRun::answers).readable(),
+        return FieldList{field("answers", &DryRun::responses).readable(),
                          field("findings", &DryRun::findings).readableIfSet(),
                          field("effect", &DryRun::effect).readableIfSet()};
     }

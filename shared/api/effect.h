@@ -145,8 +145,8 @@ template <HasFields Object> struct WithEffect : Object
     }
 };
 
-/// The answer to a change that has no object to return.
-struct EffectAnswer
+/// The response to a change that has no object to return.
+struct EffectResponse
 {
     std::optional<Effect> effect = {};
     /// After a series: the ID of each new object, by the `new_id` of its call.
@@ -154,8 +154,8 @@ struct EffectAnswer
 
     static constexpr auto fields()
     {
-        return FieldList{field("effect", &EffectAnswer::effect).readable(),
-                         field("new_ids", &EffectAnswer::newIds).readableIfSet()};
+        return FieldList{field("effect", &EffectResponse::effect).readable(),
+                         field("new_ids", &EffectResponse::newIds).readableIfSet()};
     }
 };
 

@@ -1,9 +1,9 @@
 // Why a workflow applies to a request, and who can approve and execute it.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -18,7 +18,7 @@ enum class PolicyOutcome {
     Lower,
 };
 
-constexpr WordTable<PolicyOutcome, 5> wordsOf(PolicyOutcome)
+constexpr EnumNames<PolicyOutcome, 5> enumNames(PolicyOutcome)
 {
     return {{{PolicyOutcome::Matched, u"matched"},
              {PolicyOutcome::Mismatch, u"mismatch"},
@@ -49,7 +49,7 @@ struct ConsideredPolicy
     QUuid policyId = {};
     QString name = {};
     int priority = 0;
-    Word<PolicyOutcome> outcome = PolicyOutcome::Mismatch;
+    OpenEnum<PolicyOutcome> outcome = PolicyOutcome::Mismatch;
     /// The rules that do not match, ordered by key. Disabled policies have them too.
     std::vector<SelectorMismatch> mismatches = {};
 

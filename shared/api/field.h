@@ -203,11 +203,11 @@ concept HasFields = requires
     T::fields();
 };
 
-/// Whether a body that creates the object may have fields that only answers have. They are ignored.
-/// A struct with a constant `refusesAnswerFields` refuses all of them.
+/// Whether a body that creates the object may contain response-only fields, which are then ignored.
+/// A struct with a constant `refusesResponseFields` rejects all of them.
 template <HasFields Object> inline constexpr bool mayBeSentBack = !requires
 {
-    Object::refusesAnswerFields;
+    Object::refusesResponseFields;
 };
 
 /// The list is built once, when the program is compiled.

@@ -87,7 +87,7 @@ struct WrittenGitopsAppMapping : GitopsAppMapping
 
 enum class PollingState { Queued, Active, Applied, Failed, AppliedUnverified };
 
-constexpr WordTable<PollingState, 5> wordsOf(PollingState)
+constexpr EnumNames<PollingState, 5> enumNames(PollingState)
 {
     return {{{PollingState::Queued, u"queued"},
              {PollingState::Active, u"active"},
@@ -99,7 +99,7 @@ constexpr WordTable<PollingState, 5> wordsOf(PollingState)
 /// The reason why a change counts as applied.
 enum class RolloutEvidence { OperationFinished, NewRevision, WorkloadCreated, StablePolls };
 
-constexpr WordTable<RolloutEvidence, 4> wordsOf(RolloutEvidence)
+constexpr EnumNames<RolloutEvidence, 4> enumNames(RolloutEvidence)
 {
     return {{{RolloutEvidence::OperationFinished, u"operation_finished"},
              {RolloutEvidence::NewRevision, u"new_revision"},
@@ -116,7 +116,7 @@ struct GitopsObservation
     QString applicationName = {};
     QString applicationNamespace = {};
     QString projectName = {};
-    Word<PollingState> state = PollingState::Queued;
+    OpenEnum<PollingState> state = PollingState::Queued;
     /// The state in ArgoCD. Empty before the first poll and after a failed one.
     QJsonObject observedState = {};
     core::Timestamp executedAt = {};
@@ -124,7 +124,7 @@ struct GitopsObservation
     QString baselineRevision = {};
     bool movedOn = false;
     int stablePolls = 0;
-    std::optional<Word<RolloutEvidence>> evidence = {};
+    std::optional<OpenEnum<RolloutEvidence>> evidence = {};
     std::optional<core::Timestamp> lastPolledAt = {};
     int pollsCount = 0;
     QString lastError = {};

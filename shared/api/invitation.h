@@ -1,8 +1,8 @@
 // Invitations of colleagues.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -21,7 +21,7 @@ enum class InvitationStatus {
     Ended,
 };
 
-constexpr WordTable<InvitationStatus, 7> wordsOf(InvitationStatus)
+constexpr EnumNames<InvitationStatus, 7> enumNames(InvitationStatus)
 {
     return {{{InvitationStatus::Queued, u"queued"},
              {InvitationStatus::Sent, u"sent"},
@@ -42,7 +42,7 @@ struct Invitation
     /// Names of all roles that the account has now.
     QStringList roles = {};
     QString inviterEmail = {};
-    Word<InvitationStatus> status = InvitationStatus::Queued;
+    OpenEnum<InvitationStatus> status = InvitationStatus::Queued;
     /// The status in sentences, with `mailError`.
     QString statusText = {};
     /// Why the last attempt at a queued or failed mail has failed.

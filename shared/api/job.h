@@ -1,21 +1,21 @@
 // Jobs of agents.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 enum class JobType { Patch, Read, Discover };
 enum class JobStatus { Queued, Claimed, Succeeded, Failed, Expired };
 
-constexpr WordTable<JobType, 3> wordsOf(JobType)
+constexpr EnumNames<JobType, 3> enumNames(JobType)
 {
     return {
         {{JobType::Patch, u"patch"}, {JobType::Read, u"read"}, {JobType::Discover, u"discover"}}};
 }
 
-constexpr WordTable<JobStatus, 5> wordsOf(JobStatus)
+constexpr EnumNames<JobStatus, 5> enumNames(JobStatus)
 {
     return {{{JobStatus::Queued, u"queued"},
              {JobStatus::Claimed, u"claimed"},
@@ -54,8 +54,8 @@ struct DiscoveryResult
 struct Job
 {
     QUuid id = {};
-    Word<JobType> type = JobType::Patch;
-    Word<JobStatus> status = JobStatus::Queued;
+    OpenEnum<JobType> type = JobType::Patch;
+    OpenEnum<JobStatus> status = JobStatus::Queued;
     /// Conditions for the claiming agent: `provider`, `cluster_name` and `agent_id`, each optional.
     QJsonObject agentScope = {};
     std::optional<QString> scopeProvider = {};

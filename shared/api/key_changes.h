@@ -1,8 +1,8 @@
 // What a request does to the keys of its secret. Names only, never values.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -10,7 +10,7 @@ namespace sb::api {
 /// cannot take because it is one value.
 enum class KeyState { Replaced, New, Removed, Present, Absent };
 
-constexpr WordTable<KeyState, 5> wordsOf(KeyState)
+constexpr EnumNames<KeyState, 5> enumNames(KeyState)
 {
     return {{{KeyState::Replaced, u"replaced"},
              {KeyState::New, u"new"},
@@ -24,7 +24,7 @@ struct KeyChange
     static constexpr QLatin1StringView schemaName{"KeyChange"};
 
     QString keyName = {};
-    Word<KeyState> state = KeyState::New;
+    OpenEnum<KeyState> state = KeyState::New;
     /// When a request has last set the key.
     std::optional<core::Timestamp> lastSetAt = {};
     /// The existing key that this one resembles. Only for callers who may list the secret.

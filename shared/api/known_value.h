@@ -1,8 +1,8 @@
 // The report of who knows a value, and whether that value is still in use.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/reports.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -10,7 +10,7 @@ namespace sb::api {
 /// which anybody can use.
 enum class KnownBy { Revealed, Typed, Entered, Link };
 
-constexpr WordTable<KnownBy, 4> wordsOf(KnownBy)
+constexpr EnumNames<KnownBy, 4> enumNames(KnownBy)
 {
     return {{{KnownBy::Revealed, u"revealed"},
              {KnownBy::Typed, u"typed"},
@@ -21,7 +21,7 @@ constexpr WordTable<KnownBy, 4> wordsOf(KnownBy)
 /// From the least urgent to the most.
 enum class KnownValueState { Replaced, Unclear, Current };
 
-constexpr WordTable<KnownValueState, 3> wordsOf(KnownValueState)
+constexpr EnumNames<KnownValueState, 3> enumNames(KnownValueState)
 {
     return {{{KnownValueState::Replaced, u"replaced"},
              {KnownValueState::Unclear, u"unclear"},
@@ -39,9 +39,9 @@ struct KnownValue
     QString key = {};
     /// The key is `value`, and stands for the whole secret.
     bool allKeys = false;
-    Word<KnownBy> knownBy = KnownBy::Revealed;
+    OpenEnum<KnownBy> knownBy = KnownBy::Revealed;
     core::Timestamp knownAt = {};
-    Word<KnownValueState> state = KnownValueState::Current;
+    OpenEnum<KnownValueState> state = KnownValueState::Current;
     /// Why the state is unclear, such as `changed outside`.
     QString note = {};
     /// A pending or approved change that gives the key a value which the user does not know.

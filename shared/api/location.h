@@ -1,8 +1,8 @@
 // The place of a secret.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -37,7 +37,7 @@ struct Location
 
 enum class EnvironmentType { Dev, Staging, Uat, Prod, Other };
 
-constexpr WordTable<EnvironmentType, 5> wordsOf(EnvironmentType)
+constexpr EnumNames<EnvironmentType, 5> enumNames(EnvironmentType)
 {
     return {{{EnvironmentType::Dev, u"dev"},
              {EnvironmentType::Staging, u"staging"},
@@ -52,7 +52,7 @@ struct ProjectEnvironment
     std::optional<QUuid> projectId = {};
     std::optional<QString> environment = {};
     /// Only servers set it.
-    std::optional<Word<EnvironmentType>> environmentType = {};
+    std::optional<OpenEnum<EnvironmentType>> environmentType = {};
 
     bool operator==(const ProjectEnvironment &) const = default;
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "shared/api/effect.h"
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -80,7 +80,7 @@ enum class LintCode {
     ChannelNotServed,
 };
 
-constexpr WordTable<LintCode, 7> wordsOf(LintCode)
+constexpr EnumNames<LintCode, 7> enumNames(LintCode)
 {
     return {{{LintCode::NeverMatches, u"never_matches"},
              {LintCode::Shadowed, u"shadowed"},
@@ -95,7 +95,7 @@ struct LintFinding
 {
     static constexpr QLatin1StringView schemaName{"LintFinding"};
 
-    Word<LintCode> code = LintCode::NeverMatches;
+    OpenEnum<LintCode> code = LintCode::NeverMatches;
     /// Null if the finding concerns a workflow.
     QUuid policyId = {};
     QString policyName = {};

@@ -8,7 +8,7 @@ namespace sb::api {
 
 enum class ProjectStatus { Active, Archived };
 
-constexpr WordTable<ProjectStatus, 2> wordsOf(ProjectStatus)
+constexpr EnumNames<ProjectStatus, 2> enumNames(ProjectStatus)
 {
     return {{{ProjectStatus::Active, u"active"}, {ProjectStatus::Archived, u"archived"}}};
 }
@@ -18,7 +18,7 @@ struct Project
     QUuid id = {};
     QString name = {};
     QString ownerTeamId = {};
-    Word<ProjectStatus> status = ProjectStatus::Active;
+    OpenEnum<ProjectStatus> status = ProjectStatus::Active;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
     /// The answer that a client read, for display.
@@ -96,7 +96,7 @@ struct Environment
     QUuid id = {};
     QUuid projectId = {};
     QString name = {};
-    Word<EnvironmentType> type = EnvironmentType::Other;
+    OpenEnum<EnvironmentType> type = EnvironmentType::Other;
     std::vector<EnvironmentTarget> targets = {};
     /// Unset if nothing is watched.
     std::optional<WatchRule> watch = {};
@@ -126,7 +126,7 @@ struct Environment
 /// The body that changes the type of an environment.
 struct EnvironmentTypeEdit
 {
-    Word<EnvironmentType> type = EnvironmentType::Other;
+    OpenEnum<EnvironmentType> type = EnvironmentType::Other;
 
     static constexpr auto fields()
     {

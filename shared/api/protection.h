@@ -3,8 +3,8 @@
 #pragma once
 
 #include "shared/api/effect.h"
+#include "shared/api/enum_names.h"
 #include "shared/api/quorum.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
@@ -72,7 +72,7 @@ struct ProtectionRemoval
 /// `weaken` accepts the first two, and `anyway` the others.
 enum class ObjectionCode { Weaker, TakesSecrets, CoversNothing, TooFewApprovers };
 
-constexpr WordTable<ObjectionCode, 4> wordsOf(ObjectionCode)
+constexpr EnumNames<ObjectionCode, 4> enumNames(ObjectionCode)
 {
     return {{{ObjectionCode::Weaker, u"weaker"},
              {ObjectionCode::TakesSecrets, u"takes_secrets"},
@@ -85,7 +85,7 @@ struct Objection
 {
     static constexpr QLatin1StringView schemaName{"Objection"};
 
-    Word<ObjectionCode> code = ObjectionCode::Weaker;
+    OpenEnum<ObjectionCode> code = ObjectionCode::Weaker;
     /// The member of ProtectionInput that accepts it: `weaken` or `anyway`.
     QString needs = {};
     /// The call has set that member, or the objection is only a warning.

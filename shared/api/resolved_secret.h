@@ -18,7 +18,7 @@ struct ResolvedSecret
     std::optional<QUuid> secretId = {};
     /// `Missing`: the store is known not to have it, so a change creates it. `Unknown`: the server
     /// does not know, or the caller may not.
-    Word<SecretState> state = SecretState::Unknown;
+    OpenEnum<SecretState> state = SecretState::Unknown;
 
     bool operator==(const ResolvedSecret &) const = default;
 

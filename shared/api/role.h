@@ -59,7 +59,7 @@ struct UserRole
     /// Only the list of one role has these members of the user.
     QString userEmail = {};
     QString userDisplayName = {};
-    std::optional<Word<UserKind>> userKind = {};
+    std::optional<OpenEnum<UserKind>> userKind = {};
     std::optional<bool> userEnabled = {};
     QJsonObject source = {};
 

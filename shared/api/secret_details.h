@@ -13,14 +13,14 @@ enum class DueSource { None, Never, OwnDate, Store, Age };
 /// `Unknown`: an agent may have written the values.
 enum class HistoryKind { Changed, Read, Undone, ChangedOutside, Unknown };
 
-constexpr WordTable<SecretState, 3> wordsOf(SecretState)
+constexpr EnumNames<SecretState, 3> enumNames(SecretState)
 {
     return {{{SecretState::Present, u"present"},
              {SecretState::Missing, u"missing"},
              {SecretState::Unknown, u"unknown"}}};
 }
 
-constexpr WordTable<DueSource, 5> wordsOf(DueSource)
+constexpr EnumNames<DueSource, 5> enumNames(DueSource)
 {
     return {{{DueSource::None, u"none"},
              {DueSource::Never, u"never"},
@@ -29,7 +29,7 @@ constexpr WordTable<DueSource, 5> wordsOf(DueSource)
              {DueSource::Age, u"age"}}};
 }
 
-constexpr WordTable<HistoryKind, 5> wordsOf(HistoryKind)
+constexpr EnumNames<HistoryKind, 5> enumNames(HistoryKind)
 {
     return {{{HistoryKind::Changed, u"changed"},
              {HistoryKind::Read, u"read"},
@@ -67,8 +67,8 @@ struct SecretDetails
     std::optional<QUuid> projectId = {};
     QString projectName = {};
     std::optional<QString> environment = {};
-    std::optional<Word<EnvironmentType>> environmentType = {};
-    Word<SecretState> state = SecretState::Unknown;
+    std::optional<OpenEnum<EnvironmentType>> environmentType = {};
+    OpenEnum<SecretState> state = SecretState::Unknown;
     QJsonObject labels = {};
     QString version = {};
     std::optional<core::Timestamp> lastSeenAt = {};
@@ -90,7 +90,7 @@ struct SecretDetails
     QString changedText = {};
     std::optional<core::Timestamp> dueAt = {};
     std::optional<bool> mayBeDueEarlier = {};
-    Word<DueSource> dueSource = DueSource::None;
+    OpenEnum<DueSource> dueSource = DueSource::None;
     /// Says when the secret is due, and why. Empty without a date or rule.
     QString dueText = {};
     std::optional<core::Timestamp> changedOutsideAt = {};
@@ -198,7 +198,7 @@ struct SecretAcknowledgement
 struct SecretHistoryEntry
 {
     QUuid id = {};
-    Word<HistoryKind> kind = HistoryKind::Changed;
+    OpenEnum<HistoryKind> kind = HistoryKind::Changed;
     /// When the agent has finished, or when the change outside was noticed.
     core::Timestamp at = {};
     /// Plain text, such as `Bo changed “A” and “B”.` or `Bo did not reveal “A”.`
@@ -251,7 +251,7 @@ struct SecretHistoryEntry
 /// A request that is not sent yet, without its values.
 struct RequestDraft
 {
-    Word<RequestType> type = RequestType::Patch;
+    OpenEnum<RequestType> type = RequestType::Patch;
     QString targetProviderType = {};
     QJsonObject targetProviderConfig = {};
     QString targetSecretRef = {};

@@ -281,13 +281,13 @@ NameSearch SecretNames::searchFor(const QStringList &words) const
             if (!isType)
                 search.storeId = called.front()->id;
         }
-        NameParts meant = *parts;
+        NameParts resolved = *parts;
         // Other first segments are more likely folders, and so is a `data` after them.
         for (const NameParts &reading : readTypedPath(*parts).withMount) {
             if (std::ranges::count(m_stores, *reading.mount, &NamedStore::defaultMount) > 0)
-                meant = reading;
+                resolved = reading;
         }
-        word = meant.mount ? QString(*meant.mount + u'/' + meant.path) : meant.path;
+        word = resolved.mount ? QString(*resolved.mount + u'/' + resolved.path) : resolved.path;
     }
     return search;
 }

@@ -32,7 +32,7 @@ struct SignedInUser
     QUuid id = {};
     QString email = {};
     QString displayName = {};
-    Word<UserKind> kind = UserKind::Person;
+    OpenEnum<UserKind> kind = UserKind::Person;
     bool mustChangePassword = false;
     /// The server requires a second factor, and this user has none.
     bool mustSetUpSecondFactor = false;

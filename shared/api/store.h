@@ -12,7 +12,7 @@ struct StoreAgent
 
     QUuid id = {};
     QString name = {};
-    Word<AgentStatus> status = AgentStatus::Active;
+    OpenEnum<AgentStatus> status = AgentStatus::Active;
     /// Empty if the agent reports none.
     QString defaultMount = {};
     QString trouble = {};
@@ -43,7 +43,7 @@ enum class StoreHealth {
     NoAgent,
 };
 
-constexpr WordTable<StoreHealth, 5> wordsOf(StoreHealth)
+constexpr EnumNames<StoreHealth, 5> enumNames(StoreHealth)
 {
     return {{{StoreHealth::Working, u"working"},
              {StoreHealth::Unchecked, u"unchecked"},
@@ -93,7 +93,7 @@ struct Store
     /// Why the last discovery failed, which places it could not list, or why none can run.
     QString discoveryNote = {};
     /// Unset from an older server.
-    std::optional<Word<StoreHealth>> health = {};
+    std::optional<OpenEnum<StoreHealth>> health = {};
     /// `13 secrets found.`, or the cause.
     QString healthText = {};
     core::Timestamp createdAt = {};

@@ -1,14 +1,14 @@
 // Users, service accounts and their API tokens.
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 enum class UserKind { Person, Service };
 
-constexpr WordTable<UserKind, 2> wordsOf(UserKind)
+constexpr EnumNames<UserKind, 2> enumNames(UserKind)
 {
     return {{{UserKind::Person, u"person"}, {UserKind::Service, u"service"}}};
 }
@@ -19,7 +19,7 @@ struct User
     /// In lower case, without white space around it.
     QString email = {};
     QString displayName = {};
-    Word<UserKind> kind = UserKind::Person;
+    OpenEnum<UserKind> kind = UserKind::Person;
     bool mustChangePassword = false;
     bool enabled = true;
     /// A login with the password needs a second factor.

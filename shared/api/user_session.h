@@ -1,14 +1,14 @@
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 
 namespace sb::api {
 
 /// How a person has logged in.
 enum class LoginMethod { Password, IdentityProvider };
 
-constexpr WordTable<LoginMethod, 2> wordsOf(LoginMethod)
+constexpr EnumNames<LoginMethod, 2> enumNames(LoginMethod)
 {
     return {{{LoginMethod::Password, u"password"},
              {LoginMethod::IdentityProvider, u"identity_provider"}}};
@@ -25,7 +25,7 @@ struct UserSession
     /// The client's address at the login.
     QString address = {};
     /// Empty for sessions that an older version of the server has opened.
-    std::optional<Word<LoginMethod>> method = {};
+    std::optional<OpenEnum<LoginMethod>> method = {};
     /// Whether the caller uses this session.
     bool isCurrent = false;
     core::Timestamp createdAt = {};

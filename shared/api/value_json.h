@@ -1,8 +1,8 @@
 // JSON of the types that a field may have (value_kinds.h).
 #pragma once
 
+#include "shared/api/enum_names.h"
 #include "shared/api/value_kinds.h"
-#include "shared/api/words.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
 
@@ -30,9 +30,9 @@ void writeValue(codec::JsonWriter &json, std::integral auto number, codec::TimeF
 }
 
 template <typename Enum>
-void writeValue(codec::JsonWriter &json, const Word<Enum> &word, codec::TimeFormat)
+void writeValue(codec::JsonWriter &json, const OpenEnum<Enum> &value, codec::TimeFormat)
 {
-    json.text(word.text());
+    json.text(value.text());
 }
 
 void writeValue(codec::JsonWriter &json, const HasFields auto &object, codec::TimeFormat)
@@ -81,12 +81,12 @@ void readValue(codec::ObjectReader &reader, const QString &name, QStringList &va
 void readValue(codec::ObjectReader &reader, const QString &name, Scope &value);
 void readValue(codec::ObjectReader &reader, const QString &name, QJsonObject &value);
 
-/// Accepts any word. Services refuse one that they do not know.
+/// Accepts any name. Services reject names that they don't know.
 template <typename Enum>
-void readValue(codec::ObjectReader &reader, const QString &name, Word<Enum> &value)
+void readValue(codec::ObjectReader &reader, const QString &name, OpenEnum<Enum> &value)
 {
     if (const auto text = reader.text(name))
-        value = Word<Enum>::fromText(*text);
+        value = OpenEnum<Enum>::fromText(*text);
 }
 
 /// Adds the faults of an inner object to those of `reader`.

@@ -257,11 +257,11 @@ void AgentApi::send(ApiCall call, QObject *context, ApiCallback<T> callback, Rea
         "X-Agent-Secret"_ba,
         QByteArray(m_secret.view().data(), static_cast<qsizetype>(m_secret.size())));
     m_channel.call(call, context,
-                   [callback = std::move(callback), read](ApiResult<HttpResponse> answer) {
-                       if (answer)
-                           callback(read(*answer));
+                   [callback = std::move(callback), read](ApiResult<HttpResponse> response) {
+                       if (response)
+                           callback(read(*response));
                        else
-                           callback(apiFailure(answer));
+                           callback(apiFailure(response));
                    });
 }
 
@@ -284,8 +284,9 @@ void AgentApi::enroll(HttpClient &client, const QUrl &server, const core::Secret
                .path = contract::pathOf(routes::agentEnroll),
                .body = json.take(),
                .timeout = shortCall},
-              context, [callback = std::move(callback)](ApiResult<HttpResponse> answer) {
-                  callback(answer ? enrolledId(*answer) : ApiResult<QUuid>(apiFailure(answer)));
+              context, [callback = std::move(callback)](ApiResult<HttpResponse> response) {
+                  callback(response ? enrolledId(*response)
+                                    : ApiResult<QUuid>(apiFailure(response)));
               });
 }
 

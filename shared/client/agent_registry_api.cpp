@@ -63,10 +63,10 @@ core::Result<core::SecretBytes> agentSecretFrom(const codec::JsonNode &node)
 
 } // namespace
 
-AgentRegistryApi::AgentRegistryApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::agents}), get(people, callAt(routes::agent)),
+AgentRegistryApi::AgentRegistryApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::agents}), get(broker, callAt(routes::agent)),
       mint(
-          people,
+          broker,
           [](const QString &name, const QStringList &providers, const QStringList &clusters,
              const KeyText &key) {
               codec::JsonWriter json;
@@ -79,7 +79,7 @@ AgentRegistryApi::AgentRegistryApi(const PeopleApi &people)
           },
           mintedAgentFrom),
       invite(
-          people,
+          broker,
           [](const QString &name, const QStringList &providers, const QStringList &clusters,
              std::chrono::seconds valid, const KeyText &key) {
               codec::JsonWriter json;
@@ -93,14 +93,14 @@ AgentRegistryApi::AgentRegistryApi(const PeopleApi &people)
           },
           invitedAgentFrom),
       rotate(
-          people,
+          broker,
           [](const QUuid &id, std::chrono::seconds grace, const KeyText &key) {
               codec::JsonWriter json;
               json.beginObject().field(u"grace_seconds", std::int64_t{grace.count()}).endObject();
               return creation(contract::pathOf(routes::agentRotate, id), key, json.take());
           },
           agentSecretFrom),
-      revoke(people, [](const QUuid &id, const QString &reason) {
+      revoke(broker, [](const QUuid &id, const QString &reason) {
           codec::JsonWriter json;
           json.beginObject().fieldIfPresent(u"reason", reason).endObject();
           return ApiCall{.method = "POST",

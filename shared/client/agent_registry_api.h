@@ -29,8 +29,8 @@ struct InvitedAgent
 class AgentRegistryApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit AgentRegistryApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit AgentRegistryApi(const BrokerClient &broker);
 
     /// Oldest first.
     const Method<Page<api::Agent>, PageRequest> list;

@@ -61,11 +61,11 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
     m_client.send(request, context,
                   [requestId, url = request.url, method = call.method, path = call.path,
                    isChange = isChangingCall(call),
-                   callback = std::move(callback)](ApiResult<HttpResponse> answer) {
-                      auto error = answer ? errorInResponse(method, path, *answer)
-                                          : std::optional(answer.error());
+                   callback = std::move(callback)](ApiResult<HttpResponse> response) {
+                      auto error = response ? errorInResponse(method, path, *response)
+                                            : std::optional(response.error());
                       if (!error)
-                          return callback(std::move(answer));
+                          return callback(std::move(response));
                       if (error->correlationId.isEmpty())
                           error->correlationId = requestId;
                       error->isInDoubt =

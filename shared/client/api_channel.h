@@ -1,5 +1,5 @@
 // Calls one server's API with paths instead of URLs, and turns error statuses into ApiError.
-// AgentApi and PeopleApi are built on it.
+// AgentApi and BrokerClient are built on it.
 #pragma once
 
 #include "shared/client/http_client.h"

@@ -80,16 +80,16 @@ bool isMereNotice(const HttpResponse &response)
     const auto document = codec::JsonDocument::parseObject(response.text());
     if (!document)
         return false;
-    static const QStringList telling{u"message"_s, u"msg"_s, u"error"_s, u"detail"_s,
-                                     u"maintenance"_s};
-    static const QStringList beside{u"status"_s,      u"statuscode"_s, u"code"_s,
-                                    u"title"_s,       u"success"_s,    u"timestamp"_s,
-                                    u"retry_after"_s, u"request_id"_s};
+    static const QStringList messageMembers{u"message"_s, u"msg"_s, u"error"_s, u"detail"_s,
+                                            u"maintenance"_s};
+    static const QStringList otherMembers{u"status"_s,      u"statuscode"_s, u"code"_s,
+                                          u"title"_s,       u"success"_s,    u"timestamp"_s,
+                                          u"retry_after"_s, u"request_id"_s};
     bool isNotice = false;
     for (const auto &[name, value] : document->root().members()) {
-        if (telling.contains(name, Qt::CaseInsensitive))
+        if (messageMembers.contains(name, Qt::CaseInsensitive))
             isNotice = true;
-        else if (!beside.contains(name, Qt::CaseInsensitive))
+        else if (!otherMembers.contains(name, Qt::CaseInsensitive))
             return false;
     }
     return isNotice;
@@ -166,21 +166,21 @@ int maxAgeOf(const HttpResponse &response)
 
 } // namespace
 
-bool ApiError::isStandIn() const
+bool ApiError::isFromGateway() const
 {
     return foreignStatus / 100 == 2 || foreignStatus == 404;
 }
 
 bool ApiError::isTransient() const
 {
-    const int told = refusingStatusOf(*this);
-    return isServerAway() || told == 429 || (told >= 500 && told != 501);
+    const int httpStatus = refusingStatusOf(*this);
+    return isServerAway() || httpStatus == 429 || (httpStatus >= 500 && httpStatus != 501);
 }
 
 bool ApiError::isServerAway() const
 {
-    const int told = refusingStatusOf(*this);
-    return kind == Kind::Unreachable || isStandIn() || (told >= 502 && told <= 504);
+    const int httpStatus = refusingStatusOf(*this);
+    return kind == Kind::Unreachable || isFromGateway() || (httpStatus >= 502 && httpStatus <= 504);
 }
 
 QString ApiError::toText() const

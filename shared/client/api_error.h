@@ -1,5 +1,5 @@
-// The reason why a call failed: no answer, an error answer of the server (docs/errors.md), an
-// answer of something else, or an answer that the client cannot use.
+// Why a call failed: no response, an error response from the server (docs/errors.md), a response
+// from something else, or a response that the client cannot use.
 #pragma once
 
 #include "shared/client/http_message.h"
@@ -16,28 +16,28 @@ namespace sb::client {
 struct ApiError
 {
     enum class Kind {
-        /// No complete answer arrived. The server may or may not have done the work.
+        /// No complete response arrived. The server may or may not have done the work.
         Unreachable,
-        /// The server answered with a status of 4xx or 5xx.
+        /// The server responded with a 4xx or 5xx status.
         Refused,
-        /// A proxy or another service answered. That says nothing about a login or an object.
+        /// A proxy or another service responded. That proves nothing about a login or an object.
         Foreign,
-        /// The answer violates the API: broken JSON, or a body that is too long.
+        /// The response violates the API: broken JSON, or a body that is too long.
         Malformed,
         /// The caller cancelled the call.
         Cancelled,
     };
 
     Kind kind = Kind::Unreachable;
-    /// 0 when no answer of the server arrived, so also for Kind::Foreign.
+    /// 0 if the server did not respond, which includes Kind::Foreign.
     int status = 0;
-    /// Error code as the server sent it, even if this program does not have it. Empty without an
-    /// answer.
+    /// Error code as the server sent it, even if this program does not know it. Empty without a
+    /// response.
     QString codeName = {};
     /// `code` is the one that `codeName` names, else the nearest one for the status. Message,
     /// details and Retry-After come from the server.
     core::Error error = {};
-    /// Id under which the server logged the call. Without an answer, the id that the client sent.
+    /// Id under which the server logged the call. Without a response, the id that the client sent.
     QString correlationId = {};
     /// The untrusted certificate (DER) that the server presented. No request was sent in that case.
     QByteArray refusedCertificate = {};
@@ -48,12 +48,12 @@ struct ApiError
 
     [[nodiscard]] bool isForeign() const { return kind == Kind::Foreign; }
 
-    /// True for a foreign 2xx or 404. Gateways send them while they have no server. So does a
-    /// wrong address, for ever.
-    [[nodiscard]] bool isStandIn() const;
-    /// True if a retry may succeed: no answer, a stand-in, 429, or 5xx except 501.
+    /// True for a foreign 2xx or 404. Gateways send these while no server is behind them. A wrong
+    /// address sends them too, indefinitely.
+    [[nodiscard]] bool isFromGateway() const;
+    /// True if a retry may succeed: no response, isFromGateway(), 429, or 5xx except 501.
     [[nodiscard]] bool isTransient() const;
-    /// True if the server is unavailable: no answer, a stand-in, or 502 to 504.
+    /// True if the server is unavailable: no response, isFromGateway(), or 502 to 504.
     [[nodiscard]] bool isServerAway() const;
     /// One line for users and logs, without secrets: `409 claim_lost: the claim is gone`.
     [[nodiscard]] QString toText() const;
@@ -69,14 +69,15 @@ struct ApiError
     return error.kind == ApiError::Kind::Refused || (error.isForeign() && !error.isServerAway());
 }
 
-/// Reads an error from a 4xx or 5xx answer: from its problem+json body, else from the status alone.
+/// Reads an error from a 4xx or 5xx response: from its problem+json body, else from the status
+/// alone.
 [[nodiscard]] ApiError refusalOf(const HttpResponse &response);
 
 /// Returns the error for a response that came from a proxy or another service.
 [[nodiscard]] ApiError foreignError(const HttpResponse &response);
 
-/// Judges an answer from the server's address. Empty for a 2xx of the media type `accepted`, whose
-/// body it does not need.
+/// Checks a response from the server's address. Returns nullopt for a 2xx with the media type
+/// `accepted`, and does not need the body in that case.
 [[nodiscard]] std::optional<ApiError> errorIn(const HttpResponse &response,
                                               QByteArrayView accepted);
 

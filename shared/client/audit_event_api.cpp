@@ -9,8 +9,8 @@ namespace routes = contract::routes;
 
 namespace names = contract::query_names;
 
-AuditEventApi::AuditEventApi(const PeopleApi &people)
-    : list(people,
+AuditEventApi::AuditEventApi(const BrokerClient &broker)
+    : list(broker,
            [](const AuditFilter &filter, const PageRequest &page) {
                return pageOf(contract::pathOf(routes::auditEvents), page,
                              filters({{names::actor, filter.actor},
@@ -23,7 +23,7 @@ AuditEventApi::AuditEventApi(const PeopleApi &people)
                                       {names::since, textOf(filter.since)},
                                       {names::until, textOf(filter.until)}}));
            }),
-      actors(people, PagesAt{routes::auditActors})
+      actors(broker, PagesAt{routes::auditActors})
 {}
 
 } // namespace sb::client

@@ -33,8 +33,8 @@ struct AuditFilter
 class AuditEventApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit AuditEventApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit AuditEventApi(const BrokerClient &broker);
 
     /// Newest first.
     const Method<Page<api::AuditEvent>, AuditFilter, PageRequest> list;

@@ -19,21 +19,21 @@ template <typename T, typename Start>
 ApiResult<T> await(Start &&start, const std::stop_token &stop = {})
 {
     QEventLoop loop;
-    std::optional<ApiResult<T>> answer;
+    std::optional<ApiResult<T>> result;
     QObject context;
     std::forward<Start>(start)(&context, [&](ApiResult<T> given) {
-        answer.emplace(std::move(given));
+        result.emplace(std::move(given));
         loop.quit();
     });
     // The destructor of onStop waits for a running stop callback, so `loop` outlives it.
     const std::stop_callback onStop(stop, [&loop] {
         QMetaObject::invokeMethod(&loop, &QEventLoop::quit, Qt::QueuedConnection);
     });
-    if (!answer)
+    if (!result)
         loop.exec();
-    if (!answer)
+    if (!result)
         return apiFailure(ApiError::cancelled());
-    return std::move(*answer);
+    return std::move(*result);
 }
 
 /// Sleeps for `time`. Returns false as soon as `stop` is requested.

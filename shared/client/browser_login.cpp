@@ -75,15 +75,15 @@ QUrl BrowserLogin::address() const
     return QUrl(m_base + contract::pathOf(routes::oidcStart) + queryText(query), QUrl::StrictMode);
 }
 
-void BrowserLogin::exchange(const PeopleApi &api, const QString &code,
+void BrowserLogin::exchange(const BrokerClient &api, const QString &code,
                             const core::SecretBytes &password, QObject *context,
-                            PeopleCallback<LoginSession> callback) const
+                            ResponseCallback<LoginSession> callback) const
 {
     api.loginWithCode(code, m_verifier, password, context, std::move(callback));
 }
 
-void BrowserLogin::prove(const PeopleApi &api, const QString &code, QObject *context,
-                         PeopleCallback<void> callback) const
+void BrowserLogin::prove(const BrokerClient &api, const QString &code, QObject *context,
+                         ResponseCallback<void> callback) const
 {
     codec::JsonWriter json;
     json.beginObject().field(u"code", code).key(u"verifier").utf8(m_verifier).endObject();
@@ -107,7 +107,7 @@ void BrowserLogin::read(QTcpSocket *socket)
             else
                 Q_EMIT refused(arrival.reason);
         });
-    socket->write(answerTo(arrival));
+    socket->write(responseTo(arrival));
     socket->disconnectFromHost();
 }
 
@@ -132,7 +132,7 @@ BrowserLogin::Arrival BrowserLogin::arrivalIn(const QByteArray &head) const
 }
 
 /// A page of the server replaces this address, which has the code, in the browser's history.
-QByteArray BrowserLogin::answerTo(const Arrival &arrival) const
+QByteArray BrowserLogin::responseTo(const Arrival &arrival) const
 {
     if (!arrival.isOurs)
         return "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
@@ -146,10 +146,10 @@ QByteArray BrowserLogin::answerTo(const Arrival &arrival) const
 
 QUrl browserServer(const QJsonValue &methods, const QUrl &server)
 {
-    const QUrl told(methods["public_url"_L1].toString(), QUrl::StrictMode);
+    const QUrl publicUrl(methods["public_url"_L1].toString(), QUrl::StrictMode);
     // Any other scheme could start a program on this machine.
-    const bool isWeb = told.scheme() == "https"_L1 || told.scheme() == "http"_L1;
-    return isWeb && !told.host().isEmpty() ? told : server;
+    const bool isWeb = publicUrl.scheme() == "https"_L1 || publicUrl.scheme() == "http"_L1;
+    return isWeb && !publicUrl.host().isEmpty() ? publicUrl : server;
 }
 
 bool needsPassword(const ApiError &error)

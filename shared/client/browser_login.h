@@ -2,7 +2,7 @@
 // brings back a code, which only this object can exchange for a session.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 #include "shared/core/result.h"
 
 #include <QHash>
@@ -32,12 +32,12 @@ public:
     [[nodiscard]] QUrl address() const;
     /// Exchanges the code for a session. Without a password, the server can ask for that of an
     /// existing account (see needsPassword). The code then stays valid.
-    void exchange(const PeopleApi &api, const QString &code, const core::SecretBytes &password,
-                  QObject *context, PeopleCallback<LoginSession> callback) const;
+    void exchange(const BrokerClient &api, const QString &code, const core::SecretBytes &password,
+                  QObject *context, ResponseCallback<LoginSession> callback) const;
 
     /// Proves the identity of the logged-in person again with the code, in the session of `api`.
-    void prove(const PeopleApi &api, const QString &code, QObject *context,
-               PeopleCallback<void> callback) const;
+    void prove(const BrokerClient &api, const QString &code, QObject *context,
+               ResponseCallback<void> callback) const;
 
 Q_SIGNALS:
     /// The browser has brought a code.
@@ -58,7 +58,7 @@ private:
 
     void read(QTcpSocket *socket);
     [[nodiscard]] Arrival arrivalIn(const QByteArray &head) const;
-    [[nodiscard]] QByteArray answerTo(const Arrival &arrival) const;
+    [[nodiscard]] QByteArray responseTo(const Arrival &arrival) const;
 
     /// The server's address without a slash at the end.
     QString m_base;

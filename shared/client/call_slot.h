@@ -2,7 +2,7 @@
 // calls.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <memory>
 
@@ -29,14 +29,14 @@ public:
 
     /// Wraps the callback of the call that `start` began. The slot is free again before the
     /// callback runs.
-    template <typename T> PeopleCallback<T> ending(PeopleCallback<T> callback)
+    template <typename T> ResponseCallback<T> ending(ResponseCallback<T> callback)
     {
-        return [this, context = m_context, callback = std::move(callback)](ApiResult<T> answer) {
+        return [this, context = m_context, callback = std::move(callback)](ApiResult<T> response) {
             // Reply to a cancelled call.
             if (context != m_context)
                 return;
             finish();
-            callback(std::move(answer));
+            callback(std::move(response));
         };
     }
 

@@ -7,7 +7,7 @@
 namespace sb::client {
 
 void EffectListener::attach(QObject *context, ApiCall &call,
-                            PeopleCallback<DocumentResponse> &callback)
+                            ResponseCallback<DocumentResponse> &callback)
 {
     if (call.method == "GET" || call.path == contract::pathOf(contract::routes::dryRun))
         return;
@@ -16,17 +16,17 @@ void EffectListener::attach(QObject *context, ApiCall &call,
         listener = owner->findChild<EffectListener *>(QString(), Qt::FindDirectChildrenOnly);
     if (!listener)
         return;
-    // Otherwise the answer to an edit or a deletion is empty.
+    // Otherwise the response to an edit or a deletion is empty.
     call.headers.emplace_back("Prefer", "return=representation");
-    callback = [listener, next = std::move(callback)](ApiResult<DocumentResponse> answer) {
+    callback = [listener, next = std::move(callback)](ApiResult<DocumentResponse> response) {
         // The caller's own conversion reports a failure.
-        const auto told = Conversion<api::EffectAnswer>::of(answer);
-        if (listener && told && told->effect)
-            listener->m_effects.push_back(*told->effect);
-        const auto result = Conversion<api::AccessAnswer>::of(answer);
-        if (listener && result && result->access)
-            listener->m_access = result->access;
-        next(std::move(answer));
+        const auto withEffect = Conversion<api::EffectResponse>::of(response);
+        if (listener && withEffect && withEffect->effect)
+            listener->m_effects.push_back(*withEffect->effect);
+        const auto withAccess = Conversion<api::AccessResponse>::of(response);
+        if (listener && withAccess && withAccess->access)
+            listener->m_access = withAccess->access;
+        next(std::move(response));
     };
 }
 

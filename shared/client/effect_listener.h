@@ -4,7 +4,7 @@
 
 #include "shared/api/access_result.h"
 #include "shared/api/effect.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <vector>
 
@@ -12,7 +12,7 @@
 
 namespace sb::client {
 
-/// Listens to each call of PeopleApi::exchange whose context is its parent, or lies below that.
+/// Listens to each call of BrokerClient::exchange whose context is its parent, or lies below that.
 class EffectListener final : public QObject
 {
     Q_OBJECT
@@ -21,7 +21,8 @@ public:
     using QObject::QObject;
 
     /// If `context` has a listener, `call` asks for its effect, and `callback` passes that on.
-    static void attach(QObject *context, ApiCall &call, PeopleCallback<DocumentResponse> &callback);
+    static void attach(QObject *context, ApiCall &call,
+                       ResponseCallback<DocumentResponse> &callback);
 
     [[nodiscard]] const std::vector<api::Effect> &effects() const { return m_effects; }
 

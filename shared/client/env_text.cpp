@@ -83,7 +83,7 @@ public:
     }
 
 private:
-    void complain(const QString &what)
+    void addProblem(const QString &what)
     {
         m_result.problems.append(u"Line %1: %2"_s.arg(m_line).arg(what));
     }
@@ -92,7 +92,7 @@ private:
     void refuse(const QString &key, const QString &what)
     {
         std::erase_if(m_result.values, [&](const auto &each) { return each.keyName == key; });
-        complain(what);
+        addProblem(what);
         m_result.refused.push_back({.key = key, .problem = m_result.problems.last()});
     }
 
@@ -121,10 +121,10 @@ private:
         line = withoutExport(line);
         const auto equals = line.find('=');
         if (equals == std::string_view::npos)
-            return complain(u"The = is missing."_s);
+            return addProblem(u"The = is missing."_s);
         const std::string_view name = trimmed(line.substr(0, equals));
         if (name.empty() || !std::all_of(name.begin(), name.end(), isKeyCharacter))
-            return complain(u"The name of the key is not valid."_s);
+            return addProblem(u"The name of the key is not valid."_s);
         const QString key = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
         const auto valueAt = static_cast<std::size_t>(line.data() - m_text.data()) + equals + 1;
         const std::string_view rest = m_text.substr(valueAt, end - valueAt);
@@ -155,7 +155,7 @@ private:
         // The key would be part of a secret, so it must not be listed among the refused keys.
         if (value == "=" &&
             endsWithFullBase64Line(above.substr(0, above.find_last_not_of(blanks) + 1)))
-            return complain(
+            return addProblem(
                 u"This looks like the end of a wrapped base64 value. Join it to the previous line, or quote the value if it really is “=”."_s);
         if (value.starts_with('`'))
             return refuse(key, u"Programs read backquotes differently. Use other quotes."_s);

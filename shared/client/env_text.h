@@ -1,7 +1,7 @@
 // Parser for .env files.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <string_view>
 #include <vector>

@@ -125,8 +125,8 @@ void EventStream::lose(const ApiError &error)
 {
     close();
     const bool isRefused = error.kind == ApiError::Kind::Refused || error.foreignStatus >= 400;
-    // Until the server has answered once, the address may be wrong.
-    const bool mayPass = error.isStandIn() ? m_wasConnected : error.isTransient();
+    // Until the server has responded once, the address may be wrong.
+    const bool mayPass = error.isFromGateway() ? m_wasConnected : error.isTransient();
     if (isRefused && !mayPass) {
         m_isRunning = false;
         Q_EMIT refused(error);

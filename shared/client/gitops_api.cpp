@@ -14,9 +14,9 @@ constexpr std::chrono::seconds discoveryTimeout(60);
 
 } // namespace
 
-GitopsApi::GitopsApi(const PeopleApi &people)
-    : endpoints(people, PagesAt{routes::argocdEndpoints}),
-      createEndpoint(people,
+GitopsApi::GitopsApi(const BrokerClient &broker)
+    : endpoints(broker, PagesAt{routes::argocdEndpoints}),
+      createEndpoint(broker,
                      [](const api::ArgocdEndpoint &endpoint, const core::SecretBytes &token,
                         const KeyText &key) {
                          codec::JsonWriter json;
@@ -26,17 +26,17 @@ GitopsApi::GitopsApi(const PeopleApi &people)
                          return creation(contract::pathOf(routes::argocdEndpoints), key,
                                          json.take());
                      }),
-      setEndpointEnabled(people, switchAt(routes::argocdEndpointEnabled)),
-      removeEndpoint(people, deletionAt(routes::argocdEndpoint)),
-      applications(people,
+      setEndpointEnabled(broker, switchAt(routes::argocdEndpointEnabled)),
+      removeEndpoint(broker, deletionAt(routes::argocdEndpoint)),
+      applications(broker,
                    [](const QUuid &endpointId) {
                        return ApiCall{.path =
                                           contract::pathOf(routes::argocdEndpointApps, endpointId),
                                       .timeout = discoveryTimeout};
                    }),
-      mappings(people, PagesAt{routes::gitopsAppMappings}),
+      mappings(broker, PagesAt{routes::gitopsAppMappings}),
       createMapping(
-          people,
+          broker,
           [](const api::GitopsAppMapping &mapping, const api::Scope &rules, const KeyText &key) {
               codec::JsonWriter json;
               json.beginObject();
@@ -46,8 +46,8 @@ GitopsApi::GitopsApi(const PeopleApi &people)
               json.endObject();
               return creation(contract::pathOf(routes::gitopsAppMappings), key, json.take());
           }),
-      removeMapping(people, deletionAt(routes::gitopsAppMapping)),
-      observations(people, callAt(routes::requestGitops))
+      removeMapping(broker, deletionAt(routes::gitopsAppMapping)),
+      observations(broker, callAt(routes::requestGitops))
 {}
 
 } // namespace sb::client

@@ -11,8 +11,8 @@ namespace sb::client {
 class GitopsApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit GitopsApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit GitopsApi(const BrokerClient &broker);
 
     const Method<Page<api::ArgocdEndpoint>, PageRequest> endpoints;
     /// Sends the token of the ArgoCD server with the endpoint.

@@ -7,9 +7,9 @@ namespace sb::client {
 using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
-GroupRoleApi::GroupRoleApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::groupRoles}), create(people, creationAt(routes::groupRoles)),
-      remove(people, deletionAt(routes::groupRole))
+GroupRoleApi::GroupRoleApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::groupRoles}), create(broker, creationAt(routes::groupRoles)),
+      remove(broker, deletionAt(routes::groupRole))
 {}
 
 } // namespace sb::client

@@ -9,8 +9,8 @@ namespace sb::client {
 class GroupRoleApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit GroupRoleApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit GroupRoleApi(const BrokerClient &broker);
 
     const Method<Page<api::GroupRole>, PageRequest> list;
     /// Sends the group, role and scope.

@@ -10,8 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Qt reports statuses from 400 on as errors. For this client they are answers.
-bool isAnswer(const QNetworkReply &reply)
+/// Qt reports statuses of 400 and above as errors. This client treats them as responses.
+bool isResponse(const QNetworkReply &reply)
 {
     const QNetworkReply::NetworkError error = reply.error();
     const bool isOfStatus = (error > 200 && error < 300) || (error > 400 && error < 500) ||
@@ -33,8 +33,9 @@ bool isClosedWhileSending(const QNetworkReply &reply)
     return reply.error() == QNetworkReply::ContentReSendError;
 }
 
-/// Property of the network manager. Set once a server has answered: then its address is right.
-constexpr char hasAnswered[] = "sbHasAnswered";
+/// Property of the network manager. Set once a server has responded, which shows that the address
+/// is right.
+constexpr char hasResponded[] = "sbHasAnswered";
 
 /// Qt has no error code for a connection in which only one side uses TLS.
 QString schemeAdvice(const QNetworkReply &reply)
@@ -46,7 +47,7 @@ QString schemeAdvice(const QNetworkReply &reply)
                            isClosedWhileSending(reply) ||
                            reply.error() == QNetworkReply::RemoteHostClosedError;
     const bool hasBegun = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).isValid();
-    return isUnclear && !hasBegun && !reply.manager()->property(hasAnswered).toBool() &&
+    return isUnclear && !hasBegun && !reply.manager()->property(hasResponded).toBool() &&
                    reply.url().scheme() == "http"_L1
                ? u". The server did not respond with HTTP. Try https://"_s
                : QString();
@@ -155,22 +156,22 @@ void HttpCall::giveUp()
 void HttpCall::finish()
 {
     checkSize();
-    if (isAnswer(*m_reply))
-        m_reply->manager()->setProperty(hasAnswered, true);
-    if (m_isTooLong || m_isLate || !isAnswer(*m_reply))
+    if (isResponse(*m_reply))
+        m_reply->manager()->setProperty(hasResponded, true);
+    if (m_isTooLong || m_isLate || !isResponse(*m_reply))
         end(apiFailure(failure()));
     else
         end(response());
 }
 
-void HttpCall::end(ApiResult<HttpResponse> answer)
+void HttpCall::end(ApiResult<HttpResponse> response)
 {
     m_deadline.stop();
     m_reply->disconnect(this);
     m_context->disconnect(this);
     deleteLater();
     if (m_callback)
-        std::exchange(m_callback, nullptr)(std::move(answer));
+        std::exchange(m_callback, nullptr)(std::move(response));
 }
 
 HttpResponse HttpCall::response()

@@ -55,7 +55,7 @@ private:
     void expire();
     void finish();
     void abandon();
-    void end(ApiResult<HttpResponse> answer);
+    void end(ApiResult<HttpResponse> response);
     [[nodiscard]] HttpResponse response();
     [[nodiscard]] ApiError failure() const;
 

@@ -126,7 +126,7 @@ HttpClient::HttpClient(const TransportSettings &settings, QObject *parent)
     : QObject(parent), m_network(newNetwork()), m_tls(QSslConfiguration::defaultConfiguration()),
       m_tlsServerName(settings.tlsServerName), m_pinnedCertificate(settings.pinnedCertificate),
       m_userAgent(settings.userAgent), m_settingNames(settings.settingNames),
-      m_wayTo(settings.wayTo)
+      m_proxyRouteTo(settings.proxyRouteTo)
 {
     m_tls.setProtocol(QSsl::TlsV1_2OrLater);
     m_tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
@@ -220,12 +220,13 @@ HttpStream *HttpClient::open(const HttpRequest &request, std::chrono::millisecon
 void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback callback)
 {
     QNetworkRequest made = preparedFor(request);
-    const auto way = m_wayTo ? m_wayTo(request.url.host(QUrl::FullyEncoded)) : std::nullopt;
-    const bool isTunnel = way && !way->target.isEmpty();
-    if (way)
-        m_network->setProxy(way->proxy);
+    const auto route =
+        m_proxyRouteTo ? m_proxyRouteTo(request.url.host(QUrl::FullyEncoded)) : std::nullopt;
+    const bool isTunnel = route && !route->target.isEmpty();
+    if (route)
+        m_network->setProxy(route->proxy);
     if (isTunnel)
-        aimAt(made, way->target);
+        aimAt(made, route->target);
     QNetworkReply *reply = nullptr;
     if (request.method == "GET") {
         reply = m_network->get(made);
@@ -238,8 +239,8 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
         body->setParent(reply);
     }
     if (isTunnel)
-        reply->setProperty(placeProperty,
-                           u"%1 through the proxy of %2"_s.arg(placeOf(request.url), way->setting));
+        reply->setProperty(placeProperty, u"%1 through the proxy of %2"_s.arg(placeOf(request.url),
+                                                                              route->setting));
     watchCertificate(*reply);
     auto *call = new HttpCall(reply, request, context, std::move(callback));
     call->setParent(this);

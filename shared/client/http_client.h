@@ -22,7 +22,7 @@
 namespace sb::client {
 
 /// How a call reaches its host. The default is directly.
-struct Way
+struct ProxyRoute
 {
     QNetworkProxy proxy = {QNetworkProxy::NoProxy};
     /// Address or name at which the proxy's tunnel ends.
@@ -31,7 +31,7 @@ struct Way
     QString setting = {};
 };
 
-using WayFinder = std::function<std::optional<Way>(const QString &host)>;
+using ProxyRouteFinder = std::function<std::optional<ProxyRoute>(const QString &host)>;
 
 struct TransportSettings
 {
@@ -50,8 +50,9 @@ struct TransportSettings
     QByteArray userAgent = {};
     /// Used in error messages about certificates.
     TlsSettingNames settingNames = {};
-    /// Replaces the system's proxies for send() if it returns a way. For a client of one host.
-    WayFinder wayTo = {};
+    /// If it returns a route, send() uses that instead of the system's proxies. Only for clients
+    /// that call a single host.
+    ProxyRouteFinder proxyRouteTo = {};
 };
 
 /// Returns `program/version (host)` for TransportSettings::userAgent. People see it in the list of
@@ -109,7 +110,7 @@ private:
     QByteArray m_pinnedCertificate;
     QByteArray m_userAgent;
     TlsSettingNames m_settingNames;
-    WayFinder m_wayTo;
+    ProxyRouteFinder m_proxyRouteTo;
 };
 
 } // namespace sb::client

@@ -49,11 +49,11 @@ std::optional<ApiError> HttpStream::takeError()
 
 void HttpStream::read()
 {
-    const int answered = status();
-    if (m_isOver || answered == 0)
+    const int httpStatus = status();
+    if (m_isOver || httpStatus == 0)
         return;
     m_silence.start();
-    if (answered < 200 || answered >= 300) {
+    if (httpStatus < 200 || httpStatus >= 300) {
         m_refusal += m_reply->readAll();
         if (m_refusal.size() > largestRefusal)
             fail(takeError().value());

@@ -1,7 +1,7 @@
 // The Idempotency-Key header of one user action.
 #pragma once
 
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 namespace sb::client {
 

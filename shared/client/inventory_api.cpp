@@ -99,8 +99,8 @@ ApiCall storeDiscoveryCall(const api::Store &store, const KeyText &key)
 
 } // namespace
 
-InventoryApi::InventoryApi(const PeopleApi &people)
-    : jobs(people,
+InventoryApi::InventoryApi(const BrokerClient &broker)
+    : jobs(broker,
            [](const JobFilter &filter, const PageRequest &page) {
                return pageOf(contract::pathOf(routes::jobs), page,
                              filters({{names::status, filter.status},
@@ -108,64 +108,64 @@ InventoryApi::InventoryApi(const PeopleApi &people)
                                       {names::agentId, filter.agentId},
                                       {names::requestId, filter.requestId}}));
            }),
-      job(people, callAt(routes::job)),
+      job(broker, callAt(routes::job)),
       discover(
-          people,
+          broker,
           [](const QString &provider, const QString &clusterName, const KeyText &key) {
               return discoveryCall(provider, clusterName, {}, key);
           },
           idFrom),
-      discoverStore(people, storeDiscoveryCall, idFrom),
-      resolveName(people,
+      discoverStore(broker, storeDiscoveryCall, idFrom),
+      resolveName(broker,
                   [](const QString &name) {
                       return ApiCall{.path = contract::pathOf(routes::secretNames) +
                                              queryText({{names::secretName, name}})};
                   }),
-      details(people, callAt(routes::secretDetails)),
-      refresh(people, callAt(routes::secretRefresh, "POST")),
-      history(people,
+      details(broker, callAt(routes::secretDetails)),
+      refresh(broker, callAt(routes::secretRefresh, "POST")),
+      history(broker,
               [](const QUuid &id, const QString &type, const PageRequest &page) {
                   return pageOf(contract::pathOf(routes::secretHistory, id), page,
                                 filters({{names::type, type}}));
               }),
-      setDue(people,
+      setDue(broker,
              [](const QUuid &id, const api::SecretDueEdit &due) {
                  return change(contract::pathOf(routes::secretDue, id), api::changeBody(due));
              }),
-      setOutsideChanges(people,
+      setOutsideChanges(broker,
                         [](const QUuid &id, bool isOn) {
                             return change(
                                 contract::pathOf(routes::secretWatch, id),
                                 api::changeBody(api::SecretDetails{.outsideChanges = isOn}));
                         }),
-      acknowledge(people,
+      acknowledge(broker,
                   [](const QUuid &id, core::Timestamp noticedAt) {
                       return ApiCall{.method = "POST",
                                      .path = contract::pathOf(routes::secretAcknowledge, id),
                                      .body = api::changeBody(api::SecretAcknowledgement{
                                          .changedOutsideAt = noticedAt})};
                   }),
-      summary(people, callAt(routes::secretsSummary)), stores(people, PagesAt{routes::stores}),
-      setAutoDiscover(people,
+      summary(broker, callAt(routes::secretsSummary)), stores(broker, PagesAt{routes::stores}),
+      setAutoDiscover(broker,
                       [](const QUuid &id, bool isOn) {
                           return change(contract::pathOf(routes::storeDiscovery, id),
                                         api::changeBody(api::Store{.autoDiscover = isOn}));
                       }),
-      confirmMount(people,
+      confirmMount(broker,
                    [](const QUuid &id, const QString &mount) {
                        return change(contract::pathOf(routes::storeDefaultMount, id),
                                      api::changeBody(api::DefaultMountEdit{mount}));
                    }),
-      renameStore(people,
+      renameStore(broker,
                   [](const QUuid &id, const QString &name) {
                       return change(contract::pathOf(routes::storeName, id),
                                     api::changeBody(api::StoreNameEdit{.name = name}));
                   }),
-      forgetStore(people, deletionAt(routes::store)), m_people(people)
+      forgetStore(broker, deletionAt(routes::store)), m_broker(broker)
 {}
 
 void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, QObject *context,
-                           PeopleCallback<Page<api::DiscoveredSecret>> callback) const
+                           ResponseCallback<Page<api::DiscoveredSecret>> callback) const
 {
     const bool withKeys = filter.withKeys && !filter.search.isEmpty();
     Query query{{names::search, filter.search},
@@ -179,23 +179,23 @@ void InventoryApi::secrets(const SecretFilter &filter, const PageRequest &page, 
     for (const QString &label : filter.labels)
         query.emplace_back(names::label, label);
     if (filter.order)
-        query.emplace_back(names::sort, api::Word<api::SecretOrder>(*filter.order).text());
-    m_people.exchange(pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
-                      [this, filter, withKeys, page, context,
-                       callback = std::move(callback)](const ApiResult<DocumentResponse> &answer) {
-                          if (!answer && filter.order &&
-                              (isMissingFeature(answer.error()) ||
-                               answer.error().error.code == core::ErrorCode::InvalidQuery))
+        query.emplace_back(names::sort, api::OpenEnum<api::SecretOrder>(*filter.order).text());
+    m_broker.exchange(pageOf(contract::pathOf(routes::secrets), page, filters(query)), context,
+                      [this, filter, withKeys, page, context, callback = std::move(callback)](
+                          const ApiResult<DocumentResponse> &response) {
+                          if (!response && filter.order &&
+                              (isMissingFeature(response.error()) ||
+                               response.error().error.code == core::ErrorCode::InvalidQuery))
                               return secrets(withoutSorting(filter), page, context, callback);
-                          if (!answer && withKeys &&
-                              (isMissingFeature(answer.error()) ||
-                               isUnknownQuery(answer.error(), names::withKeys)))
+                          if (!response && withKeys &&
+                              (isMissingFeature(response.error()) ||
+                               isUnknownQuery(response.error(), names::withKeys)))
                               return secrets(withoutKeys(filter), page, context, callback);
-                          if (!answer && isUnknownQuery(answer.error(), names::search))
+                          if (!response && isUnknownQuery(response.error(), names::search))
                               return secrets(withoutSearch(filter), page, context, callback);
-                          auto found = objectIn(answer, itemsFrom);
+                          auto found = objectIn(response, itemsFrom);
                           if (found)
-                              found->nextCursor = answer->nextCursor;
+                              found->nextCursor = response->nextCursor;
                           callback(std::move(found));
                       });
 }

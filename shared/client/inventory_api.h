@@ -43,14 +43,14 @@ struct JobFilter
 class InventoryApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit InventoryApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit InventoryApi(const BrokerClient &broker);
 
     void secrets(const SecretFilter &filter, const PageRequest &page, QObject *context,
-                 PeopleCallback<Page<api::DiscoveredSecret>> callback) const;
+                 ResponseCallback<Page<api::DiscoveredSecret>> callback) const;
 
     void secrets(const SecretFilter &filter, const PageRequest &page, CallSlot &slot,
-                 PeopleCallback<Page<api::DiscoveredSecret>> callback) const
+                 ResponseCallback<Page<api::DiscoveredSecret>> callback) const
     {
         QObject *context = slot.start();
         secrets(filter, page, context, slot.ending(std::move(callback)));
@@ -88,7 +88,7 @@ public:
     const Method<void, QUuid> forgetStore;
 
 private:
-    const PeopleApi &m_people;
+    const BrokerClient &m_broker;
 };
 
 } // namespace sb::client

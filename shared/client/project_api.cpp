@@ -22,36 +22,36 @@ ApiCall watchCall(const QUuid &id, const api::WatchRule &rule, const EntityTag &
 
 } // namespace
 
-ProjectApi::ProjectApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::projects}), create(people, creationAt(routes::projects)),
-      setActive(people,
+ProjectApi::ProjectApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::projects}), create(broker, creationAt(routes::projects)),
+      setActive(broker,
                 [](const QUuid &id, bool isActive) {
                     const api::Project project{.status = isActive ? api::ProjectStatus::Active
                                                                   : api::ProjectStatus::Archived};
                     return change(contract::pathOf(routes::projectStatus, id),
                                   api::changeBody(project));
                 }),
-      environments(people,
+      environments(broker,
                    [](const QUuid &projectId) {
                        return pageOf(contract::pathOf(routes::projectEnvironments, projectId),
                                      {.limit = maxEnvironments});
                    }),
-      allEnvironments(people, PagesAt{routes::environments}),
-      environment(people, callAt(routes::environment)),
-      createEnvironment(people, creationAt(routes::environments)),
-      setTargets(people,
+      allEnvironments(broker, PagesAt{routes::environments}),
+      environment(broker, callAt(routes::environment)),
+      createEnvironment(broker, creationAt(routes::environments)),
+      setTargets(broker,
                  [](const QUuid &id, const std::vector<api::EnvironmentTarget> &targets,
                     const EntityTag &tag) {
                      return change(contract::pathOf(routes::environmentTargets, id),
                                    api::changeBody(api::Environment{.targets = targets}), tag);
                  }),
-      setEnvironmentType(
-          people,
-          [](const QUuid &id, const api::Word<api::EnvironmentType> &type, const EntityTag &tag) {
-              return change(contract::pathOf(routes::environmentType, id),
-                            api::changeBody(api::EnvironmentTypeEdit{type}), tag);
-          }),
-      setWatch(people, watchCall), removeEnvironment(people, deletionAt(routes::environment))
+      setEnvironmentType(broker,
+                         [](const QUuid &id, const api::OpenEnum<api::EnvironmentType> &type,
+                            const EntityTag &tag) {
+                             return change(contract::pathOf(routes::environmentType, id),
+                                           api::changeBody(api::EnvironmentTypeEdit{type}), tag);
+                         }),
+      setWatch(broker, watchCall), removeEnvironment(broker, deletionAt(routes::environment))
 {}
 
 } // namespace sb::client

@@ -9,8 +9,8 @@ namespace sb::client {
 class ProjectApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit ProjectApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit ProjectApi(const BrokerClient &broker);
 
     const Method<Page<api::Project>, PageRequest> list;
     const Method<api::Project, api::Project, KeyText> create;
@@ -24,7 +24,7 @@ public:
     /// Creates the environment without its targets.
     const Method<api::Environment, api::Environment, KeyText> createEnvironment;
     const Method<void, QUuid, std::vector<api::EnvironmentTarget>, EntityTag> setTargets;
-    const Method<void, QUuid, api::Word<api::EnvironmentType>, EntityTag> setEnvironmentType;
+    const Method<void, QUuid, api::OpenEnum<api::EnvironmentType>, EntityTag> setEnvironmentType;
     /// Replaces the whole rule.
     const Method<void, QUuid, api::WatchRule, EntityTag> setWatch;
     const Method<void, QUuid> removeEnvironment;

@@ -8,11 +8,11 @@ using namespace Qt::StringLiterals;
 
 template <typename Report> struct ReportConversion
 {
-    static ApiResult<Report> of(const ApiResult<DocumentResponse> &answer)
+    static ApiResult<Report> of(const ApiResult<DocumentResponse> &response)
     {
-        auto report = objectIn<Report>(answer, api::objectFrom<Report>);
+        auto report = objectIn<Report>(response, api::objectFrom<Report>);
         if (report)
-            report->nextCursor = answer->nextCursor;
+            report->nextCursor = response->nextCursor;
         return report;
     }
 };
@@ -34,10 +34,10 @@ auto reportAt(const char *route)
 
 } // namespace
 
-ReportApi::ReportApi(const PeopleApi &people)
-    : access(people, reportAt(contract::routes::accessReport)),
-      requests(people, reportAt(contract::routes::requestsReport)),
-      knownValues(people, reportAt(contract::routes::knownValuesReport))
+ReportApi::ReportApi(const BrokerClient &broker)
+    : access(broker, reportAt(contract::routes::accessReport)),
+      requests(broker, reportAt(contract::routes::requestsReport)),
+      knownValues(broker, reportAt(contract::routes::knownValuesReport))
 {}
 
 QString votesText(const std::vector<api::ReportedVote> &votes, QString (*timeText)(core::Timestamp))

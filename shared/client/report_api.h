@@ -10,8 +10,8 @@ namespace sb::client {
 class ReportApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit ReportApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit ReportApi(const BrokerClient &broker);
 
     /// The query has the filters. Empty values do not filter.
     const Method<api::Report<api::AccessReportRow>, Query, PageRequest> access;

@@ -250,66 +250,66 @@ bool lacksSummaries(const ApiError &error)
                               &core::ErrorDetail::pointer) > 0;
 }
 
-RequestApi::RequestApi(const PeopleApi &people)
-    : list(people,
+RequestApi::RequestApi(const BrokerClient &broker)
+    : list(broker,
            [](const RequestFilter &filter, const PageRequest &page) {
                return pageOf(contract::pathOf(routes::requests), page, queryOf(filter));
            }),
       overview(
-          people,
+          broker,
           [](int days, const QString &timeZone) {
               const Query query{{names::days, QString::number(days)}, {names::timeZone, timeZone}};
               return ApiCall{.path = contract::pathOf(routes::overview) + queryText(query)};
           }),
-      get(people, callAt(routes::request)), getWithApprovers(people, callForApprovers),
-      explain(people, callAt(routes::requestExplain)), wraps(people, callAt(routes::requestWraps)),
-      preview(people,
+      get(broker, callAt(routes::request)), getWithApprovers(broker, callForApprovers),
+      explain(broker, callAt(routes::requestExplain)), wraps(broker, callAt(routes::requestWraps)),
+      preview(broker,
               [](const api::RequestDraft &draft) {
                   return ApiCall{.method = "POST",
                                  .path = contract::pathOf(routes::requestsPreview),
                                  .body = api::creationBody(draft)};
               }),
-      submitPatch(people, patchCall), checkPatch(people, patchCheckCall),
-      submitDelete(people, secretDeleteCall), submitRead(people, readCall),
-      submitSigned(people, signedCall),
-      reject(people, callWithText(routes::requestReject, u"reason")),
-      cancel(people,
+      submitPatch(broker, patchCall), checkPatch(broker, patchCheckCall),
+      submitDelete(broker, secretDeleteCall), submitRead(broker, readCall),
+      submitSigned(broker, signedCall),
+      reject(broker, callWithText(routes::requestReject, u"reason")),
+      cancel(broker,
              [](const QUuid &id, const KeyText &key) {
                  return creation(contract::pathOf(routes::requestCancel, id), key, "{}"_ba);
              }),
-      revealAgain(people,
+      revealAgain(broker,
                   [](const QUuid &id, const QStringList &keys, const KeyText &key) {
                       JsonWriter json;
                       json.beginObject().field(u"target_keys", keys).endObject();
                       return creation(contract::pathOf(routes::requestRevealAgain, id), key,
                                       json.take());
                   }),
-      endAccess(people, postWithoutBody(routes::requestEndAccess)),
-      comments(people, callAt(routes::requestComments)),
-      comment(people,
+      endAccess(broker, postWithoutBody(routes::requestEndAccess)),
+      comments(broker, callAt(routes::requestComments)),
+      comment(broker,
               [](const QUuid &id, const QString &text, const KeyText &key) {
                   return creation(contract::pathOf(routes::requestComments, id), key,
                                   api::creationBody(api::Comment{.text = text}));
               }),
-      previewUndo(people, callAt(routes::requestUndo)), undo(people, undoCall),
-      approveInEmergency(people, callWithText(routes::requestEmergency, u"reason")),
-      signInEmergency(people, signedEmergencyCall),
-      closeReview(people, callWithText(routes::requestReview, u"comment")),
-      remind(people, postWithoutBody(routes::requestRemind)),
-      callEmergency(people, postWithoutBody(routes::requestCallEmergency)),
-      wantedValues(people, callAt(routes::wantedValues)), enterValue(people, entryCall),
-      decline(people, callWithText(routes::requestDecline, u"reason")),
-      createLink(people, linkCall, newLinkFrom), m_people(people)
+      previewUndo(broker, callAt(routes::requestUndo)), undo(broker, undoCall),
+      approveInEmergency(broker, callWithText(routes::requestEmergency, u"reason")),
+      signInEmergency(broker, signedEmergencyCall),
+      closeReview(broker, callWithText(routes::requestReview, u"comment")),
+      remind(broker, postWithoutBody(routes::requestRemind)),
+      callEmergency(broker, postWithoutBody(routes::requestCallEmergency)),
+      wantedValues(broker, callAt(routes::wantedValues)), enterValue(broker, entryCall),
+      decline(broker, callWithText(routes::requestDecline, u"reason")),
+      createLink(broker, linkCall, newLinkFrom), m_broker(broker)
 {}
 
 void RequestApi::timeline(const QUuid &id, QObject *context,
-                          PeopleCallback<Page<api::TimelineEvent>> callback) const
+                          ResponseCallback<Page<api::TimelineEvent>> callback) const
 {
     goOnWithTimeline(id, {}, context, std::move(callback));
 }
 
 void RequestApi::goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,
-                                  PeopleCallback<Page<api::TimelineEvent>> callback) const
+                                  ResponseCallback<Page<api::TimelineEvent>> callback) const
 {
     const ApiCall call = pageOf(contract::pathOf(routes::requestTimeline, id),
                                 {.limit = 1000, .cursor = soFar.nextCursor});
@@ -324,11 +324,11 @@ void RequestApi::goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFa
             return callback(std::move(soFar));
         goOnWithTimeline(id, std::move(soFar), context, std::move(callback));
     };
-    m_people.exchange(call, context, converted<Page<api::TimelineEvent>>(std::move(take)));
+    m_broker.exchange(call, context, converted<Page<api::TimelineEvent>>(std::move(take)));
 }
 
 void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key,
-                         QObject *context, PeopleCallback<api::AccessRequest> callback) const
+                         QObject *context, ResponseCallback<api::AccessRequest> callback) const
 {
     JsonWriter json;
     json.beginObject()
@@ -340,12 +340,13 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         json.field(u"deletes_secret", true);
     json.endObject();
     auto take = [this, id, vote, key, context,
-                 callback = std::move(callback)](ApiResult<api::AccessRequest> answer) {
-        if (answer || !vote.seenApprovals || !isUnknownMember(answer.error(), seenApprovalsMember))
-            return callback(std::move(answer));
+                 callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
+        if (response || !vote.seenApprovals ||
+            !isUnknownMember(response.error(), seenApprovalsMember))
+            return callback(std::move(response));
         approve(id, {.comment = vote.comment, .signature = vote.signature}, key, context, callback);
     };
-    m_people.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
+    m_broker.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
                       context, converted<api::AccessRequest>(std::move(take)));
 }
 

@@ -1,4 +1,4 @@
-// Typed client for access requests. Values are revealed through PeopleApi::reveal.
+// Typed client for access requests. Values are revealed through BrokerClient::reveal.
 #pragma once
 
 #include "shared/api/explanation.h"
@@ -84,8 +84,8 @@ struct NewLink
 class RequestApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit RequestApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit RequestApi(const BrokerClient &broker);
 
     /// Newest first.
     const Method<Page<api::AccessRequest>, RequestFilter, PageRequest> list;
@@ -98,10 +98,10 @@ public:
     const Method<api::AccessRequest, QUuid> getWithApprovers;
     /// Returns all events, oldest first.
     void timeline(const QUuid &id, QObject *context,
-                  PeopleCallback<Page<api::TimelineEvent>> callback) const;
+                  ResponseCallback<Page<api::TimelineEvent>> callback) const;
 
     void timeline(const QUuid &id, CallSlot &slot,
-                  PeopleCallback<Page<api::TimelineEvent>> callback) const
+                  ResponseCallback<Page<api::TimelineEvent>> callback) const
     {
         QObject *context = slot.start();
         timeline(id, context, slot.ending(std::move(callback)));
@@ -122,7 +122,7 @@ public:
     const Method<api::AccessRequest, RequestDraft, QStringList, KeyText> submitRead;
     const Method<api::AccessRequest, SignedDraft, KeyText> submitSigned;
     void approve(const QUuid &id, const ApprovalVote &vote, const KeyText &key, QObject *context,
-                 PeopleCallback<api::AccessRequest> callback) const;
+                 ResponseCallback<api::AccessRequest> callback) const;
     /// The text is the reason.
     const Method<api::AccessRequest, QUuid, QString, KeyText> reject;
     const Method<api::AccessRequest, QUuid, KeyText> cancel;
@@ -155,9 +155,9 @@ public:
 
 private:
     void goOnWithTimeline(const QUuid &id, Page<api::TimelineEvent> soFar, QObject *context,
-                          PeopleCallback<Page<api::TimelineEvent>> callback) const;
+                          ResponseCallback<Page<api::TimelineEvent>> callback) const;
 
-    const PeopleApi &m_people;
+    const BrokerClient &m_broker;
 };
 
 } // namespace sb::client

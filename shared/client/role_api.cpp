@@ -7,10 +7,10 @@ namespace sb::client {
 using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
-RoleApi::RoleApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::roles}), get(people, callAt(routes::role)),
-      create(people, creationAt(routes::roles)),
-      replace(people,
+RoleApi::RoleApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::roles}), get(broker, callAt(routes::role)),
+      create(broker, creationAt(routes::roles)),
+      replace(broker,
               [](const api::Role &role, const EntityTag &tag) {
                   // Servers before 0.6.0 have only the route for permissions.
                   const bool isDescribed =
@@ -24,14 +24,14 @@ RoleApi::RoleApi(const PeopleApi &people)
                                     isDescribed ? routes::role : routes::rolePermissions, role.id),
                                 json.take(), tag);
               }),
-      remove(people, deletionAt(routes::role)), grants(people, PagesAt{routes::userRoles}),
-      grantsOf(people, PagesAt{routes::userRolesOf}),
-      grantsOfRole(people,
+      remove(broker, deletionAt(routes::role)), grants(broker, PagesAt{routes::userRoles}),
+      grantsOf(broker, PagesAt{routes::userRolesOf}),
+      grantsOfRole(broker,
                    [](const QUuid &role, const PageRequest &page) {
                        return pageOf(contract::pathOf(routes::userRoles), page,
                                      {{u"role_id"_s, role.toString(QUuid::WithoutBraces)}});
                    }),
-      grant(people, creationAt(routes::userRoles)), revoke(people, deletionAt(routes::userRole))
+      grant(broker, creationAt(routes::userRoles)), revoke(broker, deletionAt(routes::userRole))
 {}
 
 } // namespace sb::client

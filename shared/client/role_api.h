@@ -9,8 +9,8 @@ namespace sb::client {
 class RoleApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit RoleApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit RoleApi(const BrokerClient &broker);
 
     const Method<Page<api::Role>, PageRequest> list;
     const Method<Versioned<api::Role>, QUuid> get;

@@ -1,7 +1,7 @@
 #include "shared/client/rule_api.h"
 
 #include "shared/api/no_role.h"
-#include "shared/client/trial_calls.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/client/typed_method.h"
 #include "shared/client/usual_channels.h"
 
@@ -97,12 +97,12 @@ ApiCall dryRunOf(api::DryRunMethod method, const QString &path, const QJsonObjec
     return dryRunOfAll({api::DryRunCall{.method = method, .path = path, .body = body}});
 }
 
-api::DryRunCall trialPost(const char *route, const QByteArray &body)
+api::DryRunCall dryRunPost(const char *route, const QByteArray &body)
 {
     return {.path = contract::pathOf(route), .body = QJsonDocument::fromJson(body).object()};
 }
 
-api::DryRunCall trialPut(const char *route, const QUuid &id, const QByteArray &body)
+api::DryRunCall dryRunPut(const char *route, const QUuid &id, const QByteArray &body)
 {
     return {.method = api::DryRunMethod::Put,
             .path = contract::pathOf(route, id),
@@ -111,121 +111,121 @@ api::DryRunCall trialPut(const char *route, const QUuid &id, const QByteArray &b
 
 } // namespace
 
-api::DryRunCall trial::saving(const api::Policy &policy)
+api::DryRunCall dry_run::saving(const api::Policy &policy)
 {
-    return policy.id.isNull() ? trialPost(routes::policies, api::creationBody(policy))
-                              : trialPut(routes::policy, policy.id, api::changeBody(policy));
+    return policy.id.isNull() ? dryRunPost(routes::policies, api::creationBody(policy))
+                              : dryRunPut(routes::policy, policy.id, api::changeBody(policy));
 }
 
-api::DryRunCall trial::saving(const api::Workflow &workflow)
+api::DryRunCall dry_run::saving(const api::Workflow &workflow)
 {
     return workflow.id.isNull()
-               ? trialPost(routes::workflows, forAnyServer(workflow, api::creationBody(workflow)))
-               : trialPut(routes::workflow, workflow.id,
-                          forAnyServer(workflow, api::changeBody(workflow)));
+               ? dryRunPost(routes::workflows, forAnyServer(workflow, api::creationBody(workflow)))
+               : dryRunPut(routes::workflow, workflow.id,
+                           forAnyServer(workflow, api::changeBody(workflow)));
 }
 
-api::DryRunCall trial::creating(const api::UserRole &grant)
+api::DryRunCall dry_run::creating(const api::UserRole &grant)
 {
-    return trialPost(routes::userRoles, api::creationBody(grant));
+    return dryRunPost(routes::userRoles, api::creationBody(grant));
 }
 
-api::DryRunCall trial::creating(const api::GroupRole &grant)
+api::DryRunCall dry_run::creating(const api::GroupRole &grant)
 {
-    return trialPost(routes::groupRoles, api::creationBody(grant));
+    return dryRunPost(routes::groupRoles, api::creationBody(grant));
 }
 
-api::DryRunCall trial::creating(const api::Environment &environment)
+api::DryRunCall dry_run::creating(const api::Environment &environment)
 {
-    return trialPost(routes::environments, api::creationBody(environment));
+    return dryRunPost(routes::environments, api::creationBody(environment));
 }
 
-api::DryRunCall trial::settingTargets(const api::Environment &environment)
+api::DryRunCall dry_run::settingTargets(const api::Environment &environment)
 {
-    return trialPut(routes::environmentTargets, environment.id,
-                    api::changeBody(api::Environment{.targets = environment.targets}));
+    return dryRunPut(routes::environmentTargets, environment.id,
+                     api::changeBody(api::Environment{.targets = environment.targets}));
 }
 
-api::DryRunCall trial::settingType(const api::Environment &environment)
+api::DryRunCall dry_run::settingType(const api::Environment &environment)
 {
-    return trialPut(routes::environmentType, environment.id,
-                    api::changeBody(api::EnvironmentTypeEdit{environment.type}));
+    return dryRunPut(routes::environmentType, environment.id,
+                     api::changeBody(api::EnvironmentTypeEdit{environment.type}));
 }
 
-api::DryRunCall trial::restoringProject(const QUuid &id)
+api::DryRunCall dry_run::restoringProject(const QUuid &id)
 {
-    return trialPut(routes::projectStatus, id,
-                    api::changeBody(api::Project{.status = api::ProjectStatus::Active}));
+    return dryRunPut(routes::projectStatus, id,
+                     api::changeBody(api::Project{.status = api::ProjectStatus::Active}));
 }
 
-api::DryRunCall trial::renamingStore(const QUuid &id, const QString &name)
+api::DryRunCall dry_run::renamingStore(const QUuid &id, const QString &name)
 {
-    return trialPut(routes::storeName, id, api::changeBody(api::StoreNameEdit{.name = name}));
+    return dryRunPut(routes::storeName, id, api::changeBody(api::StoreNameEdit{.name = name}));
 }
 
-api::DryRunCall trial::confirmingMount(const QUuid &storeId, const QString &mount)
+api::DryRunCall dry_run::confirmingMount(const QUuid &storeId, const QString &mount)
 {
-    return trialPut(routes::storeDefaultMount, storeId,
-                    api::changeBody(api::DefaultMountEdit{mount}));
+    return dryRunPut(routes::storeDefaultMount, storeId,
+                     api::changeBody(api::DefaultMountEdit{mount}));
 }
 
-api::DryRunCall trial::removingPolicy(const QUuid &id)
+api::DryRunCall dry_run::removingPolicy(const QUuid &id)
 {
     return {.method = api::DryRunMethod::Delete, .path = contract::pathOf(routes::policy, id)};
 }
 
-api::DryRunCall trial::removingEnvironment(const QUuid &id)
+api::DryRunCall dry_run::removingEnvironment(const QUuid &id)
 {
     return {.method = api::DryRunMethod::Delete, .path = contract::pathOf(routes::environment, id)};
 }
 
-RuleApi::RuleApi(const PeopleApi &people)
-    : workflows(people, PagesAt{routes::workflows}), workflow(people, callAt(routes::workflow)),
-      createWorkflow(people,
+RuleApi::RuleApi(const BrokerClient &broker)
+    : workflows(broker, PagesAt{routes::workflows}), workflow(broker, callAt(routes::workflow)),
+      createWorkflow(broker,
                      [](const api::Workflow &created, const KeyText &key) {
                          return creation(contract::pathOf(routes::workflows), key,
                                          forAnyServer(created, api::creationBody(created)));
                      }),
-      replaceWorkflow(people,
+      replaceWorkflow(broker,
                       [](const api::Workflow &changed, const EntityTag &tag) {
                           return change(contract::pathOf(routes::workflow, changed.id),
                                         forAnyServer(changed, api::changeBody(changed)), tag);
                       }),
-      removeWorkflow(people, deletionAt(routes::workflow)),
-      policies(people, PagesAt{routes::policies}), policy(people, callAt(routes::policy)),
-      createPolicy(people, creationAt(routes::policies)),
-      replacePolicy(people,
+      removeWorkflow(broker, deletionAt(routes::workflow)),
+      policies(broker, PagesAt{routes::policies}), policy(broker, callAt(routes::policy)),
+      createPolicy(broker, creationAt(routes::policies)),
+      replacePolicy(broker,
                     [](const api::Policy &changed, const EntityTag &tag) {
                         return change(contract::pathOf(routes::policy, changed.id),
                                       api::changeBody(changed), tag);
                     }),
-      removePolicy(people, deletionAt(routes::policy)), lint(people, callAt(routes::policiesLint)),
-      tryCalls(people, dryRunOfAll), tryWithWarnings(people, dryRunWithWarnings),
-      apply(people, applying), coverage(people, callAt(routes::coverage)),
-      folders(people,
+      removePolicy(broker, deletionAt(routes::policy)), lint(broker, callAt(routes::policiesLint)),
+      tryCalls(broker, dryRunOfAll), tryWithWarnings(broker, dryRunWithWarnings),
+      apply(broker, applying), coverage(broker, callAt(routes::coverage)),
+      folders(broker,
               [](const QString &search) {
                   return ApiCall{.path = contract::pathOf(routes::coverageFolders) +
                                          queryText(filters({{u"search"_s, search}}))};
               }),
-      protect(people,
+      protect(broker,
               [](const api::ProtectionInput &input) {
                   return ApiCall{.method = "POST",
                                  .path = contract::pathOf(routes::protections),
                                  .body = api::creationBody(input)};
               }),
-      unprotect(people,
+      unprotect(broker,
                 [](const api::ProtectionRemoval &input) {
                     return ApiCall{.method = "POST",
                                    .path = contract::pathOf(routes::protectionsRemove),
                                    .body = api::creationBody(input)};
                 }),
-      approvers(people, callAt(routes::policyApprovers)),
-      emergencyApprovers(people,
+      approvers(broker, callAt(routes::policyApprovers)),
+      emergencyApprovers(broker,
                          [](const QUuid &id) {
                              return ApiCall{.path = contract::pathOf(routes::policyApprovers, id) +
                                                     u"?emergency=true"_s};
                          }),
-      simulate(people, [](const RequestDraft &draft) {
+      simulate(broker, [](const RequestDraft &draft) {
           codec::JsonWriter json;
           json.beginObject().field(u"type", draft.type.text());
           writeDraft(json, draft);
@@ -236,16 +236,16 @@ RuleApi::RuleApi(const PeopleApi &people)
       })
 {}
 
-void askForUsualChannels(const PeopleApi &people, QObject *context,
-                         const PeopleCallback<QStringList> &callback)
+void askForUsualChannels(const BrokerClient &broker, QObject *context,
+                         const ResponseCallback<QStringList> &callback)
 {
     const auto take = [callback](const ApiResult<api::DryRun> &run) {
         if (!run)
             return callback(apiFailure(run));
-        const QJsonObject made = run->answers.empty() ? QJsonObject() : run->answers[0].body;
+        const QJsonObject made = run->responses.empty() ? QJsonObject() : run->responses[0].body;
         callback(made.value(u"notification_channels").toVariant().toStringList());
     };
-    people.exchange(dryRunOf(api::DryRunMethod::Post, contract::pathOf(routes::workflows),
+    broker.exchange(dryRunOf(api::DryRunMethod::Post, contract::pathOf(routes::workflows),
                              {{u"name"_s, QUuid::createUuid().toString()}}),
                     context, converted<api::DryRun>(take));
 }

@@ -15,8 +15,8 @@ namespace sb::client {
 class RuleApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit RuleApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit RuleApi(const BrokerClient &broker);
 
     const Method<Page<api::Workflow>, PageRequest> workflows;
     const Method<Versioned<api::Workflow>, QUuid> workflow;
@@ -38,7 +38,7 @@ public:
     /// Like `tryCalls`, but slower: responses for policies and workflows include lint warnings.
     const Method<api::DryRun, std::vector<api::DryRunCall>> tryWithWarnings;
     /// Saves all calls or none. An error points at its call, as in `/calls/1`.
-    const Method<api::EffectAnswer, api::ApplyInput, KeyText> apply;
+    const Method<api::EffectResponse, api::ApplyInput, KeyText> apply;
     const Method<api::Coverage> coverage;
     /// Returns the discovered folders whose names contain the text.
     const Method<api::FolderList, QString> folders;

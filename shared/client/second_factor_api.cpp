@@ -65,13 +65,13 @@ template <typename... Names> auto secretsTo(const char *route, Names... names)
 
 } // namespace
 
-SecondFactorApi::SecondFactorApi(const PeopleApi &people)
-    : get(people, callAt(routes::secondFactor)),
-      begin(people, secretsTo(routes::secondFactor, u"password"), newSecondFactorFrom),
-      confirm(people, secretsTo(routes::secondFactorConfirm, u"code"), enabledFrom),
-      disable(people, secretsTo(routes::secondFactorDisable, u"password", u"code")),
-      addKey(people, secretsTo(routes::securityKeys, u"password", u"code"), addressFrom),
-      reset(people, deletionAt(routes::userSecondFactor))
+SecondFactorApi::SecondFactorApi(const BrokerClient &broker)
+    : get(broker, callAt(routes::secondFactor)),
+      begin(broker, secretsTo(routes::secondFactor, u"password"), newSecondFactorFrom),
+      confirm(broker, secretsTo(routes::secondFactorConfirm, u"code"), enabledFrom),
+      disable(broker, secretsTo(routes::secondFactorDisable, u"password", u"code")),
+      addKey(broker, secretsTo(routes::securityKeys, u"password", u"code"), addressFrom),
+      reset(broker, deletionAt(routes::userSecondFactor))
 {}
 
 } // namespace sb::client

@@ -28,8 +28,8 @@ struct EnabledSecondFactor
 class SecondFactorApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit SecondFactorApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit SecondFactorApi(const BrokerClient &broker);
 
     const Method<api::SecondFactor> get;
     /// Creates a key for the person with this password. It has no effect until `confirm`.

@@ -6,14 +6,14 @@ namespace sb::client {
 
 namespace routes = contract::routes;
 
-TrustApi::TrustApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::userTrusts}),
-      create(people,
+TrustApi::TrustApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::userTrusts}),
+      create(broker,
              [](const QUuid &userId, const api::Trust &trust, const KeyText &key) {
                  return creation(contract::pathOf(routes::userTrusts, userId), key,
                                  api::creationBody(trust));
              }),
-      remove(people, deletionAt(routes::userTrust))
+      remove(broker, deletionAt(routes::userTrust))
 {}
 
 } // namespace sb::client

@@ -9,8 +9,8 @@ namespace sb::client {
 class TrustApi
 {
 public:
-    /// `people` must outlive this object and its calls.
-    explicit TrustApi(const PeopleApi &people);
+    /// `broker` must outlive this object and its calls.
+    explicit TrustApi(const BrokerClient &broker);
 
     /// The first argument of each method is the account.
     const Method<Page<api::Trust>, QUuid, PageRequest> list;

@@ -1,5 +1,5 @@
-// Makes the methods of typed clients. Only their .cpp files include it, because it compiles the
-// conversion of every answer.
+// Builds the methods of typed clients. Only their .cpp files include it, because it compiles the
+// conversion of every response.
 #pragma once
 
 #include "shared/api/object_json.h"
@@ -18,92 +18,93 @@ namespace sb::client {
 
 template <typename T> using ReadObject = core::Result<T> (*)(const codec::JsonNode &);
 
-/// Converts the JSON object of an answer.
+/// Converts the JSON object in a response.
 template <typename T>
-ApiResult<T> objectIn(const ApiResult<DocumentResponse> &answer, ReadObject<T> read)
+ApiResult<T> objectIn(const ApiResult<DocumentResponse> &response, ReadObject<T> read)
 {
-    if (!answer)
-        return apiFailure(answer);
-    if (!answer->document || !answer->document->root().isObject())
+    if (!response)
+        return apiFailure(response);
+    if (!response->document || !response->document->root().isObject())
         return apiFailure(ApiError::malformed(
-            QStringLiteral("The response of the server must be a JSON object."), answer->status));
-    auto value = read(answer->document->root());
+            QStringLiteral("The response of the server must be a JSON object."), response->status));
+    auto value = read(response->document->root());
     if (!value)
-        return apiFailure(brokenContract(value.error(), answer->status));
+        return apiFailure(brokenContract(value.error(), response->status));
     return std::move(*value);
 }
 
-/// Converts an answer to the value that a method returns.
+/// Converts a response to the value that a method returns.
 template <typename T> struct Conversion
 {
-    static ApiResult<T> of(const ApiResult<DocumentResponse> &answer)
+    static ApiResult<T> of(const ApiResult<DocumentResponse> &response)
     {
-        return objectIn<T>(answer, api::objectFrom<T>);
+        return objectIn<T>(response, api::objectFrom<T>);
     }
 };
 
 template <> struct Conversion<void>
 {
-    static ApiResult<void> of(const ApiResult<DocumentResponse> &answer)
+    static ApiResult<void> of(const ApiResult<DocumentResponse> &response)
     {
-        return answer ? ApiResult<void>() : apiFailure(answer);
+        return response ? ApiResult<void>() : apiFailure(response);
     }
 };
 
 template <typename T> struct Conversion<Versioned<T>>
 {
-    static ApiResult<Versioned<T>> of(const ApiResult<DocumentResponse> &answer)
+    static ApiResult<Versioned<T>> of(const ApiResult<DocumentResponse> &response)
     {
-        auto value = Conversion<T>::of(answer);
+        auto value = Conversion<T>::of(response);
         if (!value)
             return apiFailure(value);
-        return Versioned<T>{.value = std::move(*value), .entityTag = answer->entityTag};
+        return Versioned<T>{.value = std::move(*value), .entityTag = response->entityTag};
     }
 };
 
 template <typename T> struct Conversion<Page<T>>
 {
-    static ApiResult<Page<T>> of(const ApiResult<DocumentResponse> &answer)
+    static ApiResult<Page<T>> of(const ApiResult<DocumentResponse> &response)
     {
-        if (!answer)
-            return apiFailure(answer);
-        if (!answer->document || !answer->document->root().isArray())
+        if (!response)
+            return apiFailure(response);
+        if (!response->document || !response->document->root().isArray())
             return apiFailure(ApiError::malformed(
-                QStringLiteral("The response of the server must be a JSON list."), answer->status));
-        Page<T> page{.nextCursor = answer->nextCursor};
-        for (const codec::JsonNode &element : answer->document->root().elements()) {
+                QStringLiteral("The response of the server must be a JSON list."),
+                response->status));
+        Page<T> page{.nextCursor = response->nextCursor};
+        for (const codec::JsonNode &element : response->document->root().elements()) {
             auto value = api::objectFrom<T>(element);
             if (!value)
-                return apiFailure(brokenContract(value.error(), answer->status));
+                return apiFailure(brokenContract(value.error(), response->status));
             page.items.push_back(std::move(*value));
         }
         return page;
     }
 };
 
-/// Return a callback that converts the answer for `callback`.
-template <typename T> PeopleCallback<DocumentResponse> converted(PeopleCallback<T> callback)
+/// Return a callback that converts the response for `callback`.
+template <typename T> ResponseCallback<DocumentResponse> converted(ResponseCallback<T> callback)
 {
-    return [callback = std::move(callback)](const ApiResult<DocumentResponse> &answer) {
-        callback(Conversion<T>::of(answer));
+    return [callback = std::move(callback)](const ApiResult<DocumentResponse> &response) {
+        callback(Conversion<T>::of(response));
     };
 }
 
 template <typename T>
-PeopleCallback<DocumentResponse> converted(PeopleCallback<T> callback, ReadObject<T> read)
+ResponseCallback<DocumentResponse> converted(ResponseCallback<T> callback, ReadObject<T> read)
 {
-    return [callback = std::move(callback), read](const ApiResult<DocumentResponse> &answer) {
-        callback(objectIn<T>(answer, read));
+    return [callback = std::move(callback), read](const ApiResult<DocumentResponse> &response) {
+        callback(objectIn<T>(response, read));
     };
 }
 
-template <typename Answered, typename... Given>
+template <typename Response, typename... Given>
 template <typename CallOf, typename... Read>
-Method<Answered, Given...>::Method(const PeopleApi &people, CallOf callOf, Read... read)
-    : m_send([&people, callOf = std::move(callOf), read...](const Given &...given, QObject *context,
-                                                            PeopleCallback<Answered> callback) {
-          people.exchange(callOf(given...), context,
-                          converted<Answered>(std::move(callback), read...));
+Method<Response, Given...>::Method(const BrokerClient &broker, CallOf callOf, Read... read)
+    : m_send([&broker, callOf = std::move(callOf), read...](const Given &...given, QObject *context,
+                                                            ResponseCallback<Response> callback) {
+          broker.exchange(callOf(given...), context,
+                          converted<Response>(std::move(callback), read...));
       })
 {}
 

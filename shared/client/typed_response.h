@@ -1,8 +1,8 @@
 // The methods of typed clients, such as RequestApi, and the values that they return.
 #pragma once
 
+#include "shared/client/broker_client.h"
 #include "shared/client/call_slot.h"
-#include "shared/client/people_api.h"
 
 #include <utility>
 #include <vector>
@@ -40,30 +40,31 @@ using KeyText = QString;
 using EntityTag = QByteArray;
 
 /// A method of a typed client. Its call has the arguments `Given`, then the context and the
-/// callback, as in PeopleApi. typed_method.h has the constructors.
-template <typename Answered, typename... Given> class Method
+/// callback, as in BrokerClient. typed_method.h has the constructors.
+template <typename Response, typename... Given> class Method
 {
 public:
-    /// `callOf` returns the call for the arguments. `people` must outlive the object. `read` is a
-    /// function that converts an answer for which shared/api has no list of fields.
+    /// `callOf` returns the call for the arguments. `broker` must outlive the object. `read` is a
+    /// function that converts a response for which shared/api has no field list.
     template <typename CallOf, typename... Read>
-    Method(const PeopleApi &people, CallOf callOf, Read... read);
+    Method(const BrokerClient &broker, CallOf callOf, Read... read);
 
     void operator()(const Given &...given, QObject *context,
-                    PeopleCallback<Answered> callback) const
+                    ResponseCallback<Response> callback) const
     {
         m_send(given..., context, std::move(callback));
     }
 
     /// Cancels the call that runs in the slot.
-    void operator()(const Given &...given, CallSlot &slot, PeopleCallback<Answered> callback) const
+    void operator()(const Given &...given, CallSlot &slot,
+                    ResponseCallback<Response> callback) const
     {
         QObject *context = slot.start();
         m_send(given..., context, slot.ending(std::move(callback)));
     }
 
 private:
-    std::function<void(const Given &..., QObject *, PeopleCallback<Answered>)> m_send;
+    std::function<void(const Given &..., QObject *, ResponseCallback<Response>)> m_send;
 };
 
 } // namespace sb::client

@@ -58,17 +58,17 @@ core::Result<NewToken> newTokenFrom(const codec::JsonNode &node)
 
 } // namespace
 
-UserApi::UserApi(const PeopleApi &people)
-    : me(people, callAt(routes::me)), list(people, PagesAt{routes::users}),
+UserApi::UserApi(const BrokerClient &broker)
+    : me(broker, callAt(routes::me)), list(broker, PagesAt{routes::users}),
       create(
-          people,
+          broker,
           [](const api::User &user, const KeyText &key) {
               ApiCall call = creationAt(routes::users)(user, key);
               call.timeout = passwordAdminTimeout;
               return call;
           },
           newUserFrom),
-      edit(people,
+      edit(broker,
            [](const QUuid &id, const api::UserEdit &wanted) {
                codec::JsonWriter json;
                json.beginObject();
@@ -80,8 +80,8 @@ UserApi::UserApi(const PeopleApi &people)
                json.endObject();
                return change(contract::pathOf(routes::user, id), json.take());
            }),
-      setEnabled(people, switchAt(routes::userEnabled)),
-      setPassword(people,
+      setEnabled(broker, switchAt(routes::userEnabled)),
+      setPassword(broker,
                   [](const QUuid &id, const core::SecretBytes &password) {
                       codec::JsonWriter json;
                       json.beginObject().key(u"password").utf8(viewOf(password)).endObject();
@@ -90,21 +90,21 @@ UserApi::UserApi(const PeopleApi &people)
                       call.timeout = passwordAdminTimeout;
                       return call;
                   }),
-      unlock(people, callAt(routes::userUnlock, "POST")),
-      eraseName(people, callAt(routes::userEraseName, "POST")),
-      invite(people, creationAt(routes::invitations), newInvitationFrom),
-      invitation(people, callAt(routes::invitation)),
-      invitations(people, PagesAt{routes::invitations}),
-      tokens(people, PagesAt{routes::userTokens}),
+      unlock(broker, callAt(routes::userUnlock, "POST")),
+      eraseName(broker, callAt(routes::userEraseName, "POST")),
+      invite(broker, creationAt(routes::invitations), newInvitationFrom),
+      invitation(broker, callAt(routes::invitation)),
+      invitations(broker, PagesAt{routes::invitations}),
+      tokens(broker, PagesAt{routes::userTokens}),
       makeToken(
-          people,
+          broker,
           [](const QUuid &userId, const api::NewApiToken &token, const KeyText &key) {
               return creation(contract::pathOf(routes::userTokens, userId), key,
                               api::creationBody(token));
           },
           newTokenFrom),
-      revokeToken(people, deletionAt(routes::userToken)),
-      revokeTokens(people, deletionAt(routes::userTokens))
+      revokeToken(broker, deletionAt(routes::userToken)),
+      revokeTokens(broker, deletionAt(routes::userTokens))
 {}
 
 } // namespace sb::client

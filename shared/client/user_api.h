@@ -1,4 +1,4 @@
-// Typed client for users, invitations and API tokens. PeopleApi has login and logout.
+// Typed client for users, invitations and API tokens. BrokerClient has login and logout.
 #pragma once
 
 #include "shared/api/invitation.h"
@@ -32,8 +32,8 @@ struct NewToken
 class UserApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit UserApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit UserApi(const BrokerClient &broker);
 
     /// Returns the caller.
     const Method<api::SignedInUser> me;

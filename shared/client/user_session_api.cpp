@@ -7,9 +7,9 @@ namespace sb::client {
 using namespace Qt::StringLiterals;
 namespace routes = contract::routes;
 
-UserSessionApi::UserSessionApi(const PeopleApi &people)
-    : list(people, PagesAt{routes::userSessions}), end(people, deletionAt(routes::userSession)),
-      endOthers(people, deletionAt(routes::userSessions))
+UserSessionApi::UserSessionApi(const BrokerClient &broker)
+    : list(broker, PagesAt{routes::userSessions}), end(broker, deletionAt(routes::userSession)),
+      endOthers(broker, deletionAt(routes::userSessions))
 {}
 
 } // namespace sb::client

@@ -9,8 +9,8 @@ namespace sb::client {
 class UserSessionApi
 {
 public:
-    /// `people` must outlive this object.
-    explicit UserSessionApi(const PeopleApi &people);
+    /// `broker` must outlive this object.
+    explicit UserSessionApi(const BrokerClient &broker);
 
     /// The first argument of each method is the user.
     const Method<Page<api::UserSession>, QUuid, PageRequest> list;

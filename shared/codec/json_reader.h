@@ -141,7 +141,7 @@ public:
 private:
     std::optional<JsonNode> take(QStringView name);
     std::optional<JsonNode> takeIf(QStringView name, bool (JsonNode::*isWanted)() const,
-                                   const QString &complaint);
+                                   const QString &errorMessage);
     template <typename T> T orMissing(QStringView name, const std::optional<T> &read);
 
     JsonNode m_object;

@@ -100,15 +100,15 @@ core::Result<void> JsonSchema::check(const JsonNode &node) const
     valijson::ValidationResults results;
     static_cast<void>(isValid(m_compiled->schema, target, &results));
     core::Error error{.code = core::ErrorCode::InvalidField};
-    QSet<QString> told;
+    QSet<QString> reported;
     for (const valijson::ValidationResults::Error &fault : results) {
         if (error.details.size() >= core::maxValidationErrors)
             break;
         const QString pointer = node.pointer() + pointerOf(fault.context);
-        if (!told.contains(pointer))
+        if (!reported.contains(pointer))
             error.details.push_back(
                 {pointer, u"does not match its description in /api/v1/openapi.json"_s});
-        told.insert(pointer);
+        reported.insert(pointer);
     }
     return core::failure(std::move(error));
 }

@@ -57,11 +57,11 @@ std::optional<JsonNode> ObjectReader::take(QStringView name)
 }
 
 std::optional<JsonNode> ObjectReader::takeIf(QStringView name, bool (JsonNode::*isWanted)() const,
-                                             const QString &complaint)
+                                             const QString &errorMessage)
 {
     auto node = take(name);
     if (node && !((*node).*isWanted)()) {
-        fault(pointerTo(name), complaint);
+        fault(pointerTo(name), errorMessage);
         return std::nullopt;
     }
     return node;

@@ -93,13 +93,13 @@ QString textOf(const Error &error)
 {
     if (error.details.empty())
         return error.message;
-    const auto isSaid = [&](const ErrorDetail &detail) {
+    const auto isInMessage = [&](const ErrorDetail &detail) {
         return !detail.detail.isEmpty() && error.message.contains(detail.detail);
     };
     const auto isAll = [&](const ErrorDetail &detail) { return error.message == detail.detail; };
     if (error.message.isEmpty() || std::any_of(error.details.begin(), error.details.end(), isAll))
         return sentencesOf(error.details);
-    if (std::any_of(error.details.begin(), error.details.end(), isSaid))
+    if (std::any_of(error.details.begin(), error.details.end(), isInMessage))
         return error.message;
     return error.message + (error.message.endsWith(u'.') ? u" "_s : u". "_s) +
            sentencesOf(error.details);

@@ -13,10 +13,10 @@ using core::Result;
 namespace {
 
 /// For a request without a kept order. `verb` is what the person wants to do with it.
-Result<void> checkNeedsNoOrder(const OwnLocks &locks, const AccessRequest &told,
+Result<void> checkNeedsNoOrder(const OwnLocks &locks, const AccessRequest &unverified,
                                const QString &verb)
 {
-    if (!told.isSigned() && !mayBeLocked(locks, told))
+    if (!unverified.isSigned() && !mayBeLocked(locks, unverified))
         return {};
     return failure(
         ErrorCode::SignatureRequired,
@@ -24,21 +24,21 @@ Result<void> checkNeedsNoOrder(const OwnLocks &locks, const AccessRequest &told,
             .arg(verb));
 }
 
-AccessRequest withWordsOf(const Order &order, const AccessRequest &told)
+AccessRequest withFieldsOf(const Order &order, const AccessRequest &unverified)
 {
     AccessRequest ordered = requestOf(order);
     ordered.effectiveRef = order.secret.effectiveRef;
     ordered.kvMount = order.secret.kvMount;
-    // No order says these.
-    ordered.id = told.id;
-    ordered.status = told.status;
-    ordered.mayCorrect = told.mayCorrect;
-    ordered.projectId = told.projectId;
-    ordered.environment = told.environment;
-    ordered.dueAt = told.dueAt;
+    // Orders don't contain these fields, so they remain the server's unverified claims.
+    ordered.id = unverified.id;
+    ordered.status = unverified.status;
+    ordered.mayCorrect = unverified.mayCorrect;
+    ordered.projectId = unverified.projectId;
+    ordered.environment = unverified.environment;
+    ordered.dueAt = unverified.dueAt;
     if (!order.undo.isEmpty()) {
-        ordered.undoesId = told.undoesId.value_or(QUuid());
-        ordered.undone = told.undone;
+        ordered.undoesId = unverified.undoesId.value_or(QUuid());
+        ordered.undone = unverified.undone;
     }
     return ordered;
 }
@@ -55,10 +55,10 @@ Result<void> checkNewId(const std::optional<KeptOrder> &kept, const std::optiona
 }
 
 Result<void> checkMayReveal(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
-                            const AccessRequest &told)
+                            const AccessRequest &unverified)
 {
     if (!kept)
-        return checkNeedsNoOrder(locks, told, u"Reveal"_s);
+        return checkNeedsNoOrder(locks, unverified, u"Reveal"_s);
     if (!kept->order.isRead())
         return failure(ErrorCode::NotFound,
                        u"This request changes values. Name one that reads them."_s);
@@ -69,40 +69,41 @@ Result<void> checkMayReveal(const OwnLocks &locks, const std::optional<KeptOrder
 }
 
 Result<AccessRequest> requestAsOrdered(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
-                                       const AccessRequest &told)
+                                       const AccessRequest &unverified)
 {
     if (kept)
-        return withWordsOf(kept->order, told);
-    if (told.mayCorrect.value_or(false)) {
-        if (const auto open = checkNeedsNoOrder(locks, told, u"Correct"_s); !open)
+        return withFieldsOf(kept->order, unverified);
+    if (unverified.mayCorrect.value_or(false)) {
+        if (const auto open = checkNeedsNoOrder(locks, unverified, u"Correct"_s); !open)
             return failure(open);
     }
-    const auto found = knownOrderOf(locks, told);
+    const auto found = knownOrderOf(locks, unverified);
     if (!found)
         return failure(found);
     const std::optional<KnownOrder> &known = *found;
-    return known ? withWordsOf(known->order, told) : told;
+    return known ? withFieldsOf(known->order, unverified) : unverified;
 }
 
-Result<std::optional<Order>>
-orderToUndo(const OwnLocks &locks, const std::optional<KeptOrder> &kept, const AccessRequest &told)
+Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
+                                         const std::optional<KeptOrder> &kept,
+                                         const AccessRequest &unverified)
 {
     if (kept)
         return std::optional(kept->order);
-    if (!told.isSigned()) {
-        if (mayBeLocked(locks, told))
+    if (!unverified.isSigned()) {
+        if (mayBeLocked(locks, unverified))
             return failure(ErrorCode::SignatureRequired,
                            notPossibleText.arg(u"Undoing a change without an order"_s));
         return std::optional<Order>();
     }
     // Its requester may have left the lock file. The agent undoes only what its journal has.
-    const auto order = orderFrom(told.order.toUtf8());
+    const auto order = orderFrom(unverified.order.toUtf8());
     if (!order)
         return failure(order);
     // The server shows the requester's current address, which may have changed since.
-    AccessRequest asSigned = told;
+    AccessRequest asSigned = unverified;
     asSigned.requesterEmail = order->by;
-    if (const auto same = checkSaysSame(asSigned, *order); !same)
+    if (const auto same = checkMatchesOrder(asSigned, *order); !same)
         return failure(same);
     return std::optional(*order);
 }

@@ -1,6 +1,7 @@
-// Decides what a person's machine believes of a request that the server describes. `sbctl` and the
-// console only ask, show and send. `told` is that description, and `kept` is the order that this
-// machine has under the ID of the request.
+// Decides how far a person's machine trusts the server's description of a request. `sbctl` and the
+// console only prompt, display and send. `unverified` is what the server claims about the request,
+// and nobody has checked it. `kept` is the order that this machine has stored under the request's
+// ID.
 #pragma once
 
 #include "shared/lock/kept_orders.h"
@@ -19,18 +20,19 @@ namespace sb::lock {
 /// kept order is a change, and WrapConsumed if its values were revealed.
 [[nodiscard]] core::Result<void> checkMayReveal(const OwnLocks &locks,
                                                 const std::optional<KeptOrder> &kept,
-                                                const api::AccessRequest &told);
+                                                const api::AccessRequest &unverified);
 
-/// Returns the request to correct or to repeat. For a locked secret, the result has from the server
-/// only what no order says. Only the machine that has the order can correct such a request.
+/// Returns the request to correct or to repeat. For a locked secret, the result takes from the
+/// server only the fields that orders don't contain. Only the machine that has the order can
+/// correct such a request.
 [[nodiscard]] core::Result<api::AccessRequest>
 requestAsOrdered(const OwnLocks &locks, const std::optional<KeptOrder> &kept,
-                 const api::AccessRequest &told);
+                 const api::AccessRequest &unverified);
 
 /// Returns nullopt for a change that needs no order. The person must see any order but a kept one
 /// before they sign its undo.
 [[nodiscard]] core::Result<std::optional<Order>> orderToUndo(const OwnLocks &locks,
                                                              const std::optional<KeptOrder> &kept,
-                                                             const api::AccessRequest &told);
+                                                             const api::AccessRequest &unverified);
 
 } // namespace sb::lock

@@ -16,30 +16,30 @@ bool isConfirmed(api::AccessRequest request, const KeptOrder &kept)
 {
     // Its justification may have been removed since.
     request.justification = requestOf(kept.order).justification;
-    return checkSaysSame(request, kept.order) &&
+    return checkMatchesOrder(request, kept.order) &&
            isReceipt(kept.down, QByteArray::fromBase64(request.receipt.toLatin1()));
 }
 
 } // namespace
 
-std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request)
+std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &unverified)
 {
     using enum Execution;
-    if (request.status != api::RequestStatus::Executed)
+    if (unverified.status != api::RequestStatus::Executed)
         return {};
-    const auto kept = findKeptOrder(request.id);
+    const auto kept = findKeptOrder(unverified.id);
     if (!kept)
         return ExecutionCheck{Unconfirmed, u"%1 %2"_s.arg(unconfirmedText, kept.error().message)};
     const std::optional<KeptOrder> &own = *kept;
-    if (!request.isPatch() && (!own || own->order.isRead()))
+    if (!unverified.isPatch() && (!own || own->order.isRead()))
         return {};
     if (own)
-        return isConfirmed(request, *own)
+        return isConfirmed(unverified, *own)
                    ? ExecutionCheck{Confirmed, confirmedText.toString(), own->order.made}
                    : ExecutionCheck{Unconfirmed, unconfirmedText.toString()};
-    if (request.isSigned())
+    if (unverified.isSigned())
         return ExecutionCheck{Unchecked, uncheckedText.toString()};
-    if (const auto locks = readOwnLocks(); !locks || mayBeLocked(*locks, request))
+    if (const auto locks = readOwnLocks(); !locks || mayBeLocked(*locks, unverified))
         return ExecutionCheck{WithoutOrder, withoutOrderText.toString()};
     return {};
 }

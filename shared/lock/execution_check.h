@@ -29,6 +29,6 @@ struct ExecutionCheck
 };
 
 /// Returns nullopt for any other request. Its `id` must be the one that the person means.
-[[nodiscard]] std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &request);
+[[nodiscard]] std::optional<ExecutionCheck> checkExecution(const api::AccessRequest &unverified);
 
 } // namespace sb::lock

@@ -82,22 +82,23 @@ Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &val
     return {};
 }
 
-Result<void> addWish(Order &order, const client::RequestDraft &draft, const OrderWish &wish)
+Result<void> applyOptions(Order &order, const client::RequestDraft &draft,
+                          const OrderOptions &options)
 {
     if (draft.accessSeconds)
         return notPossible(u"Access for some hours"_s);
     if (api::isWholeValue(draft.targetProviderConfig))
         return notPossible(u"Replacing the whole secret"_s);
-    if (wish.values && showsAnyValue(draft.justification, *wish.values))
+    if (options.values && showsAnyValue(draft.justification, *options.values))
         return failure(ErrorCode::InvalidValue,
                        u"The reason contains a value, and the server would see it."_s);
-    if (wish.values)
-        return addChanges(order, *wish.values);
-    order.undo = wish.undo;
-    order.read = wish.keys;
+    if (options.values)
+        return addChanges(order, *options.values);
+    order.undo = options.undo;
+    order.read = options.keys;
     std::ranges::sort(order.read, isKeyBefore);
     order.read.removeDuplicates();
-    order.readsAll = wish.undo.isEmpty() && wish.keys.isEmpty();
+    order.readsAll = options.undo.isEmpty() && options.keys.isEmpty();
     return {};
 }
 
@@ -125,7 +126,7 @@ Result<void> checkMaySign(const KnownOrder &known, const SshKey &ownKey, Role ro
 }
 
 Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
-                           const client::RequestDraft &draft, const OrderWish &wish,
+                           const client::RequestDraft &draft, const OrderOptions &options,
                            core::Timestamp now, crypto::RandomSource &random)
 {
     const auto name = ownNameIn(locked.file, ownKey);
@@ -144,7 +145,7 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
                 .secret = locked.secret};
     if (const auto may = checkMaySign(locked.place, order, *name, Role::Request); !may)
         return failure(may);
-    if (const auto added = addWish(order, draft, wish); !added)
+    if (const auto added = applyOptions(order, draft, options); !added)
         return failure(added);
     // A name with a line break would add lines that the person has not meant.
     const auto again = orderFrom(toText(order));
@@ -157,7 +158,7 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
         return failure(keys);
     client::SignedDraft body{.order = QString::fromUtf8(toText(order)), .rest = draft};
     for (const QString &key : std::as_const(order.set)) {
-        const auto value = std::ranges::find(*wish.values, key, &client::PatchValue::keyName);
+        const auto value = std::ranges::find(*options.values, key, &client::PatchValue::keyName);
         body.sealedValues.insert(key, sealValue(keys->up, key, value->value));
     }
     return NewOrder{

@@ -9,7 +9,7 @@
 namespace sb::lock {
 
 /// What a person asks for, besides the draft. With nothing set, that is a read of all keys.
-struct OrderWish
+struct OrderOptions
 {
     /// For a patch.
     const std::vector<client::PatchValue> *values = nullptr;
@@ -36,11 +36,11 @@ struct NewOrder
 [[nodiscard]] core::Result<void> checkMaySign(const KnownOrder &known, const SshKey &ownKey,
                                               Role role, core::Timestamp now);
 
-/// Takes from `draft` what it asks for besides the secret. Refuses what an order cannot say, and
-/// values that the store cannot take: the server cannot check them.
+/// Takes everything except the secret from `draft`. Rejects anything that an order can't express,
+/// and values that the store can't accept, because the server can't check them.
 [[nodiscard]] core::Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
                                                const client::RequestDraft &draft,
-                                               const OrderWish &wish, core::Timestamp now,
+                                               const OrderOptions &options, core::Timestamp now,
                                                crypto::RandomSource &random);
 
 } // namespace sb::lock

@@ -73,26 +73,26 @@ QString titleNameOf(const api::AccessRequest &request)
                                  .path = request.effectiveRef});
 }
 
-core::Result<void> checkSaysSame(const api::AccessRequest &request, const Order &order)
+core::Result<void> checkMatchesOrder(const api::AccessRequest &unverified, const Order &order)
 {
     const api::AccessRequest wanted = requestOf(order);
     const bool isUndo = !order.undo.isEmpty();
     const bool hasSameName =
-        request.secretName.isEmpty() || mayBeNameOfOrdered(request.secretName, order.secret);
+        unverified.secretName.isEmpty() || mayBeNameOfOrdered(unverified.secretName, order.secret);
     const std::initializer_list<std::pair<QString, bool>> parts{
-        {u"kind"_s, request.type == wanted.type && request.undoesId.has_value() == isUndo},
-        {u"requester"_s, request.requesterEmail.toLower() == order.by},
-        {u"reason"_s, request.justification == wanted.justification},
-        {u"store"_s, request.targetProviderType == wanted.targetProviderType &&
-                         request.clusterName == wanted.clusterName &&
-                         request.targetProviderConfig == wanted.targetProviderConfig &&
-                         request.kvMount == order.secret.kvMount},
-        {u"secret"_s, request.targetSecretRef == wanted.targetSecretRef &&
-                          request.effectiveRef == wanted.targetSecretRef && hasSameName},
-        {u"keys"_s, (isUndo || request.targetKeys == wanted.targetKeys) &&
-                        request.generatedValues == wanted.generatedValues &&
-                        request.removedKeys == wanted.removedKeys},
-        {u"time"_s, request.notBefore == wanted.notBefore}};
+        {u"kind"_s, unverified.type == wanted.type && unverified.undoesId.has_value() == isUndo},
+        {u"requester"_s, unverified.requesterEmail.toLower() == order.by},
+        {u"reason"_s, unverified.justification == wanted.justification},
+        {u"store"_s, unverified.targetProviderType == wanted.targetProviderType &&
+                         unverified.clusterName == wanted.clusterName &&
+                         unverified.targetProviderConfig == wanted.targetProviderConfig &&
+                         unverified.kvMount == order.secret.kvMount},
+        {u"secret"_s, unverified.targetSecretRef == wanted.targetSecretRef &&
+                          unverified.effectiveRef == wanted.targetSecretRef && hasSameName},
+        {u"keys"_s, (isUndo || unverified.targetKeys == wanted.targetKeys) &&
+                        unverified.generatedValues == wanted.generatedValues &&
+                        unverified.removedKeys == wanted.removedKeys},
+        {u"time"_s, unverified.notBefore == wanted.notBefore}};
     for (const auto &[name, isSame] : parts) {
         if (!isSame)
             return core::failure(

@@ -20,7 +20,7 @@ inline constexpr QStringView notPossibleText = u"%1 is not possible for locked s
 [[nodiscard]] QString titleNameOf(const api::AccessRequest &request);
 
 /// Returns InvalidValue with the first field in which the request differs from the order.
-[[nodiscard]] core::Result<void> checkSaysSame(const api::AccessRequest &request,
-                                               const Order &order);
+[[nodiscard]] core::Result<void> checkMatchesOrder(const api::AccessRequest &unverified,
+                                                   const Order &order);
 
 } // namespace sb::lock

@@ -313,34 +313,35 @@ Result<void> checkNotLocked(const OwnLocks &locks, const api::Location &secret, 
     return {};
 }
 
-bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &told)
+bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &unverified)
 {
-    const auto target = findLock(locks, told);
-    const auto shown = findLockAt(locks, shownLocationOf(told));
+    const auto target = findLock(locks, unverified);
+    const auto shown = findLockAt(locks, shownLocationOf(unverified));
     return !target || *target || !shown || *shown ||
-           (!told.secretName.isEmpty() && !isNameOf(told.secretName, shownLocationOf(told)) &&
-            mayNameLockedSecret(locks, told.secretName));
+           (!unverified.secretName.isEmpty() &&
+            !isNameOf(unverified.secretName, shownLocationOf(unverified)) &&
+            mayNameLockedSecret(locks, unverified.secretName));
 }
 
 Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
-                                               const api::AccessRequest &request)
+                                               const api::AccessRequest &unverified)
 {
-    if (request.order.isEmpty()) {
-        if (mayBeLocked(locks, request))
+    if (unverified.order.isEmpty()) {
+        if (mayBeLocked(locks, unverified))
             return failure(
                 ErrorCode::SignatureRequired,
                 u"This secret is locked, but the request has no signed order. It must be made again with sbctl or the console."_s);
         return std::optional<KnownOrder>();
     }
-    const auto order = orderFrom(request.order.toUtf8());
+    const auto order = orderFrom(unverified.order.toUtf8());
     if (!order)
         return failure(order);
     const auto file = std::ranges::find(locks, order->agent, &LockFile::agent);
     if (file == locks.end())
         return outdatedFile(u"You have no lock file for the agent of this order."_s);
-    if (const auto known = checkRequester(*file, *order, request.signatures); !known)
+    if (const auto known = checkRequester(*file, *order, unverified.signatures); !known)
         return failure(known);
-    if (const auto same = checkSaysSame(request, *order); !same)
+    if (const auto same = checkMatchesOrder(unverified, *order); !same)
         return failure(same);
     return std::optional(KnownOrder{.order = *order,
                                     .lock = {.file = *file,
@@ -348,9 +349,9 @@ Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
                                              .secret = order->secret}});
 }
 
-Result<Order> undoneOrderOf(const Order &undo, const api::AccessRequest &undone)
+Result<Order> undoneOrderOf(const Order &undo, const api::AccessRequest &unverifiedUndone)
 {
-    auto order = orderFrom(undone.order.toUtf8());
+    auto order = orderFrom(unverifiedUndone.order.toUtf8());
     if (!order || idOf(*order) != undo.undo || order->secret != undo.secret)
         return failure(
             ErrorCode::InvalidValue,

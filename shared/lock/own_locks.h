@@ -56,9 +56,9 @@ struct LockedSecret
 [[nodiscard]] core::Result<void> checkNotLocked(const OwnLocks &locks, const api::Location &secret,
                                                 const QString &what);
 
-/// For a request that comes from the server. People see its name and its location, and the server
-/// can make these differ from its target. So each counts.
-[[nodiscard]] bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &told);
+/// `unverified` is what the server claims about a request. People see its name and its location,
+/// and the server can make these differ from its target, so all three are checked.
+[[nodiscard]] bool mayBeLocked(const OwnLocks &locks, const api::AccessRequest &unverified);
 
 /// An order that a person may be asked to sign.
 struct KnownOrder
@@ -71,10 +71,11 @@ struct KnownOrder
 /// must be valid, be for a place in `locks`, have its requester's signature, and say the same as
 /// the request.
 [[nodiscard]] core::Result<std::optional<KnownOrder>>
-knownOrderOf(const OwnLocks &locks, const api::AccessRequest &request);
+knownOrderOf(const OwnLocks &locks, const api::AccessRequest &unverified);
 
-/// Returns the order of `undone` if `undo` names it by its ID, and is for the same secret.
+/// Returns the order of `unverifiedUndone` if `undo` names it by its ID, and is for the same
+/// secret.
 [[nodiscard]] core::Result<Order> undoneOrderOf(const Order &undo,
-                                                const api::AccessRequest &undone);
+                                                const api::AccessRequest &unverifiedUndone);
 
 } // namespace sb::lock

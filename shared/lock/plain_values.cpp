@@ -74,7 +74,7 @@ bool carriesValue(const std::vector<client::PatchValue> &values)
 }
 
 core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &secrets,
-                                       const Secrets &meant)
+                                       const Secrets &intended)
 {
     Secrets open;
     if (locks.empty())
@@ -93,7 +93,7 @@ core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &sec
             u"Only some of these secrets are locked, so the server would see the values. Request the others by themselves, with other values."_s);
     std::erase_if(open, [&](const api::Location &secret) {
         return std::ranges::any_of(
-            meant, [&](const api::Location &named) { return standsFor(locks, named, secret); });
+            intended, [&](const api::Location &named) { return standsFor(locks, named, secret); });
     });
     return open;
 }

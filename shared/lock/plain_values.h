@@ -4,7 +4,7 @@
 #pragma once
 
 #include "shared/api/asked_value.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 #include "shared/lock/own_locks.h"
 
 #include <vector>
@@ -22,11 +22,11 @@ using Secrets = std::vector<api::Location>;
 /// Returns those of `secrets` that the person must confirm before one value goes to all of them.
 /// Fails like findLock(), and if only some are locked.
 ///
-/// `meant` has what the person has typed or confirmed. An entry may lack provider, store or mount.
-/// The server can then choose these parts, so the entry counts only if no choice is a locked
+/// `intended` has what the person has typed or confirmed. An entry may lack provider, store or
+/// mount. The server can then choose these parts, so the entry counts only if no choice is a locked
 /// secret.
 [[nodiscard]] core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &secrets,
-                                                     const Secrets &meant);
+                                                     const Secrets &intended);
 
 /// Checks the secret into which the server has resolved a typed name, and returns what counts as
 /// typed. If any reading of the name is locked, or that secret is, the name by itself must lead to

@@ -32,7 +32,7 @@ struct Exchange
     const HttpsRequest &request;
     /// The socket leads to the proxy. The rules have been applied to the tunnel's target.
     bool isTunnel = false;
-    HttpsResponse answer = {};
+    HttpsResponse response = {};
     qsizetype headSize = 0;
     bool isTooLarge = false;
     /// A host name can resolve to several addresses. The rules may refuse some while others fail to
@@ -60,12 +60,12 @@ std::size_t takeBody(const char *data, std::size_t, std::size_t size, void *cont
     auto &exchange = *static_cast<Exchange *>(context);
     if (!exchange.request.wantsBody)
         return 0;
-    if (exchange.answer.body.size() + static_cast<qint64>(size) >
+    if (exchange.response.body.size() + static_cast<qint64>(size) >
         exchange.request.maxResponseSize) {
         exchange.isTooLarge = true;
         return 0;
     }
-    exchange.answer.body.append(data, static_cast<qsizetype>(size));
+    exchange.response.body.append(data, static_cast<qsizetype>(size));
     return size;
 }
 
@@ -80,11 +80,11 @@ std::size_t takeHeader(const char *data, std::size_t, std::size_t size, void *co
     const QByteArrayView line(data, static_cast<qsizetype>(size));
     // An interim response (100) has its own headers.
     if (line.startsWith("HTTP/"))
-        exchange.answer.headers.clear();
+        exchange.response.headers.clear();
     const qsizetype colon = line.indexOf(':');
     if (colon > 0)
-        exchange.answer.headers.emplace_back(line.first(colon).toByteArray().toLower(),
-                                             line.sliced(colon + 1).toByteArray().trimmed());
+        exchange.response.headers.emplace_back(line.first(colon).toByteArray().toLower(),
+                                               line.sliced(colon + 1).toByteArray().trimmed());
     return size;
 }
 
@@ -116,15 +116,15 @@ struct Destination
     QByteArray connectTo = {};
 };
 
-Destination destinationOf(const HttpsRequest &request, const Way &way)
+Destination destinationOf(const HttpsRequest &request, const ProxyRoute &route)
 {
-    const bool isTunnel = way.kind == Way::Kind::Tunnel;
+    const bool isTunnel = route.kind == ProxyRoute::Kind::Tunnel;
     if (request.tlsServerName.isEmpty() && !isTunnel)
         return {.url = request.url.toEncoded(QUrl::RemoveFragment)};
     QUrl named = request.url;
     if (!request.tlsServerName.isEmpty())
         named.setHost(request.tlsServerName);
-    QString host = isTunnel ? way.target : request.url.host(QUrl::FullyEncoded);
+    QString host = isTunnel ? route.target : request.url.host(QUrl::FullyEncoded);
     if (host.contains(u':') && !host.startsWith(u'['))
         host = u'[' + host + u']';
     return {.url = named.toEncoded(QUrl::RemoveFragment),
@@ -189,7 +189,7 @@ bool hasUnknownIssuer(CURL *curl)
            result == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN;
 }
 
-QString tunnelFault(CURL *curl, const QString &host, const Way &way, const QString &reason)
+QString tunnelFault(CURL *curl, const QString &host, const ProxyRoute &route, const QString &reason)
 {
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
@@ -199,15 +199,16 @@ QString tunnelFault(CURL *curl, const QString &host, const Way &way, const QStri
     if (status < 300)
         return u"Through the proxy of SB_OUTBOUND_PROXY: "_s + reason;
     const QString advice =
-        way.hidesName
+        route.hidesName
             ? u"If the proxy allows hosts by name, add %1 to SB_OUTBOUND_PROXY_NAMES. Otherwise, "
               "allow the address there, or add the host to SB_OUTBOUND_NO_PROXY"_s.arg(host)
             : u"Allow the host there, or add it to SB_OUTBOUND_NO_PROXY"_s;
     return u"The proxy of SB_OUTBOUND_PROXY opens no tunnel to %1 (status %2). %3"_s.arg(
-        way.target, QString::number(status), advice);
+        route.target, QString::number(status), advice);
 }
 
-core::Failure errorTextOf(CURL *curl, const Exchange &exchange, const Way &way, QString reason)
+core::Failure errorTextOf(CURL *curl, const Exchange &exchange, const ProxyRoute &route,
+                          QString reason)
 {
     if (exchange.isRefused && !exchange.isAllowed)
         return notPublic();
@@ -218,7 +219,8 @@ core::Failure errorTextOf(CURL *curl, const Exchange &exchange, const Way &way, 
         reason = u"The certificate of %1 is not trusted. Provide the certificate of its issuer "
                  "with %2"_s.arg(request.url.host(), request.caSetting);
     return failure(ErrorCode::Unavailable,
-                   exchange.isTunnel ? tunnelFault(curl, request.url.host(), way, reason) : reason);
+                   exchange.isTunnel ? tunnelFault(curl, request.url.host(), route, reason)
+                                     : reason);
 }
 
 } // namespace
@@ -310,17 +312,18 @@ Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &
         return failure(lines);
     const QDeadlineTimer deadline(request.timeout);
     const auto proxy = request.isDirect ? nullptr : proxyInUse();
-    const Way way = proxy ? wayTo(request.url.host(QUrl::FullyEncoded), *proxy, m_rules) : Way();
-    if (way.kind == Way::Kind::Refused)
+    const ProxyRoute route =
+        proxy ? proxyRouteTo(request.url.host(QUrl::FullyEncoded), *proxy, m_rules) : ProxyRoute();
+    if (route.kind == ProxyRoute::Kind::Refused)
         return notPublic();
-    const Destination destination = destinationOf(request, way);
+    const Destination destination = destinationOf(request, route);
     CurlList connectTo;
     if (!destination.connectTo.isEmpty())
         append(connectTo, destination.connectTo);
     if (!request.tlsServerName.isEmpty())
         append(*lines, hostLine(request.url));
     Exchange exchange{
-        .rules = m_rules, .request = request, .isTunnel = way.kind == Way::Kind::Tunnel};
+        .rules = m_rules, .request = request, .isTunnel = route.kind == ProxyRoute::Kind::Tunnel};
     CurlHandle handle = m_pool ? m_pool->take(request.caPem) : makeCurlHandle(request.caPem);
     CURL *curl = handle.get();
     observe(curl, exchange);
@@ -352,12 +355,12 @@ Result<HttpsResponse> HttpsClient::send(const char *method, const HttpsRequest &
     constexpr long firstFinalStatus = 200;
     const bool isHeadEnough = !request.wantsBody && status >= firstFinalStatus;
     if (code != CURLE_OK && !isHeadEnough)
-        return errorTextOf(curl, exchange, way,
+        return errorTextOf(curl, exchange, route,
                            QString::fromUtf8(detail[0] ? detail.data() : curl_easy_strerror(code)));
     if (m_pool && code == CURLE_OK)
         m_pool->putBack(std::move(handle));
-    exchange.answer.status = static_cast<int>(status);
-    return std::move(exchange.answer);
+    exchange.response.status = static_cast<int>(status);
+    return std::move(exchange.response);
 }
 
 } // namespace sb::outbound

@@ -89,7 +89,7 @@ HostList proxyNamesFrom(process::SettingSource &settings)
 
 } // namespace
 
-Way wayTo(const QString &host, const Proxy &proxy, const NetworkRules &rules)
+ProxyRoute proxyRouteTo(const QString &host, const Proxy &proxy, const NetworkRules &rules)
 {
     // Proxies ignore dots at the end, also after an address.
     QString name = host.toLower();
@@ -101,7 +101,7 @@ Way wayTo(const QString &host, const Proxy &proxy, const NetworkRules &rules)
     QList<QHostAddress> addresses =
         literal.isNull() ? proxy.lastAddresses->after(host, proxy.lookUp(host)) : QList{literal};
     if (addresses.isEmpty())
-        return {.kind = Way::Kind::Tunnel, .target = host};
+        return {.kind = ProxyRoute::Kind::Tunnel, .target = host};
     if (std::any_of(addresses.begin(), addresses.end(), [&](const QHostAddress &address) {
             return isInNetworks(address, proxy.exceptions.networks) ||
                    isInNetworks(address, metadataServices().networks);
@@ -113,14 +113,14 @@ Way wayTo(const QString &host, const Proxy &proxy, const NetworkRules &rules)
     // them all, and the operator must have chosen the name.
     const bool mayGoByName = literal.isNull() && forbidden == 0;
     if (mayGoByName && hasName(proxy.byName, name))
-        return {.kind = Way::Kind::Tunnel, .target = host};
+        return {.kind = ProxyRoute::Kind::Tunnel, .target = host};
     if (addresses.isEmpty())
-        return {.kind = Way::Kind::Refused};
+        return {.kind = ProxyRoute::Kind::Refused};
     // Many proxies have no IPv6.
     const auto ipv4 = std::find_if(addresses.begin(), addresses.end(), [](const auto &address) {
         return address.protocol() == QAbstractSocket::IPv4Protocol;
     });
-    return {.kind = Way::Kind::Tunnel,
+    return {.kind = ProxyRoute::Kind::Tunnel,
             .target = (ipv4 == addresses.end() ? addresses.first() : *ipv4).toString(),
             .hidesName = mayGoByName};
 }

@@ -42,7 +42,7 @@ struct Proxy
 };
 
 /// How a call reaches its host.
-struct Way
+struct ProxyRoute
 {
     enum class Kind { Direct, Tunnel, Refused };
 
@@ -55,7 +55,8 @@ struct Way
 
 /// Looks up `host`, which may block. Exceptions and the metadata services of clouds are called
 /// directly, and the caller applies `rules` to these connections.
-[[nodiscard]] Way wayTo(const QString &host, const Proxy &proxy, const NetworkRules &rules);
+[[nodiscard]] ProxyRoute proxyRouteTo(const QString &host, const Proxy &proxy,
+                                      const NetworkRules &rules);
 
 /// Returns null if SB_OUTBOUND_PROXY is not set or wrong.
 [[nodiscard]] std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings);

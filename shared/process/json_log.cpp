@@ -33,10 +33,10 @@ LogLevel levelOf(QtMsgType type)
     return LogLevel::Error;
 }
 
-QStringView wordOf(LogLevel level)
+QStringView toName(LogLevel level)
 {
-    constexpr QStringView words[] = {u"debug", u"info", u"warn", u"error"};
-    return words[static_cast<std::size_t>(level)];
+    constexpr QStringView names[] = {u"debug", u"info", u"warn", u"error"};
+    return names[static_cast<std::size_t>(level)];
 }
 
 QByteArray lineOf(LogLevel level, QStringView category, QStringView message,
@@ -44,7 +44,7 @@ QByteArray lineOf(LogLevel level, QStringView category, QStringView message,
 {
     codec::JsonWriter line;
     line.beginObject().field(u"time", core::SystemClock().now(), codec::TimeFormat::Tn);
-    line.field(u"level", wordOf(level)).field(u"category", category).field(u"message", message);
+    line.field(u"level", toName(level)).field(u"category", category).field(u"message", message);
     if (more)
         more(line);
     return line.endObject().take() + '\n';

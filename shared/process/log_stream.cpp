@@ -84,7 +84,7 @@ struct LogStream::State
     std::size_t waiting = 0;
     std::uint64_t dropped = 0;
     /// Part of `dropped` that a gap line has already reported.
-    std::uint64_t told = 0;
+    std::uint64_t reported = 0;
     bool isEnding = false;
     /// The writer thread looks at `lines` before it waits again.
     bool isAwake = false;
@@ -133,14 +133,14 @@ void LogStream::run(State &state)
         state.dropped += static_cast<std::uint64_t>(
             std::count_if(piece.ends.begin(), piece.ends.end(),
                           [written](qsizetype end) { return end > written; }));
-        const std::uint64_t missing = state.dropped - state.told;
+        const std::uint64_t missing = state.dropped - state.reported;
         const bool isOut = written == piece.text.size();
         if (isOut && missing > 0 && std::ssize(state.lines) == count && state.gapLine) {
             lock.unlock();
             const QByteArray gap = state.gapLine(missing);
-            const bool isTold = writeAll(state.descriptor, gap) == gap.size();
+            const bool isReported = writeAll(state.descriptor, gap) == gap.size();
             lock.lock();
-            state.told += isTold ? missing : 0;
+            state.reported += isReported ? missing : 0;
         }
         state.waiting -= static_cast<std::size_t>(piece.text.size());
         state.lines.erase(state.lines.begin(), state.lines.begin() + count);

@@ -73,7 +73,7 @@ Result<SecretBytes> promptSecret(const QString &question, const QString &otherWa
     if (terminal < 0)
         return failure(ErrorCode::Unavailable,
                        u"There is no terminal to ask at. Use %1."_s.arg(otherWay));
-    auto answer = [&]() -> Result<SecretBytes> {
+    auto typedAnswer = [&]() -> Result<SecretBytes> {
         const TerminalModes quiet(terminal, TerminalModes::Input::HiddenLines);
         if (!quiet.isSet())
             return terminalFailure(u"Cannot hide what is typed at the terminal"_s);
@@ -83,7 +83,7 @@ Result<SecretBytes> promptSecret(const QString &question, const QString &otherWa
     }();
     (void)writeToTerminal(terminal, "\n");
     ::close(terminal);
-    return answer;
+    return typedAnswer;
 }
 
 Result<SecretBytes> promptTwice(const QString &question, const QString &otherWay)

@@ -38,7 +38,7 @@ public:
                 return ScriptedResponse{.cut = true};
             return std::nullopt;
         });
-        m_vault.loseAnswers([this] { return happens(10); });
+        m_vault.loseResponses([this] { return happens(10); });
     }
 
     [[nodiscard]] std::map<QString, QString> settings() const override

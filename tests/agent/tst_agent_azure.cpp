@@ -171,7 +171,7 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(u"file"_s), R"({"value":"a","id":1})"_ba);
     }
 
-    void aLostRaceIsToldAndNotRepaired()
+    void aLostRaceIsReportedAndNotRepaired()
     {
         m_vault->put(u"db"_s, R"({"K":"old","OTHER":"1"})");
         QString other;
@@ -198,14 +198,14 @@ private Q_SLOTS:
         QCOMPARE(m_vault->content(u"db"_s), R"({"K":"new","OTHER":"2"})"_ba);
     }
 
-    void aLostAnswerCausesNoSecondWrite_data()
+    void aLostResponseCausesNoSecondWrite_data()
     {
         QTest::addColumn<int>("tagCount");
         QTest::newRow("by its tag") << 14;
         QTest::newRow("by its values") << 15;
     }
 
-    void aLostAnswerCausesNoSecondWrite()
+    void aLostResponseCausesNoSecondWrite()
     {
         QFETCH(int, tagCount);
         QJsonObject tags;

@@ -47,7 +47,7 @@ class TestAgentConfig : public QObject
 
 private Q_SLOTS:
 
-    void whatIsNotSaidHasItsDefault()
+    void unsetSettingsUseTheirDefaults()
     {
         const AgentReading reading = readAgentConfig(goodEnvironment());
         QVERIFY2(reading.problems.isEmpty(), qPrintable(reading.problems.join(u'\n')));
@@ -79,7 +79,7 @@ private Q_SLOTS:
             QStringList{u"SB_VAULT_KV_PREFX is not a setting of this program and is ignored."_s});
     }
 
-    void whatIsSaidIsTaken()
+    void explicitSettingsAreUsed()
     {
         const QTemporaryDir root;
         QProcessEnvironment environment = goodEnvironment();

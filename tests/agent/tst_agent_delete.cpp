@@ -65,7 +65,7 @@ struct Scene
             [this] { return "2026-05-30T10:11:12." + QByteArray::number(++ticks) + "Z"; });
         vault.intercept([this](const ScriptedRequest &call) -> std::optional<ScriptedResponse> {
             const Fault fault = faultIf(call.target.contains("delete/"));
-            isAnswerLost = fault == Fault::CutAfter;
+            isResponseLost = fault == Fault::CutAfter;
             // The agent asks again before it believes a denial.
             if (fault == Fault::Denied)
                 once([] { return Fault::Denied; });
@@ -73,7 +73,7 @@ struct Scene
                 return ScriptedResponse{.status = 403, .cut = fault == Fault::CutBefore};
             return std::nullopt;
         });
-        vault.loseAnswers([this] { return isAnswerLost; });
+        vault.loseResponses([this] { return isResponseLost; });
         return {{u"SB_VAULT_ADDR"_s, vault.url().toString()},
                 {u"SB_VAULT_TOKEN"_s, QString::fromLatin1(vault.token())}};
     }
@@ -234,7 +234,7 @@ struct Scene
     std::atomic<int> ticks = 100;
     /// Calls that delete or restore. Files count none.
     std::atomic<int> changes = 0;
-    bool isAnswerLost = false;
+    bool isResponseLost = false;
     std::recursive_mutex mutex;
     std::function<Fault()> atChange;
     Kv2Server vault;

@@ -152,11 +152,11 @@ private Q_SLOTS:
             addDiscovery({{u"target_provider_type"_s, u"file"_s}, {u"scope"_s, u"mail/a"_s}});
         QCOMPARE(m_fixture->endOf(ofMail).note,
                  u"0 secrets found. Not listed: mail/ (is a link)"_s);
-        for (const auto &[ref, told] :
+        for (const auto &[ref, expectedError] :
              {std::pair(u"mail/db"_s, u"“mail” is a link"_s),
               std::pair(u"shop/current"_s, u"“current.json” is a link"_s)}) {
             const JobEnd end = m_fixture->endOf(m_fixture->plane.addRead(u"file"_s, ref, {}));
-            QVERIFY2(end.error.contains(told), qPrintable(end.error));
+            QVERIFY2(end.error.contains(expectedError), qPrintable(end.error));
         }
     }
 
@@ -360,7 +360,7 @@ private Q_SLOTS:
                  QStringList{u"a"_s});
     }
 
-    void aServerThatIsAwayIsToldAgain()
+    void aReportIsRetriedWhileTheServerIsDown()
     {
         writeFile(u"web"_s);
         const auto calls = std::make_shared<std::atomic<int>>(0);

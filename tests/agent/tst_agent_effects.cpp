@@ -286,18 +286,19 @@ private Q_SLOTS:
         const QMap<QString, int> effects = effectsIn(*store, refs);
         JobCounts &counts = countsOf(provider);
         for (const auto &[key, end] : ends) {
-            const QByteArray told = (key + u' ' + end.status + u' ' + end.error).toUtf8();
-            QVERIFY2(end.status != "none"_L1, told.constData());
-            // Kubernetes does not tell the version once another client has written.
-            const bool isToldItsVersion =
+            const QByteArray summary = (key + u' ' + end.status + u' ' + end.error).toUtf8();
+            QVERIFY2(end.status != "none"_L1, summary.constData());
+            // Kubernetes no longer reports the version once another client has written.
+            const bool reportsItsVersion =
                 provider == "kubernetes"_L1 || !end.versionAfter.isEmpty();
             if (end.status == "succeeded"_L1) {
-                QVERIFY2(effects.value(key) == 1 && isToldItsVersion, told.constData());
+                QVERIFY2(effects.value(key) == 1 && reportsItsVersion, summary.constData());
                 ++counts.succeeded;
             } else {
-                QVERIFY2(effects.value(key) <= (end.wroteNothing ? 0 : 1), told.constData());
+                QVERIFY2(effects.value(key) <= (end.wroteNothing ? 0 : 1), summary.constData());
                 // In AWS, a lost response is enough to hide the outcome.
-                QVERIFY2(killedInWrite.contains(key) || provider == "aws-sm"_L1, told.constData());
+                QVERIFY2(killedInWrite.contains(key) || provider == "aws-sm"_L1,
+                         summary.constData());
                 ++counts.failed;
             }
         }

@@ -179,7 +179,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->content(m_db), R"({"A":"new","B":"2"})"_ba);
     }
 
-    void aWriteIsSentOnceAndALostRaceIsTold_data()
+    void aWriteIsSentOnceAndALostRaceIsReported_data()
     {
         QTest::addColumn<std::optional<GoogleFault>>("fault");
         QTest::addColumn<bool>("isRaced");
@@ -193,7 +193,7 @@ private Q_SLOTS:
         }
     }
 
-    void aWriteIsSentOnceAndALostRaceIsTold()
+    void aWriteIsSentOnceAndALostRaceIsReported()
     {
         QFETCH(std::optional<GoogleFault>, fault);
         QFETCH(bool, isRaced);
@@ -365,7 +365,7 @@ private Q_SLOTS:
         QCOMPARE(patch(m_db, u"A"_s, "newer").note, QString());
     }
 
-    void aFailedLookAtTheAliasesIsToldAndFailsNoWrite()
+    void aFailedAliasCheckIsReportedButTheWriteSucceeds()
     {
         before("versions.add", [&] {
             before("secrets.get", [] { return GoogleFault{.status = 429}; });
@@ -405,7 +405,7 @@ private Q_SLOTS:
         QCOMPARE(m_google->count("versions.add"), 1);
     }
 
-    void allJobsTellTheTimeOfTheVersionAndTheExpiry()
+    void allJobsReportTheVersionTimeAndTheExpiry()
     {
         const QString end = u"2099-01-02T03:04:05Z"_s;
         m_google->setMembers(m_db, {{u"expireTime"_s, end}});
@@ -414,9 +414,9 @@ private Q_SLOTS:
                 m_fixture->plane.addJob(u"discover"_s, {{u"target_provider_type"_s, u"gcp-sm"_s}}));
             return m_fixture->plane.reports().back().value(u"items")[0].toObject();
         };
-        const auto timesOf = [](const QJsonObject &told) {
-            return QStringList{told[u"version_created_at"].toString(),
-                               told[u"expires_at_source"].toString()};
+        const auto timesOf = [](const QJsonObject &reported) {
+            return QStringList{reported[u"version_created_at"].toString(),
+                               reported[u"expires_at_source"].toString()};
         };
         const QStringList first = timesOf(listed());
         QVERIFY(!first.front().isEmpty());

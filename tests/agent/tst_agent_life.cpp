@@ -30,12 +30,12 @@ private:
         return m_fixture->plane.addPatch(u"file"_s, u"app"_s, {{.key = u"K"_s, .value = value}});
     }
 
-    /// While `isOn` is true, calls whose path contains `part` receive `answer`.
-    void respondWith(const QByteArray &part, const ScriptedResponse &answer,
+    /// While `isOn` is true, calls whose path contains `part` receive `response`.
+    void respondWith(const QByteArray &part, const ScriptedResponse &response,
                      const std::shared_ptr<std::atomic<bool>> &isOn)
     {
-        m_fixture->plane.intercept([part, answer, isOn](const ScriptedRequest &request) {
-            return *isOn && request.target.contains(part) ? std::optional(answer) : std::nullopt;
+        m_fixture->plane.intercept([part, response, isOn](const ScriptedRequest &request) {
+            return *isOn && request.target.contains(part) ? std::optional(response) : std::nullopt;
         });
     }
 
@@ -135,10 +135,10 @@ private Q_SLOTS:
         // then.
         m_fixture->plane.setLease(3s);
         m_fixture->plane.intercept([](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.target.endsWith("/renew") || request.target.contains("/wraps/"))
-                answer = unavailable;
-            return answer;
+                response = unavailable;
+            return response;
         });
         addPatch();
         m_fixture->start();
@@ -148,19 +148,19 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->secret(u"app"_s), ""_ba);
     }
 
-    void aCompletionIsRepeatedUntilItIsAnswered()
+    void aCompletionIsRetriedUntilTheServerResponds()
     {
         const auto attempts = std::make_shared<std::atomic<int>>(0);
         m_fixture->plane.intercept([attempts](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (!request.target.endsWith("/complete"))
-                return answer;
+                return response;
             const int attempt = ++*attempts;
             if (attempt <= 2)
-                answer = unavailable;
+                response = unavailable;
             else if (attempt <= 4)
-                answer = ScriptedResponse{.cut = true};
-            return answer;
+                response = ScriptedResponse{.cut = true};
+            return response;
         });
         const QUuid job = addPatch();
         m_fixture->start();
@@ -175,16 +175,16 @@ private Q_SLOTS:
         m_fixture->plane.setLease(2s);
         QElapsedTimer since;
         m_fixture->plane.intercept([&since](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.target.endsWith("/renew"))
-                answer = ScriptedResponse{.status = 409, .body = R"({"error":"claim_lost"})"};
+                response = ScriptedResponse{.status = 409, .body = R"({"error":"claim_lost"})"};
             if (!request.target.endsWith("/complete"))
-                return answer;
+                return response;
             if (!since.isValid())
                 since.start();
             if (since.elapsed() < 4000)
-                answer = unavailable;
-            return answer;
+                response = unavailable;
+            return response;
         });
         const QUuid job = addPatch();
         m_fixture->start();
@@ -195,12 +195,12 @@ private Q_SLOTS:
     {
         const auto seen = std::make_shared<std::map<QByteArray, int>>();
         m_fixture->plane.intercept([seen](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             const bool isValue =
                 request.target.contains("/wraps") || request.target.endsWith("/dek");
             if (isValue && ++(*seen)[request.method + request.target] == 1)
-                answer = ScriptedResponse{.cut = true};
-            return answer;
+                response = ScriptedResponse{.cut = true};
+            return response;
         });
         const QUuid patched = addPatch();
         m_fixture->start();
@@ -210,21 +210,21 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->plane.postedFor(read).at(u"K"_s), "v"_ba);
     }
 
-    void aPostWhoseAnswerIsLostTakesAFreshKey()
+    void aPostWhoseResponseIsLostTakesAFreshKey()
     {
         // The server accepts a data key only once. A repeated post therefore needs a new key,
         // whether the agent or Qt's network code repeats it.
         const auto posts = std::make_shared<std::vector<QByteArray>>();
         m_fixture->plane.intercept([posts](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.method != "POST" || !request.target.endsWith("/wraps"))
-                return answer;
+                return response;
             posts->push_back(request.body);
             if (posts->size() == 1)
-                answer = ScriptedResponse{.cut = true};
+                response = ScriptedResponse{.cut = true};
             else if (request.body == posts->front())
-                answer = ScriptedResponse{.status = 409, .body = R"({"error":"dek_spent"})"};
-            return answer;
+                response = ScriptedResponse{.status = 409, .body = R"({"error":"dek_spent"})"};
+            return response;
         });
         m_fixture->writeSecret(u"app"_s, R"({"K":"v"})");
         const QUuid read = m_fixture->plane.addRead(u"file"_s, u"app"_s, {});
@@ -239,13 +239,13 @@ private Q_SLOTS:
         // No wrap is delivered before both jobs have requested theirs.
         const auto asked = std::make_shared<std::map<QByteArray, bool>>();
         m_fixture->plane.intercept([asked](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.target.contains("/wraps/")) {
                 (*asked)[request.header("x-claim-id")] = true;
                 if (asked->size() < 2)
-                    answer = unavailable;
+                    response = unavailable;
             }
-            return answer;
+            return response;
         });
         const QUuid first = addPatch();
         const QUuid second =

@@ -227,21 +227,21 @@ private Q_SLOTS:
         other.close();
         fixture.start();
         QCOMPARE(fixture.agent->probe(u"/healthz"_s).first, 200);
-        const auto answerTo = [&](const QByteArray &path) {
+        const auto responseTo = [&](const QByteArray &path) {
             QTcpSocket socket;
             socket.connectToHost(QHostAddress::LocalHost, port);
             socket.write("GET " + path + " HTTP/1.0\r\n\r\n");
             socket.waitForDisconnected(deadlineMs);
             return socket.readAll();
         };
-        QVERIFY(answerTo("/metrics").contains("sb_agent_build_info{version="));
-        QVERIFY(answerTo("/readyz").startsWith("HTTP/1.1 404 "));
+        QVERIFY(responseTo("/metrics").contains("sb_agent_build_info{version="));
+        QVERIFY(responseTo("/readyz").startsWith("HTTP/1.1 404 "));
     }
 
     void aProbeTakesNoMoreThanItNeeds_data()
     {
         QTest::addColumn<QByteArray>("sent");
-        QTest::addColumn<QByteArray>("answer");
+        QTest::addColumn<QByteArray>("expectedStart");
         QTest::newRow("no GET") << "POST /healthz HTTP/1.1\r\n\r\n"_ba
                                 << "HTTP/1.1 405 "_ba;
         QTest::newRow("no HTTP") << "hello\r\n\r\n"_ba
@@ -254,7 +254,7 @@ private Q_SLOTS:
     void aProbeTakesNoMoreThanItNeeds()
     {
         QFETCH(QByteArray, sent);
-        QFETCH(QByteArray, answer);
+        QFETCH(QByteArray, expectedStart);
         AgentFixture fixture;
         fixture.start();
         const QUrl probes = fixture.agent->probes();
@@ -266,7 +266,7 @@ private Q_SLOTS:
         socket.write(sent.sliced(5));
         QTRY_COMPARE(socket.state(), QTcpSocket::UnconnectedState);
         const QByteArray got = socket.readAll();
-        QVERIFY2(got.startsWith(answer), got.constData());
+        QVERIFY2(got.startsWith(expectedStart), got.constData());
     }
 
     void nobodyKeepsAProbeOut()

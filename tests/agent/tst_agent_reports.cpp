@@ -199,10 +199,10 @@ private Q_SLOTS:
         }
     }
 
-    void allJobsTellTheVersionOfListings_data() { addStoreTypes(); }
+    void allJobsReportTheSameVersionAsListings_data() { addStoreTypes(); }
 
     /// Also for files, whose writes compare a digest.
-    void allJobsTellTheVersionOfListings()
+    void allJobsReportTheSameVersionAsListings()
     {
         QFETCH(QString, type);
         m_stores->put(type, {u"A"_s, u"B"_s});
@@ -236,9 +236,9 @@ private Q_SLOTS:
         QCOMPARE(undone.secret, m_stores->writtenState(type, {u"B"_s, u"C"_s, u"A"_s}));
     }
 
-    void aSecretThatDoesNotExistIsTold_data() { addStoreTypes(); }
+    void aMissingSecretIsReported_data() { addStoreTypes(); }
 
-    void aSecretThatDoesNotExistIsTold()
+    void aMissingSecretIsReported()
     {
         QFETCH(QString, type);
         QCOMPARE(m_stores->discover(type), (QJsonObject{{u"cluster_name"_s, u""_s},
@@ -276,7 +276,7 @@ private Q_SLOTS:
         QCOMPARE(m_stores->inspect(type).secret, absent);
     }
 
-    void aLaterVersionIsNotToldAsThatOfThePatch()
+    void aLaterVersionIsNotAttributedToThePatch()
     {
         m_stores->put(u"vault"_s, {u"A"_s});
         m_stores->vault.put("kv/data/shop/db", R"({"A":"new"})");
@@ -386,7 +386,7 @@ private Q_SLOTS:
             QVERIFY(!request.target.endsWith("/bulk") || !request.header("x-claim-id").isEmpty());
     }
 
-    void aVaultThatCannotTellFailsTheInspection_data()
+    void anInconclusiveVaultResponseFailsTheInspection_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("body");
@@ -402,7 +402,7 @@ private Q_SLOTS:
             << 404 << "default backend - 404"_ba << u"does not answer like Vault"_s;
     }
 
-    void aVaultThatCannotTellFailsTheInspection()
+    void anInconclusiveVaultResponseFailsTheInspection()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, body);
@@ -451,8 +451,8 @@ private Q_SLOTS:
     void manyOrOddKeysStopNoPatch_data()
     {
         QTest::addColumn<QStringList>("keys");
-        // -1: no names are told.
-        QTest::addColumn<int>("told");
+        // -1: no names are reported.
+        QTest::addColumn<int>("reportedKeyCount");
         QTest::addColumn<int>("blank");
         const auto numbered = [](int count, const QString &start) {
             QStringList keys{u"A"_s};
@@ -471,7 +471,7 @@ private Q_SLOTS:
     void manyOrOddKeysStopNoPatch()
     {
         QFETCH(QStringList, keys);
-        QFETCH(int, told);
+        QFETCH(int, reportedKeyCount);
         QFETCH(int, blank);
         m_stores->put(u"file"_s, keys);
         const JobEnd end = m_stores->patch(u"file"_s, u"A"_s);
@@ -479,7 +479,7 @@ private Q_SLOTS:
         for (const QJsonObject &state : {end.secretBefore, end.secret}) {
             QVERIFY(state.value(u"exists"_s).toBool());
             const QStringList names = state.value(u"keys"_s).toVariant().toStringList();
-            QCOMPARE(state.contains(u"keys"_s) ? names.size() : -1, told);
+            QCOMPARE(state.contains(u"keys"_s) ? names.size() : -1, reportedKeyCount);
             QCOMPARE(names.count(QString()), blank);
         }
     }
@@ -535,9 +535,9 @@ private Q_SLOTS:
                     !request.body.contains("unchanged_keys"));
     }
 
-    void aPatchTellsItsUnchangedKeys_data() { addStoreTypes(); }
+    void aPatchReportsItsUnchangedKeys_data() { addStoreTypes(); }
 
-    void aPatchTellsItsUnchangedKeys()
+    void aPatchReportsItsUnchangedKeys()
     {
         QFETCH(QString, type);
         const auto unchangedAfter = [&](const QByteArray &valueOfB) {
@@ -551,7 +551,7 @@ private Q_SLOTS:
         QCOMPARE(unchangedAfter("new"), QJsonValue(QJsonArray{u"A"_s, u"B"_s}));
     }
 
-    void aWholeValueTellsTheUnchangedKeysWithinIt()
+    void aWholeValuePatchReportsTheUnchangedKeysWithinIt()
     {
         const auto unchangedAfter = [&](const QByteArray &value) {
             m_stores->patch(u"aws-sm"_s, u"value"_s, value, {{u"wholeValue"_s, true}});

@@ -70,8 +70,9 @@ private:
         if (isOldServer)
             m_fixture->plane.beOld();
         m_fixture->plane.intercept([isStrictServer](const ScriptedRequest &request) {
-            const bool isWish = request.target.endsWith("/jobs/claim") && !request.body.isEmpty();
-            return isStrictServer && isWish
+            const bool hasExclusions =
+                request.target.endsWith("/jobs/claim") && !request.body.isEmpty();
+            return isStrictServer && hasExclusions
                        ? std::optional(ScriptedResponse{.status = 400,
                                                         .body = R"({"error":"invalid_field"})"})
                        : std::nullopt;
@@ -98,8 +99,9 @@ private Q_SLOTS:
         takeRootAway();
         const QUuid job = addPatch(u"file"_s);
         QTRY_COMPARE(readiness().first, 503);
-        const QByteArray said = readiness().second;
-        QVERIFY2(said.contains(notReady) && said.contains(fileTrouble), said.constData());
+        const QByteArray readyBody = readiness().second;
+        QVERIFY2(readyBody.contains(notReady) && readyBody.contains(fileTrouble),
+                 readyBody.constData());
         QVERIFY(m_fixture->agent->probe(u"/metrics"_s).second.contains(fileGauge + '0'));
         QTRY_VERIFY(!m_fixture->plane.storeTroubles().empty());
         // A claim that was already on its way may get the job once more.
@@ -160,8 +162,8 @@ private Q_SLOTS:
         QTRY_COMPARE(readiness().first, 200);
     }
 
-    /// Otherwise the server would tell users for a while that no agent is online.
-    void heartbeatsTellAChangeAtOnce()
+    /// Otherwise the server would show users for a while that no agent is online.
+    void heartbeatsReportAChangeImmediately()
     {
         m_fixture->variables[u"SB_HEARTBEAT_INTERVAL"_s] = u"10m"_s;
         const auto lastBeat = [this] {

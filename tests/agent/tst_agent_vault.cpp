@@ -98,17 +98,17 @@ private Q_SLOTS:
         QVERIFY(!m_vault->content(path).contains("\"K\""));
     }
 
-    void aWriteWhoseAnswerIsLostIsNotRepeated()
+    void aWriteWhoseResponseIsLostIsNotRepeated()
     {
         m_vault->put(path, "{}");
         const auto isLost = std::make_shared<std::atomic<bool>>(false);
         m_vault->intercept([this, isLost](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.method == "POST" && !isLost->exchange(true)) {
                 m_vault->put(path, R"({"K":"v"})");
-                answer = ScriptedResponse{.cut = true};
+                response = ScriptedResponse{.cut = true};
             }
-            return answer;
+            return response;
         });
         const QUuid job = addPatch();
         m_fixture->start();

@@ -226,7 +226,7 @@ private Q_SLOTS:
         QCOMPARE(m_aws->count(operation), 1);
     }
 
-    void aLostAnswerCausesNoSecondEffect_data()
+    void aLostResponseCausesNoSecondEffect_data()
     {
         QTest::addColumn<QByteArray>("operation");
         QTest::addColumn<int>("kind");
@@ -238,7 +238,7 @@ private Q_SLOTS:
         }
     }
 
-    void aLostAnswerCausesNoSecondEffect()
+    void aLostResponseCausesNoSecondEffect()
     {
         QFETCH(QByteArray, operation);
         QFETCH(int, kind);

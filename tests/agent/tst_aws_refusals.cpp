@@ -102,7 +102,7 @@ private Q_SLOTS:
         QVERIFY2(refused.error().message.contains(words), qPrintable(refused.error().message));
     }
 
-    void aRegionWithoutAnswerIsNamed()
+    void anUnresponsiveRegionIsNamed()
     {
         AwsSecretsServer aws;
         crypto::SystemRandom random;

@@ -45,7 +45,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("code");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedError");
         QTest::addColumn<bool>("waits");
         QTest::newRow("role") << 403 << u"ForbiddenByRbac"_s << u"right to set"_s << false;
         QTest::newRow("access policy") << 403 << u"AccessDenied"_s << u"right to set"_s << false;
@@ -62,7 +62,7 @@ private Q_SLOTS:
     {
         QFETCH(int, status);
         QFETCH(QString, code);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedError);
         QFETCH(bool, waits);
         const AzureFault fault{.status = status,
                                .code = code,
@@ -72,11 +72,12 @@ private Q_SLOTS:
         });
         const auto written = write();
         QVERIFY(!written);
-        QVERIFY2(written.error().message.contains(told), qPrintable(written.error().message));
+        QVERIFY2(written.error().message.contains(expectedError),
+                 qPrintable(written.error().message));
         QCOMPARE(isStoreTrouble(written.error()), waits);
     }
 
-    void aRaceIsToldAlthoughTheOtherVersionIsCurrent()
+    void aRaceIsReportedEvenIfTheOtherVersionIsCurrent()
     {
         m_vault->put(m_name, "{}");
         m_vault->intercept([this](const QByteArray &operation) {
@@ -84,7 +85,7 @@ private Q_SLOTS:
                 m_vault->put(m_name, R"({"K":"other"})", m_vault->versions(m_name).back());
             return std::nullopt;
         });
-        const QString note = write().value().aftermath.note;
+        const QString note = write().value().race.note;
         QVERIFY2(note.contains("may be lost"_L1), qPrintable(note));
     }
 
@@ -95,7 +96,7 @@ private Q_SLOTS:
                        ? std::optional(AzureFault{.code = u"ForbiddenByFirewall"_s})
                        : std::nullopt;
         });
-        const QString note = write().value().aftermath.note;
+        const QString note = write().value().race.note;
         QVERIFY2(note.contains("network rules"_L1), qPrintable(note));
     }
 

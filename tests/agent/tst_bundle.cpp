@@ -116,7 +116,7 @@ private Q_SLOTS:
     }
 
     /// The requester must know, because an application may not accept the text.
-    void aChangedTypeIsTold()
+    void aChangedTypeIsReported()
     {
         auto bundle = Bundle::parse(secretOf(R"({"n":5,"o":{},"z":null,"t":"5"})"));
         QCOMPARE(*bundle->set(u"n"_s, secretOf("6")), Bundle::Change::Made);
@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(*bundle->set(u"t"_s, secretOf("six")), Bundle::Change::Made);
     }
 
-    void lostInnerFieldsAreTold()
+    void lostInnerFieldsAreReported()
     {
         const auto changeBy = [](const char *value) {
             return *Bundle::parse(secretOf(R"({"db":{"host":"h","tls":{"ca":1}}})"))
@@ -212,10 +212,10 @@ private Q_SLOTS:
         QTEST(textOf(bundle->toJson()), "after");
     }
 
-    void aFaultIsToldWithItsPlace_data()
+    void aParseErrorIncludesItsPosition_data()
     {
         QTest::addColumn<QByteArray>("content");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("empty") << "\r\n"_ba << u"it is empty"_s;
         QTest::newRow("a comment") << "{\n  // x\n}"_ba << u"line 2, column 3"_s;
         QTest::newRow("Latin-1") << "{\n\"a\":\"\xe4\"}"_ba
@@ -223,13 +223,14 @@ private Q_SLOTS:
         QTest::newRow("a list") << "[]"_ba << u"does not begin with {"_s;
     }
 
-    void aFaultIsToldWithItsPlace()
+    void aParseErrorIncludesItsPosition()
     {
         QFETCH(QByteArray, content);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedError);
         const auto bundle = Bundle::parse(secretOf(content));
         QVERIFY(!bundle.has_value());
-        QVERIFY2(bundle.error().message.contains(told), qPrintable(bundle.error().message));
+        QVERIFY2(bundle.error().message.contains(expectedError),
+                 qPrintable(bundle.error().message));
     }
 
     void bytesThatAreNoTextAreRefusedByName_data()

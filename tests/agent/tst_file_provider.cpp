@@ -310,7 +310,7 @@ private Q_SLOTS:
     }
 
     /// The operator must fix a problem that affects every secret. Approved work waits until then.
-    void theRootsOwnTroubleIsTold()
+    void aProblemWithTheRootIsReported()
     {
         FileProvider provider(m_root->path());
         QVERIFY(provider.probe({}).has_value());
@@ -318,7 +318,7 @@ private Q_SLOTS:
         QCOMPARE(QDir(m_root->path()).entryList(QDir::Files | QDir::Hidden),
                  QStringList{u".lock"_s});
         const Target target{.secretRef = u"team/app"_s};
-        const auto isTold = [&](const char *cause) {
+        const auto isReported = [&](const char *cause) {
             const std::vector<core::Error> troubles{
                 provider.probeWriting({}).error(),
                 provider.write(target, {}, SecretBytes::copyOf("{}"), {}).error()};
@@ -329,12 +329,12 @@ private Q_SLOTS:
         };
         {
             const ForeignUser nobody(m_root->path());
-            QVERIFY(isTold("Make that user its owner"));
+            QVERIFY(isReported("Make that user its owner"));
             QVERIFY(agent::isWriteTrouble(provider.probeWriting({}).error()));
             QVERIFY2(provider.probe({}).has_value(), "it can be read");
         }
         QVERIFY(QDir().rename(m_root->path(), m_root->path() + u".away"_s));
-        QVERIFY(isTold("Check its mount"));
+        QVERIFY(isReported("Check its mount"));
         QVERIFY(!agent::isWriteTrouble(provider.probe({}).error()));
         QVERIFY(agent::isStoreTrouble(provider.read(target, {}).error()));
         QVERIFY(agent::isStoreTrouble(provider.list({}, {}).error()));

@@ -129,10 +129,11 @@ private Q_SLOTS:
             GoogleProvider provider(settingsOf(variables), m_random);
             return readBy(provider);
         };
-        const QString told = refusedWith("A binding\nis \x1bmissing. " + QByteArray(900, 'x'));
-        QVERIFY2(told.startsWith("trouble"_L1) && told.contains("403: A binding is missing."_L1) &&
-                     told.contains("roles/iam.workloadIdentityUser"_L1) && told.size() < 600,
-                 qPrintable(told));
+        const QString refusal = refusedWith("A binding\nis \x1bmissing. " + QByteArray(900, 'x'));
+        QVERIFY2(refusal.startsWith("trouble"_L1) &&
+                     refusal.contains("403: A binding is missing."_L1) &&
+                     refusal.contains("roles/iam.workloadIdentityUser"_L1) && refusal.size() < 600,
+                 qPrintable(refusal));
         QVERIFY(refusedWith("<html>No</html>").contains("(status 403)"_L1));
     }
 
@@ -147,16 +148,16 @@ private Q_SLOTS:
         QVERIFY2(m_problems.contains("defaultMode: 0440"_L1), qPrintable(m_problems));
     }
 
-    void theProbeTellsTroubleFromAMissingRight_data()
+    void theProbeDistinguishesTroubleFromAMissingPermission_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("reason");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedError");
         const auto row = [](int status, const QString &name, const QString &reason,
-                            const QString &told) {
+                            const QString &expectedError) {
             QTest::addRow("%d %s", status, qPrintable(name + u' ' + reason))
-                << status << name << reason << told;
+                << status << name << reason << expectedError;
         };
         const QString denied = u"PERMISSION_DENIED"_s;
         row(404, u"NOT_FOUND"_s, {}, {});
@@ -170,20 +171,21 @@ private Q_SLOTS:
         row(404, {}, {}, u"does not answer like"_s);
     }
 
-    void theProbeTellsTroubleFromAMissingRight()
+    void theProbeDistinguishesTroubleFromAMissingPermission()
     {
         QFETCH(int, status);
         QFETCH(QString, name);
         QFETCH(QString, reason);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedError);
         const GoogleFault fault{.status = status, .name = name, .reason = reason};
         m_google->intercept([fault](const QByteArray &operation) {
             return operation == "token" ? std::nullopt : std::optional(fault);
         });
         const auto probed = GoogleProvider(settingsOf(m_google->settings()), m_random).probe({});
-        QCOMPARE(probed.has_value(), told.isEmpty());
+        QCOMPARE(probed.has_value(), expectedError.isEmpty());
         if (!probed)
-            QVERIFY2(isStoreTrouble(probed.error()) && probed.error().message.contains(told),
+            QVERIFY2(isStoreTrouble(probed.error()) &&
+                         probed.error().message.contains(expectedError),
                      qPrintable(probed.error().message));
     }
 
@@ -218,10 +220,10 @@ private Q_SLOTS:
     void filesThatCannotWorkAreRefusedAtTheStart()
     {
         const auto isRefused = [&](QJsonObject file, const QString &member, const QJsonValue &value,
-                                   const QString &told) {
+                                   const QString &expectedError) {
             file[member] = value;
             settingsOf(withFile(file));
-            return m_problems.contains(told);
+            return m_problems.contains(expectedError);
         };
         const QJsonObject key = m_google->keyFile();
         const QJsonObject external = m_google->externalAccount();

@@ -147,8 +147,8 @@ private Q_SLOTS:
         QCOMPARE(m_cluster->values(m_app.secretRef), (Values{{u"K"_s, "later"}}));
     }
 
-    /// After a lost answer it is not known whose write replaced a version.
-    void theNotesTellWhoHasWritten()
+    /// After a lost response, it is unknown whose write replaced a version.
+    void theNotesIdentifyTheWriter()
     {
         const auto settled = [this](const Target &target, const QString &version) {
             const auto found =
@@ -165,16 +165,16 @@ private Q_SLOTS:
         QCOMPARE(write(next, stored(next), R"({"K":"bmV4dA=="})"), std::nullopt);
         m_cluster->put(m_app.secretRef, {{u"K"_s, "theirs"}});
 
-        QCOMPARE(settled(m_app, first).fate, agent::Fate::Written);
+        QCOMPARE(settled(m_app, first).outcome, agent::WriteOutcome::Written);
         QCOMPARE(settled(m_app, first).version, second);
         // Only the other client knows which version followed.
-        QCOMPARE(settled(next, second).fate, agent::Fate::Written);
+        QCOMPARE(settled(next, second).outcome, agent::WriteOutcome::Written);
         QCOMPARE(settled(next, second).version, QString());
-        QCOMPARE(settled(never, first).fate, agent::Fate::NotWritten);
+        QCOMPARE(settled(never, first).outcome, agent::WriteOutcome::NotWritten);
         const QString third =
             m_cluster->object(m_app.secretRef)["metadata"_L1]["resourceVersion"_L1].toString();
         m_cluster->put(m_app.secretRef, {{u"K"_s, "again"}});
-        QCOMPARE(settled(never, third).fate, agent::Fate::Unknown);
+        QCOMPARE(settled(never, third).outcome, agent::WriteOutcome::Unknown);
     }
 
     void newSecretsAreCreated()
@@ -399,7 +399,7 @@ private Q_SLOTS:
     }
 
     /// A wrong address must not fail requests as if their Secrets were missing.
-    void anotherServerIsNoAnswer()
+    void aResponseFromAnotherServerIsRejected()
     {
         KubernetesProvider provider(settings("/elsewhere"), m_random);
         const auto secret = provider.read(m_app, {});

@@ -57,8 +57,8 @@ private Q_SLOTS:
     void everyListingOutlastsAMinuteWithoutQuota()
     {
         const QDeadlineTimer quota(65s);
-        const auto refusing = [quota](bool isMeant, auto fault) {
-            return isMeant && !quota.hasExpired() ? std::optional(fault) : std::nullopt;
+        const auto refusing = [quota](bool applies, auto fault) {
+            return applies && !quota.hasExpired() ? std::optional(fault) : std::nullopt;
         };
         Kv2Server vault;
         vault.put("kv/data/db", "{}");

@@ -41,7 +41,7 @@ private:
 
 private Q_SLOTS:
 
-    void nextSecretCountsIfTheAnswerWasLost()
+    void nextSecretCountsIfTheResponseWasLost()
     {
         write(R"(,"next_agent_secret":"next")");
         OwnIdentity identity = opened();

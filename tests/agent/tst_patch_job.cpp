@@ -187,11 +187,11 @@ private Q_SLOTS:
     {
         KubernetesServer cluster;
         serve(cluster);
-        QByteArray told;
+        QByteArray writeRecord;
         m_plane->intercept([&](const ScriptedRequest &request) {
             if (!request.target.endsWith("/write"))
                 return std::optional<ScriptedResponse>();
-            told = request.body;
+            writeRecord = request.body;
             return std::optional(ScriptedResponse{
                 .status = 409, .body = R"({"error":"wrong_state","message":"It was deleted."})"});
         });
@@ -199,7 +199,7 @@ private Q_SLOTS:
         const auto done = run();
         QVERIFY(!done);
         QCOMPARE(done.error().message, u"It was deleted."_s);
-        QCOMPARE(told, R"({"version":"","exists":false})"_ba);
+        QCOMPARE(writeRecord, R"({"version":"","exists":false})"_ba);
         QCOMPARE(cluster.values(u"shop/db"_s), Values());
     }
 };

@@ -58,7 +58,7 @@ private Q_SLOTS:
     void withoutATokenTheStoreWaits_data()
     {
         QTest::addColumn<QString>("command");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("missing") << u"/nonexistent/az"_s << u"/nonexistent/az of SB_"_s;
         QTest::newRow("failed") << uR"(sh -c "echo canary; exit 3")"_s << u"status 3"_s;
         QTest::newRow("empty") << u"echo"_s << u"nothing else"_s;
@@ -69,13 +69,14 @@ private Q_SLOTS:
     void withoutATokenTheStoreWaits()
     {
         QFETCH(QString, command);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedError);
         const StoreSettings stores = storesWith(command);
         for (const auto &token :
              {logInAtAzure(stores.azure, {}), logInAtGoogle(stores.google, {})}) {
             QVERIFY(!token && isStoreTrouble(token.error()));
             const QString &message = token.error().message;
-            QVERIFY2(message.contains(told) && !message.contains("canary"_L1), qPrintable(message));
+            QVERIFY2(message.contains(expectedError) && !message.contains("canary"_L1),
+                     qPrintable(message));
         }
     }
 

@@ -160,7 +160,7 @@ private Q_SLOTS:
     }
 
     /// Most policies have the form "everything except hr/".
-    void whatAPolicyClosesIsNamedAndTheRestTold()
+    void deniedPathsAreNamedAndTheRestIsListed()
     {
         Kv2Server vault;
         for (const char *path :

@@ -134,7 +134,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().message, u"The mount “database” is not a KV version 2 engine."_s);
     }
 
-    void whereTheMountsVersionIsHiddenTheAnswerTells()
+    void aHiddenMountVersionIsDetectedFromTheResponse()
     {
         Kv2Server vault;
         vault.makeVersion1("kv");
@@ -230,12 +230,12 @@ private Q_SLOTS:
         }
     }
 
-    void aTroubledVaultIsTold_data()
+    void vaultErrorsAreReported_data()
     {
-        QTest::addColumn<ScriptedResponse>("answer");
+        QTest::addColumn<ScriptedResponse>("response");
         QTest::addColumn<ErrorCode>("code");
-        const auto row = [](const char *name, const ScriptedResponse &answer, ErrorCode code) {
-            QTest::newRow(name) << answer << code;
+        const auto row = [](const char *name, const ScriptedResponse &response, ErrorCode code) {
+            QTest::newRow(name) << response << code;
         };
         constexpr ErrorCode mayPass = ErrorCode::Unavailable;
         row("too busy", {.status = 429}, mayPass);
@@ -261,19 +261,19 @@ private Q_SLOTS:
             ErrorCode::Forbidden);
     }
 
-    void aTroubledVaultIsTold()
+    void vaultErrorsAreReported()
     {
-        QFETCH(ScriptedResponse, answer);
+        QFETCH(ScriptedResponse, response);
         QFETCH(ErrorCode, code);
         Kv2Server vault;
-        vault.intercept([answer](const ScriptedRequest &) { return std::optional(answer); });
+        vault.intercept([response](const ScriptedRequest &) { return std::optional(response); });
         VaultProvider provider(settingsFor(vault), m_random);
         const auto read = provider.read(app, {});
         QVERIFY(!read.has_value());
         QCOMPARE(read.error().code, code);
         QVERIFY2(!read.error().message.contains("canary"_L1), qPrintable(read.error().message));
         QVERIFY(!read.error().message.contains("hvs."_L1));
-        QCOMPARE(read.error().message.contains("active node"_L1), answer.status == 307);
+        QCOMPARE(read.error().message.contains("active node"_L1), response.status == 307);
     }
 
     /// The denial affects this job only, because other secrets are accessible.

@@ -52,14 +52,14 @@ private Q_SLOTS:
     {
         Kv2Server vault;
         vault.intercept([](const ScriptedRequest &request) {
-            std::optional<ScriptedResponse> answer;
+            std::optional<ScriptedResponse> response;
             if (request.target.endsWith("/lookup-self"))
-                answer = ScriptedResponse{
+                response = ScriptedResponse{
                     .body = R"({"data":{"ttl":3600,"creation_ttl":7200,"renewable":true}})"};
             else if (request.target.endsWith("/renew-self"))
-                answer = ScriptedResponse{
+                response = ScriptedResponse{
                     .body = R"({"auth":{"lease_duration":3600,"renewable":true}})"};
-            return answer;
+            return response;
         });
         const VaultProvider provider(settingsFor(vault), m_random);
         QTRY_VERIFY(provider.accessEnd().has_value());

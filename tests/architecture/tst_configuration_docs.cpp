@@ -70,14 +70,14 @@ class TestConfigurationDocs : public QObject
 
 private Q_SLOTS:
 
-    void settingsAreTold_data()
+    void settingsAreDocumented_data()
     {
         QTest::addColumn<QString>("program");
         for (const QString &program : programs().keys())
             QTest::newRow(qPrintable(program)) << program;
     }
 
-    void settingsAreTold()
+    void settingsAreDocumented()
     {
         QFETCH(QString, program);
         const QSet<QString> names = read(program, u"[A-Za-z]+"_s);

@@ -40,7 +40,7 @@ class TestErrorCodes : public QObject
 
 private Q_SLOTS:
 
-    void everyCodeIsTold_data()
+    void everyCodeIsDocumented_data()
     {
         QTest::addColumn<QString>("code");
         QTest::addColumn<int>("status");
@@ -51,7 +51,7 @@ private Q_SLOTS:
 #undef SB_ERROR_ROW
     }
 
-    void everyCodeIsTold()
+    void everyCodeIsDocumented()
     {
         QFETCH(QString, code);
         const QMap<QString, Row> rows = documentedCodes();
@@ -60,7 +60,7 @@ private Q_SLOTS:
         QVERIFY(rows[code].meaning.size() > 20);
     }
 
-    void nothingElseIsTold()
+    void nothingElseIsDocumented()
     {
         QStringList known;
 #define SB_ERROR_NAME(enumerator, name) known << QStringLiteral(name);

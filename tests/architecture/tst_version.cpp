@@ -63,7 +63,7 @@ private Q_SLOTS:
                  "release” in packaging/README.md.");
     }
 
-    void eachKindOfNewsCounts()
+    void eachKindOfAdditionCounts()
     {
         QVERIFY(mayFollow(lastRelease, lastRelease));
         for (const auto kind : {&Extent::migrations, &Extent::routes, &Extent::settings}) {

@@ -18,9 +18,9 @@ using namespace sb::test;
 
 namespace {
 
-void answerWith(const QJsonArray &answer)
+void printResponse(const QJsonArray &response)
 {
-    std::cout << QJsonDocument(answer).toJson(QJsonDocument::Compact).toStdString() << '\n'
+    std::cout << QJsonDocument(response).toJson(QJsonDocument::Compact).toStdString() << '\n'
               << std::flush;
 }
 
@@ -36,7 +36,7 @@ public:
             return time.toString(Qt::ISODateWithMs).toLatin1();
         });
         m_vault.intercept([this](const ScriptedRequest &call) { return refusalOf(call); });
-        answerWith({m_vault.url().toString(), QString::fromLatin1(m_vault.token())});
+        printResponse({m_vault.url().toString(), QString::fromLatin1(m_vault.token())});
     }
 
     void obey(const QJsonArray &order)
@@ -62,7 +62,7 @@ public:
         } else if (verb != "get"_L1) {
             qFatal("Unknown order: %s", qPrintable(verb));
         }
-        answerWith({QString::fromUtf8(m_vault.content(path)), m_vault.version(path)});
+        printResponse({QString::fromUtf8(m_vault.content(path)), m_vault.version(path)});
     }
 
 private:

@@ -102,7 +102,7 @@ private Q_SLOTS:
     void reportsOfSecrets();
     void pipelines();
     void refusals();
-    void answersAndMetrics();
+    void responsesAndMetrics();
     void tablesAndDump();
     void plantedIsFound();
     void filesAndLogs();
@@ -299,10 +299,10 @@ void TestCanary::reportsOfSecrets()
                                            target(ref, R"(,"target_keys":["KEPT"])"));
         return u"/api/v1/secrets/%1/details"_s.arg(made.object().value("secret_id"_L1).toString());
     };
-    QByteArray answers;
+    QByteArray responses;
     const auto detailsAt = [&](const QString &path) {
         const Reply reply = m_fixture->call("GET", path, u"developer"_s);
-        answers += reply.body;
+        responses += reply.body;
         return reply.object();
     };
     const QString plain = inspected("c/plain", canary("plain"));
@@ -323,7 +323,7 @@ void TestCanary::reportsOfSecrets()
     QFile written(m_fixture->filePath(u"c/inspected"_s));
     QVERIFY(written.open(QIODevice::ReadOnly));
     watchDigest(written.readAll());
-    QCOMPARE(m_search.in(u"details of secrets"_s, answers), QStringList());
+    QCOMPARE(m_search.in(u"details of secrets"_s, responses), QStringList());
 }
 
 /// The ID token of a pipeline is a credential, also one that a trust refuses.
@@ -419,7 +419,7 @@ void TestCanary::refusals()
     QVERIFY(m_refusals > 25);
 }
 
-void TestCanary::answersAndMetrics()
+void TestCanary::responsesAndMetrics()
 {
     QCOMPARE(m_search.in(u"error answers"_s, m_errors), QStringList());
     const Reply metrics = m_fixture->call("GET", u"/metrics"_s, {});

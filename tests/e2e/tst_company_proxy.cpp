@@ -100,8 +100,9 @@ private Q_SLOTS:
     void doctorGoesThroughIt()
     {
         const ForwardProxy proxy;
-        const QByteArray said = doctorWith({{u"SB_OUTBOUND_PROXY"_s, proxy.url()}});
-        QVERIFY2(said.contains("ok    login") && said.contains("ok    kms"), said.constData());
+        const QByteArray output = doctorWith({{u"SB_OUTBOUND_PROXY"_s, proxy.url()}});
+        QVERIFY2(output.contains("ok    login") && output.contains("ok    kms"),
+                 output.constData());
         QCOMPARE(proxy.tunnels(),
                  (QStringList{placeOf(QUrl(m_provider.issuer())), placeOf(m_transit.url())}));
     }
@@ -109,11 +110,11 @@ private Q_SLOTS:
     void doctorNamesAWrongPassword()
     {
         const ForwardProxy proxy;
-        const QByteArray said = doctorWith(
+        const QByteArray output = doctorWith(
             {{u"SB_OUTBOUND_PROXY"_s, proxy.url("canary-wrong")}, {u"SB_KMS_TIMEOUT"_s, u"2s"_s}});
-        QVERIFY2(said.contains("Check the user and password in SB_OUTBOUND_PROXY"),
-                 said.constData());
-        QVERIFY(!said.contains("canary"));
+        QVERIFY2(output.contains("Check the user and password in SB_OUTBOUND_PROXY"),
+                 output.constData());
+        QVERIFY(!output.contains("canary"));
     }
 
     void theServerGoesThroughIt()

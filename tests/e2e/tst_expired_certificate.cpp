@@ -93,8 +93,8 @@ void TestExpiredCertificate::sbctl()
     QVERIFY(program.waitForFinished(deadlineMs));
     QVERIFY(program.exitCode() != 0);
     QCOMPARE(m_server->requests().empty(), !isGood);
-    const QByteArray said = program.readAllStandardError();
-    QVERIFY2(said.contains("expired") == !isGood, said.constData());
+    const QByteArray stderrText = program.readAllStandardError();
+    QVERIFY2(stderrText.contains("expired") == !isGood, stderrText.constData());
 }
 
 QTEST_GUILESS_MAIN(TestExpiredCertificate)

@@ -39,7 +39,7 @@ struct Run
 
     [[nodiscard]] QByteArray value() const { return marker + QByteArray::number(number); }
 
-    [[nodiscard]] QByteArray told() const
+    [[nodiscard]] QByteArray description() const
     {
         static const char *names[] = {"server", "agent", "PostgreSQL"};
         return "run " + QByteArray::number(number) + (isPatch ? " patch, " : " read, ") +
@@ -120,7 +120,7 @@ void TestKillRuns::runs()
         run.restartAfter = static_cast<int>(random() % 200);
         play(run);
         if (QTest::currentTestFailed()) {
-            qWarning("SB_TEST_SEED=%u, %s\n%s", seed, run.told().constData(),
+            qWarning("SB_TEST_SEED=%u, %s\n%s", seed, run.description().constData(),
                      m_fixture->logs().right(4000).constData());
             return;
         }

@@ -110,13 +110,14 @@ void TestLifeCycle::patchArrives()
                  (QFile::ReadGroup | QFile::ReadOther),
              QFile::Permissions());
     // The audit trail has all steps under the request's id, each with the right user.
-    const QByteArray story = "audit_events WHERE correlation_id = '" + id.toLatin1() + "'";
+    const QByteArray auditRows = "audit_events WHERE correlation_id = '" + id.toLatin1() + "'";
     for (const char *action : {"request.submit", "request.approve", "job.enqueue", "job.claim",
                                "wrap.retrieve", "job.complete", "request.transition"})
         QVERIFY2(
-            value("SELECT count(*) FROM " + story + " AND action = '" + action + "'").toInt() >= 1,
+            value("SELECT count(*) FROM " + auditRows + " AND action = '" + action + "'").toInt() >=
+                1,
             action);
-    QCOMPARE(value("SELECT count(DISTINCT actor) FROM " + story +
+    QCOMPARE(value("SELECT count(DISTINCT actor) FROM " + auditRows +
                    " AND action IN "
                    "('request.submit', 'request.approve', 'job.claim')"),
              u"3"_s);

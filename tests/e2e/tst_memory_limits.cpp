@@ -56,8 +56,8 @@ private Q_SLOTS:
     void initTestCase();
     void strangersAnnounceMuch();
     void strangersAnnounceWithinTheLimits();
-    void strangersAskAheadOfTheAnswers();
-    void strangersSaySlowlyNothing();
+    void strangersPipelineRequests();
+    void strangersStallTheirConnections();
     void friendsSendMuchAtOnce();
     void cleanupTestCase();
 
@@ -122,8 +122,8 @@ void TestMemoryLimits::strangersAnnounceMuch()
         },
         20'000));
     for (const auto &socket : sockets) {
-        const QByteArray answer = socket->readAll();
-        QVERIFY2(answer.isEmpty() || answer.startsWith("HTTP/1.1 4"), answer.constData());
+        const QByteArray response = socket->readAll();
+        QVERIFY2(response.isEmpty() || response.startsWith("HTTP/1.1 4"), response.constData());
     }
     QVERIFY2(residentKib("VmHWM:") < limitKib, qPrintable(QString::number(residentKib("VmHWM:"))));
 }
@@ -172,9 +172,9 @@ void TestMemoryLimits::strangersAnnounceWithinTheLimits()
              204);
 }
 
-/// The server answers one request at a time. It does not read the next ones, so they stay with the
+/// The server handles one request at a time. It does not read the next ones, so they stay with the
 /// client.
-void TestMemoryLimits::strangersAskAheadOfTheAnswers()
+void TestMemoryLimits::strangersPipelineRequests()
 {
     const QByteArray block =
         QByteArray("GET /healthz HTTP/1.1\r\nHost: a\r\n\r\n").repeated(200'000);
@@ -194,7 +194,7 @@ void TestMemoryLimits::strangersAskAheadOfTheAnswers()
     QVERIFY2(residentKib("VmHWM:") < limitKib, qPrintable(QString::number(residentKib("VmHWM:"))));
 }
 
-void TestMemoryLimits::strangersSaySlowlyNothing()
+void TestMemoryLimits::strangersStallTheirConnections()
 {
     const Sockets mute(m_server, 200, {});
     const Sockets halfHeads(
@@ -221,7 +221,7 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
                             token + "\r\nContent-Length: " + QByteArray::number(body.size()) +
                             "\r\n\r\n";
     Sockets sockets(m_server, 200, head + body);
-    std::map<QByteArray, int> answers;
+    std::map<QByteArray, int> responses;
     std::vector<bool> isDone(sockets.size());
     QElapsedTimer since;
     since.start();
@@ -231,10 +231,10 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
         QTest::qWait(20);
         for (std::size_t at = 0; at < sockets.size(); ++at) {
             QTcpSocket &socket = *sockets[at];
-            const bool hasAnswer = socket.bytesAvailable() > 12;
-            if (isDone[at] || (!hasAnswer && socket.state() != QAbstractSocket::UnconnectedState))
+            const bool hasResponse = socket.bytesAvailable() > 12;
+            if (isDone[at] || (!hasResponse && socket.state() != QAbstractSocket::UnconnectedState))
                 continue;
-            ++answers[hasAnswer ? socket.peek(12).last(3) : "cut"_ba];
+            ++responses[hasResponse ? socket.peek(12).last(3) : "cut"_ba];
             isDone[at] = true;
             ++done;
         }
@@ -243,16 +243,16 @@ void TestMemoryLimits::friendsSendMuchAtOnce()
     }
     QCOMPARE(done, sockets.size());
     const qint64 most = residentKib("VmHWM:");
-    qInfo("201: %d, 503: %d, cut: %d; at most %lld KiB; slowest good call %lld ms", answers["201"],
-          answers["503"], answers["cut"], most, slowest);
-    QVERIFY(answers["201"] > 0);
+    qInfo("201: %d, 503: %d, cut: %d; at most %lld KiB; slowest good call %lld ms",
+          responses["201"], responses["503"], responses["cut"], most, slowest);
+    QVERIFY(responses["201"] > 0);
     // On a fast machine, the user reaches the limit for the values of open requests.
-    QCOMPARE(answers["201"] + answers["429"] + answers["503"] + answers["cut"], 200);
+    QCOMPARE(responses["201"] + responses["429"] + responses["503"] + responses["cut"], 200);
     QVERIFY2(most < limitKib, qPrintable(QString::number(most)));
     QVERIFY(slowest < 15'000);
-    // Each answer 201 stands for one complete request.
+    // Each 201 response corresponds to one complete request.
     const Reply list = m_fixture->call("GET", all, u"developer"_s);
-    QCOMPARE(int(list.json().toArray().size() - before), answers["201"]);
+    QCOMPARE(int(list.json().toArray().size() - before), responses["201"]);
     QVERIFY(slowestGoodCall() < 2'000);
 }
 

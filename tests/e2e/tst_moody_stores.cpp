@@ -31,8 +31,8 @@ namespace {
 enum class Mood { Well, Sealed, Slow, Full, Refusing, Away };
 constexpr int moods = 6;
 
-/// nullopt for a normal answer.
-std::optional<ScriptedResponse> answerIn(Mood mood, const ScriptedRequest &request)
+/// Returns nullopt if the store should respond normally.
+std::optional<ScriptedResponse> responseFor(Mood mood, const ScriptedRequest &request)
 {
     switch (mood) {
     case Mood::Sealed:
@@ -85,7 +85,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         m_vault.intercept(
-            [this](const ScriptedRequest &request) { return answerIn(m_mood, request); });
+            [this](const ScriptedRequest &request) { return responseFor(m_mood, request); });
         m_fixture.startServer();
         m_changes = std::make_unique<test::FileChanges>(root());
         m_both = startAgent({{u"SB_FILE_ROOT"_s, root()}}, {u"file"_s, u"vault"_s});
@@ -115,7 +115,7 @@ private Q_SLOTS:
             const QString status =
                 m_fixture.waitForStatus(request.id, {u"executed"_s, u"failed"_s});
             if (status != "executed"_L1)
-                qWarning("%s", qPrintable(storyOf(request) + u'\n' + logs()));
+                qWarning("%s", qPrintable(historyOf(request) + u'\n' + logs()));
             QVERIFY2(status == "executed"_L1,
                      qPrintable(u"SB_TEST_SEED=%1 %2 %3"_s.arg(seed).arg(request.ref, status)));
             QCOMPARE(timesWritten(request), 1);
@@ -156,7 +156,7 @@ private Q_SLOTS:
         const QString undo =
             carryOut(u"/api/v1/requests/%1/undo"_s.arg(change), R"({"justification":"back"})");
         QVERIFY2(m_fixture.waitForStatus(undo, {u"executed"_s, u"failed"_s}) == "executed"_L1,
-                 qPrintable(storyOf({.id = undo})));
+                 qPrintable(historyOf({.id = undo})));
         QCOMPARE(stored(), before);
         QCOMPARE(m_vault.version(place), 3);
     }
@@ -186,7 +186,7 @@ private:
     }
 
     /// Returns the database rows of a request that ended wrongly.
-    [[nodiscard]] QString storyOf(const Asked &request) const
+    [[nodiscard]] QString historyOf(const Asked &request) const
     {
         return value(
             "SELECT r::text || j::text || (SELECT string_agg(e.occurred_at || ' ' || e.action || ' "

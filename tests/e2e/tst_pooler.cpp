@@ -174,8 +174,8 @@ private Q_SLOTS:
                  {u"API_ADDR"_s, u"127.0.0.1:0"_s},
                  {u"SB_JWT_SECRET"_s, QString(32, u'j')},
                  {u"SB_WRAP_MASTER_KEY"_s, QString::fromLatin1(QByteArray(32, 'k').toBase64())}});
-            const QByteArray said = ended.out + ended.error;
-            QVERIFY2(said.contains("pool_mode = session"), said.constData());
+            const QByteArray output = ended.out + ended.error;
+            QVERIFY2(output.contains("pool_mode = session"), output.constData());
             QCOMPARE(ended.exitCode, 1);
         }
     }

@@ -200,9 +200,9 @@ private Q_SLOTS:
                 {"Key (", "\n"},
                 {"Reason", "look\n"},
                 {"Secret:      " + name + '\r', ""}};
-            for (const auto &[question, answer] : dialogue) {
+            for (const auto &[question, typedAnswer] : dialogue) {
                 QVERIFY2(form->hasNext(question), form->shown());
-                form->type(answer);
+                form->type(typedAnswer);
             }
         }
     }

@@ -145,8 +145,9 @@ void TestProduction::checkConfigAgrees()
     QVERIFY(process.waitForFinished(deadlineMs));
     // Exit code 1 allows systemd to restart the server, because the file may be corrected by then.
     QCOMPARE(process.exitCode(), 1);
-    const QByteArray said = process.readAllStandardError();
-    QVERIFY2(said.contains("SB_TLS_KEY_FILE") && said.contains("chmod 600"), said.constData());
+    const QByteArray stderrText = process.readAllStandardError();
+    QVERIFY2(stderrText.contains("SB_TLS_KEY_FILE") && stderrText.contains("chmod 600"),
+             stderrText.constData());
 }
 
 void TestProduction::startServer()

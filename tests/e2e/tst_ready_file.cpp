@@ -38,7 +38,7 @@ class TestReadyFile : public QObject
 
 private Q_SLOTS:
     void content();
-    void tellsKnownPasswordsOnly();
+    void listsKnownPasswordsOnly();
     void isThisRuns();
 };
 
@@ -70,7 +70,7 @@ void TestReadyFile::content()
         QCOMPARE(modeOf(fixture.directory() + u"/server/keys/"_s + name), 0600);
 }
 
-void TestReadyFile::tellsKnownPasswordsOnly()
+void TestReadyFile::listsKnownPasswordsOnly()
 {
     ProgramFixture fixture;
     fixture.startServer();
@@ -84,15 +84,15 @@ void TestReadyFile::tellsKnownPasswordsOnly()
              204);
     fixture.stopServer();
     fixture.startServer();
-    QStringList told;
+    QStringList rolesWithPassword;
     const QJsonArray users = readyOf(fixture)[u"users"_s].toArray();
     for (const QJsonValue &user : users) {
         QVERIFY(!user[u"id"].toString().isEmpty());
         if (user.toObject().contains("password"_L1))
-            told.append(user[u"role"].toString());
+            rolesWithPassword.append(user[u"role"].toString());
     }
     QCOMPARE(users.size(), 3);
-    QCOMPARE(told, (QStringList{u"admin"_s, u"approver"_s}));
+    QCOMPARE(rolesWithPassword, (QStringList{u"admin"_s, u"approver"_s}));
 }
 
 /// A script that waits for the file must not get the address of a stopped server.

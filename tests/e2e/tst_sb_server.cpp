@@ -89,7 +89,7 @@ private Q_SLOTS:
     void badCommandLines();
     void productionRefuses_data();
     void productionRefuses();
-    void wrongSettingsAreToldAtOnce();
+    void wrongSettingsAreReportedAtOnce();
     void firstPeopleOfAProduction();
     void webhookSecretsArePrinted();
     void newerSchemaIsRefused();
@@ -369,7 +369,7 @@ void TestSbServer::productionRefuses()
     }
 }
 
-void TestSbServer::wrongSettingsAreToldAtOnce()
+void TestSbServer::wrongSettingsAreReportedAtOnce()
 {
     auto settings = complete(u"postgresql:///x"_s);
     settings[u"SB_JOB_LEASE"_s] = u"soon"_s;

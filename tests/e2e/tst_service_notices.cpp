@@ -41,11 +41,11 @@ private Q_SLOTS:
         // After SIGHUP the server reloads its files and continues.
         QCOMPARE(::kill(static_cast<pid_t>(server.pid()), SIGHUP), 0);
         QVERIFY(inbox.has("READY=1", 2));
-        const QByteArrayList said = inbox.all();
+        const QByteArrayList messages = inbox.all();
         const auto isReloading = [](const QByteArray &text) {
             return text.startsWith("RELOADING=1\nMONOTONIC_USEC=");
         };
-        QVERIFY(std::find_if(said.begin(), said.end(), isReloading) != said.end());
+        QVERIFY(std::find_if(messages.begin(), messages.end(), isReloading) != messages.end());
         QVERIFY(server.runs());
 
         // A hung server sends no watchdog messages, so systemd can restart it.

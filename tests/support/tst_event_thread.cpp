@@ -54,12 +54,12 @@ void TestEventThread::nothingIsLeft()
             return test::ScriptedResponse{.status = leavings.isThere ? 204 : 500};
         });
         client::HttpClient caller({});
-        const auto answer =
+        const auto response =
             client::await<client::HttpResponse>([&](QObject *context, client::HttpCallback done) {
                 caller.send({.url = server.url()}, context, std::move(done));
             });
-        QVERIFY(answer.has_value());
-        QCOMPARE(answer->status, 204);
+        QVERIFY(response.has_value());
+        QCOMPARE(response->status, 204);
         QVERIFY(!isCleared);
     }
     QVERIFY(isCleared);

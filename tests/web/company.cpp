@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct Wish
+struct SampleRequest
 {
     const char *who;
     const char *ref;
@@ -20,15 +20,15 @@ struct Wish
     int minutesAgo = 0;
 };
 
-QString submitWish(WebFixture &fixture, const Wish &wish)
+QString submitSample(WebFixture &fixture, const SampleRequest &sample)
 {
-    const QJsonDocument keys = QJsonDocument::fromJson(wish.keys);
-    const QString id = fixture.submit(QString::fromUtf8(wish.who), QString::fromUtf8(wish.ref),
+    const QJsonDocument keys = QJsonDocument::fromJson(sample.keys);
+    const QString id = fixture.submit(QString::fromUtf8(sample.who), QString::fromUtf8(sample.ref),
                                       keys.isArray() ? QJsonValue(keys.array()) : keys.object(),
-                                      QString::fromUtf8(wish.why));
+                                      QString::fromUtf8(sample.why));
     fixture.broker->sql(
         u"UPDATE access_requests SET created_at = created_at - interval '%1 minutes' WHERE id = '%2'"_s
-            .arg(wish.minutesAgo)
+            .arg(sample.minutesAgo)
             .arg(id)
             .toUtf8());
     return id;
@@ -71,24 +71,25 @@ QString fillInbox(WebFixture &fixture)
     fixture.writeSecret(u"shop/prod/database"_s,
                         R"({"DB_HOST":"a","DB_NAME":"b","DB_USER":"c","DB_PASSWORD":"d"})");
     for (const QString &ref : rotated)
-        submitWish(fixture, {"nina", qPrintable(ref), R"({"PASSWORD":{"generate":{"length":32}}})",
-                             "Quarterly rotation", 1500});
-    submitWish(fixture,
-               {"nina", "shop/staging/stripe", "[]", "Compare with the sandbox, PAY-310", 12});
-    submitWish(fixture, {"tom", "shop/staging/maps", R"({"PASSWORD":"v"})",
-                         "The trial account has ended", 190});
+        submitSample(fixture,
+                     {"nina", qPrintable(ref), R"({"PASSWORD":{"generate":{"length":32}}})",
+                      "Quarterly rotation", 1500});
+    submitSample(fixture,
+                 {"nina", "shop/staging/stripe", "[]", "Compare with the sandbox, PAY-310", 12});
+    submitSample(fixture, {"tom", "shop/staging/maps", R"({"PASSWORD":"v"})",
+                           "The trial account has ended", 190});
 
     broker.sql("UPDATE workflow_definitions SET further_groups = (SELECT jsonb_build_array("
                "jsonb_build_object('role_id', id, 'role_name', name, 'min_approvers', 1)) "
                "FROM roles WHERE name = 'security')");
-    submitWish(fixture, {"li", "shop/prod/payments", R"(["PASSWORD"])",
-                         "Refunds fail since this morning, INC-2291", 25});
-    submitWish(fixture, {"tom", "shop/prod/smtp", R"({"PASSWORD":{"remove":true},"API_KEY":"v"})",
-                         "Our mail provider moves to API keys", 310});
-    submitWish(fixture,
-               {"developer", "shop/prod/uploads", R"({"PASSWORD":{"generate":{"length":40}}})",
-                "Older than 90 days, audit finding 14", 130});
-    const QString id = submitWish(
+    submitSample(fixture, {"li", "shop/prod/payments", R"(["PASSWORD"])",
+                           "Refunds fail since this morning, INC-2291", 25});
+    submitSample(fixture, {"tom", "shop/prod/smtp", R"({"PASSWORD":{"remove":true},"API_KEY":"v"})",
+                           "Our mail provider moves to API keys", 310});
+    submitSample(fixture,
+                 {"developer", "shop/prod/uploads", R"({"PASSWORD":{"generate":{"length":40}}})",
+                  "Older than 90 days, audit finding 14", 130});
+    const QString id = submitSample(
         fixture, {"li", "shop/prod/database", R"({"DB_PASSWORD":"v","DB_POOL_SIZE":"v"})",
                   "The password was in a log, https://tickets.example.org/OPS-822"});
     postTo(broker, id + u"/comments"_s, u"jonas"_s,
@@ -105,12 +106,13 @@ void overfillInbox(WebFixture &fixture)
          number < 40; ++number) {
         const QByteArray ref =
             "customer-portal/prod/object-storage-uploads-" + QByteArray::number(number);
-        submitWish(fixture,
-                   {"devendra", ref.constData(),
-                    number % 5 == 0 ? "[]" : R"({"ACCESS_KEY_ID":"v","SECRET_ACCESS_KEY":"v"})",
-                    "The buckets move to another region next week, and each needs a key of its own "
-                    "before the old account is closed",
-                    number * 9});
+        submitSample(
+            fixture,
+            {"devendra", ref.constData(),
+             number % 5 == 0 ? "[]" : R"({"ACCESS_KEY_ID":"v","SECRET_ACCESS_KEY":"v"})",
+             "The buckets move to another region next week, and each needs a key of its own "
+             "before the old account is closed",
+             number * 9});
     }
 }
 

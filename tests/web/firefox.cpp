@@ -75,9 +75,9 @@ QJsonValue Firefox::attempt(const QString &command, const QJsonObject &parameter
     const QByteArray message = QJsonDocument(QJsonArray{0, ++m_lastId, command, parameters})
                                    .toJson(QJsonDocument::Compact);
     m_socket.write(QByteArray::number(message.size()) + ':' + message);
-    // The answer is [1, ID, error, result].
-    const QJsonArray answer = QJsonDocument::fromJson(receive()).array();
-    return answer.at(3).toObject().value("value"_L1);
+    // The response is [1, ID, error, result].
+    const QJsonArray response = QJsonDocument::fromJson(receive()).array();
+    return response.at(3).toObject().value("value"_L1);
 }
 
 } // namespace sb::test

@@ -11,7 +11,7 @@ namespace sb::test {
 
 using namespace Qt::StringLiterals;
 
-void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
+void replyAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
 {
     person.see(u"created the request"_s);
     QCOMPARE(broker
@@ -22,10 +22,10 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
     person.see(u"<b>During</b> the sale?"_s);
     person.press(u"Comment…"_s);
     person.type(u"Comment"_s, u"I will move it."_s);
-    person.look(u"comment"_s);
+    person.checkLayout(u"comment"_s);
     person.press(u"Add comment"_s);
     person.expect(u"document.querySelectorAll('.thread .prose').length === 2"_s);
-    person.look(u"comments"_s);
+    person.checkLayout(u"comments"_s);
     person.press(u"Correct…"_s);
     person.press(u"Time and due date"_s);
     person.see(u"Not before"_s);
@@ -48,7 +48,7 @@ void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id
     person.see(u"An agent writes 1 value on "_s);
     person.expect(
         u"/1 value on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
-    person.look(u"later"_s);
+    person.checkLayout(u"later"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
     person.see(u"Withdrawn by "_s);
@@ -70,7 +70,7 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     };
     askFor(8);
     person.see(u"at most 4 hours"_s);
-    person.look(u"access-form"_s);
+    person.checkLayout(u"access-form"_s);
     askFor(2);
     person.see(u"Access for 2 hours, from the first reveal."_s);
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
@@ -84,17 +84,17 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.expect(u"dispatchEvent(new Event('beforeunload', {cancelable: true}))"_s);
     person.press(u"Copy PASSWORD"_s);
     person.see(u"Copied."_s);
-    person.look(u"access-running"_s);
+    person.checkLayout(u"access-running"_s);
     person.press(u"Mine"_s);
     person.expect(
         u"/Running access\\s+Read 1 key shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
-    person.look(u"access-list"_s);
+    person.checkLayout(u"access-list"_s);
     person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
     person.see(u"Show the first request of this access"_s);
     person.see(u"You can reveal each value once, until "_s);
     person.press(u"End access…"_s);
-    person.look(u"access-end"_s);
+    person.checkLayout(u"access-end"_s);
     person.press(u"End access"_s);
     person.see(u"It has ended."_s);
     QCOMPARE(broker.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
@@ -111,10 +111,10 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.press(u"Correct…"_s);
     person.select(u"Source of the value"_s, u"Remove"_s);
     person.see(u"An agent removes this key"_s);
-    person.look(u"removal-form"_s);
+    person.checkLayout(u"removal-form"_s);
     person.press(u"Correct request"_s);
     person.see(u"Remove 1 key"_s);
-    person.look(u"removal"_s);
+    person.checkLayout(u"removal"_s);
     const QString change = newest();
     executeInVault(broker, change);
     changeBehindTheServer(broker, change);
@@ -123,7 +123,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.press(u"Undo…"_s);
     person.see(u"Somebody has changed the secret since."_s);
     person.type(u"Reason"_s, u"still in use"_s);
-    person.look(u"undo-dialog"_s);
+    person.checkLayout(u"undo-dialog"_s);
     person.browser.evaluate(uR"(
         const real = fetch;
         window.fetch = (url, options) => {
@@ -133,7 +133,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.press(u"Request undo"_s);
     person.see(u"asks to undo a change of"_s);
     person.expect(u"window.sentUndo?.overwrite_newer === true"_s);
-    person.look(u"undo"_s);
+    person.checkLayout(u"undo"_s);
     const QString first = newest();
     person.press(u"Correct…"_s);
     person.press(u"Correct request"_s);
@@ -161,24 +161,24 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.browser.evaluate(u"location.reload()"_s);
     person.press(u"Emergency…"_s);
     person.type(u"Reason"_s, u"The shop is down."_s);
-    person.look(u"emergency"_s);
+    person.checkLayout(u"emergency"_s);
     person.press(u"Approve without votes"_s);
     person.see(u"The review is open"_s);
     person.miss(u"Review…"_s);
     person.open(listUrl);
     person.see(u"emergency to review"_s);
-    person.look(u"emergency-inbox"_s);
+    person.checkLayout(u"emergency-inbox"_s);
     person.open(listUrl + u"requests/"_s + other);
     person.see(u"<b>No</b> mail leaves."_s);
     person.expect(
         u"front.querySelector('.note.bad[role=status]')?.innerText.includes('Nobody has reviewed')"_s);
     person.expect(u"all('#page .good').length === 0"_s);
-    person.look(u"emergency-request"_s);
+    person.checkLayout(u"emergency-request"_s);
     person.press(u"Review…"_s);
     person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
     person.see(u"Keys\n\nPASSWORD"_s);
     person.type(u"Comment"_s, u"It was needed."_s);
-    person.look(u"emergency-review"_s);
+    person.checkLayout(u"emergency-review"_s);
     person.press(u"Close review"_s);
     person.see(u"reviewed the emergency"_s);
     person.expect(u"!front.querySelector('.note.bad[role=status]')"_s);
@@ -188,14 +188,14 @@ static void askThroughALink(Visitor &person)
 {
     person.select(u"Source of the value"_s, u"Ask"_s);
     person.type(u"Note"_s, u"The <b>live</b> certificate"_s);
-    person.look(u"ask"_s);
+    person.checkLayout(u"ask"_s);
     person.press(u"Create request"_s);
     person.see(u"waits for a value from somebody with a link"_s);
-    person.look(u"waits-for-value"_s);
+    person.checkLayout(u"waits-for-value"_s);
     person.press(u"Create link…"_s);
     person.press(u"Create link"_s);
     person.see(u"It is not shown again."_s);
-    person.look(u"link"_s);
+    person.checkLayout(u"link"_s);
     const QString link =
         person.browser.evaluate(u"return document.querySelector('dialog textarea')?.value"_s)
             .toString();
@@ -204,7 +204,7 @@ static void askThroughALink(Visitor &person)
     person.see(u"The <b>live</b> certificate"_s);
     person.miss(u"shop/"_s);
     person.type(u"Value"_s, u"-----BEGIN-----\nabc\n-----END-----\n"_s);
-    person.look(u"enter-by-link"_s);
+    person.checkLayout(u"enter-by-link"_s);
     person.press(u"Send value"_s);
     person.see(u"The value was sent"_s);
     person.expect(u"location.hash === ''"_s);
@@ -228,10 +228,10 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
     };
     for (const QString &who : {u"developer"_s, u"carla"_s, u"approver"_s})
         QCOMPARE(comment(who), 201);
-    const QByteArray answers = "notification_outbox WHERE event = 'answered'";
-    QCOMPARE(broker.count(answers), 0);
+    const QByteArray replyNotifications = "notification_outbox WHERE event = 'answered'";
+    QCOMPARE(broker.count(replyNotifications), 0);
     QCOMPARE(comment(u"developer"_s), 201);
-    QCOMPARE(broker.value("SELECT string_agg(channel, ' ') FROM " + answers),
+    QCOMPARE(broker.value("SELECT string_agg(channel, ' ') FROM " + replyNotifications),
              u"email:carla@example.org"_s);
     person.press(u"Enter value…"_s);
     person.see(u"The requester has an approved access"_s);
@@ -240,7 +240,7 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
 
     person.press(u"Decline…"_s);
     person.type(u"Reason"_s, u"Ask Bo"_s);
-    person.look(u"decline"_s);
+    person.checkLayout(u"decline"_s);
     person.press(u"Decline request"_s);
     person.see(u"You have declined “TAN”."_s);
     QCOMPARE(broker.statusOf(id), u"rejected"_s);
@@ -259,7 +259,7 @@ static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const V
     broker.approve(person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
     person.see(u"An agent has written 1 value."_s);
     person.see(u"The reason contains one of the new values"_s);
-    person.look(u"value-in-justification"_s);
+    person.checkLayout(u"value-in-justification"_s);
     person.press(u"Close the notice about shop/staging/db"_s);
     person.miss(u"The reason contains"_s);
 
@@ -283,7 +283,7 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.startAfresh();
     visit(u"approver"_s, u"/requests/"_s + id);
     person.see(u"Anybody who had the link could have entered it"_s);
-    person.look(u"value-from-link"_s);
+    person.checkLayout(u"value-from-link"_s);
     broker.approve(id);
     QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
                  u"-----BEGIN-----\nabc\n-----END-----\n"_s);
@@ -297,10 +297,10 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.startAfresh();
     visit(u"carla"_s, u"/"_s);
     person.see(u"asks you for “PIN” of shop/prod/pay, project “shop”"_s);
-    person.look(u"wanted-values"_s);
+    person.checkLayout(u"wanted-values"_s);
     person.press(u"Enter value…"_s);
     person.type(u"Value"_s, u"4711"_s);
-    person.look(u"enter-value"_s);
+    person.checkLayout(u"enter-value"_s);
     person.press(u"Send value"_s);
     person.see(u"You have entered “PIN”."_s);
     broker.approve(second);
@@ -323,10 +323,10 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"Waiting 8"_s);
     person.see(u"2 are different"_s);
     person.expect(u"all('.row').length === 5 && all('.set').length === 1"_s);
-    person.look(u"alike-list"_s);
+    person.checkLayout(u"alike-list"_s);
     person.press(u"Approve 4…"_s);
     person.see(u"Approve 4 requests"_s);
-    person.look(u"alike"_s);
+    person.checkLayout(u"alike"_s);
     person.press(u"shop/staging/d"_s);
     ids.append(fixture.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(ids[1]), u"developer"_s).status, 200);
@@ -334,7 +334,7 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(
         u"You have approved 2 requests. The list says what has happened to shop/staging/b."_s);
     person.see(u"Left out. Withdrawn by "_s);
-    person.look(u"alike-results"_s);
+    person.checkLayout(u"alike-results"_s);
     person.press(u"Close"_s);
     person.see(u"asks to change 2 secrets in shop/staging."_s);
     person.see(u"Decided\nSven Okafor"_s);
@@ -365,7 +365,7 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
     person.expect(readToTheEnd);
     QCOMPARE(broker.post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     person.see(u"shop/staging/legacy Failed:"_s);
-    person.look(u"failure-in-sight"_s);
+    person.checkLayout(u"failure-in-sight"_s);
     person.press(u"Back to inbox"_s);
     person.see(u"No request waits for your decision."_s);
     person.press(u"Close the notice about shop/staging/legacy"_s);
@@ -387,15 +387,15 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"1 of 2"_s);
     person.expect(
         u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
-    person.look(u"groups-list"_s);
+    person.checkLayout(u"groups-list"_s);
     person.press(u"shop/prod/db"_s);
     person.see(u"The request needs 1 of “security”, but nobody can approve for this role."_s);
-    person.look(u"groups-nobody"_s);
+    person.checkLayout(u"groups-nobody"_s);
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);
     person.see(u"Can approve: sam"_s);
     person.see(u"admin (admin@example.org) approved"_s);
-    person.look(u"groups"_s);
+    person.checkLayout(u"groups"_s);
     person.press(u"Approve…"_s);
     person.see(u"Your role has enough approvals. 1 more approval is needed from “security”."_s);
 }
@@ -421,7 +421,7 @@ void followLinks(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.expect(
         u"all('.prose *').map((link) => link.innerText).join(' ') === '%1 https://b.example/2'"_s
             .arg(links));
-    person.look(u"links"_s);
+    person.checkLayout(u"links"_s);
 }
 
 void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &visit)
@@ -447,7 +447,7 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
         person.see(u"Cancel"_s);
         for (const QString &text : texts)
             person.see(text);
-        person.look(name);
+        person.checkLayout(name);
         person.press(u"Cancel"_s);
     };
     const QStringList ofRead{u"Access for 4 hours"_s, u"again and again"_s};
@@ -477,7 +477,7 @@ static void correctWithTags(Visitor &person, BrokerFixture &broker, const QStrin
     person.open(url + u"/requests/"_s + first.object()["id"_L1].toString());
     person.press(u"Correct…"_s);
     person.see(u"must have the tag team=pay"_s);
-    person.look(u"correction-tags"_s);
+    person.checkLayout(u"correction-tags"_s);
     person.press(u"Correct request"_s);
     person.see(u"Show the request that this corrects"_s);
     QCOMPARE(broker.count("access_requests WHERE corrects_id IS NOT NULL AND "
@@ -494,7 +494,7 @@ static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QSt
     person.open(url + u"/new?ref=shop/key&provider=aws-sm&key=value&justification=j"_s);
     person.select(u"Source of the value"_s, u"Random"_s);
     person.press(choice);
-    person.look(u"whole-secret"_s);
+    person.checkLayout(u"whole-secret"_s);
     person.press(u"Create request"_s);
     person.see(u"Replace the whole content"_s);
     person.press(u"Correct…"_s);

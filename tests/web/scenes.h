@@ -7,9 +7,9 @@
 
 namespace sb::test {
 
-/// The requester, who has the page of a pending change open, answers a question and corrects the
+/// The requester, who has the page of a pending change open, replies to a question and corrects the
 /// request to a later time.
-void answerAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id);
+void replyAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id);
 
 /// Begins at the form for a read of `shop/prod/db`, with its justification.
 void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker);

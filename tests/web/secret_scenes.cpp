@@ -48,7 +48,7 @@ void editDueDateAndWatch(Visitor &person, PlayedStore &store)
     person.press(u"Save"_s);
     person.see(u"Enter the date."_s);
     enterDueDate(person, QDate::currentDate().addYears(3));
-    person.look(u"secret-due"_s);
+    person.checkLayout(u"secret-due"_s);
     person.press(u"Save"_s);
     person.expect(u"/Due on [^\\n]*%1[^\\n]*by its own date/.test(front.innerText)"_s.arg(
         QDate::currentDate().year() + 3));
@@ -66,9 +66,9 @@ void editDueDateAndWatch(Visitor &person, PlayedStore &store)
     person.browser.evaluate(u"location.reload()"_s);
     person.see(u"A change outside Secret Broker was noticed on "_s);
     person.see(u"An agent noticed that the secret was changed outside"_s);
-    person.look(u"secret-outside"_s);
+    person.checkLayout(u"secret-outside"_s);
     person.press(u"Ignore changes…"_s);
-    person.look(u"secret-ignore"_s);
+    person.checkLayout(u"secret-ignore"_s);
     person.press(u"Ignore changes"_s);
     person.see(u"They are ignored."_s);
     person.miss(u"A change outside Secret Broker was noticed"_s);
@@ -85,7 +85,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.see(u"Choose at least one key."_s);
     person.press(u"DB_PASSWORD"_s);
     person.press(keyWithMarkup);
-    person.look(u"secret-rotate"_s);
+    person.checkLayout(u"secret-rotate"_s);
     person.press(u"Continue"_s);
     person.see(u"3 other keys stay."_s);
     person.type(u"Reason"_s, u"Quarterly rotation"_s);
@@ -94,7 +94,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.see(u"random, 32 characters"_s);
     person.press(u"pay:pay/db"_s);
     person.expect(u"/Open requests\\s+Change 2 keys pay:pay.db/.test(front.innerText)"_s);
-    person.look(u"secret-open"_s);
+    person.checkLayout(u"secret-open"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString change = newestRequest(broker);
     broker.approve(change);
@@ -115,7 +115,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.expect(
         u"all('.title .tag').pop().innerText === 'undone' && !all('.note.good').length"_s);
     person.miss(u"Undo…"_s);
-    person.look(u"undone"_s);
+    person.checkLayout(u"undone"_s);
     person.press(u"Show the undo"_s);
     person.expect(u"location.pathname.endsWith('%1')"_s.arg(undo));
     person.press(u"pay:pay/db"_s);
@@ -196,7 +196,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
             .object());
     visit(u"approver"_s, u"/requests/"_s + id);
     person.see(u"The keys of the secret are not known yet. An agent is asked."_s);
-    person.look(u"keys-unknown"_s);
+    person.checkLayout(u"keys-unknown"_s);
     // No event tells of the agent's answer, so the page keeps asking.
     person.expect(
         u"performance.getEntriesByName(location.href.replace('/requests', '/api/v1/requests')).length > 4"_s);
@@ -207,19 +207,19 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
     const QString expected = u"DB_PASWORD new, "_s + others + u"SMTP_USER removed"_s;
     expectKeyStates(person, expected);
     person.see(u"A new key looks like one that the secret has."_s);
-    person.look(u"keys-approve"_s);
+    person.checkLayout(u"keys-approve"_s);
     person.press(u"Cancel"_s);
     person.expect(u"all('.suspicious').length === 1"_s);
     expectKeyStates(person, expected);
     person.see(u"one letter from “DB_PASSWORD”"_s);
     person.see(u"3 other keys stay."_s);
     person.expect(hasNoMarkup);
-    person.look(u"keys"_s);
+    person.checkLayout(u"keys"_s);
     fixture.broker->approve(id);
     store.work();
     person.see(u"3 other keys stayed."_s);
     expectKeyStates(person, expected);
-    person.look(u"keys-done"_s);
+    person.checkLayout(u"keys-done"_s);
 }
 
 void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit)
@@ -240,7 +240,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.press(u"Add key"_s);
     person.type(u"Key"_s, u"db-password"_s);
     person.see(u"like “DB_PASSWORD”, except for case"_s);
-    person.look(u"new-keys"_s);
+    person.checkLayout(u"new-keys"_s);
     person.type(u"Value"_s, u"new"_s);
     person.type(u"Reason"_s, u"move"_s);
     person.press(u"Time and due date"_s);
@@ -248,7 +248,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.press(u"Create request"_s);
     person.see(u"The due date must come after the change."_s);
     person.see(u"A new key looks like one that the secret has."_s);
-    person.look(u"new-warning"_s);
+    person.checkLayout(u"new-warning"_s);
     const QDate due = QDate::currentDate().addYears(2);
     enterDueDate(person, due);
     person.press(u"Create request"_s);
@@ -308,7 +308,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.see(u"1 approval from "_s);
     person.miss(u"Set due date…"_s);
     person.expect(hasNoMarkup);
-    person.look(u"secret"_s);
+    person.checkLayout(u"secret"_s);
     rotateAndUndo(person, broker, store);
 
     broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
@@ -332,7 +332,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     person.expect(u"/Running access\\s+Sven Okafor[^]*Access ends in /.test(front.innerText)"_s);
     person.see(u"Sven Okafor saw “DB_USER”."_s);
     person.expect(u"!reach(all('.history .below')[0]).hidden && "_s + hasNoMarkup);
-    person.look(u"secret-history"_s);
+    person.checkLayout(u"secret-history"_s);
     person.press(u"Reads"_s);
     person.miss(u"undid a change"_s);
     person.see(u"Sven Okafor saw “DB_USER”."_s);
@@ -372,7 +372,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.expect(u"/ads.service-11\\s+changed outside/.test(front.innerText)"_s);
     person.expect(u"/ads.service-12\\s+due in 1[123] days/.test(front.innerText)"_s);
     person.expect(u"/changed (at least .* ago|just now or earlier)/.test(front.innerText)"_s);
-    person.look(u"secrets"_s);
+    person.checkLayout(u"secrets"_s);
     person.press(u"Show more secrets"_s);
     person.see(u"ads/service-99"_s);
     for (const auto &[filter, numbers] :
@@ -387,14 +387,14 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.see(u"An agent is asked."_s);
     store.work();
     person.see(u"Show all 1000 keys"_s);
-    person.look(u"secret-many-keys"_s);
+    person.checkLayout(u"secret-many-keys"_s);
     person.press(u"Show all 1000 keys"_s);
     person.see(u"TOKEN_999"_s);
     person.press(u"Secrets"_s);
     person.type(u"Search by name or key"_s, u"<img"_s);
     person.see(u"Keys: "_s + keyWithMarkup);
     person.expect(hasNoMarkup);
-    person.look(u"secrets-search"_s);
+    person.checkLayout(u"secrets-search"_s);
     person.press(u"ads:ads/api"_s);
     person.see(u"History"_s);
     person.browser.evaluate(u"history.back()"_s);

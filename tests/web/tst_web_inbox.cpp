@@ -135,7 +135,7 @@ private Q_SLOTS:
             else
                 person.pressKey(u"?"_s);
             person.see(u"Decide all alike requests"_s);
-            person.look(u"shortcuts"_s);
+            person.checkLayout(u"shortcuts"_s);
             person.press(u"Use single keys in this browser"_s);
             person.press(u"Close"_s);
             person.pressKey(u"s"_s);
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(person.inputs, 2);
         person.expect(u"all('.row .tag.good').length === 10"_s);
         person.see(u"asks to change 10 secrets in shop/staging."_s);
-        person.look(u"set-decided"_s);
+        person.checkLayout(u"set-decided"_s);
         QCOMPARE(broker().statusOf(read), u"pending"_s);
         // Going back to the page opens no dialog.
         person.press(u"Next request"_s);
@@ -198,7 +198,7 @@ private Q_SLOTS:
         person.see(u"asks to read all keys"_s);
         person.pressKey(downKey);
         person.see(u"Sven Okafor asks to change 3 secrets in shop/staging."_s);
-        person.look(u"set"_s);
+        person.checkLayout(u"set"_s);
         person.pressKey(shiftKey + u'a');
         person.expect(takesKeys);
         person.pressKey(enterKey);
@@ -223,7 +223,7 @@ private Q_SLOTS:
         store.work();
         person.see(u"1 request at the top has a warning."_s);
         person.expect(u"all('.alike > li')[0].innerText.includes('one letter from')"_s);
-        person.look(u"set-with-warning"_s);
+        person.checkLayout(u"set-with-warning"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You have approved 2 requests."_s);
         store.work();
@@ -245,7 +245,7 @@ private Q_SLOTS:
         person.expect(u"all('.alike > li').length === 2"_s);
         person.expect(u"all('.alike > li').every((entry) => entry.offsetHeight < 500)"_s);
         person.expect(u"all('.alike .reason')[0].scrollHeight > 1000"_s);
-        person.look(u"set-with-long-justification"_s);
+        person.checkLayout(u"set-with-long-justification"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You have approved 2 requests."_s);
     }
@@ -289,7 +289,7 @@ private Q_SLOTS:
 
         person.press(u"Decided"_s);
         person.see(u"shop/prod/today"_s);
-        person.look(u"decided"_s);
+        person.checkLayout(u"decided"_s);
         const auto search = [&](const QString &text) {
             person.pressKey(controlKey + u'k');
             person.type({}, text);
@@ -305,7 +305,7 @@ private Q_SLOTS:
         person.expect(u"!front.innerText.includes('%1')"_s.arg(id));
         person.press(u"Details"_s);
         person.see(id);
-        person.look(u"details"_s);
+        person.checkLayout(u"details"_s);
     }
 
     void searchGoesOnAfterAnEmptyPage()
@@ -337,7 +337,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.see(u"First reason · Second reason"_s);
         person.expect(u"all('.set .tag')[0].innerText === 'new key'"_s);
-        person.look(u"set-with-tag"_s);
+        person.checkLayout(u"set-with-tag"_s);
     }
 
     void nameInTheThreadStaysText()
@@ -386,7 +386,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);
         person.see(u"omar can approve in an emergency."_s);
         person.expect(u"!all('nav a').some((tab) => tab.innerText.includes('Emergency'))"_s);
-        person.look(u"reminders"_s);
+        person.checkLayout(u"reminders"_s);
         person.press(u"Remind approvers"_s);
         person.see(u"You reminded the approvers on "_s);
         person.press(u"This is urgent…"_s);
@@ -398,7 +398,7 @@ private Q_SLOTS:
         visit(u"omar"_s, u"/"_s);
         person.press(u"Emergency"_s);
         person.see(u"Sven Okafor · change 1 key"_s);
-        person.look(u"on-call"_s);
+        person.checkLayout(u"on-call"_s);
         person.press(u"shop/prod/db"_s);
         person.see(u"Emergency…"_s);
         QCOMPARE(person.inputs, 2);
@@ -421,14 +421,14 @@ private Q_SLOTS:
         person.see(u"Name the ticket."_s);
         person.expect(
             u"/“billing.prod” and needs 1 approval/.test(all('.note.production')[0].innerText)"_s);
-        person.look(u"form"_s);
+        person.checkLayout(u"form"_s);
         const int height = person.browser.evaluate(u"return scroller.scrollHeight"_s).toInt();
         QVERIFY2(height <= 844 * 16 / 10, QByteArray::number(height).constData());
         person.expect(u"all('[name=key]').every((key) => key.scrollWidth <= key.clientWidth)"_s);
         for (const QString &kind : {u"Random"_s, u"Ask"_s, u"Remove"_s}) {
             person.select(u"Source of the value"_s, kind);
             person.expect(u"reach(all('.key-rows li').pop())"_s);
-            person.look(u"form-"_s + kind.toLower());
+            person.checkLayout(u"form-"_s + kind.toLower());
         }
     }
 
@@ -533,7 +533,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"ada"_s, u"/"_s);
         person.press(u"Account"_s);
         person.see(u"This browser"_s);
-        person.look(u"account"_s);
+        person.checkLayout(u"account"_s);
         QCOMPARE(statusOfLogin(other), 200);
         person.press(u"End"_s);
         person.see(u"has ended."_s);
@@ -575,7 +575,7 @@ private Q_SLOTS:
             person.press(button);
             person.type(u"Password"_s, own);
             person.type(u"Code"_s, code);
-            person.look(u"account-proof"_s);
+            person.checkLayout(u"account-proof"_s);
             person.pressKey(enterKey);
         };
         person.browser.addSecurityKey();
@@ -595,14 +595,14 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id);
         person.see(u"3 other keys stay."_s);
         person.see(u"Yes, it accepts both until Friday."_s);
-        person.look(u"company"_s);
+        person.checkLayout(u"company"_s);
         person.press(u"Waiting"_s);
         person.see(u"change 10 secrets"_s);
-        person.look(u"company-list"_s);
+        person.checkLayout(u"company-list"_s);
 
         test::overfillInbox(*m_fixture);
         person.see(u"Waiting 40"_s);
-        person.look(u"forty-list"_s);
+        person.checkLayout(u"forty-list"_s);
         const QString isWhole = uR"(all('.row .person, .row strong').every((each) => {
             const [box, row] = [each, each.closest('.row')].map((one) => one.getBoundingClientRect());
             return box.right <= row.right && box.bottom <= row.bottom && each.scrollWidth <= each.clientWidth + 1;
@@ -612,7 +612,7 @@ private Q_SLOTS:
         person.press(u"customer-portal/prod/object-storage-uploads-35"_s);
         person.see(u"Raghunathan-Whitfield asks to read"_s);
         person.expect(isWhole);
-        person.look(u"forty"_s);
+        person.checkLayout(u"forty"_s);
     }
 };
 

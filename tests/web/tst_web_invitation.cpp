@@ -52,7 +52,7 @@ private Q_SLOTS:
         person.see(u"password must be harder to guess."_s);
         person.type(u"New password"_s, own);
         person.type(u"New password again"_s, u"another long password"_s);
-        person.look(u"invitation"_s);
+        person.checkLayout(u"invitation"_s);
         person.press(u"Set password"_s);
         person.see(u"The two new passwords differ."_s);
         person.type(u"New password again"_s, own);
@@ -80,7 +80,7 @@ private Q_SLOTS:
         person.startAfresh();
         person.open(link);
         person.see(u"This invitation cannot be used"_s);
-        person.look(u"invitation-used"_s);
+        person.checkLayout(u"invitation-used"_s);
         person.press(u"Sign in"_s);
         person.see(u"E-mail address"_s);
     }

@@ -88,7 +88,7 @@ private Q_SLOTS:
         person.expect(u"document.querySelectorAll('#inbox a.row').length === 2"_s);
         person.see(u"Locked"_s);
         person.expect(offersNone(u"Approve|Emergency|Reject all"_s));
-        person.look(u"locked-request"_s);
+        person.checkLayout(u"locked-request"_s);
         person.pressKey(u"a"_s);
         person.pressKey(u"c"_s);
         person.see(u"Comment on this request"_s);
@@ -115,17 +115,17 @@ private Q_SLOTS:
         person.open(m_fixture->directUrl + u"/requests/"_s + read);
         person.see(u"reveals the values with sbctl or the console"_s);
         person.expect(offersNone(u"Reveal"_s));
-        person.look(u"locked-read"_s);
+        person.checkLayout(u"locked-read"_s);
 
         const QString change = locked(u"shop/prod/db"_s, oneValue, true);
         person.open(m_fixture->directUrl + u"/requests/"_s + change);
         person.see(u"Only the requester's machine can check that."_s);
         person.expect(u"!document.querySelector('main .note.good, main .title .tag.good')"_s);
         person.expect(offersNone(u"Undo|Request again"_s));
-        person.look(u"locked-executed"_s);
+        person.checkLayout(u"locked-executed"_s);
     }
 
-    void secretAndFormSayLocked()
+    void secretAndFormShowTheLock()
     {
         const lock::SshKey key{.point = QByteArray(32, 'k')};
         const QString file = uR"({"agent":"B6N8vBQgk8i3VdwbEOhstCY3StFqqFPtC9/AsrhtHHw=",
@@ -143,12 +143,12 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"developer"_s, u"/secrets/"_s + id);
         person.see(u"This secret is locked."_s);
         person.expect(offersNone(u"Change$|Rotate|Read$|Undo"_s));
-        person.look(u"locked-secret"_s);
+        person.checkLayout(u"locked-secret"_s);
 
         person.open(m_fixture->directUrl + u"/new?action=rotate&key=PASSWORD&secret="_s + id);
         person.see(u"Enter no value here."_s);
         person.expect(offersNone(u"Add key"_s));
-        person.look(u"locked-form"_s);
+        person.checkLayout(u"locked-form"_s);
         person.type(u"Reason"_s, u"Rotation"_s);
         person.press(u"Create request"_s);
         person.expect(u"document.querySelector('[aria-invalid=true]') !== null"_s);

@@ -49,7 +49,7 @@ private Q_SLOTS:
     void listIsLiveAndKeepsItsPlace();
     void voteCountsOnceAndOnlyAsShown();
     void alikeRequestsGetAVoteEach();
-    void failureStaysInSight();
+    void failureStaysInView();
     void webAddressesAreLinks();
     void filesAreLoadedUnchanged();
     void valuesAreCopiedAndSaved();
@@ -57,7 +57,7 @@ private Q_SLOTS:
     void textsOfUsersStayText();
     void anotherOriginCannotUseTheCookie();
     void formWritesTypedPastedAndRandomValues();
-    void alphabetAndStoreAreNeverOutOfSight();
+    void alphabetAndStoreAreAlwaysVisible();
     void questionLeadsToALaterChange();
     void accessLastsForSomeHours();
     void removalIsUndone();
@@ -166,7 +166,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     m_fixture->provider.behave({.error = u"access_denied"_s});
     person.open(link);
     person.see(u"The request opens after you sign in."_s);
-    person.look(u"login"_s);
+    person.checkLayout(u"login"_s);
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"The identity provider did not log you in."_s);
     m_fixture->provider.behave({.person = personOf(u"marta"_s)});
@@ -179,16 +179,16 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.see(u"Production"_s);
     person.expect(
         u"location.href === '%1' && localStorage.length === 0 && !document.cookie"_s.arg(link));
-    person.look(u"request"_s);
+    person.checkLayout(u"request"_s);
     person.press(u"Copy link"_s);
     person.expect(u"await navigator.clipboard.readText() === '%1'"_s.arg(link));
     QCOMPARE(broker().statusOf(id), u"pending"_s);
     person.press(u"Approve…"_s);
     person.see(u"This is the last approval. An agent reads 1 value for Sven Okafor ("_s);
-    person.look(u"approve"_s);
+    person.checkLayout(u"approve"_s);
     person.press(u"Approve"_s);
     person.see(u") can reveal each value once, until "_s);
-    person.look(u"approved"_s);
+    person.checkLayout(u"approved"_s);
 
     person.press(u"Account"_s);
     person.press(u"Sign out"_s);
@@ -209,10 +209,10 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     person.press(u"Mine"_s);
     person.expect(
         u"/23 hours left[^]*ready to reveal/.test(document.querySelector('.row').innerText)"_s);
-    person.look(u"own-list"_s);
+    person.checkLayout(u"own-list"_s);
     person.press(u"shop/staging/mailer"_s);
     person.see(u"Reveal all"_s);
-    person.look(u"ready"_s);
+    person.checkLayout(u"ready"_s);
     // The first value is used up, but its answer is late, and then it is an error.
     person.browser.evaluate(uR"(
         const real = fetch;
@@ -230,7 +230,7 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     person.miss(storedValue);
     person.press(u"Show PASSWORD"_s);
     person.see(storedValue);
-    person.look(u"revealed"_s);
+    person.checkLayout(u"revealed"_s);
     person.pressKey(escapeKey);
     person.miss(storedValue);
 
@@ -259,7 +259,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
     visit(u"approver"_s, u"/login"_s);
     person.see(u"No request waits for your decision."_s);
-    person.look(u"empty-list"_s);
+    person.checkLayout(u"empty-list"_s);
     m_fixture->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
     for (int number = 1; number <= 11; ++number)
         m_fixture->submit(u"developer"_s, u"shop/prod/service-%1"_s.arg(number), oneValue);
@@ -267,7 +267,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     // A stream that the server refuses would be listed here, and the page would poll.
     person.expect(
         u"!performance.getEntriesByType('resource').some(({name}) => name.endsWith('/events'))"_s);
-    person.look(u"list"_s);
+    person.checkLayout(u"list"_s);
 
     // The agent fails on this file only after the approver has left the request.
     m_fixture->writeSecret(u"shop/prod/service-9"_s, "[]");
@@ -284,7 +284,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     person.see(u"shop/prod/service-9 Failed:"_s);
     person.expect(
         u"scroller.getBoundingClientRect().bottom <= notices.getBoundingClientRect().top"_s);
-    person.look(u"notice"_s);
+    person.checkLayout(u"notice"_s);
 
     person.pressKey(enterKey);
     person.press(u"Reject…"_s);
@@ -330,13 +330,13 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
         };)"_s);
     submitTwice();
     person.see(u"Confirm that it is you"_s);
-    person.look(u"fresh-login"_s);
+    person.checkLayout(u"fresh-login"_s);
     person.type(u"Password"_s, password);
     person.pressKey(enterKey);
     person.see(u"An agent has written 1 value."_s);
     person.see(u"agreed by phone"_s);
     person.expect(u"keys.length === 4 && new Set(keys).size === 1"_s);
-    person.look(u"executed"_s);
+    person.checkLayout(u"executed"_s);
     QCOMPARE(broker().count("approvals WHERE request_id = '" + id.toLatin1() + "'"), 2);
 }
 
@@ -345,7 +345,7 @@ void TestWebPages::alikeRequestsGetAVoteEach()
     test::decideAlike(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
 
-void TestWebPages::failureStaysInSight()
+void TestWebPages::failureStaysInView()
 {
     test::approveAndSeeFailure(*m_person, *m_fixture, std::bind_front(&TestWebPages::visit, this));
 }
@@ -381,14 +381,14 @@ void TestWebPages::textsOfUsersStayText()
                       markup + u'\n' + QString(300, u'x'));
     visit(u"approver"_s, u"/"_s);
     person.see(u"<i>Eve</i>"_s);
-    person.look(u"markup-list"_s);
+    person.checkLayout(u"markup-list"_s);
     person.press(ref);
     person.see(u"<i>Eve</i> (marked@example.org)"_s);
     person.see(u"A\\u{200b}B"_s);
-    person.look(u"markup"_s);
+    person.checkLayout(u"markup"_s);
     person.press(u"Reject…"_s);
     person.type(u"Reason"_s, markup);
-    person.look(u"reject"_s);
+    person.checkLayout(u"reject"_s);
     person.press(u"Reject"_s);
     person.see(u". Reason: "_s + markup);
     person.expect(u"!document.querySelector('main :is(img, i, u)')"_s);
@@ -432,17 +432,17 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.type(u"Secret"_s, u"asia:shop/prod/db"_s);
     person.press(u"Create request"_s);
     person.see(u"There is no store “asia”."_s);
-    person.look(u"new-unknown"_s);
+    person.checkLayout(u"new-unknown"_s);
     person.type(u"Secret"_s, u"staging/m"_s);
     person.see(u"shop/staging/mailer"_s);
-    person.look(u"new-search"_s);
+    person.checkLayout(u"new-search"_s);
     person.press(u"shop/staging/mailer"_s);
 
     person.press(u"Paste .env…"_s);
     person.type(u"Lines"_s, u"export TOKEN=\"a b\"\nURL=${HOST}/db\n"_s);
     person.press(u"Add keys"_s);
     person.see(u"Line 2: The value refers to another one"_s);
-    person.look(u"new-pasted"_s);
+    person.checkLayout(u"new-pasted"_s);
     person.press(u"Create request"_s);
     person.see(u"The key “URL” has no value."_s);
     person.select(u"Source of the value"_s, u"Random"_s);
@@ -450,11 +450,11 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     submitTwice();
     person.see(u"1 approval is needed."_s);
     QCOMPARE(broker().count("access_requests"), before + 1);
-    person.look(u"own-request"_s);
+    person.checkLayout(u"own-request"_s);
 
     person.press(u"Correct…"_s);
     person.type(u"Reason"_s, u"typo"_s);
-    person.look(u"correction"_s);
+    person.checkLayout(u"correction"_s);
     person.press(u"Correct request"_s);
     person.see(u"Show the request that this corrects"_s);
     approveShown();
@@ -466,7 +466,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
 
     person.press(u"Request again"_s);
     person.press(u"Read values"_s);
-    person.look(u"new-read"_s);
+    person.checkLayout(u"new-read"_s);
     person.press(u"Create request"_s);
     person.see(u"Read 3 keys"_s);
     person.press(u"Withdraw…"_s);
@@ -474,7 +474,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.see(u"Withdrawn by "_s);
 }
 
-void TestWebPages::alphabetAndStoreAreNeverOutOfSight()
+void TestWebPages::alphabetAndStoreAreAlwaysVisible()
 {
     test::correctWithAlphabetAndTags(*m_person, *m_fixture,
                                      std::bind_front(&TestWebPages::visit, this));
@@ -499,7 +499,7 @@ void TestWebPages::questionLeadsToALaterChange()
 {
     const QString id = m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, oneValue);
     visit(u"developer"_s, u"/requests/"_s + id);
-    test::answerAndPostpone(*m_person, broker(), id);
+    test::replyAndPostpone(*m_person, broker(), id);
 }
 
 void TestWebPages::removalIsUndone()
@@ -524,14 +524,14 @@ void TestWebPages::formOutlivesTheSession()
     test::Visitor &person = *m_person;
     visit(u"developer"_s, u"/new?ref=shop/staging/db&key=PASSWORD&justification=late"_s);
     person.see(u"In file · eu-1"_s);
-    person.look(u"new"_s);
+    person.checkLayout(u"new"_s);
     person.type(u"Value"_s, u"half a val"_s);
     endSessionsOfBrowser();
     submitTwice();
     person.see(u"Your session has ended."_s);
     person.pressKey(escapeKey);
     person.pressKey(escapeKey);
-    person.look(u"session-ended"_s);
+    person.checkLayout(u"session-ended"_s);
     enterPassword(u"developer"_s, u"wrong"_s);
     person.see(u"Login failed."_s);
     enterPassword(u"developer"_s);
@@ -654,21 +654,21 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
     broker().sql("UPDATE users SET needs_new_password = true WHERE email LIKE 'nina@%'");
     person.open(server + u"/new"_s);
     person.see(u"Sign in"_s);
-    person.look(u"login-password"_s);
+    person.checkLayout(u"login-password"_s);
     enterPassword(u"nina"_s);
     person.type(u"New password"_s, own);
     person.type(u"New password again"_s, own);
-    person.look(u"first-password"_s);
+    person.checkLayout(u"first-password"_s);
     person.press(u"Change password"_s);
     person.press(u"Continue"_s);
     person.see(u"Scan this"_s);
-    person.look(u"second-factor"_s);
+    person.checkLayout(u"second-factor"_s);
     QVERIFY(!QTest::currentTestFailed());
     const test::AuthenticatorApp app(person.browser.textOf(u".app-key"_s));
     person.type(u"Code"_s, QString::fromLatin1(app.code()));
     person.press(u"Enable second factor"_s);
     person.see(u"Save your recovery codes"_s);
-    person.look(u"recovery-codes"_s);
+    person.checkLayout(u"recovery-codes"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString recoveryCode = person.browser.textOf(u".codes li"_s);
     person.press(u"Continue"_s);
@@ -688,7 +688,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
         enterPassword(u"nina"_s, own);
         person.see(u"Use your second factor"_s);
         if (withKey)
-            person.look(u"code"_s);
+            person.checkLayout(u"code"_s);
         else
             person.type(u"Code"_s, QString::fromLatin1(app.code(1)));
         person.press(withKey ? u"Use security key"_s : u"Continue"_s);

@@ -126,10 +126,10 @@ private Q_SLOTS:
         person.expect(u"all('.work .tag.warning').length === 7"_s);
         person.press(u"All"_s);
         person.see(u"60 secrets"_s);
-        person.look(u"work-secrets"_s);
+        person.checkLayout(u"work-secrets"_s);
         person.type(u"Search by name or key"_s, u"API_KEY"_s);
         person.see(u"1 secret. The keys of 59 secrets are not known."_s);
-        person.look(u"work-search"_s);
+        person.checkLayout(u"work-search"_s);
     }
 
     void sixOverdueSecretsTakeOneForm()
@@ -142,7 +142,7 @@ private Q_SLOTS:
         person.expect(u"all('.row').every((row) => row.children.length <= 4)"_s);
         person.expect(u"all('.work .production').length === 7"_s);
         person.press(u"Select all without a waiting change"_s);
-        person.look(u"work-due"_s);
+        person.checkLayout(u"work-due"_s);
         person.press(u"Change 6 secrets…"_s);
         // Each has one key, of which the agent tells while the form is open.
         person.expect(
@@ -150,12 +150,12 @@ private Q_SLOTS:
         person.expect(u"all('[name=kind]').every((kind) => kind.value === 'type')"_s);
         person.type(u"Reason"_s, u"OPS-900: overdue"_s);
         person.expect(typeOwnValues);
-        person.look(u"work-form"_s);
+        person.checkLayout(u"work-form"_s);
         person.press(u"Create 6 requests"_s);
         person.see(u"You have created 6 requests."_s);
         QCOMPARE(person.inputs, 4);
         person.expect(u"!front.querySelector('[name=value]')"_s);
-        person.look(u"work-form-sent"_s);
+        person.checkLayout(u"work-form-sent"_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-900: overdue'"), 6);
         person.press(u"Secrets"_s);
         person.see(u"7 overdue, 7 of them have a change waiting."_s);
@@ -184,14 +184,14 @@ private Q_SLOTS:
         person.press(u"Create 2 requests"_s);
         person.see(
             u"You have created 1 request. Correct or leave out eu-1:shop/staging/service-11."_s);
-        person.look(u"work-form-refused"_s);
+        person.checkLayout(u"work-form-refused"_s);
         person.select(u"Source of the value"_s, u"Enter"_s);
         person.press(u"Create 1 request"_s);
         person.see(u"You have created 2 requests."_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-901'"), 2);
     }
 
-    void aLostAnswerIsToldAndRepeatsNoRequest()
+    void aLostResponseIsReportedAndRepeatsNoRequest()
     {
         QString link = u"/new?"_s;
         for (const int number : {12, 13, 14, 15})
@@ -279,7 +279,7 @@ private Q_SLOTS:
 
         test::Visitor &admin = visit(u"admin"_s, page);
         admin.see(u"That was in order"_s);
-        admin.look(u"work-secret"_s);
+        admin.checkLayout(u"work-secret"_s);
         admin.press(u"That was in order"_s);
         admin.see(u"that this was in order."_s);
         admin.expect(u"all('main .bad').every((each) => !each.innerText)"_s);
@@ -310,7 +310,7 @@ private Q_SLOTS:
         person.expect(haveTexts(u".work .what"_s, u"innerText"_s,
                                 u"eu-1:shop/prod/db PASSWORD,eu-1:shop/staging/db PASSWORD"_s));
         person.press(u"Select all without a waiting change"_s);
-        person.look(u"work-known-values"_s);
+        person.checkLayout(u"work-known-values"_s);
         person.press(u"Change 2 secrets…"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PASSWORD"_s));
         person.browser.evaluate(u"history.back()"_s);
@@ -320,7 +320,7 @@ private Q_SLOTS:
         person.expect(u"front.querySelector('[aria-invalid=true]') && all('.row').length === 0"_s);
     }
 
-    void anAuditorIsNotToldToAskForARole()
+    void anAuditorIsNotPromptedToAskForARole()
     {
         test::Visitor &person = visit(u"auditor"_s, u"/"_s);
         person.see(u"60 secrets"_s);
@@ -339,7 +339,7 @@ private Q_SLOTS:
         person.press(u"Delete…"_s);
         person.see(u"Delete this secret?"_s);
         person.type(u"Reason"_s, u"service retired"_s);
-        person.look(u"work-delete"_s);
+        person.checkLayout(u"work-delete"_s);
         person.press(u"Request delete"_s);
         person.see(u"Withdraw…"_s);
         person.miss(u"Correct…"_s);
@@ -347,7 +347,7 @@ private Q_SLOTS:
 
         visit(u"approver"_s, u"/requests/"_s + id).press(u"Approve…"_s);
         person.see(u"The renamed file keeps its readers."_s);
-        person.look(u"work-approve-delete"_s);
+        person.checkLayout(u"work-approve-delete"_s);
         person.press(u"Approve delete"_s);
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
         QVERIFY(m_fixture->secret(ref).isEmpty());

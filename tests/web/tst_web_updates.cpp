@@ -202,7 +202,7 @@ private Q_SLOTS:
         person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
     }
 
-    void mineCountsACommentUntilItsAnswer()
+    void mineCountsACommentUntilItGetsAReply()
     {
         broker().grant(broker().idOf(u"approver"_s), u"developer"_s,
                        R"({"secret_ref_prefix":"shop/"})");
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QCOMPARE(broker().post(path, u"carla"_s, R"({"text":"Why?"})").status, 201);
         person.expect(count + u"?.innerText === '1'"_s);
         person.see(u"comment to answer"_s);
-        person.look(u"comment-to-answer"_s);
+        person.checkLayout(u"comment-to-answer"_s);
         QCOMPARE(broker().post(path, u"approver"_s, R"({"text":"It has leaked."})").status, 201);
         person.expect(u'!' + count);
     }

@@ -67,7 +67,7 @@ void loadThroughALink(Visitor &person, WebFixture &fixture, const QTemporaryDir 
     const QString url = link.object()["url"_L1].toString();
     person.open(QString(url).replace(u'#', u"%23"_s));
     person.see(u"Ask the person who has sent it for a new link"_s);
-    person.look(u"changed-link"_s);
+    person.checkLayout(u"changed-link"_s);
     person.open(url);
     loadFile(person, folder, u"large.p12"_s, keystoreOf(47 * 1024 + 1));
     person.see(u"“large.p12” is larger than 47 KiB"_s);
@@ -75,7 +75,7 @@ void loadThroughALink(Visitor &person, WebFixture &fixture, const QTemporaryDir 
     person.see(u"“empty” is empty."_s);
     loadFile(person, folder, u"shop.p12"_s, keystoreOf(47 * 1024));
     person.see(u"48,128 bytes"_s);
-    person.look(u"file-by-link"_s);
+    person.checkLayout(u"file-by-link"_s);
     noteBodies(person);
     person.press(u"Send value"_s);
     person.see(u"The value was sent"_s);
@@ -102,7 +102,7 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     const int before = fixture.broker->count("access_requests");
     person.press(u"Create request"_s);
     person.see(u"You have entered nothing for “PASTED”, “EMPTY”."_s);
-    person.look(u"empty-values"_s);
+    person.checkLayout(u"empty-values"_s);
     person.press(u"Cancel"_s);
     person.press(u"Create request"_s);
     person.press(u"Write empty values"_s);
@@ -162,13 +162,13 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     // As PowerShell writes it.
     loadFile(person, folder, u"shop.env"_s, "\xff\xfe\x41\0=\0\xfc\0\r\0\n\0"_ba);
     person.expect(u"front.querySelector('textarea').value.includes('ü')"_s);
-    person.look(u"env-file"_s);
+    person.checkLayout(u"env-file"_s);
     person.press(u"Add keys"_s);
     person.press(u"Add key"_s);
     person.type(u"Key"_s, u"B"_s);
     loadFile(person, folder, u"wrong"_s, "wrong");
     person.see(u"“wrong”, 5 bytes"_s);
-    person.look(u"new-file"_s);
+    person.checkLayout(u"new-file"_s);
     person.type(u"Value"_s, u"typed"_s);
     person.press(u"Create request"_s);
     person.see(u"1 approval is needed."_s);
@@ -253,7 +253,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
     for (const QString &key : {u"PRICE"_s, u"SHARE"_s, u"URL"_s, u"WIN"_s, u"a b"_s, u"shop.jks"_s})
         person.expect(
             u"front.querySelector('.values ~ [role=alert]').innerText.includes('%1')"_s.arg(key));
-    person.look(u"copied-as-env"_s);
+    person.checkLayout(u"copied-as-env"_s);
     QStringList lines =
         person.browser.evaluate(u"return navigator.clipboard.readText()"_s).toString().split(u'\n');
     lines.sort();

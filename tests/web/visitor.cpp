@@ -231,7 +231,7 @@ void Visitor::setScreen(int width, int height, bool isDark)
     devTools(u"Emulation.setEmulatedMedia"_s, {{u"features"_s, QJsonArray{scheme}}});
 }
 
-void Visitor::look(const QString &name, Where where)
+void Visitor::checkLayout(const QString &name, Where where)
 {
     const QString folder = qEnvironmentVariable("SB_TEST_PICTURES");
     QFile axe(qEnvironmentVariable("SB_TEST_AXE"));

@@ -38,7 +38,7 @@ public:
     /// Checks that the page fits the screen. Two variables add `screens` and the dark
     /// theme: SB_TEST_PICTURES names a folder for pictures, and SB_TEST_AXE a script that must find
     /// nothing.
-    void look(const QString &name, Where where = Where::current());
+    void checkLayout(const QString &name, Where where = Where::current());
     void setScreen(int width, int height, bool isDark = false);
 
     /// Returns the tab that was in front before.

@@ -3,7 +3,7 @@
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/vote_parts.h"
 #include "console/requests/decision_text.h"
-#include "console/requests/request_story.h"
+#include "console/requests/request_view.h"
 #include "console/requests/timeline_text.h"
 #include "console/session/error_text.h"
 #include "console/style/text_style.h"
@@ -98,7 +98,7 @@ QString keyWithMarks(const AccessRequest &request, const QString &key)
     // A suspicious key has a warning of its own.
     if (known != changes.keys.end() && !known->isSuspicious &&
         known->state != api::KeyState::Removed)
-        marks << wordOfKeyState(known->state) << known->note;
+        marks << labelOfKeyState(known->state) << known->note;
     if (request.generatedValues.contains(key))
         marks << tr("random, %1")
                      .arg(api::generatedKindText(request.generatedValues.value(key).toObject()));
@@ -106,8 +106,8 @@ QString keyWithMarks(const AccessRequest &request, const QString &key)
     return marks.isEmpty() ? key : u"%1 (%2)"_s.arg(key, marks.join(u"; "_s));
 }
 
-/// Says what the request does, and names each key once.
-QString deedOf(const AccessRequest &request)
+/// Describes what the request does, naming each key once.
+QString actionTextOf(const AccessRequest &request)
 {
     const QString change = api::changeText(request, api::Tense::Order);
     QStringList keys;
@@ -147,7 +147,7 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     column().insertWidget(1, m_headline);
     column().insertWidget(2, list);
     column().insertWidget(3, reasons);
-    reasons->show({}, linesOfReasons(requests, m_hasOneReason));
+    reasons->setLines({}, linesOfReasons(requests, m_hasOneReason));
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
@@ -170,18 +170,18 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     connect(&m_session, &Session::happened, this, [this](const client::ChangeNotice &notice) {
         for (Row &row : m_rows)
             row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
-        lookNext();
+        fetchNext();
     });
     m_keysPause.setSingleShot(true);
     m_keysPause.callOnTimeout(this, [this] {
         for (Row &row : m_rows)
             row.isDue = row.isDue || awaitsKeys(row.request);
-        lookNext();
+        fetchNext();
     });
     showCommon();
     showEffect();
     settle();
-    lookNext();
+    fetchNext();
 }
 
 QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
@@ -200,7 +200,7 @@ QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
     auto *secret = new TextBlock(tr("Secret"), this);
     secret->setFont(fontOf(TextRole::Mono));
     secret->setIsName(true);
-    secret->show(request.shownName());
+    secret->setSentence(request.shownName());
     row.facts->setObjectName(u"facts-"_s + id);
     row.facts->setIsName(true);
     setTone(*row.facts, u"muted"_s);
@@ -233,7 +233,7 @@ bool DecideBatchDialog::showRequest(Row &row)
     const api::KeyChanges keys = request.keyChanges.value_or(api::KeyChanges());
     // The line breaks of users must not look like further facts.
     QStringList facts{
-        deedOf(request),
+        actionTextOf(request),
         request.dueAt ? tr("Next due %1").arg(api::laterText(*request.dueAt)) : QString(),
         api::accessText(request, currentTime()),
         oneLine(api::undoText(request)),
@@ -255,7 +255,7 @@ bool DecideBatchDialog::showRequest(Row &row)
         warnings.append(tr("Warning: %1").arg(line));
     warnings += keyLines(keys, true);
     const QString before = row.tick->accessibleDescription();
-    row.facts->show(facts.join(u'\n'), true);
+    row.facts->setSentence(facts.join(u'\n'), true);
     const bool isMistake = hasMistake(request.warningLevels) || !keyLines(keys, true).isEmpty();
     showRemark(*row.warnings, warnings.join(u'\n'), isMistake ? u"bad"_s : QString());
     row.tick->setAccessibleDescription((facts + warnings).join(u'\n'));
@@ -283,8 +283,8 @@ void DecideBatchDialog::showEffect()
     sendButton().setText((isApproval() ? tr("&Approve %1") : tr("&Reject %1")).arg(count));
     const bool hasWarnings = std::any_of(ticked.begin(), ticked.end(),
                                          [](const auto &each) { return !each.warnings.isEmpty(); });
-    m_effect->show(hasWarnings ? Tone::Warning : Tone::Info,
-                   api::totalText(ticked) + u'\n' + effectOfVotes(ticked, m_decision));
+    m_effect->showMessage(hasWarnings ? Tone::Warning : Tone::Info,
+                          api::totalText(ticked) + u'\n' + effectOfVotes(ticked, m_decision));
     m_effect->setVisible(!ticked.empty());
     sendButton().setAccessibleDescription(m_effect->text());
     offerButton();
@@ -317,38 +317,39 @@ void DecideBatchDialog::showEvent(QShowEvent *event)
         settle();
 }
 
-void DecideBatchDialog::lookNext()
+void DecideBatchDialog::fetchNext()
 {
     const auto row = std::find_if(m_rows.begin(), m_rows.end(), [](const Row &each) {
         return each.isDue && each.state <= State::Open;
     });
     // What the user has confirmed stays as it is until all votes are sent.
-    if (row == m_rows.end() || m_look.isRunning() || call().isRunning())
+    if (row == m_rows.end() || m_fetchCall.isRunning() || call().isRunning())
         return;
     row->isDue = false;
-    m_session.requests().get(row->request.id, m_look, [this, row](const auto &answer) {
+    m_session.requests().get(row->request.id, m_fetchCall, [this, row](const auto &response) {
         const QString effect = m_effect->text();
-        const bool isFirstLook = row->state == State::Loading;
-        const bool warns = answer && hasNewWarning(row->request, *answer);
+        const bool isFirstFetch = row->state == State::Loading;
+        const bool warns = response && hasNewWarning(row->request, *response);
         if (call().isRunning())
             row->isDue = true;
-        else if (answer)
-            follow(*row, *answer);
+        else if (response)
+            follow(*row, *response);
         else if (row->state == State::Loading)
-            endRow(*row, State::Closed,
-                   tr("Left out, because it was not loaded. %1").arg(problemText(answer.error())));
+            endRow(
+                *row, State::Closed,
+                tr("Left out, because it was not loaded. %1").arg(problemText(response.error())));
         // The name of the project may have arrived meanwhile.
         showCommon();
         showEffect();
         if (warns || m_effect->text() != effect) {
             makeRoom();
             // The user reads a list that has just loaded from its top.
-            const auto warned = isFirstLook ? std::find_if(m_rows.begin(), row,
-                                                           std::mem_fn(&Row::isTickedAndWarned))
-                                            : row;
-            bringIntoSight(warns ? *warned->warnings->parentWidget() : *m_effect);
+            const auto warned = isFirstFetch ? std::find_if(m_rows.begin(), row,
+                                                            std::mem_fn(&Row::isTickedAndWarned))
+                                             : row;
+            bringIntoView(warns ? *warned->warnings->parentWidget() : *m_effect);
         }
-        lookNext();
+        fetchNext();
     });
 }
 
@@ -419,13 +420,13 @@ void DecideBatchDialog::voteFrom(std::size_t at)
             row.tick->setEnabled(row.state == State::Open);
         settle();
         showResults();
-        return lookNext();
+        return fetchNext();
     }
     const Row &row = m_rows[at];
     const QString text = m_text->toPlainText().trimmed();
     QObject *context = call().start();
     auto done = call().ending<AccessRequest>(
-        [this, at](const ApiResult<AccessRequest> &answer) { takeResponse(at, answer); });
+        [this, at](const ApiResult<AccessRequest> &response) { takeResponse(at, response); });
     if (isApproval())
         m_session.requests().approve(row.request.id,
                                      {.comment = text, .seenApprovals = row.request.approveCount},
@@ -434,18 +435,18 @@ void DecideBatchDialog::voteFrom(std::size_t at)
         m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));
 }
 
-void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessRequest> &answer)
+void DecideBatchDialog::takeResponse(std::size_t at, const ApiResult<AccessRequest> &response)
 {
     Row &row = m_rows[at];
-    if (answer) {
-        row.request = *answer;
-        endRow(row, State::Voted, decisionNotice(*answer));
+    if (response) {
+        row.request = *response;
+        endRow(row, State::Voted, decisionNotice(*response));
     } else {
-        row.key.follow(answer.error());
+        row.key.follow(response.error());
         row.isDue = true;
-        showRemark(*row.result, failedVoteText(answer.error()), u"bad"_s);
+        showRemark(*row.result, failedVoteText(response.error()), u"bad"_s);
     }
-    voteFrom(!answer && client::endsSeries(answer.error()) ? m_rows.size() : at + 1);
+    voteFrom(!response && client::endsSeries(response.error()) ? m_rows.size() : at + 1);
 }
 
 void DecideBatchDialog::showResults()

@@ -67,11 +67,11 @@ private:
     void settle();
     void offerButton();
     /// Fetches the requests that are due, one after the other.
-    void lookNext();
+    void fetchNext();
     void follow(Row &row, const api::AccessRequest &request);
     /// Sends the first confirmed vote from that row on.
     void voteFrom(std::size_t at);
-    void takeResponse(std::size_t at, const client::ApiResult<api::AccessRequest> &answer);
+    void takeResponse(std::size_t at, const client::ApiResult<api::AccessRequest> &response);
     void endRow(Row &row, State state, const QString &text);
     /// Closes the dialog if each confirmed request has its vote.
     void showResults();
@@ -85,7 +85,7 @@ private:
     Headline *m_headline;
     QPlainTextEdit *m_text;
     Banner *m_effect;
-    client::CallSlot m_look{this};
+    client::CallSlot m_fetchCall{this};
     QTimer m_settling;
     /// Runs while an agent is asked for the keys.
     QTimer m_keysPause;

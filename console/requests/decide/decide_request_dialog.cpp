@@ -90,11 +90,11 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
     showFacts();
     m_settling.setSingleShot(true);
     connect(&m_settling, &QTimer::timeout, this, &DecideRequestDialog::settled);
-    m_lookPause.setSingleShot(true);
-    connect(&m_lookPause, &QTimer::timeout, this, &DecideRequestDialog::look);
-    connect(&m_session, &Session::refreshDue, this, [this](const HeardEvents &events) {
+    m_fetchPause.setSingleShot(true);
+    connect(&m_fetchPause, &QTimer::timeout, this, &DecideRequestDialog::fetchRequest);
+    connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
         if (mayChangeRequest(events, m_request))
-            look();
+            fetchRequest();
     });
     // FormDialog enables the button after each call.
     connect(&call(), &client::CallSlot::runningChanged, this, [this] {
@@ -102,20 +102,21 @@ DecideRequestDialog::DecideRequestDialog(Session &session, const api::AccessRequ
             sendButton().setEnabled(false);
     });
     settle();
-    look();
+    fetchRequest();
 }
 
 void DecideRequestDialog::showFacts()
 {
-    m_brief->show(m_request);
+    m_brief->setRequest(m_request);
     const bool isApproval = m_decision == Decision::Approve;
     if (isApproval)
         m_order->follow(m_request);
     const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
     if (m_request.isProduction())
-        m_effect->show(Tone::Production, withBoldStart(tr("Production. %1").arg(effect)));
+        m_effect->showMessage(Tone::Production, withBoldStart(tr("Production. %1").arg(effect)));
     else
-        m_effect->show(!isApproval && isStop() ? Tone::Warning : Tone::Info, withBoldStart(effect));
+        m_effect->showMessage(!isApproval && isStop() ? Tone::Warning : Tone::Info,
+                              withBoldStart(effect));
     sendButton().setAccessibleDescription(m_effect->text());
 }
 
@@ -163,16 +164,16 @@ void DecideRequestDialog::settle()
     m_settling.start(settlingTime);
 }
 
-void DecideRequestDialog::pointOut(QWidget &news)
+void DecideRequestDialog::pointOut(QWidget &unread)
 {
     settle();
     makeRoom();
-    bringIntoSight(news);
+    bringIntoView(unread);
 }
 
 void DecideRequestDialog::settled()
 {
-    if (m_isOver || !m_hasLooked || m_settling.isActive() || call().isRunning())
+    if (m_isOver || !m_hasFetched || m_settling.isActive() || call().isRunning())
         return;
     sendButton().setEnabled(true);
     // The user may have begun a comment.
@@ -194,22 +195,22 @@ void DecideRequestDialog::send()
     if (m_decision == Decision::Reject && text.isEmpty())
         return showFault(u"/reason"_s, tr("Enter a reason."));
     QObject *context = call().start();
-    auto done = call().ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> answer) {
-        if (answer) {
-            Q_EMIT decided(*answer);
+    auto done = call().ending<api::AccessRequest>([this](ApiResult<api::AccessRequest> response) {
+        if (response) {
+            Q_EMIT decided(*response);
             return accept();
         }
-        key().follow(answer.error());
-        const bool hasChanged = answer.error().error.code == core::ErrorCode::PreconditionFailed;
+        key().follow(response.error());
+        const bool hasChanged = response.error().error.code == core::ErrorCode::PreconditionFailed;
         if (hasChanged)
             settle();
         showProblem(hasChanged ? tr("Your approval was not sent, because somebody else has voted. "
                                     "Check what it causes now.")
-                               : problemText(answer.error()));
-        if (isStop() && answer.error().status == 409)
-            m_refusal = problemText(answer.error());
-        if (hasChanged || answer.error().status == 409 || answer.error().status == 422)
-            look();
+                               : problemText(response.error()));
+        if (isStop() && response.error().status == 409)
+            m_refusal = problemText(response.error());
+        if (hasChanged || response.error().status == 409 || response.error().status == 422)
+            fetchRequest();
     });
     if (m_decision == Decision::Approve)
         m_order->sign(context, done, [this, text, context, done](const QString &signature) {
@@ -224,32 +225,32 @@ void DecideRequestDialog::send()
         m_session.requests().reject(m_request.id, text, key().text(), context, std::move(done));
 }
 
-void DecideRequestDialog::look()
+void DecideRequestDialog::fetchRequest()
 {
     // A running call reports the outcome.
     if (m_isOver || call().isRunning())
         return;
-    m_session.requests().get(m_request.id, m_look, [this](auto answer) {
+    m_session.requests().get(m_request.id, m_fetchCall, [this](auto response) {
         // The page's facts can be five minutes old, and may lack a warning.
-        if (!answer && !m_hasLooked && m_decision == Decision::Approve)
-            return tellNotLoaded(answer.error());
+        if (!response && !m_hasFetched && m_decision == Decision::Approve)
+            return showLoadError(response.error());
         // The user has been reading the page's facts meanwhile.
-        if (!m_hasLooked && !problem().isEmpty()) {
+        if (!m_hasFetched && !problem().isEmpty()) {
             clearProblem();
             settle();
         }
-        if (answer && !call().isRunning())
-            follow(*answer);
-        m_hasLooked = true;
+        if (response && !call().isRunning())
+            follow(*response);
+        m_hasFetched = true;
         settled();
     });
 }
 
-void DecideRequestDialog::tellNotLoaded(const client::ApiError &error)
+void DecideRequestDialog::showLoadError(const client::ApiError &error)
 {
     showProblem(tr("You can approve when the request has been loaded. %1").arg(problemText(error)));
     if (error.isTransient())
-        m_lookPause.start(keysPause);
+        m_fetchPause.start(keysPause);
 }
 
 void DecideRequestDialog::follow(const api::AccessRequest &request)
@@ -266,12 +267,12 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
     showFacts();
     if (warns)
         pointOut(m_brief->warnings());
-    else if (m_hasLooked && m_effect->text() != before)
+    else if (m_hasFetched && m_effect->text() != before)
         pointOut(*m_effect);
-    else if (!m_hasLooked)
+    else if (!m_hasFetched)
         makeRoom();
     if (awaitsKeys(request))
-        m_lookPause.start(keysPause);
+        m_fetchPause.start(keysPause);
 }
 
 void DecideRequestDialog::showOutcome(const QString &text)

@@ -4,7 +4,7 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
-#include "console/requests/request_story.h"
+#include "console/requests/request_view.h"
 #include "console/session/session.h"
 
 #include <QPlainTextEdit>
@@ -38,11 +38,11 @@ private:
     /// Disables the button for a moment, because the user has not read the dialog yet.
     void settle();
     void settled();
-    /// Settles again, with the part in sight that the user has not read.
-    void pointOut(QWidget &news);
+    /// Disables the button briefly again, and scrolls the unread part into view.
+    void pointOut(QWidget &unread);
     /// Fetches the request. If it was decided elsewhere, the dialog can no longer send.
-    void look();
-    void tellNotLoaded(const client::ApiError &error);
+    void fetchRequest();
+    void showLoadError(const client::ApiError &error);
     void follow(const api::AccessRequest &request);
     void showOutcome(const QString &text);
     /// True when an approved request is rejected, which stops it.
@@ -54,12 +54,12 @@ private:
     RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
-    client::CallSlot m_look{this};
+    client::CallSlot m_fetchCall{this};
     QTimer m_settling;
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
-    QTimer m_lookPause;
+    QTimer m_fetchPause;
     /// The current state has arrived. For a rejection, a failed attempt is enough.
-    bool m_hasLooked = false;
+    bool m_hasFetched = false;
     /// Server's reason for rejecting the call.
     QString m_refusal;
     bool m_isOver = false;

@@ -43,51 +43,52 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_settling.setSingleShot(true);
     m_settling.callOnTimeout(this, &EmergencyDialog::offerButton);
     connect(&call(), &client::CallSlot::runningChanged, this, &EmergencyDialog::offerButton);
-    m_lookPause.setSingleShot(true);
-    m_lookPause.callOnTimeout(this, &EmergencyDialog::look);
+    m_fetchPause.setSingleShot(true);
+    m_fetchPause.callOnTimeout(this, &EmergencyDialog::fetchRequest);
     showRequest(request);
     m_text->setFocus();
     offerButton();
-    connect(&m_session, &Session::refreshDue, this, [this, request](const HeardEvents &events) {
+    connect(&m_session, &Session::refreshDue, this, [this, request](const ReceivedEvents &events) {
         if (mayChangeRequest(events, request))
-            look();
+            fetchRequest();
     });
-    look();
+    fetchRequest();
 }
 
 void EmergencyDialog::showRequest(const api::AccessRequest &request)
 {
-    m_brief->show(request);
+    m_brief->setRequest(request);
     if (!m_isReview)
         m_order->follow(request);
     if (m_isReview)
-        m_effect->show(Tone::Info,
-                       tr("%1\nThe review ends for all approvers. Nothing is undone.")
-                           .arg(oneLine(api::emergencyText(request.emergency.value()))));
+        m_effect->showMessage(Tone::Info,
+                              tr("%1\nThe review ends for all approvers. Nothing is undone.")
+                                  .arg(oneLine(api::emergencyText(request.emergency.value()))));
     else if (request.isProduction())
-        m_effect->show(Tone::Production,
-                       tr("Production. %1").arg(emergencyApprovalEffect(request)));
+        m_effect->showMessage(Tone::Production,
+                              tr("Production. %1").arg(emergencyApprovalEffect(request)));
     else
-        m_effect->show(Tone::Warning, emergencyApprovalEffect(request));
+        m_effect->showMessage(Tone::Warning, emergencyApprovalEffect(request));
     sendButton().setAccessibleDescription(m_effect->text());
     if (awaitsKeys(request))
-        m_lookPause.start(keysPause);
+        m_fetchPause.start(keysPause);
 }
 
-void EmergencyDialog::look()
+void EmergencyDialog::fetchRequest()
 {
-    m_session.requests().get(m_request.id, m_look, [this](const auto &answer) { take(answer); });
+    m_session.requests().get(m_request.id, m_fetchCall,
+                             [this](const auto &response) { take(response); });
 }
 
-void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &answer)
+void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response)
 {
-    if (answer) {
+    if (response) {
         const QString before = m_effect->text();
-        const bool warns = hasNewWarning(std::exchange(m_request, *answer), *answer);
-        showRequest(*answer);
+        const bool warns = hasNewWarning(std::exchange(m_request, *response), *response);
+        showRequest(*response);
         if (warns || m_effect->text() != before) {
             makeRoom();
-            bringIntoSight(warns ? m_brief->warnings() : *m_effect);
+            bringIntoView(warns ? m_brief->warnings() : *m_effect);
         }
         if (warns && !m_isReview)
             m_settling.start(settlingTime);
@@ -96,9 +97,9 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &answer)
         offerButton();
     } else if (m_awaitsRequest) {
         showProblem(tr("You can approve when the request has been loaded. %1")
-                        .arg(problemText(answer.error())));
-        if (answer.error().isTransient())
-            m_lookPause.start(keysPause);
+                        .arg(problemText(response.error())));
+        if (response.error().isTransient())
+            m_fetchPause.start(keysPause);
     }
 }
 

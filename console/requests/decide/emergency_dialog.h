@@ -3,7 +3,7 @@
 
 #include "console/forms/form_dialog.h"
 #include "console/locks/order_view.h"
-#include "console/requests/request_story.h"
+#include "console/requests/request_view.h"
 #include "console/session/session.h"
 
 #include <QPlainTextEdit>
@@ -26,8 +26,8 @@ protected:
 private:
     void showRequest(const api::AccessRequest &request);
     /// Fetches the request, because lists lack its warnings and new ones can arise.
-    void look();
-    void take(const client::ApiResult<api::AccessRequest> &answer);
+    void fetchRequest();
+    void take(const client::ApiResult<api::AccessRequest> &response);
     void offerButton();
 
     Session &m_session;
@@ -37,9 +37,9 @@ private:
     RequestBrief *m_brief;
     Banner *m_effect;
     QPlainTextEdit *m_text;
-    client::CallSlot m_look{this};
+    client::CallSlot m_fetchCall{this};
     /// Runs while an agent is asked for the keys, and after the first fetch has failed.
-    QTimer m_lookPause;
+    QTimer m_fetchPause;
     /// Holds the button back after a new warning or order.
     QTimer m_settling;
     /// An approval waits for the first fetch, because the page's facts can be five minutes old.

@@ -28,7 +28,7 @@ Banner *makePlainNotice(const core::Result<OrderOfValues> &order, const api::Acc
     const QString notice =
         order && !*order ? plainNotice(lock::shownLocationOf(request)) : QString();
     if (!notice.isEmpty())
-        banner->show(Tone::Info, notice);
+        banner->showMessage(Tone::Info, notice);
     return banner;
 }
 
@@ -43,7 +43,7 @@ Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
             lines.append(*text);
     }
     if (!lines.isEmpty())
-        banner->show(Tone::Warning, lines.join(u' '));
+        banner->showMessage(Tone::Warning, lines.join(u' '));
     return banner;
 }
 
@@ -72,11 +72,11 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
         setFocus();
         revealNext();
     };
-    m_all->show({.name = u"revealAll"_s,
-                 .text = tr("Show all"),
-                 .run = revealAll,
-                 .what = tr("Shows every value and deletes it from the server")},
-                {});
+    m_all->setAction({.name = u"revealAll"_s,
+                      .text = tr("Show all"),
+                      .run = revealAll,
+                      .what = tr("Shows every value and deletes it from the server")},
+                     {});
     for (QWidget *tool : std::initializer_list<QWidget *>{m_empty, m_all}) {
         addTool(tool);
         tool->hide();
@@ -105,7 +105,7 @@ void RevealDialog::showName(const QString &secret)
     auto *name = new TextBlock(tr("Secret"), this);
     name->setFont(fontOf(TextRole::Strong));
     name->setIsName(true);
-    name->show(secret);
+    name->setSentence(secret);
     column().insertWidget(1, name);
 }
 
@@ -136,12 +136,12 @@ void RevealDialog::send()
 {
     if (!m_order)
         return showProblem(m_order.error().message);
-    session().requests().wraps(m_request.id, m_listCall, [this](auto answer) {
-        if (answer)
-            showValues(answer->items);
+    session().requests().wraps(m_request.id, m_listCall, [this](auto response) {
+        if (response)
+            showValues(response->items);
         // Cancelled for a login. The values are listed again after it.
-        else if (answer.error().kind != client::ApiError::Kind::Cancelled)
-            showProblem(problemText(answer.error()));
+        else if (response.error().kind != client::ApiError::Kind::Cancelled)
+            showProblem(problemText(response.error()));
     });
 }
 

@@ -18,7 +18,7 @@ QString keyOfWrap(const api::WrapInfo &wrap)
 OnceItem itemOfWrap(const api::WrapInfo &wrap)
 {
     const QString name = oneLine(keyOfWrap(wrap).left(80));
-    return {.name = name, .title = Sentence().add(name, Stress::Mono)};
+    return {.name = name, .title = Sentence().add(name, Emphasis::Mono)};
 }
 
 } // namespace
@@ -60,13 +60,13 @@ void RevealedValue::fetch()
         return;
     QObject *context = m_call.start();
     const auto done = m_call.ending<client::RevealedValue>(
-        [this](client::ApiResult<client::RevealedValue> answer) {
-            if (answer)
-                open(std::move(answer->value));
+        [this](client::ApiResult<client::RevealedValue> response) {
+            if (response)
+                open(std::move(response->value));
             else
-                Q_EMIT failed(problemText(answer.error()));
+                Q_EMIT failed(problemText(response.error()));
         });
-    m_session.people().reveal(m_requestId, m_wrap.id, context,
+    m_session.broker().reveal(m_requestId, m_wrap.id, context,
                               opening(m_order, keyOfWrap(m_wrap), done), m_order != nullptr);
 }
 

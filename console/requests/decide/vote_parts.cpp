@@ -34,7 +34,7 @@ bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &n
         now.warnings, [&](const QString &code) { return !before.warnings.contains(code); });
 }
 
-void bringIntoSight(QWidget &note)
+void bringIntoView(QWidget &note)
 {
     finishLayoutsIn(*note.window());
     QTimer::singleShot(0, &note, [&note] {

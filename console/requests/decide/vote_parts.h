@@ -19,6 +19,6 @@ constexpr std::chrono::milliseconds settlingTime(500);
 
 /// Scrolls to a note that has just got its text. Call it right after `makeRoom`, which then
 /// measures the new content.
-void bringIntoSight(QWidget &note);
+void bringIntoView(QWidget &note);
 
 } // namespace sb::console

@@ -36,24 +36,25 @@ ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const
     addField(u"/key_name"_s, tr("&Key"), m_key);
     m_key->setToolTip(tr("Its value is still missing"));
     auto *effect = new Banner(this);
-    effect->show(Tone::Info, tr("Anybody who has the link can enter this value, once, without an "
-                                "account. An earlier link for the key stops working."));
+    effect->showMessage(Tone::Info,
+                        tr("Anybody who has the link can enter this value, once, without an "
+                           "account. An earlier link for the key stops working."));
     addBelowForm(*effect);
 }
 
 void ValueLinkDialog::send()
 {
     session().requests().createLink(
-        m_requestId, m_key->currentData().toString(), call(), [this](auto answer) {
-            if (!answer)
-                return fail(answer.error());
+        m_requestId, m_key->currentData().toString(), call(), [this](auto response) {
+            if (!response)
+                return fail(response.error());
             showResult({.heading = tr("Link created"),
                         .subheading = tr("Send it only to the person who has the value. It works "
                                          "once, until %1. You cannot see it again.")
-                                          .arg(exactText(answer->link.expiresAt)),
+                                          .arg(exactText(response->link.expiresAt)),
                         .afterLock =
                             tr("The link was wiped. If you have not sent it, create a new one.")});
-            addItem({.name = tr("Link")}, std::move(answer->url));
+            addItem({.name = tr("Link")}, std::move(response->url));
         });
 }
 
@@ -148,14 +149,15 @@ void EnterValueDialog::showChosen()
     // A value must not go to another secret than it was meant for.
     forget();
     const api::WantedValue &wanted = chosen();
-    m_facts->show({{tr("Key"), m_wanted.size() > 1 ? QString() : wanted.keyName, true},
-                   {tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
-                   {tr("Note"), wanted.note},
-                   {tr("Goes to"), api::destinationOf(wanted)},
-                   {tr("Warning"), wanted.requesterHasAccess.value_or(false)
-                                       ? model::warningText(u"requester_has_access"_s)
-                                       : QString()},
-                   {tr("Expires"), exactText(wanted.expiresAt)}});
+    m_facts->setFacts(
+        {{tr("Key"), m_wanted.size() > 1 ? QString() : wanted.keyName, true},
+         {tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
+         {tr("Note"), wanted.note},
+         {tr("Goes to"), api::destinationOf(wanted)},
+         {tr("Warning"), wanted.requesterHasAccess.value_or(false)
+                             ? model::warningText(u"requester_has_access"_s)
+                             : QString()},
+         {tr("Expires"), exactText(wanted.expiresAt)}});
     clearProblem();
     if (const auto may = checkMayEnter(wanted); !may)
         showProblem(may.error().message);

@@ -69,7 +69,7 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
     m_previewPause.setSingleShot(true);
     m_previewPause.callOnTimeout(this, &ChangeSeveralDialog::previewNext);
     // An older server chooses the store, as it always has.
-    session.people().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
+    session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
         for (Entry &entry : m_entries) {
             if (!isKnown)
                 entry.draft.unnamedStore.reset();
@@ -97,7 +97,7 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
     auto *title = new TextBlock(tr("Secret"), section);
     title->setFont(fontOf(TextRole::Mono));
     title->setIsName(true);
-    title->show(secret.name);
+    title->setSentence(secret.name);
     entry.values->setAccessibleName(tr("New values of %1").arg(name));
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->shorten();
@@ -160,7 +160,7 @@ void ChangeSeveralDialog::showEffect()
                                                                  : someSecretsText(names),
                                            rule));
     }
-    m_effect->show(isProduction ? Tone::Production : Tone::Info, lines.join(u'\n'));
+    m_effect->showMessage(isProduction ? Tone::Production : Tone::Info, lines.join(u'\n'));
     for (const Entry &entry : m_entries) {
         const QStringList keys = keysWithValue(*entry.values);
         const QStringList own{keys.isEmpty() ? QString()
@@ -183,14 +183,15 @@ void ChangeSeveralDialog::previewNext()
         placedDraftOf(next->draft, api::RequestType::Patch, keysWithValue(*next->values),
                       next->values->removed());
     QObject *context = m_preview.start();
-    requestSender().preview(wanted, context,
-                            m_preview.ending<api::RequestPreview>(
-                                [this, next](const client::ApiResult<api::RequestPreview> &answer) {
-                                    // The form works without it, and sending tells what is wrong
-                                    // with the request.
-                                    showPreview(*next, answer ? *answer : api::RequestPreview());
-                                    previewNext();
-                                }));
+    requestSender().preview(
+        wanted, context,
+        m_preview.ending<api::RequestPreview>(
+            [this, next](const client::ApiResult<api::RequestPreview> &response) {
+                // The form works without a preview, and submitting reports what is wrong with the
+                // request.
+                showPreview(*next, response ? *response : api::RequestPreview());
+                previewNext();
+            }));
 }
 
 void ChangeSeveralDialog::showPreview(Entry &entry, const api::RequestPreview &preview)
@@ -265,7 +266,7 @@ void ChangeSeveralDialog::send()
     // The server has listed these secrets, so none of them counts as typed.
     if (!unconfirmed.empty())
         return confirmPlain(unconfirmed, this, [this, unconfirmed] {
-            requestSender().noteMeant(unconfirmed);
+            requestSender().noteIntended(unconfirmed);
             send();
         });
     for (const Entry &entry : m_entries) {
@@ -284,19 +285,19 @@ void ChangeSeveralDialog::sendFrom(std::size_t at, const Contents &contents, con
     client::RequestDraft draft = m_entries[at].draft;
     draft.justification = reason;
     const auto take = [this, at, contents,
-                       reason](const client::ApiResult<api::AccessRequest> &answer) {
+                       reason](const client::ApiResult<api::AccessRequest> &response) {
         Entry &entry = m_entries[at];
-        showEntryResult(*entry.result, submissionResult(answer), answer ? u"good"_s : u"bad"_s);
-        if (answer) {
+        showEntryResult(*entry.result, submissionResult(response), response ? u"good"_s : u"bad"_s);
+        if (response) {
             entry.isCreated = true;
             entry.values->wipe();
             entry.values->hide();
             entry.tick->setEnabled(false);
-            m_created.push_back(*answer);
+            m_created.push_back(*response);
         } else {
-            entry.key.follow(answer.error());
+            entry.key.follow(response.error());
         }
-        const bool isOver = !answer && client::endsSeries(answer.error());
+        const bool isOver = !response && client::endsSeries(response.error());
         sendFrom(isOver ? contents.size() : at + 1, contents, reason);
     };
     QObject *context = call().start();
@@ -312,8 +313,9 @@ void ChangeSeveralDialog::endAttempt()
         const bool isShown = std::ranges::any_of(
             created, [&](const api::AccessRequest &each) { return each.warnings.contains(code); });
         const QString text = noticeOfSubmissions(created);
-        Q_EMIT told({.text = isShown ? u"%1 %2"_s.arg(text, model::warningText(code)) : text,
-                     .tone = isShown ? Tone::Bad : Tone::Info});
+        Q_EMIT noticeRaised(
+            {.text = isShown ? u"%1 %2"_s.arg(text, model::warningText(code)) : text,
+             .tone = isShown ? Tone::Bad : Tone::Info});
     }
     QStringList missing;
     for (const Entry &entry : m_entries) {

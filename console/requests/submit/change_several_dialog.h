@@ -37,7 +37,7 @@ public:
 
 Q_SIGNALS:
     /// An attempt has created requests. It comes again after a retry.
-    void told(const sb::console::Notice &notice);
+    void noticeRaised(const sb::console::Notice &notice);
 
 protected:
     void send() override;

@@ -33,10 +33,10 @@ void DeleteSecretDialog::fetchPreview()
 {
     api::RequestDraft wanted = placedDraftOf(m_draft, api::RequestType::Patch, {});
     wanted.deletesSecret = true;
-    m_session.requests().preview(wanted, m_preview, [this](const auto &answer) {
-        if (!answer)
-            return showRefusal(answer.error());
-        showPreview(*answer);
+    m_session.requests().preview(wanted, m_preview, [this](const auto &response) {
+        if (!response)
+            return showRefusal(response.error());
+        showPreview(*response);
     });
 }
 
@@ -90,11 +90,11 @@ void DeleteSecretDialog::send()
     QObject *context = call().start();
     m_session.requests().submitDelete(
         m_draft, key().text(), context,
-        withoutOrder(call().ending<api::AccessRequest>([this](const auto &answer) {
-            if (!answer)
-                return fail(answer.error());
+        withoutOrder(call().ending<api::AccessRequest>([this](const auto &response) {
+            if (!response)
+                return fail(response.error());
             accept();
-            Q_EMIT submitted(*answer);
+            Q_EMIT submitted(*response);
         })));
 }
 

@@ -61,7 +61,7 @@ std::vector<api::SecretKey> knownKeysOf(const api::RequestPreview &preview,
     return keys;
 }
 
-QString deedOfDraft(const api::RequestDraft &draft, const std::vector<api::SecretKey> &known)
+QString summaryOfDraft(const api::RequestDraft &draft, const std::vector<api::SecretKey> &known)
 {
     const auto keys = [](qsizetype count) {
         return counted(static_cast<int>(count), tr("key"), tr("keys"));
@@ -77,15 +77,15 @@ QString deedOfDraft(const api::RequestDraft &draft, const std::vector<api::Secre
     const qsizetype replaced = std::ranges::count_if(known, [&](const api::SecretKey &key) {
         return draft.targetKeys.contains(key.name) && !draft.removedKeys.contains(key.name);
     });
-    QStringList deeds;
-    for (const auto &[deed, count] : {std::pair(tr("replaces %1"), replaced),
-                                      std::pair(known.empty() ? tr("sets %1") : tr("adds %1"),
-                                                draft.targetKeys.size() - replaced - removed),
-                                      std::pair(tr("removes %1"), removed)}) {
+    QStringList phrases;
+    for (const auto &[phrase, count] : {std::pair(tr("replaces %1"), replaced),
+                                        std::pair(known.empty() ? tr("sets %1") : tr("adds %1"),
+                                                  draft.targetKeys.size() - replaced - removed),
+                                        std::pair(tr("removes %1"), removed)}) {
         if (count > 0)
-            deeds.append(deed.arg(keys(count)));
+            phrases.append(phrase.arg(keys(count)));
     }
-    const QString text = core::enumeration(deeds);
+    const QString text = core::enumeration(phrases);
     return text.left(1).toUpper() + text.mid(1) + u'.';
 }
 
@@ -106,7 +106,7 @@ void showPreviewWarnings(Banner &note, const api::RequestPreview &preview)
     const QStringList lines = previewWarnings(preview);
     if (lines.isEmpty())
         return note.hide();
-    note.show(toneOfWarnings(preview), lines.join(u'\n'));
+    note.showMessage(toneOfWarnings(preview), lines.join(u'\n'));
 }
 
 DraftPreview::DraftPreview(Session &session, RequestSender &sender)
@@ -136,16 +136,16 @@ void DraftPreview::fetch()
         !m_session.may(model::permissions::secretList))
         return;
     QObject *context = m_call.start();
-    m_sender.preview(m_draft, context,
-                     m_call.ending<api::RequestPreview>(
-                         [this](const client::ApiResult<api::RequestPreview> &answer) {
-                             // The form works without a preview, and sending tells what is wrong
-                             // with the request.
-                             take(answer ? *answer
-                                         : api::RequestPreview{.secretKeys = m_latest.secretKeys});
-                             if (answer && answer->keyChanges.isRefreshing)
-                                 m_pause.start(keysPause);
-                         }));
+    m_sender.preview(
+        m_draft, context,
+        m_call.ending<api::RequestPreview>(
+            [this](const client::ApiResult<api::RequestPreview> &response) {
+                // The form works without a preview, and submitting reports what is wrong with the
+                // request.
+                take(response ? *response : api::RequestPreview{.secretKeys = m_latest.secretKeys});
+                if (response && response->keyChanges.isRefreshing)
+                    m_pause.start(keysPause);
+            }));
 }
 
 void DraftPreview::take(api::RequestPreview preview)

@@ -17,8 +17,8 @@ namespace sb::console {
 [[nodiscard]] std::vector<api::SecretKey>
 knownKeysOf(const api::RequestPreview &preview, const std::vector<api::SecretKey> &dated = {});
 /// Returns e.g. `Replaces 2 keys and adds 1 key.` Empty for a change without keys.
-[[nodiscard]] QString deedOfDraft(const api::RequestDraft &draft,
-                                  const std::vector<api::SecretKey> &known);
+[[nodiscard]] QString summaryOfDraft(const api::RequestDraft &draft,
+                                     const std::vector<api::SecretKey> &known);
 /// Returns what the server says about the keys, unless their rows show that.
 [[nodiscard]] QString keyCheckOf(const api::RequestPreview &preview);
 void showPreviewWarnings(Banner &note, const api::RequestPreview &preview);

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 QPushButton *linkWithMnemonic(const Action &action, QWidget *parent)
 {
     auto *link = new ActionButton(parent);
-    link->show(action, {});
+    link->setAction(action, {});
     link->setText(action.text);
     return link;
 }

@@ -196,7 +196,7 @@ void KeyRow::setKnown(const api::SecretKey *key)
         m_kinds->removeItem(0);
     m_isKnown = key != nullptr;
     m_lastSet = key ? lastSetText(*key) : QString();
-    m_knownName->show(name());
+    m_knownName->setSentence(name());
     showParts();
 }
 
@@ -289,7 +289,7 @@ void KeyRow::showHeld(bool isShown)
         m_shown->wipe();
         return m_viewer->hide();
     }
-    m_shown->show(m_held->clone());
+    m_shown->setValue(m_held->clone());
     m_shown->setShown(true);
     QRect place(mapToGlobal(QPoint(0, m_typed->geometry().bottom() + 2)), QSize(width(), 1));
     m_viewer->setGeometry(place);

@@ -6,7 +6,7 @@
 #include "console/requests/submit/random_value_fields.h"
 #include "console/widgets/text_block.h"
 #include "shared/api/secret_details.h"
-#include "shared/client/people_api.h"
+#include "shared/client/broker_client.h"
 
 #include <QComboBox>
 #include <QLabel>

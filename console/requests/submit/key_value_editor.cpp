@@ -261,7 +261,7 @@ void KeyValueEditor::takeEnv(std::string_view text, EnvSource source)
         return Q_EMIT noticeRaised(isPasted ? tr("The clipboard has no KEY=value lines.")
                                             : tr("The file has no KEY=value lines."));
     if (isPasted && !read.values.empty())
-        m_clipboard->show(
+        m_clipboard->showMessage(
             Tone::Warning,
             tr("%1 pasted. Other programs can still read the clipboard.")
                 .arg(counted(static_cast<int>(read.values.size()), tr("value"), tr("values"))),

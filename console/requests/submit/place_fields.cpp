@@ -161,12 +161,12 @@ void PlaceFields::followProject()
     const auto project = core::uuidFromText(m_project->currentData().toString());
     if (!project)
         return m_environments.cancel();
-    m_session.apis().projects.environments(*project, m_environments, [this](const auto &answer) {
+    m_session.apis().projects.environments(*project, m_environments, [this](const auto &response) {
         // Without the list, the user can type a name.
-        if (!answer)
+        if (!response)
             return;
         const QString kept = m_environment->currentText();
-        for (const api::Environment &environment : answer->items)
+        for (const api::Environment &environment : response->items)
             m_environment->addItem(environment.name);
         m_environment->setEditText(kept);
     });
@@ -176,8 +176,8 @@ void PlaceFields::offerServedProviders(const std::function<bool()> &hasPath)
 {
     if (!m_session.may(model::permissions::agentList))
         return;
-    m_session.agents().list({.limit = 1000}, m_agents, [this, hasPath](const auto &answer) {
-        const QSet<QString> served = answer ? servedProviders(answer->items) : QSet<QString>();
+    m_session.agents().list({.limit = 1000}, m_agents, [this, hasPath](const auto &response) {
+        const QSet<QString> served = response ? servedProviders(response->items) : QSet<QString>();
         const bool isChosen = hasPath() || hasPlace();
         const QString chosen = isChosen ? provider() : QString();
         const QString shown = m_provider->currentText();
@@ -209,7 +209,7 @@ void PlaceFields::fill(const Place &place)
     if (!place.isStoreUnnamed)
         return;
     // An older server chooses the store, as it always has.
-    m_session.people().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
+    m_session.broker().features().has(u"/unnamed_store"_s, this, [this](bool isKnown) {
         if (isKnown)
             return;
         m_unnamedStoreType.clear();

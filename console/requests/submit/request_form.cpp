@@ -65,18 +65,18 @@ Banner *RequestForm::addNote(const QString &name)
     return note;
 }
 
-void RequestForm::showEffectIn(Banner &note, bool isProduction, const QString &deed,
+void RequestForm::showEffectIn(Banner &note, bool isProduction, const QString &summary,
                                const QStringList &sentences, const QString &details)
 {
     Sentence effect;
-    effect.add(deed, Stress::Bold);
+    effect.add(summary, Emphasis::Bold);
     for (const QString &sentence : sentences) {
         if (!sentence.isEmpty())
             effect.add(effect.text.isEmpty() ? sentence : QString(u' ' + sentence));
     }
     if (effect.text.isEmpty())
         return note.hide();
-    note.show(isProduction ? Tone::Production : Tone::Info, effect, {}, details);
+    note.showMessage(isProduction ? Tone::Production : Tone::Info, effect, {}, details);
 }
 
 void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,
@@ -84,9 +84,9 @@ void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,
 {
     const FoundLock found = m_sender.lockOf(secret);
     if (!found)
-        return note.show(Tone::Bad, found.error().message);
+        return note.showMessage(Tone::Bad, found.error().message);
     if (const std::optional<lock::LockedSecret> &locked = *found)
-        return note.show(
+        return note.showMessage(
             Tone::Info,
             tr("Locked. You sign this request for %1, and the server cannot read its values. %2")
                 .arg(oneLine(lock::placeText(locked->secret)), ifLocked)
@@ -94,7 +94,7 @@ void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,
     const QString notice = plainNotice(lock::typedLocationOf(secret), typed);
     if (notice.isEmpty())
         return note.hide();
-    note.show(Tone::Warning, notice);
+    note.showMessage(Tone::Warning, notice);
 }
 
 bool RequestForm::waitsForLocks(const std::vector<client::RequestDraft> &secrets,
@@ -105,10 +105,11 @@ bool RequestForm::waitsForLocks(const std::vector<client::RequestDraft> &secrets
     m_isEdited = false;
     QObject *context = call().start();
     m_sender.askForLocks(
-        secrets, context, call().ending<void>([this, again](const client::ApiResult<void> &answer) {
+        secrets, context,
+        call().ending<void>([this, again](const client::ApiResult<void> &response) {
             showLocks();
-            if (!answer)
-                showRefusal(answer.error());
+            if (!response)
+                showRefusal(response.error());
             else if (m_isEdited)
                 showProblem(tr("Nothing was sent, because you have changed the form. Send again."));
             else

@@ -30,8 +30,8 @@ protected:
     void showReasonHint(const QString &hint);
     /// Adds a hidden note above the buttons.
     [[nodiscard]] Banner *addNote(const QString &name);
-    /// Shows the deed in bold, and the sentences after it. Any of them may be empty.
-    static void showEffectIn(Banner &note, bool isProduction, const QString &deed,
+    /// Shows `summary` in bold, followed by the sentences. Any of them may be empty.
+    static void showEffectIn(Banner &note, bool isProduction, const QString &summary,
                              const QStringList &sentences, const QString &details = {});
     /// Says whether the secret is locked, before a value is typed. `ifLocked` is a further
     /// sentence.

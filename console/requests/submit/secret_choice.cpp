@@ -84,18 +84,18 @@ void SecretChoice::search(const QString &words)
         return;
     m_session.apis().inventory.secrets(
         {.search = words, .status = u"present"_s}, {.limit = SecretPicker::maxSuggested}, m_search,
-        [this](auto answer) {
+        [this](auto response) {
             // Without suggestions, the user can type the path.
-            if (!answer)
+            if (!response)
                 return;
             const bool isKnown =
-                std::any_of(answer->items.begin(), answer->items.end(),
+                std::any_of(response->items.begin(), response->items.end(),
                             [this](const api::DiscoveredSecret &each) {
                                 return each.secretRef == path() || each.secretName == path();
                             });
             m_unknownPath = isKnown ? QString() : path();
-            m_isOffering = !answer->items.empty();
-            m_secret->suggest(std::move(answer->items), std::cref(m_directory),
+            m_isOffering = !response->items.empty();
+            m_secret->suggest(std::move(response->items), std::cref(m_directory),
                               !m_place.hasPlace());
             explainPlace();
         });
@@ -159,16 +159,16 @@ void SecretChoice::resolveName(const std::function<void()> &then)
     const QString name = path();
     const QString provider = m_place.provider();
     m_session.apis().inventory.resolveName(
-        name, m_naming, [this, name, provider, then](const auto &answer) {
+        name, m_naming, [this, name, provider, then](const auto &response) {
             if (!lacksPlace() || name != path() || provider != m_place.provider())
                 return;
-            if (answer) {
-                takeResolved(name, *answer);
-            } else if (client::isMissingFeature(answer.error())) {
+            if (response) {
+                takeResolved(name, *response);
+            } else if (client::isMissingFeature(response.error())) {
                 // An older server prints no names, so the text is a path.
                 m_isPlaceOfPath = true;
             } else if (!api::isPlainPath(name)) {
-                Q_EMIT nameRefused(problemText(answer.error()));
+                Q_EMIT nameRefused(problemText(response.error()));
             }
             if (then && !lacksPlace())
                 then();
@@ -188,7 +188,7 @@ void SecretChoice::takeResolved(const QString &name, const api::ResolvedSecret &
     if (!typed)
         return Q_EMIT nameRefused(typed.error().message);
     if (m_secret->isTyped())
-        m_sender.noteMeant(*typed);
+        m_sender.noteIntended(*typed);
     m_secret->forgetTyped();
     m_secret->setText(where.effectiveRef);
     m_isPlaceOfPath = true;

@@ -30,18 +30,18 @@ template <typename Draft> auto secretIn(Draft &draft)
 
 } // namespace
 
-QString submissionResult(const client::ApiResult<api::AccessRequest> &answer)
+QString submissionResult(const client::ApiResult<api::AccessRequest> &response)
 {
-    if (answer)
-        return submissionNotice(*answer);
+    if (response)
+        return submissionNotice(*response);
     // Then an earlier attempt has created a request, which the error says.
-    if (answer.error().error.code == core::ErrorCode::IdempotencyMismatch)
-        return problemText(answer.error());
+    if (response.error().error.code == core::ErrorCode::IdempotencyMismatch)
+        return problemText(response.error());
     const QString text =
-        client::mayHaveWorked(answer.error())
+        client::mayHaveWorked(response.error())
             ? tr("It is unclear whether the request exists. You can send it again. %1")
             : tr("No request was created. %1");
-    return text.arg(problemText(answer.error()));
+    return text.arg(problemText(response.error()));
 }
 
 SecretList::SecretList(client::CallSlot &call, QWidget *parent) : QWidget(parent), m_call(call)
@@ -69,7 +69,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     auto *row = new QWidget(this);
     auto *name = new TextBlock(tr("Secret"), row);
     name->setIsName(true);
-    name->show(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
+    name->setSentence(u"%1  (%2)"_s.arg(secret.targetSecretRef, placeText));
     const Entry entry{.secret = secret,
                       .placeText = placeText,
                       .row = row,
@@ -199,22 +199,22 @@ void SecretList::submitFrom(std::size_t at, const RequestDraft &form, const Subm
     QObject *context = m_call.start();
     submit(draft, m_entries[at].key.text(), context,
            m_call.ending<api::AccessRequest>(
-               [this, at, form, submit](const client::ApiResult<api::AccessRequest> &answer) {
-                   takeResponse(m_entries[at], answer);
-                   const bool isOver = !answer && client::endsSeries(answer.error());
+               [this, at, form, submit](const client::ApiResult<api::AccessRequest> &response) {
+                   takeResponse(m_entries[at], response);
+                   const bool isOver = !response && client::endsSeries(response.error());
                    submitFrom(isOver ? m_entries.size() : at + 1, form, submit);
                }));
 }
 
-void SecretList::takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &answer)
+void SecretList::takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &response)
 {
-    setTone(*entry.result, answer ? u"good"_s : u"bad"_s);
-    entry.result->setText(submissionResult(answer));
-    if (!answer)
-        return entry.key.follow(answer.error());
+    setTone(*entry.result, response ? u"good"_s : u"bad"_s);
+    entry.result->setText(submissionResult(response));
+    if (!response)
+        return entry.key.follow(response.error());
     entry.isCreated = true;
     entry.remove->hide();
-    m_created.push_back(*answer);
+    m_created.push_back(*response);
 }
 
 } // namespace sb::console

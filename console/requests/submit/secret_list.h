@@ -15,7 +15,7 @@
 namespace sb::console {
 
 /// Says what has become of one of several requests that were sent together.
-[[nodiscard]] QString submissionResult(const client::ApiResult<api::AccessRequest> &answer);
+[[nodiscard]] QString submissionResult(const client::ApiResult<api::AccessRequest> &response);
 
 class SecretList final : public QWidget
 {
@@ -24,7 +24,7 @@ class SecretList final : public QWidget
 public:
     /// Starts the call for one secret, with its Idempotency-Key.
     using Submit = std::function<void(const client::RequestDraft &, const QString &, QObject *,
-                                      client::PeopleCallback<api::AccessRequest>)>;
+                                      client::ResponseCallback<api::AccessRequest>)>;
 
     /// `call` must outlive the list.
     SecretList(client::CallSlot &call, QWidget *parent);
@@ -66,7 +66,7 @@ private:
 
     void removeRow(QWidget *row);
     void submitFrom(std::size_t at, const client::RequestDraft &form, const Submit &submit);
-    void takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &answer);
+    void takeResponse(Entry &entry, const client::ApiResult<api::AccessRequest> &response);
 
     client::CallSlot &m_call;
     std::vector<Entry> m_entries;

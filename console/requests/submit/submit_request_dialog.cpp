@@ -272,7 +272,7 @@ void SubmitRequestDialog::showPreview()
         known.clear();
     m_values->offerKeys(known);
     m_ticks->offerKeys(known);
-    m_keyCheck->show(keyCheckOf(preview));
+    m_keyCheck->setSentence(keyCheckOf(preview));
     m_keyCheck->setVisible(!m_keyCheck->text().isEmpty());
     if (preview.isLocked)
         showLocks();
@@ -284,9 +284,9 @@ void SubmitRequestDialog::showPreview()
     const bool isAlone = m_several->isEmpty();
     const bool isProduction = isAlone && preview.isProduction;
     showHeading(isProduction);
-    const bool hasDeed = isAlone ? !m_secret.path().isEmpty() : m_read->isChecked();
+    const bool hasSummary = isAlone ? !m_secret.path().isEmpty() : m_read->isChecked();
     showEffectIn(
-        *m_effect, isProduction, hasDeed ? deedOfDraft(draftToPreview(), known) : QString(),
+        *m_effect, isProduction, hasSummary ? summaryOfDraft(draftToPreview(), known) : QString(),
         {m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")
                      : QString(),
          isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
@@ -470,7 +470,7 @@ bool SubmitRequestDialog::listSecret()
                   tr("You can request at most %1 secrets at once.").arg(api::maxAtOnce));
         return false;
     }
-    requestSender().noteMeant(m_secret.typedPath());
+    requestSender().noteIntended(m_secret.typedPath());
     m_secret.clear();
     makeRoom();
     return true;
@@ -543,7 +543,7 @@ bool SubmitRequestDialog::maySendValues(const client::RequestDraft &asked)
 {
     if (!m_several->isEmpty() && !listSecret())
         return false;
-    requestSender().noteMeant(m_secret.typedPath());
+    requestSender().noteIntended(m_secret.typedPath());
     const auto all = m_several->isEmpty() ? std::vector{asked} : m_several->secrets();
     if (waitsForLocks(all, [this, asked] { submitPatch(asked); }))
         return false;
@@ -552,7 +552,7 @@ bool SubmitRequestDialog::maySendValues(const client::RequestDraft &asked)
         showProblem(open.error().message);
     else if (!open->empty())
         confirmPlain(*open, this, [this, asked, secrets = *open] {
-            requestSender().noteMeant(secrets);
+            requestSender().noteIntended(secrets);
             submitPatch(asked);
         });
     return open && open->empty();
@@ -563,33 +563,33 @@ void SubmitRequestDialog::submit(const RequestDraft &asked, const RequestContent
     // All secrets get the form as it is now, even if the user goes on typing.
     const auto sendOne = [this, content, isWhole = isWholeValue()](
                              RequestDraft each, const QString &keyText, QObject *context,
-                             const client::PeopleCallback<api::AccessRequest> &done) {
+                             const client::ResponseCallback<api::AccessRequest> &done) {
         if (isWhole)
             each.targetProviderConfig.insert(api::wholeValueOption, true);
         requestSender().send(each, content, keyText, context, done);
     };
     if (m_several->isEmpty()) {
         QObject *context = call().start();
-        sendOne(
-            asked, key().text(), context,
-            call().ending<api::AccessRequest>([this](const auto &answer) { takeAnswer(answer); }));
+        sendOne(asked, key().text(), context,
+                call().ending<api::AccessRequest>(
+                    [this](const auto &response) { takeResponse(response); }));
     } else if (listSecret()) {
         m_several->submitEach(draft(), sendOne);
     }
 }
 
-void SubmitRequestDialog::takeAnswer(const ApiResult<api::AccessRequest> &answer)
+void SubmitRequestDialog::takeResponse(const ApiResult<api::AccessRequest> &response)
 {
-    if (answer) {
-        Q_EMIT submitted(*answer);
+    if (response) {
+        Q_EMIT submitted(*response);
         return endAsSent();
     }
     // The user must see the field with the error.
-    if (isAboutPlace(answer.error())) {
+    if (isAboutPlace(response.error())) {
         openChoice();
         showPreview();
     }
-    fail(withOneMemberForKeys(answer.error()));
+    fail(withOneMemberForKeys(response.error()));
 }
 
 void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &created)

@@ -81,7 +81,7 @@ private:
     /// and then submits again.
     [[nodiscard]] bool maySendValues(const client::RequestDraft &asked);
     void submit(const client::RequestDraft &asked, const RequestContent &content);
-    void takeAnswer(const client::ApiResult<api::AccessRequest> &answer);
+    void takeResponse(const client::ApiResult<api::AccessRequest> &response);
     void endSeveral(const std::vector<api::AccessRequest> &created);
     void endAsSent();
 

@@ -31,17 +31,17 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
         sendButton().setText(tr("&Correct request"));
     }
     auto *facts = new FactArea(tr("Change"), this);
-    facts->facts().show({{tr("Secret"), locationText(request), true},
-                         {tr("Environment"), request.environment.value_or(QString())},
-                         {tr("Keys"), request.targetKeys.join(u", "_s), true}});
+    facts->facts().setFacts({{tr("Secret"), locationText(request), true},
+                             {tr("Environment"), request.environment.value_or(QString())},
+                             {tr("Keys"), request.targetKeys.join(u", "_s), true}});
     column().insertWidget(1, facts);
     column().insertWidget(1, m_order);
     Banner *effect = addNote(u"consequence"_s);
-    effect->show(Tone::Info,
-                 tr("%1 It needs the same approvals as any change of this secret.")
-                     .arg(isAgain                 ? api::undoText(request)
-                          : request.deletesSecret ? api::undoText({.restoresSecret = true})
-                                                  : api::undoEffect(request.versionBefore)));
+    effect->showMessage(Tone::Info,
+                        tr("%1 It needs the same approvals as any change of this secret.")
+                            .arg(isAgain                 ? api::undoText(request)
+                                 : request.deletesSecret ? api::undoText({.restoresSecret = true})
+                                                         : api::undoEffect(request.versionBefore)));
     sendButton().setAccessibleDescription(effect->text());
     addBelowForm(m_order->summary());
     if (isAgain)
@@ -69,19 +69,19 @@ void UndoDialog::reject()
 
 void UndoDialog::fetchWarnings()
 {
-    m_session.requests().previewUndo(m_undoneId, m_preview, [this](const auto &answer) {
-        if (!answer)
-            return fail(answer.error());
-        m_shown = *answer;
+    m_session.requests().previewUndo(m_undoneId, m_preview, [this](const auto &response) {
+        if (!response)
+            return fail(response.error());
+        m_shown = *response;
         clearProblem();
         QStringList texts;
-        for (const QString &code : answer->warnings) {
+        for (const QString &code : response->warnings) {
             // The note of the effect says that.
             if (code != "restores_secret"_L1)
                 texts.append(model::warningText(code));
         }
         if (!texts.isEmpty())
-            m_warnings->show(Tone::Bad, texts.join(u'\n'));
+            m_warnings->showMessage(Tone::Bad, texts.join(u'\n'));
     });
 }
 
@@ -99,11 +99,11 @@ void UndoDialog::send()
                                   .overwriteNewer = m_shown->overwriteNewer};
     QObject *context = call().start();
     const auto done = call().ending<api::AccessRequest>(
-        [this](const client::ApiResult<api::AccessRequest> &answer) {
-            if (!answer)
-                return fail(answer.error());
+        [this](const client::ApiResult<api::AccessRequest> &response) {
+            if (!response)
+                return fail(response.error());
             accept();
-            Q_EMIT submitted(*answer);
+            Q_EMIT submitted(*response);
         });
     const std::optional<lock::Order> &undone = m_order->undone();
     if (!undone)

@@ -17,7 +17,7 @@ void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invita
                 [&](const Request &request) {
                     const auto made = orRefuse(
                         invitations.invite(request.call, newObjectFrom<api::Invitee>(request)));
-                    return answerWithSecret(made.invitation, made.url);
+                    return respondWithSecret(made.invitation, made.url);
                 });
 
     routes.get(paths::invitations,

@@ -112,9 +112,10 @@ Result<domain::Caller> Authentication::agent(const domain::CallContext &call, co
                                              const QByteArray &secret) const
 {
     const QByteArray hash = crypto::hashAgentSecret(secret);
-    // Like users, agents are looked up twice before they are refused (storage::callers). Those
-    // with a wrong secret too, so that the time does not tell who exists (invariant S10).
-    for (int looks = 0; looks < 2; ++looks) {
+    // Like users, agents are looked up twice before they are refused (storage::callers). That
+    // includes agents with a wrong secret, so that timing doesn't reveal which ones exist
+    // (invariant S10).
+    for (int attempt = 0; attempt < 2; ++attempt) {
         const auto known = findAgent(agentId).value_or(storage::AgentCredential());
         if (isSecretOf(hash, known.secretHash, known.previousSecretHash))
             return known.identity;

@@ -11,7 +11,7 @@ std::optional<int> failed_attempts::count(Transaction &tx, const FailedAttempt &
         VALUES (?, ?, date_trunc('minute', now()), ?, ?)
         ON CONFLICT (subject, address, minute) DO UPDATE SET attempts = f.attempts + 1
         RETURNING attempts)"_s;
-    static const QString takeUntold = uR"(
+    static const QString takeUnreported = uR"(
         WITH told AS (
             DELETE FROM failed_attempts
             WHERE subject = ? AND address = ? AND minute < date_trunc('minute', now())
@@ -22,8 +22,9 @@ std::optional<int> failed_attempts::count(Transaction &tx, const FailedAttempt &
         countAttempt, {attempt.subject, attempt.address, attempt.action, attempt.resource});
     if (counted.value().integer("attempts"_L1) > 1)
         return std::nullopt;
-    return static_cast<int>(
-        tx.queryRow(takeUntold, {attempt.subject, attempt.address}).value().integer("untold"_L1));
+    return static_cast<int>(tx.queryRow(takeUnreported, {attempt.subject, attempt.address})
+                                .value()
+                                .integer("untold"_L1));
 }
 
 FinishedAttempts failed_attempts::takeFinished(Transaction &tx, int limit)
@@ -42,13 +43,13 @@ FinishedAttempts failed_attempts::takeFinished(Transaction &tx, int limit)
     FinishedAttempts taken;
     for (const Row &row : tx.query(takeOld, {limit})) {
         taken.minutes += static_cast<int>(row.integer("minutes"_L1));
-        const int untold = static_cast<int>(row.integer("untold"_L1));
-        if (untold > 0)
-            taken.untold.push_back({.like = {.subject = row.bytes("subject"_L1),
-                                             .address = row.text("address"_L1),
-                                             .action = row.text("action"_L1),
-                                             .resource = row.text("resource"_L1)},
-                                    .count = untold});
+        const int unreported = static_cast<int>(row.integer("untold"_L1));
+        if (unreported > 0)
+            taken.unreported.push_back({.like = {.subject = row.bytes("subject"_L1),
+                                                 .address = row.text("address"_L1),
+                                                 .action = row.text("action"_L1),
+                                                 .resource = row.text("resource"_L1)},
+                                        .count = unreported});
     }
     return taken;
 }

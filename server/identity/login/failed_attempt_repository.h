@@ -28,13 +28,13 @@ struct FinishedAttempts
     int minutes = 0;
 
     /// Attempts of one subject from one address that no audit row has reported.
-    struct Untold
+    struct Unreported
     {
         FailedAttempt like = {};
         int count = 0;
     };
 
-    std::vector<Untold> untold = {};
+    std::vector<Unreported> unreported = {};
 };
 
 namespace failed_attempts {

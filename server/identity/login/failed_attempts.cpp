@@ -28,21 +28,21 @@ void FailedAttempts::record(const domain::CallContext &call, const QString &subj
                                          .resource = event.resource};
     // The counter update returns no errors.
     (void)m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        const auto untold = storage::failed_attempts::count(tx, attempt);
-        if (!untold)
+        const auto unreported = storage::failed_attempts::count(tx, attempt);
+        if (!unreported)
             return MaybeAudited<bool>{.whyNone = AuditExemption::LoginCounters};
-        AuditEvent told = event;
-        if (*untold > 0)
-            told.metadata.insert(earlierAttempts, *untold);
-        return MaybeAudited<bool>{.value = true, .events = {std::move(told)}};
+        AuditEvent countedEvent = event;
+        if (*unreported > 0)
+            countedEvent.metadata.insert(earlierAttempts, *unreported);
+        return MaybeAudited<bool>{.value = true, .events = {std::move(countedEvent)}};
     });
 }
 
-std::vector<AuditEvent> untoldEvents(const storage::FinishedAttempts &finished)
+std::vector<AuditEvent> unreportedEvents(const storage::FinishedAttempts &finished)
 {
     std::vector<AuditEvent> events;
-    events.reserve(finished.untold.size());
-    for (const auto &[like, count] : finished.untold)
+    events.reserve(finished.unreported.size());
+    for (const auto &[like, count] : finished.unreported)
         events.push_back({.action = like.action,
                           .resource = like.resource,
                           .metadata = {{u"address"_s, like.address}, {earlierAttempts, count}},

@@ -29,6 +29,6 @@ private:
 };
 
 /// Returns the events for attempts that no later attempt has reported.
-[[nodiscard]] std::vector<AuditEvent> untoldEvents(const storage::FinishedAttempts &finished);
+[[nodiscard]] std::vector<AuditEvent> unreportedEvents(const storage::FinishedAttempts &finished);
 
 } // namespace sb::services

@@ -18,7 +18,7 @@ void sessions::insert(Transaction &tx, const QUuid &id, const QUuid &userId,
     const domain::CallContext &call = tx.call();
     const domain::ClientProgram client = domain::clientProgramFrom(call.userAgent);
     tx.execute(insertSession,
-               {id, userId, expiresAt, api::toWord(call.loginMethod), call.peerAddress, client.name,
+               {id, userId, expiresAt, api::toName(call.loginMethod), call.peerAddress, client.name,
                 client.host, call.providerSession, call.loginMethod == api::LoginMethod::Password});
 }
 

@@ -22,7 +22,7 @@ void addTokenRoutes(Routes &routes, const services::TokenAdmin &tokens)
             const QUuid userId = idOf(request);
             const auto wanted = newObjectFrom<api::NewApiToken>(request);
             const auto made = orRefuse(tokens.add(request.call, userId, wanted));
-            return answerWithSecret(made.token, made.secret);
+            return respondWithSecret(made.token, made.secret);
         });
 
     routes.remove(paths::userToken, [&](const Request &request) {

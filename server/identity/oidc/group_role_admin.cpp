@@ -46,8 +46,8 @@ Result<void> checkGroup(const QString &group)
 
 } // namespace
 
-Result<api::GroupRoleAnswer> GroupRoleAdmin::add(const domain::CallContext &call,
-                                                 const api::GroupRole &wanted) const
+Result<api::GroupRoleResponse> GroupRoleAdmin::add(const domain::CallContext &call,
+                                                   const api::GroupRole &wanted) const
 {
     if (const auto fit = checkGroup(wanted.group); !fit)
         return failure(fit);
@@ -59,7 +59,7 @@ Result<api::GroupRoleAnswer> GroupRoleAdmin::add(const domain::CallContext &call
                               .roleId = wanted.roleId,
                               .scope = *scope,
                               .createdBy = call.actor.actor()};
-    using Written = MaybeAudited<api::GroupRoleAnswer>;
+    using Written = MaybeAudited<api::GroupRoleResponse>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userRoleEdit);
@@ -87,10 +87,10 @@ domain::Page<api::GroupRole> GroupRoleAdmin::list(const domain::PageRequest &pag
     return m_unitOfWork.read([&](Transaction &tx) { return storage::group_roles::list(tx, page); });
 }
 
-Result<api::AccessAnswer> GroupRoleAdmin::remove(const domain::CallContext &call,
-                                                 const QUuid &id) const
+Result<api::AccessResponse> GroupRoleAdmin::remove(const domain::CallContext &call,
+                                                   const QUuid &id) const
 {
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessResponse>> {
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
@@ -99,8 +99,9 @@ Result<api::AccessAnswer> GroupRoleAdmin::remove(const domain::CallContext &call
             return notFound(u"group role");
         std::vector<AuditEvent> events = m_effects.apply(tx, std::nullopt, lastAdmin);
         events.insert(events.begin(), groupRoleEvent(u"group_role.delete"_s, *role));
-        return Audited<api::AccessAnswer>(
-            answerToRemoval(tx, call, [&](const AccessResults &now) { return now.revoked(*role); }),
+        return Audited<api::AccessResponse>(
+            responseToRemoval(tx, call,
+                              [&](const AccessResults &now) { return now.revoked(*role); }),
             std::move(events));
     });
 }

@@ -15,14 +15,14 @@ public:
     /// Gives everybody in the group the role, at once. Returns the existing one if the group
     /// already has this role with this scope. Returns InvalidValue and Escalation like
     /// GrantAdmin::add.
-    [[nodiscard]] core::Result<api::GroupRoleAnswer> add(const domain::CallContext &call,
-                                                         const api::GroupRole &role) const;
+    [[nodiscard]] core::Result<api::GroupRoleResponse> add(const domain::CallContext &call,
+                                                           const api::GroupRole &role) const;
     /// Oldest first.
     [[nodiscard]] domain::Page<api::GroupRole> list(const domain::PageRequest &page) const;
     /// Takes the role from everybody who has it only through this group. Returns NotFound, or
     /// LastAdmin when no administrator would be left.
-    [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id) const;
+    [[nodiscard]] core::Result<api::AccessResponse> remove(const domain::CallContext &call,
+                                                           const QUuid &id) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

@@ -38,8 +38,8 @@ Result<api::UserIdentity> IdentityAdmin::get(const QUuid &userId) const
     });
 }
 
-Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, const QUuid &userId,
-                                              const QString &subject) const
+Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
+                                                const QUuid &userId, const QString &subject) const
 {
     if (m_issuer.isEmpty())
         return failure(ErrorCode::WrongState,
@@ -52,7 +52,7 @@ Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, c
     if (!domain::isSubject(subject))
         return failure(ErrorCode::InvalidValue, u"must have 1 to 255 characters"_s, u"/subject"_s);
     return m_unitOfWork.write(
-        call, [&](Transaction &tx) -> Result<MaybeAudited<api::AccessAnswer>> {
+        call, [&](Transaction &tx) -> Result<MaybeAudited<api::AccessResponse>> {
             // Its lock keeps the user from gaining permissions between this check and the link.
             const LastAdmin lastAdmin(tx);
             const auto actor = currentActor(tx, call, model::permissions::userEdit);
@@ -69,8 +69,8 @@ Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, c
             const auto before = storage::user_identities::find(tx, m_issuer, userId);
             const auto describe = [&](const AccessResults &now) { return now.ofUser(userId); };
             if (before && before->subject == subject)
-                return MaybeAudited<api::AccessAnswer>{.value =
-                                                           answerToRemoval(tx, call, describe)};
+                return MaybeAudited<api::AccessResponse>{.value =
+                                                             responseToRemoval(tx, call, describe)};
             int ended = 0;
             std::vector<AuditEvent> events;
             if (before && storage::user_identities::remove(tx, m_issuer, userId)) {
@@ -87,15 +87,15 @@ Result<api::AccessAnswer> IdentityAdmin::link(const domain::CallContext &call, c
                                        ended + event->metadata.value(u"sessions_ended"_s).toInt());
             }
             events.insert(events.begin(), std::move(*event));
-            return MaybeAudited<api::AccessAnswer>{.value = answerToRemoval(tx, call, describe),
-                                                   .events = std::move(events)};
+            return MaybeAudited<api::AccessResponse>{.value = responseToRemoval(tx, call, describe),
+                                                     .events = std::move(events)};
         });
 }
 
-Result<api::AccessAnswer> IdentityAdmin::unlink(const domain::CallContext &call,
-                                                const QUuid &userId) const
+Result<api::AccessResponse> IdentityAdmin::unlink(const domain::CallContext &call,
+                                                  const QUuid &userId) const
 {
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessResponse>> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
         if (!actor)
@@ -123,7 +123,8 @@ Result<api::AccessAnswer> IdentityAdmin::unlink(const domain::CallContext &call,
                     u"This account is known from SCIM. It keeps the roles of SCIM's groups, and the next login links it again. To keep the person out, disable the account."_s);
             return result;
         };
-        return Audited<api::AccessAnswer>(answerToRemoval(tx, call, describe), std::move(events));
+        return Audited<api::AccessResponse>(responseToRemoval(tx, call, describe),
+                                            std::move(events));
     });
 }
 

@@ -24,12 +24,12 @@ public:
     /// linked to another user. Returns WrongState for a service account or without an identity
     /// provider, Forbidden for the caller's own account, and Escalation
     /// (domain::checkMayTakeOver).
-    [[nodiscard]] core::Result<api::AccessAnswer>
+    [[nodiscard]] core::Result<api::AccessResponse>
     link(const domain::CallContext &call, const QUuid &userId, const QString &subject) const;
     /// Removes the link and ends the user's sessions. Returns NotFound, and Escalation as `link`
     /// does.
-    [[nodiscard]] core::Result<api::AccessAnswer> unlink(const domain::CallContext &call,
-                                                         const QUuid &userId) const;
+    [[nodiscard]] core::Result<api::AccessResponse> unlink(const domain::CallContext &call,
+                                                           const QUuid &userId) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

@@ -45,7 +45,7 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
          .idempotency = Idempotency::Replay},
         [&](const Request &request) {
             return respondWith(
-                orRefuse(roles.add(request.call, newObjectFrom<api::GroupRoleAnswer>(request))),
+                orRefuse(roles.add(request.call, newObjectFrom<api::GroupRoleResponse>(request))),
                 201);
         });
 

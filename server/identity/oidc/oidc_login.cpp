@@ -117,40 +117,41 @@ LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram 
     return {.provider = page, .program = program, .browser = secret};
 }
 
-LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderResponse &answer) const
+LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderResponse &response) const
 {
     using Asked = std::optional<storage::BegunLogin>;
     const auto asked =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Asked>> {
             return Unaudited<Asked>{
                 AuditExemption::LoginCounters,
-                storage::oidc_logins::take(tx, crypto::sha256(answer.state.toUtf8()))};
+                storage::oidc_logins::take(tx, crypto::sha256(response.state.toUtf8()))};
         });
     if (!asked || !*asked)
         return {.fault = LoginFault::Expired};
     const AskingProgram &program = (*asked)->program;
     // Otherwise somebody could begin a login, and talk another person into finishing it.
-    if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(answer.browser))) {
-        // On a phone, the provider's app may hand back to another browser. The person can start
-        // again on the same page there. A program's port must not hear of a stranger's login.
+    if (!crypto::equalInConstantTime((*asked)->browserHash, crypto::sha256(response.browser))) {
+        // On a phone, the provider's app may return to a different browser. The user can start
+        // again on the same page there. A program's port must not receive a stranger's login.
         return {.fault = LoginFault::OtherBrowser,
                 .program = program.returnTo.isEmpty() ? std::nullopt : std::optional(program)};
     }
-    if (!answer.error.isEmpty()) {
-        logLoginFault(call, u"The provider answered %1 %2."_s.arg(
-                                core::quoted(answer.error), core::quoted(answer.errorDescription)));
+    if (!response.error.isEmpty()) {
+        logLoginFault(
+            call, u"The provider answered %1 %2."_s.arg(core::quoted(response.error),
+                                                        core::quoted(response.errorDescription)));
         return {.fault = LoginFault::Cancelled, .program = program};
     }
     const QString &issuer = m_parts.provider.settings().issuer;
-    if (!answer.issuer.isEmpty() && answer.issuer != issuer) {
+    if (!response.issuer.isEmpty() && response.issuer != issuer) {
         logLoginFault(call, u"The answer is from the issuer %1, not from SB_OIDC_ISSUER."_s.arg(
-                                core::quoted(answer.issuer)));
+                                core::quoted(response.issuer)));
         return {.fault = LoginFault::Rejected, .program = program};
     }
     auto place = m_places.take();
     if (!place)
         return {.fault = LoginFault::Busy, .program = program};
-    const auto identified = identify(call, answer);
+    const auto identified = identify(call, response);
     place.reset();
     if (!identified) {
         logLoginFault(call, identified.error().message);
@@ -168,13 +169,13 @@ LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderRespo
             .idToken = core::viewOf(identified->tokens.idToken).toByteArray()};
 }
 
-/// Exchanges the provider's code and checks everything that the provider says.
+/// Exchanges the provider's code and validates everything that the provider returns.
 Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &call,
-                                                  const ProviderResponse &answer) const
+                                                  const ProviderResponse &response) const
 {
-    const auto secrets = m_parts.fingerprints.ofProviderLogin(answer.state.toUtf8());
+    const auto secrets = m_parts.fingerprints.ofProviderLogin(response.state.toUtf8());
     auto tokens = m_parts.provider.exchange(
-        {.code = answer.code, .verifier = secrets.verifier, .redirectUrl = m_rules.callbackUrl});
+        {.code = response.code, .verifier = secrets.verifier, .redirectUrl = m_rules.callbackUrl});
     if (!tokens)
         return failure(tokens);
     auto claims = signedClaims(m_parts.provider, tokens->idToken);

@@ -97,9 +97,9 @@ public:
     [[nodiscard]] LoginStep begin(const domain::CallContext &call,
                                   const domain::AskingProgram &program,
                                   const QByteArray &browser) const;
-    /// Checks the provider's answer, and finds or creates the account.
+    /// Validates the provider's response, and finds or creates the account.
     [[nodiscard]] LoginStep finish(const domain::CallContext &call,
-                                   const ProviderResponse &answer) const;
+                                   const ProviderResponse &response) const;
     /// Proves a user for SessionService::open. Returns InvalidCredentials for an unknown, expired
     /// or used code and for a wrong verifier.
     ///
@@ -118,7 +118,7 @@ private:
     };
 
     [[nodiscard]] core::Result<Identified> identify(const domain::CallContext &call,
-                                                    const ProviderResponse &answer) const;
+                                                    const ProviderResponse &response) const;
     /// Returns whether the provider has told everything.
     [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
                                                  QJsonObject &claims,

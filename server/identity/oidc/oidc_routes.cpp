@@ -66,7 +66,7 @@ LoginQuery outcomeOf(const Request &request, const services::LoginStep &step)
     const QString &state = step.program.value().state;
     if (!step.fault)
         return {{u"code"_s, QString::fromLatin1(step.code)}, {u"state"_s, state}};
-    return {{u"error"_s, domain::wordOf(*step.fault)},
+    return {{u"error"_s, domain::errorCodeOf(*step.fault)},
             {u"error_description"_s, domain::textOf(*step.fault)},
             {u"request_id"_s, request.call.requestId},
             {u"state"_s, state}};
@@ -131,7 +131,7 @@ Response redirectToResult(const LoginOffer &offer, const Request &request,
 {
     const QString page = offer.publicUrl + QString::fromLatin1(paths::oidcResult);
     if (step.fault)
-        return redirectTo(page, {{names::outcome, domain::wordOf(*step.fault)},
+        return redirectTo(page, {{names::outcome, domain::errorCodeOf(*step.fault)},
                                  {names::reference, request.call.requestId}});
     Response response = redirectTo(page, {{names::outcome, showsCode},
                                           {names::program, step.program->name},

@@ -16,54 +16,54 @@ using core::Result;
 
 namespace {
 
-struct FaultWords
+struct FaultText
 {
     LoginFault fault;
-    QStringView word;
+    QStringView code;
     QStringView text;
 };
 
-constexpr std::array faultWords{
-    FaultWords{LoginFault::Expired, u"expired",
-               u"This login has expired or was already used. Start it again in the program that "
-               "opened this page."},
-    FaultWords{LoginFault::Cancelled, u"cancelled",
-               u"The identity provider did not log you in. To try again, start the login again."},
-    FaultWords{LoginFault::ProviderAway, u"provider_away",
-               u"The server cannot reach the identity provider. Try again in a few minutes."},
-    FaultWords{LoginFault::Rejected, u"rejected",
-               u"The server could not verify the answer of the identity provider. Ask an "
-               "administrator. The server's log has the reason."},
-    FaultWords{LoginFault::NoAccount, u"no_account",
-               u"You have no account here. Ask an administrator to create one and to link it to "
-               "your identity."},
-    FaultWords{LoginFault::Disabled, u"disabled",
-               u"Your account is disabled. Ask an administrator to enable it. If it belonged to "
-               "somebody else who had your e-mail address, ask for a change of its address instead "
-               "(sbctl user update)."},
-    FaultWords{LoginFault::Deactivated, u"deactivated",
-               u"The identity provider has deactivated your account here. Ask its administrator to "
-               u"activate you for this application."},
-    FaultWords{LoginFault::AddressTaken, u"address_taken",
-               u"Another account has your e-mail address. If it is yours, ask an administrator to "
-               "link it to your identity. If not, ask for a change of its address (sbctl user "
-               "update)."},
-    FaultWords{LoginFault::NoEmail, u"no_email",
-               u"The identity provider did not send your e-mail address, and a new account needs "
-               "one. Ask an administrator."},
-    FaultWords{LoginFault::Busy, u"busy", u"Too many logins at the moment. Try again in a minute."},
-    FaultWords{LoginFault::OtherBrowser, u"other_browser",
-               u"This login began in another browser, or your browser keeps no cookies. If you did "
-               "not start it, close this page. Otherwise start it again."},
-    FaultWords{LoginFault::OldLogin, u"old_login",
-               u"This needs a recent login, but the identity provider did not ask you to log in "
-               "again. Log out there, and start again."},
+constexpr std::array faultTexts{
+    FaultText{LoginFault::Expired, u"expired",
+              u"This login has expired or was already used. Start it again in the program that "
+              "opened this page."},
+    FaultText{LoginFault::Cancelled, u"cancelled",
+              u"The identity provider did not log you in. To try again, start the login again."},
+    FaultText{LoginFault::ProviderAway, u"provider_away",
+              u"The server cannot reach the identity provider. Try again in a few minutes."},
+    FaultText{LoginFault::Rejected, u"rejected",
+              u"The server could not verify the answer of the identity provider. Ask an "
+              "administrator. The server's log has the reason."},
+    FaultText{LoginFault::NoAccount, u"no_account",
+              u"You have no account here. Ask an administrator to create one and to link it to "
+              "your identity."},
+    FaultText{LoginFault::Disabled, u"disabled",
+              u"Your account is disabled. Ask an administrator to enable it. If it belonged to "
+              "somebody else who had your e-mail address, ask for a change of its address instead "
+              "(sbctl user update)."},
+    FaultText{LoginFault::Deactivated, u"deactivated",
+              u"The identity provider has deactivated your account here. Ask its administrator to "
+              u"activate you for this application."},
+    FaultText{LoginFault::AddressTaken, u"address_taken",
+              u"Another account has your e-mail address. If it is yours, ask an administrator to "
+              "link it to your identity. If not, ask for a change of its address (sbctl user "
+              "update)."},
+    FaultText{LoginFault::NoEmail, u"no_email",
+              u"The identity provider did not send your e-mail address, and a new account needs "
+              "one. Ask an administrator."},
+    FaultText{LoginFault::Busy, u"busy", u"Too many logins at the moment. Try again in a minute."},
+    FaultText{LoginFault::OtherBrowser, u"other_browser",
+              u"This login began in another browser, or your browser keeps no cookies. If you did "
+              "not start it, close this page. Otherwise start it again."},
+    FaultText{LoginFault::OldLogin, u"old_login",
+              u"This needs a recent login, but the identity provider did not ask you to log in "
+              "again. Log out there, and start again."},
 };
 
-const FaultWords &wordsOf(LoginFault fault)
+const FaultText &faultTextOf(LoginFault fault)
 {
-    return *std::find_if(faultWords.begin(), faultWords.end(),
-                         [&](const FaultWords &each) { return each.fault == fault; });
+    return *std::find_if(faultTexts.begin(), faultTexts.end(),
+                         [&](const FaultText &each) { return each.fault == fault; });
 }
 
 bool isBase64Url(QStringView text)
@@ -111,21 +111,21 @@ Result<void> checkProgram(const AskingProgram &program)
     return {};
 }
 
-QString wordOf(LoginFault fault)
+QString errorCodeOf(LoginFault fault)
 {
-    return wordsOf(fault).word.toString();
+    return faultTextOf(fault).code.toString();
 }
 
-std::optional<LoginFault> loginFaultFrom(QStringView word)
+std::optional<LoginFault> loginFaultFrom(QStringView code)
 {
-    const auto found = std::find_if(faultWords.begin(), faultWords.end(),
-                                    [&](const FaultWords &each) { return each.word == word; });
-    return found == faultWords.end() ? std::nullopt : std::optional(found->fault);
+    const auto found = std::find_if(faultTexts.begin(), faultTexts.end(),
+                                    [&](const FaultText &each) { return each.code == code; });
+    return found == faultTexts.end() ? std::nullopt : std::optional(found->fault);
 }
 
 QString textOf(LoginFault fault)
 {
-    return wordsOf(fault).text.toString();
+    return faultTextOf(fault).text.toString();
 }
 
 } // namespace sb::domain

@@ -51,9 +51,9 @@ enum class LoginFault {
     OldLogin,
 };
 
-/// Returns the word for URLs, such as `provider_away`.
-[[nodiscard]] QString wordOf(LoginFault fault);
-[[nodiscard]] std::optional<LoginFault> loginFaultFrom(QStringView word);
+/// Returns the error code used in URLs, such as `provider_away`.
+[[nodiscard]] QString errorCodeOf(LoginFault fault);
+[[nodiscard]] std::optional<LoginFault> loginFaultFrom(QStringView code);
 /// Returns what happened and what the person can do, in full sentences.
 [[nodiscard]] QString textOf(LoginFault fault);
 

@@ -9,11 +9,11 @@ namespace sb::handlers {
 /// Returns 204, or 200 with the result if there is one and the caller prefers
 /// `return=representation`.
 inline http::Response respondWithAccess(const http::Request &request,
-                                        const api::AccessAnswer &answer)
+                                        const api::AccessResponse &body)
 {
-    if (!answer.access || !wantsRepresentation(request))
+    if (!body.access || !wantsRepresentation(request))
         return http::Response::noContent();
-    http::Response response = respondWith(answer);
+    http::Response response = respondWith(body);
     response.headers.emplace_back("Preference-Applied", "return=representation");
     return response;
 }

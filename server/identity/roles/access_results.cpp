@@ -173,13 +173,13 @@ api::AccessResult AccessResults::review(GivenRole given,
     return result;
 }
 
-api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::Role &role,
-                                        bool isNew) const
+api::GrantResponse AccessResults::granted(const api::UserRole &grant, const api::Role &role,
+                                          bool isNew) const
 {
     const api::User user = storage::users::find(m_tx, grant.userId).value().user;
     const auto holdings = holdingsOf(grant.userId, grant.roleId);
-    api::GrantAnswer answer;
-    static_cast<api::UserRole &>(answer) = grant;
+    api::GrantResponse response;
+    static_cast<api::UserRole &>(response) = grant;
     GivenRole given{.role = role, .scope = grant.scope, .isNew = isNew, .holder = nameOf(user)};
     bool isEndless = false;
     const domain::PlacedGrant *own = nullptr;
@@ -190,8 +190,8 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
             own = &each;
     }
     if (own && domain::maySeePeople(m_call.actor))
-        answer.fromGroups = own->grant.fromGroups;
-    api::AccessResult result = review(std::move(given), answer.warnings);
+        response.fromGroups = own->grant.fromGroups;
+    api::AccessResult result = review(std::move(given), response.warnings);
     // A direct grant in the scope of a group would outlast the membership.
     if (std::ranges::any_of(holdings, [&](const domain::PlacedGrant &each) {
             return each.grant.fromGroup && each.grant.scope == result.probableScope;
@@ -204,26 +204,26 @@ api::GrantAnswer AccessResults::granted(const api::UserRole &grant, const api::R
         result.warnings.append(
             u"The end has no effect while a group gives the role %1. Remove the user from the group, too."_s
                 .arg(core::quoted(role.name)));
-        answer.warnings.push_back(findingAboutAccess(result.warnings.last()));
+        response.warnings.push_back(findingAboutAccess(result.warnings.last()));
     } else if (own && user.enabled && domain::maySeePeople(m_call.actor)) {
         result.summary = domain::grantSummary(user.name(), role, *own);
     }
-    answer.access = std::move(result);
-    return answer;
+    response.access = std::move(result);
+    return response;
 }
 
-api::GroupRoleAnswer AccessResults::granted(const api::GroupRole &grant, const api::Role &role,
-                                            bool isNew) const
+api::GroupRoleResponse AccessResults::granted(const api::GroupRole &grant, const api::Role &role,
+                                              bool isNew) const
 {
-    api::GroupRoleAnswer answer;
-    static_cast<api::GroupRole &>(answer) = grant;
+    api::GroupRoleResponse response;
+    static_cast<api::GroupRole &>(response) = grant;
     const auto scopes = scopesOfGroup(m_tx, grant);
     api::AccessResult result = review({.role = role,
                                        .scope = grant.scope,
                                        .isNew = isNew,
                                        .holder = u"The group %1"_s.arg(core::quoted(grant.group)),
                                        .scopes = scopes},
-                                      answer.warnings);
+                                      response.warnings);
     const auto sizes = storage::holdings::groupSizes(m_tx);
     // Not among the warnings, because `sbctl user invite` tries its role on an invented group.
     if (!sizes.contains(grant.group))
@@ -231,8 +231,8 @@ api::GroupRoleAnswer AccessResults::granted(const api::GroupRole &grant, const a
             grant.group, domain::maySeePeople(m_call.actor) ? sizes.keys() : QStringList()));
     result.text = domain::withDoubledBraces(domain::groupRoleSentence(
         grant.group, sizes.value(grant.group), role.name, placesOf(scopes)));
-    answer.access = std::move(result);
-    return answer;
+    response.access = std::move(result);
+    return response;
 }
 
 api::AccessResult AccessResults::revoked(const api::UserRole &grant) const
@@ -287,9 +287,9 @@ api::AccessResult AccessResults::ofRole(const QUuid &roleId) const
                 holders.isEmpty() ? u"no user so far"_s : namesOf(holders)))};
 }
 
-api::AccessAnswer
-answerToRemoval(Transaction &tx, const domain::CallContext &call,
-                const std::function<api::AccessResult(const AccessResults &)> &describe)
+api::AccessResponse
+responseToRemoval(Transaction &tx, const domain::CallContext &call,
+                  const std::function<api::AccessResult(const AccessResults &)> &describe)
 {
     if (call.isPartOfSeries)
         return {};

@@ -1,5 +1,5 @@
-// Tells the caller of a change what access it has led to. The answers come from what people hold
-// afterwards, and not from the row that was written.
+// Reports the access that results from a change to its caller. Responses are based on what users
+// hold afterwards, not on the row that was written.
 #pragma once
 
 #include "server/identity/roles/access_sentences.h"
@@ -21,10 +21,10 @@ public:
     {}
 
     /// `isNew`: the holder did not have the role in this scope before.
-    [[nodiscard]] api::GrantAnswer granted(const api::UserRole &grant, const api::Role &role,
-                                           bool isNew) const;
-    [[nodiscard]] api::GroupRoleAnswer granted(const api::GroupRole &grant, const api::Role &role,
-                                               bool isNew) const;
+    [[nodiscard]] api::GrantResponse granted(const api::UserRole &grant, const api::Role &role,
+                                             bool isNew) const;
+    [[nodiscard]] api::GroupRoleResponse granted(const api::GroupRole &grant, const api::Role &role,
+                                                 bool isNew) const;
     [[nodiscard]] api::AccessResult revoked(const api::UserRole &grant) const;
     [[nodiscard]] api::AccessResult revoked(const api::GroupRole &grant) const;
     /// Names all roles of the user.
@@ -63,9 +63,9 @@ private:
     const domain::CallContext &m_call;
 };
 
-/// Returns what `describe` says, or nothing within a series, which is judged as a whole.
-[[nodiscard]] api::AccessAnswer
-answerToRemoval(storage::Transaction &tx, const domain::CallContext &call,
-                const std::function<api::AccessResult(const AccessResults &)> &describe);
+/// Returns the result of `describe`, or nothing within a series, which is evaluated as a whole.
+[[nodiscard]] api::AccessResponse
+responseToRemoval(storage::Transaction &tx, const domain::CallContext &call,
+                  const std::function<api::AccessResult(const AccessResults &)> &describe);
 
 } // namespace sb::services

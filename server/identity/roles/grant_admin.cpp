@@ -116,8 +116,8 @@ int GrantAdmin::removeEnded(const domain::CallContext &system, int limit) const
     return removed.value_or(0);
 }
 
-Result<api::GrantAnswer> GrantAdmin::add(const domain::CallContext &call,
-                                         const api::UserRole &wanted) const
+Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
+                                           const api::UserRole &wanted) const
 {
     const auto scope = grantedScope(wanted.scope);
     if (!scope)
@@ -132,7 +132,7 @@ Result<api::GrantAnswer> GrantAdmin::add(const domain::CallContext &call,
     if (grant.endsAt && grant.neverEnds == true)
         return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
                        u"/never_ends"_s);
-    using Written = MaybeAudited<api::GrantAnswer>;
+    using Written = MaybeAudited<api::GrantResponse>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
         // The lock keeps the role from gaining permissions between this check and the grant.
         storage::user_roles::lockChanges(tx);
@@ -195,9 +195,10 @@ Result<domain::Page<api::HeldRole>> GrantAdmin::list(const domain::CallContext &
     });
 }
 
-Result<api::AccessAnswer> GrantAdmin::remove(const domain::CallContext &call, const QUuid &id) const
+Result<api::AccessResponse> GrantAdmin::remove(const domain::CallContext &call,
+                                               const QUuid &id) const
 {
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessResponse>> {
         const LastAdmin lastAdmin(tx);
         if (const auto actor = currentActor(tx, call, model::permissions::userRoleEdit); !actor)
             return failure(actor);
@@ -214,9 +215,9 @@ Result<api::AccessAnswer> GrantAdmin::remove(const domain::CallContext &call, co
             return notFound(u"grant");
         if (const auto left = lastAdmin.check(); !left)
             return failure(left);
-        return Audited<api::AccessAnswer>(
-            answerToRemoval(tx, call,
-                            [&](const AccessResults &now) { return now.revoked(*grant); }),
+        return Audited<api::AccessResponse>(
+            responseToRemoval(tx, call,
+                              [&](const AccessResults &now) { return now.revoked(*grant); }),
             std::move(events));
     });
 }

@@ -19,8 +19,8 @@ public:
     /// scope. Returns Escalation when the role contains a permission that the caller does not hold
     /// globally for as long. A grant with an end sets the end of the existing one, and may return
     /// LastAdmin, or WrongState if only a group gives the role.
-    [[nodiscard]] core::Result<api::GrantAnswer> add(const domain::CallContext &call,
-                                                     const api::UserRole &grant) const;
+    [[nodiscard]] core::Result<api::GrantResponse> add(const domain::CallContext &call,
+                                                       const api::UserRole &grant) const;
     /// Lists assignments, oldest first, optionally of one user or one role. Without
     /// `user_role.edit`, `user.edit` or `audit.read`, callers only see their own.
     [[nodiscard]] core::Result<domain::Page<api::HeldRole>>
@@ -28,8 +28,8 @@ public:
          const std::optional<QUuid> &roleId, const domain::PageRequest &page) const;
     /// The user keeps what a group gives, too. Returns NotFound, WrongState if only a group gives
     /// the role, or LastAdmin when no administrator would be left.
-    [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id) const;
+    [[nodiscard]] core::Result<api::AccessResponse> remove(const domain::CallContext &call,
+                                                           const QUuid &id) const;
     /// Deletes and audits up to `limit` grants whose end has passed. Returns their number.
     int removeEnded(const domain::CallContext &system, int limit) const;
 

@@ -13,7 +13,7 @@ namespace {
 
 api::UserRole grantFrom(const Request &request)
 {
-    auto grant = newObjectFrom<api::GrantAnswer>(request);
+    auto grant = newObjectFrom<api::GrantResponse>(request);
     if (!grant.grantedBy.isNull())
         orRefuse(checkClaimedIdentity(request.call.actor, grant.grantedBy, u"/granted_by"_s));
     return grant;

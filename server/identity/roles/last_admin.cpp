@@ -14,7 +14,7 @@ storage::user_roles::Holders holdersNow(storage::Transaction &tx)
                                           model::allPermissions());
 }
 
-storage::user_roles::Holders lockAndLook(storage::Transaction &tx)
+storage::user_roles::Holders lockAndReadHolders(storage::Transaction &tx)
 {
     storage::user_roles::lockChanges(tx);
     return holdersNow(tx);
@@ -33,7 +33,7 @@ core::Result<void> checkGranters(const storage::user_roles::Holders &before,
 
 } // namespace
 
-LastAdmin::LastAdmin(storage::Transaction &tx) : m_tx(tx), m_before(lockAndLook(tx))
+LastAdmin::LastAdmin(storage::Transaction &tx) : m_tx(tx), m_before(lockAndReadHolders(tx))
 {}
 
 core::Result<void> LastAdmin::checkGranting() const

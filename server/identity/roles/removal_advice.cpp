@@ -59,11 +59,11 @@ QStringList runningAccessWarnings(const domain::Caller &caller, const RemovalFac
     return warnings;
 }
 
-template <typename Look>
-std::optional<RemovalFacts> tryToRead(const UnitOfWork &unitOfWork, const Look &look)
+template <typename Reader>
+std::optional<RemovalFacts> tryToRead(const UnitOfWork &unitOfWork, const Reader &readFacts)
 {
     try {
-        return unitOfWork.read(look);
+        return unitOfWork.read(readFacts);
     } catch (const storage::StorageError &error) {
         qCWarning(removalLog, "A removal of access was not checked: %s", error.what());
         return std::nullopt;
@@ -72,12 +72,12 @@ std::optional<RemovalFacts> tryToRead(const UnitOfWork &unitOfWork, const Look &
 
 } // namespace
 
-api::AccessAnswer RemovalAdvice::around(const domain::Caller &caller, const RemovalTarget &target,
-                                        const Removal &remove) const
+api::AccessResponse RemovalAdvice::around(const domain::Caller &caller, const RemovalTarget &target,
+                                          const Removal &remove) const
 {
     std::optional<QUuid> userId = target.userId;
     bool canLoseApprover = true;
-    const auto look = [&](Transaction &tx) {
+    const auto readFacts = [&](Transaction &tx) {
         return RemovalFacts{.shortages = canLoseApprover ? m_findShortages(tx)
                                                          : std::vector<api::LintFinding>(),
                             .accesses = storage::holdings::ofRunningAccesses(tx, userId)};
@@ -89,20 +89,20 @@ api::AccessAnswer RemovalAdvice::around(const domain::Caller &caller, const Remo
         canLoseApprover =
             !userId ||
             storage::user_roles::powersOf(tx, *userId).contains(model::permissions::secretApprove);
-        return look(tx);
+        return readFacts(tx);
     });
-    api::AccessAnswer answer = remove();
-    if (!answer.access)
-        return answer;
-    QStringList &warnings = answer.access->warnings;
-    if (const auto after = before ? tryToRead(m_unitOfWork, look) : std::nullopt)
+    api::AccessResponse response = remove();
+    if (!response.access)
+        return response;
+    QStringList &warnings = response.access->warnings;
+    if (const auto after = before ? tryToRead(m_unitOfWork, readFacts) : std::nullopt)
         warnings += shortageWarnings(caller, *before, *after) +
                     runningAccessWarnings(caller, *before, *after);
     else
         warnings.append(
             u"The change is saved, but the server could not check for rules with too few approvers, or for timed accesses that go on."_s);
     warnings.removeDuplicates();
-    return answer;
+    return response;
 }
 
 } // namespace sb::services

@@ -22,16 +22,16 @@ struct RemovalTarget
 class RemovalAdvice
 {
 public:
-    using Removal = std::function<api::AccessAnswer()>;
+    using Removal = std::function<api::AccessResponse()>;
 
     /// `unitOfWork` must outlive this object.
     RemovalAdvice(const UnitOfWork &unitOfWork, FindShortages findShortages)
         : m_unitOfWork(unitOfWork), m_findShortages(findShortages)
     {}
 
-    /// Runs `remove`, and adds the warnings to its answer. A read that fails becomes a warning too,
-    /// because it must neither prevent the removal nor deny that it is saved.
-    [[nodiscard]] api::AccessAnswer
+    /// Runs `remove` and adds the warnings to its response. A failed read also becomes a warning,
+    /// because it must neither block the removal nor make a saved removal appear to have failed.
+    [[nodiscard]] api::AccessResponse
     around(const domain::Caller &caller, const RemovalTarget &target, const Removal &remove) const;
 
 private:

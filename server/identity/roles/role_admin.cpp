@@ -205,7 +205,7 @@ Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &
         if (!role)
             return failure(role);
         std::vector<AuditEvent> events;
-        api::AccessAnswer answer;
+        api::AccessResponse response;
         if (edit.permissions && *edit.permissions != role->permissions) {
             if (const auto set = setPermissions(tx, *actor, *role, *edit.permissions); !set)
                 return failure(set);
@@ -214,8 +214,8 @@ Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &
             events.push_back(changeEvent(u"role.set_permissions"_s, roleResource(id),
                                          recordOf(role->name, role->permissions),
                                          recordOf(role->name, *edit.permissions)));
-            answer =
-                answerToRemoval(tx, call, [&](const AccessResults &now) { return now.ofRole(id); });
+            response = responseToRemoval(tx, call,
+                                         [&](const AccessResults &now) { return now.ofRole(id); });
         }
         if (edit.description && *description != role->description) {
             storage::roles::setDescription(tx, id, *description);
@@ -224,15 +224,15 @@ Result<api::WithAccess<api::Role>> RoleAdmin::change(const domain::CallContext &
                             {{u"name"_s, role->name}, {u"description"_s, role->description}},
                             {{u"name"_s, role->name}, {u"description"_s, *description}}));
         }
-        return Changed{.value = {storage::roles::find(tx, id).value(), answer.access},
+        return Changed{.value = {storage::roles::find(tx, id).value(), response.access},
                        .events = std::move(events)};
     });
 }
 
-Result<api::AccessAnswer> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
-                                            const domain::RevisionMatch &match) const
+Result<api::AccessResponse> RoleAdmin::remove(const domain::CallContext &call, const QUuid &id,
+                                              const domain::RevisionMatch &match) const
 {
-    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessAnswer>> {
+    return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<api::AccessResponse>> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::roleEdit);
         if (!actor)
@@ -266,8 +266,8 @@ Result<api::AccessAnswer> RoleAdmin::remove(const domain::CallContext &call, con
                           {u"permissions"_s, QJsonArray::fromStringList(role->permissions)},
                           {u"assignments"_s, static_cast<qint64>(grants.size())},
                           {u"group_roles"_s, groups}}});
-        return Audited<api::AccessAnswer>(
-            answerToRemoval(tx, call, [&](const AccessResults &) { return affected; }),
+        return Audited<api::AccessResponse>(
+            responseToRemoval(tx, call, [&](const AccessResults &) { return affected; }),
             std::move(events));
     });
 }

@@ -41,9 +41,9 @@ public:
     /// Deletes the role and its assignments to users. Returns WrongState for a system role,
     /// Conflict if a workflow or an open request needs the role, and Escalation, LastAdmin and
     /// PreconditionFailed as `change` does.
-    [[nodiscard]] core::Result<api::AccessAnswer> remove(const domain::CallContext &call,
-                                                         const QUuid &id,
-                                                         const domain::RevisionMatch &match) const;
+    [[nodiscard]] core::Result<api::AccessResponse>
+    remove(const domain::CallContext &call, const QUuid &id,
+           const domain::RevisionMatch &match) const;
 
 private:
     /// `permissions` differ from those of the role.

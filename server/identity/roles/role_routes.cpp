@@ -14,7 +14,7 @@ Response respondToRoleEdit(const Request &request, const services::RemovalAdvice
     api::WithAccess<api::Role> role;
     Response response = respondToRemoval(request, advice, {}, [&] {
         role = orRefuse(edit());
-        return api::AccessAnswer{.access = role.access};
+        return api::AccessResponse{.access = role.access};
     });
     addEntityTag(response, role.revision);
     return response;

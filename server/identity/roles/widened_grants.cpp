@@ -39,7 +39,7 @@ void append(std::vector<WidenedGrants> &gains, const std::vector<Row> &rows, boo
 
 std::vector<WidenedGrants> listReachGains(Transaction &tx)
 {
-    static const QString lookAround = uR"(
+    static const QString inspectSchema = uR"(
         SELECT to_regclass('group_roles') IS NOT NULL AS has_groups,
                EXISTS (SELECT FROM pg_class c
                        WHERE c.oid = to_regclass('access_requests') AND pg_has_role(c.relowner, 'USAGE')
@@ -57,11 +57,11 @@ std::vector<WidenedGrants> listReachGains(Transaction &tx)
         whatGains;
 
     std::vector<WidenedGrants> gains;
-    const Row around = tx.queryRow(lookAround).value();
-    if (!around.flag("is_before"_L1))
+    const Row schema = tx.queryRow(inspectSchema).value();
+    if (!schema.flag("is_before"_L1))
         return gains;
     append(gains, tx.query(listOfUsers), false);
-    if (around.flag("has_groups"_L1))
+    if (schema.flag("has_groups"_L1))
         append(gains, tx.query(listOfGroups), true);
     return gains;
 }

@@ -13,7 +13,7 @@ void addScimTokenRoutes(Routes &routes, const services::ScimTokens &tokens)
                 [&](const Request &request) {
                     const auto wanted = newObjectFrom<api::ScimToken>(request);
                     const auto made = orRefuse(tokens.add(request.call, wanted.name));
-                    return answerWithSecret(made.token, made.secret);
+                    return respondWithSecret(made.token, made.secret);
                 });
 
     routes.get(paths::scimTokens,

@@ -104,8 +104,9 @@ std::optional<QString> ScimUsers::ownerOf(Transaction &tx, const ProvisionedUser
         return std::nullopt;
     if (m_rules.isSubject)
         return identity->subject;
-    const QString told = storage::user_identities::externalIdOf(tx, m_rules.issuer, user.userId);
-    return told.isEmpty() ? user.scim.externalId : told;
+    const QString fromLogin =
+        storage::user_identities::externalIdOf(tx, m_rules.issuer, user.userId);
+    return fromLogin.isEmpty() ? user.scim.externalId : fromLogin;
 }
 
 Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &before,

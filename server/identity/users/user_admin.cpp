@@ -16,7 +16,7 @@
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/crypto/password_hash.h"
 #include "server/platform/transactions/current_actor.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
@@ -59,7 +59,7 @@ Result<AddedUser> UserAdmin::add(const domain::CallContext &call, const api::Use
 {
     if (!user.kind.isKnown())
         return failure(ErrorCode::InvalidValue,
-                       api::unknownWord<UserKind>(u"kind", user.kind.text()), u"/kind"_s);
+                       api::unknownName<UserKind>(u"kind", user.kind.text()), u"/kind"_s);
     const bool isPerson = user.kind == UserKind::Person;
     NewUser wanted{.user = user};
     wanted.user.mustChangePassword = isPerson;
@@ -127,10 +127,10 @@ Result<api::User> UserAdmin::get(const QUuid &id) const
     });
 }
 
-Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid &id,
-                                                bool enabled) const
+Result<api::AccessResponse> UserAdmin::setEnabled(const domain::CallContext &call, const QUuid &id,
+                                                  bool enabled) const
 {
-    using Switched = MaybeAudited<api::AccessAnswer>;
+    using Switched = MaybeAudited<api::AccessResponse>;
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Switched> {
         const LastAdmin lastAdmin(tx);
         const auto actor = currentActor(tx, call, model::permissions::userEdit);
@@ -144,14 +144,14 @@ Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call,
             return failure(
                 ErrorCode::WrongState,
                 u"The identity provider has deactivated this user. Activate the user there first. If you no longer use SCIM, revoke its tokens."_s);
-        const auto answer = [&] {
-            return api::AccessAnswer{.access = enabled ? AccessResults(tx, call).ofUser(id)
-                                                       : resultOfDisabling(tx, id)};
+        const auto response = [&] {
+            return api::AccessResponse{.access = enabled ? AccessResults(tx, call).ofUser(id)
+                                                         : resultOfDisabling(tx, id)};
         };
         if (user->user.enabled == enabled && !enabled &&
             storage::scim_users::setDisabling(tx, id, false))
             return Switched{
-                .value = answer(),
+                .value = response(),
                 .events = {
                     {.action = u"user.disable"_s,
                      .resource = userResource(id),
@@ -159,7 +159,7 @@ Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call,
                                   {u"before"_s, QJsonObject{{u"scim_can_enable"_s, true}}},
                                   {u"after"_s, QJsonObject{{u"scim_can_enable"_s, false}}}}}}};
         if (user->user.enabled == enabled)
-            return Switched{.value = answer()};
+            return Switched{.value = response()};
         // It may be the caller's own old account. Groups can only give more to a person who logs in
         // with the identity provider, which this does not change.
         if (enabled) {
@@ -171,7 +171,7 @@ Result<api::AccessAnswer> UserAdmin::setEnabled(const domain::CallContext &call,
         auto events = m_switch.turn(tx, user->user, enabled, lastAdmin);
         if (!events)
             return failure(events);
-        return Switched{.value = answer(), .events = std::move(*events)};
+        return Switched{.value = response(), .events = std::move(*events)};
     });
 }
 

@@ -44,8 +44,8 @@ public:
     /// has disabled it, too. Returns NotFound, LastAdmin, or Escalation when the caller may not
     /// enable it (domain::checkMayTakeOver). Enabling returns WrongState while SCIM keeps the user
     /// out.
-    [[nodiscard]] core::Result<api::AccessAnswer> setEnabled(const domain::CallContext &call,
-                                                             const QUuid &id, bool enabled) const;
+    [[nodiscard]] core::Result<api::AccessResponse> setEnabled(const domain::CallContext &call,
+                                                               const QUuid &id, bool enabled) const;
     /// Sets a password that must be changed at the next login, and ends all sessions and tokens.
     /// Returns NotFound, WrongState for a service account and for a user who logs in with the
     /// identity provider, or Escalation (domain::checkMayTakeOver). Returns Forbidden for the

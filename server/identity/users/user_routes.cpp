@@ -75,7 +75,7 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
                     const auto password = reader.secret(u"password");
                     orRefuse(reader.finish());
                     const auto added = orRefuse(users.add(request.call, user, password));
-                    return answerWithSecret(added.user, added.madePassword);
+                    return respondWithSecret(added.user, added.madePassword);
                 });
 
     // Like setting a password, a new address can help to log in as the user.

@@ -1,8 +1,8 @@
 #include "server/platform/channels/notification_channel.h"
 
 #include "server/platform/common/email_rules.h"
+#include "server/platform/common/enum_names.h"
 #include "server/platform/common/name_rules.h"
-#include "server/platform/common/word_table.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/json_pointer.h"
 
@@ -23,7 +23,7 @@ constexpr qsizetype maxChannels = 20;
 /// Replaces the path in a redacted URL.
 const QString redactedPath = QStringLiteral("/…");
 
-constexpr WordTable<ChannelKind, 4> channelKindWords{{{ChannelKind::Webhook, u"webhook"},
+constexpr EnumNames<ChannelKind, 4> channelKindNames{{{ChannelKind::Webhook, u"webhook"},
                                                       {ChannelKind::Slack, u"slack"},
                                                       {ChannelKind::Teams, u"teams"},
                                                       {ChannelKind::Email, u"email"}}};
@@ -48,21 +48,21 @@ QString validateUrl(const QString &text)
 
 } // namespace
 
-QString toWord(ChannelKind kind)
+QString toName(ChannelKind kind)
 {
-    return wordOf(channelKindWords, kind);
+    return toName(channelKindNames, kind);
 }
 
-std::optional<ChannelKind> channelKindFromWord(QStringView word)
+std::optional<ChannelKind> channelKindFromName(QStringView name)
 {
-    return fromWord(channelKindWords, word);
+    return fromName(channelKindNames, name);
 }
 
 core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
                                                           const QString &pointer)
 {
     const qsizetype colon = text.indexOf(u':');
-    const auto kind = colon < 0 ? std::nullopt : channelKindFromWord(text.first(colon));
+    const auto kind = colon < 0 ? std::nullopt : channelKindFromName(text.first(colon));
     if (!kind)
         return core::failure(core::ErrorCode::InvalidValue,
                              u"must begin with “webhook:”, “slack:”, “teams:” or “email:”"_s,
@@ -144,7 +144,7 @@ QString resumedText(const QString &channel)
 
 QString textOf(const NotificationChannel &channel)
 {
-    return toWord(channel.kind) + u':' + channel.address;
+    return toName(channel.kind) + u':' + channel.address;
 }
 
 QString redactedText(const NotificationChannel &channel)
@@ -152,7 +152,7 @@ QString redactedText(const NotificationChannel &channel)
     if (channel.kind == ChannelKind::Email)
         return textOf(channel);
     const QUrl url(channel.address);
-    return toWord(channel.kind) + u':' + url.scheme() + u"://"_s + url.host() + redactedPath;
+    return toName(channel.kind) + u':' + url.scheme() + u"://"_s + url.host() + redactedPath;
 }
 
 QString redactedText(const QString &text)

@@ -16,8 +16,8 @@ namespace sb::domain {
 enum class ChannelKind { Webhook, Slack, Teams, Email };
 
 /// The prefix before the colon.
-QString toWord(ChannelKind kind);
-std::optional<ChannelKind> channelKindFromWord(QStringView word);
+QString toName(ChannelKind kind);
+std::optional<ChannelKind> channelKindFromName(QStringView name);
 
 struct NotificationChannel
 {

@@ -3,7 +3,7 @@
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/visible_text.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 
@@ -128,8 +128,8 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
             fault = u"must be a string"_s;
         else if (value.isEmpty())
             fault = u"must not be empty"_s;
-        else if (key == environmentTypeKey && !api::fromWord<api::EnvironmentType>(value))
-            fault = api::unknownWord<api::EnvironmentType>(u"type of environment", value);
+        else if (key == environmentTypeKey && !api::fromName<api::EnvironmentType>(value))
+            fault = api::unknownName<api::EnvironmentType>(u"type of environment", value);
         else if (key == u"project_id"_s) {
             if (const auto uuid = canonicalUuid(value))
                 value = *uuid;

@@ -27,7 +27,7 @@ struct ScopeTarget
     /// A target of the environment claims the location. Otherwise, project and environment are only
     /// what the requester has named, and prove nothing about the location.
     bool isOwned = false;
-    std::optional<api::Word<api::EnvironmentType>> environmentType = {};
+    std::optional<api::OpenEnum<api::EnvironmentType>> environmentType = {};
     /// The mount of the location is the default mount of its store.
     bool isDefaultMount = false;
     /// Unset while the place has no store. Rules then see the name in the location.

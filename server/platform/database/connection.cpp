@@ -280,7 +280,7 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
     ++m_counters->roundTrips;
     if (!query.exec())
         throw errorOf(query.lastError());
-    QueryResult answer{.rows = rowsOf(query), .changed = query.numRowsAffected()};
+    QueryResult result{.rows = rowsOf(query), .changed = query.numRowsAffected()};
     // Otherwise the query keeps its result and its values until it runs again.
     (void)query.nextResult();
     for (int place = 0; const SqlValue *value : ordered) {
@@ -290,7 +290,7 @@ QueryResult Connection::run(const QString &sql, std::span<const SqlValue> values
             query.bindValue(place, QVariant());
         ++place;
     }
-    return answer;
+    return result;
 }
 
 /// PostgreSQL may have been restarted or crashed since the last use. `work` has had no effect then,

@@ -93,19 +93,19 @@ bool mayShowPassword(const QString &url)
     return place.count(u'@') > (hasUser ? 1 : 0);
 }
 
-QString connectErrorOf(const QString &url, const QString &said)
+QString connectErrorOf(const QString &url, const QString &libpqMessage)
 {
     if (mayShowPassword(url))
         return u"cannot connect. The password seems to have an unescaped @ or /. "_s +
                encodingAdvice;
     // libpq puts each sentence on a line of its own, some without a full stop.
     QStringList lines;
-    for (const QString &line : said.split(u'\n')) {
+    for (const QString &line : libpqMessage.split(u'\n')) {
         if (!line.trimmed().isEmpty())
             lines.append(line.simplified());
     }
     const QString fault = u"cannot connect: "_s + lines.join(u". "_s);
-    const bool isPassword = said.contains("password authentication failed"_L1);
+    const bool isPassword = libpqMessage.contains("password authentication failed"_L1);
     return isPassword && isUrl(url) ? fault + u". "_s + encodingAdvice : fault;
 }
 

@@ -19,9 +19,9 @@ namespace sb::storage {
 /// still be right, because the name of a database may contain `@`.
 [[nodiscard]] bool mayShowPassword(const QString &url);
 
-/// Returns the reason for a failed connection in one line. `said` is libpq's message. It is left
-/// out if it may quote a part of the password that libpq read as host, port or database.
-[[nodiscard]] QString connectErrorOf(const QString &url, const QString &said);
+/// Returns the reason for a failed connection in one line. Leaves out `libpqMessage` if it might
+/// quote part of the password that libpq read as the host, port or database.
+[[nodiscard]] QString connectErrorOf(const QString &url, const QString &libpqMessage);
 
 /// Returns the statements that give a new session its settings, such as UTC and the statement
 /// timeout. Leaves out settings that the URL's `options` contain. Poolers reject or silently drop

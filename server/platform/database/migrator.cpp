@@ -82,10 +82,10 @@ std::int64_t versionOf(Transaction &tx)
 
 bool isMoved(Transaction &tx)
 {
-    static const QString mayLook = uR"(
+    static const QString checkAccess = uR"(
         SELECT to_regproc('sb_position') IS NOT NULL AND has_table_privilege(to_regclass('audit_events'), 'SELECT') AS may)"_s;
 
-    return tx.queryRow(mayLook).value().flag("may"_L1) && isAuditTrailAheadOfCluster(tx);
+    return tx.queryRow(checkAccess).value().flag("may"_L1) && isAuditTrailAheadOfCluster(tx);
 }
 
 /// Lets new audit rows follow those from the cluster before. The clock in microseconds runs faster

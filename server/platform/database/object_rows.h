@@ -30,16 +30,16 @@ void readColumn(const Row &row, QLatin1StringView name, std::integral auto &valu
         value = static_cast<std::remove_reference_t<decltype(value)>>(row.integer(name));
 }
 
-/// Throws std::bad_optional_access for a word that the enum does not have.
+/// Throws std::bad_optional_access if the column holds a name that the enum does not define.
 template <typename Enum>
-void readColumn(const Row &row, QLatin1StringView name, api::Word<Enum> &value)
+void readColumn(const Row &row, QLatin1StringView name, api::OpenEnum<Enum> &value)
 {
-    value = api::fromWord<Enum>(row.text(name)).value();
+    value = api::fromName<Enum>(row.text(name)).value();
 }
 
 /// An empty text counts as absent.
 template <typename Enum>
-void readColumn(const Row &row, QLatin1StringView name, std::optional<api::Word<Enum>> &value)
+void readColumn(const Row &row, QLatin1StringView name, std::optional<api::OpenEnum<Enum>> &value)
 {
     if (!row.text(name).isEmpty())
         readColumn(row, name, value.emplace());
@@ -194,15 +194,15 @@ template <typename Value> SqlValue sqlValueOf(const Value &value)
 {
     if constexpr (isJsonColumn<Value>)
         return jsonText(value);
-    else if constexpr (api::isWord<Value>)
+    else if constexpr (api::isOpenEnum<Value>)
         return value.text();
     else
         return value;
 }
 
-template <typename Enum> SqlValue sqlValueOf(const std::optional<api::Word<Enum>> &word)
+template <typename Enum> SqlValue sqlValueOf(const std::optional<api::OpenEnum<Enum>> &value)
 {
-    return word ? std::optional(word->text()) : std::nullopt;
+    return value ? std::optional(value->text()) : std::nullopt;
 }
 
 /// Calls `visit` with the fields that a new row has: the id, and what its creator sets.

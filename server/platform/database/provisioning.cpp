@@ -30,9 +30,9 @@ Found find(Connection &connection, const QString &statement, const QString &name
 
 bool isSuperuser(Connection &connection)
 {
-    static const QString look = u"SELECT rolsuper FROM pg_roles WHERE rolname = current_user"_s;
+    static const QString sql = u"SELECT rolsuper FROM pg_roles WHERE rolname = current_user"_s;
     Transaction tx(connection, Access::ReadOnly);
-    const Row row = tx.queryRow(look).value();
+    const Row row = tx.queryRow(sql).value();
     tx.commit();
     return row.flag("rolsuper"_L1);
 }
@@ -42,10 +42,10 @@ const QString createDatabase =
     QStringLiteral("CREATE DATABASE %1 ENCODING 'UTF8' TEMPLATE template0");
 
 /// CREATE DATABASE cannot run in a transaction, and neither statement accepts bound values.
-void makeUnlessThere(Connection &connection, const QString &look, const QString &name,
+void makeUnlessThere(Connection &connection, const QString &findStatement, const QString &name,
                      const QString &statement)
 {
-    const Found found = find(connection, look, name);
+    const Found found = find(connection, findStatement, name);
     if (!found.isThere)
         connection.run(statement.arg(found.quoted));
 }
@@ -73,11 +73,10 @@ QString validateVersion(std::int64_t number)
 
 QString validateVersion(const Database &database)
 {
-    static const QString look =
-        u"SELECT current_setting('server_version_num')::integer AS number"_s;
+    static const QString sql = u"SELECT current_setting('server_version_num')::integer AS number"_s;
 
     Transaction tx(database.connection(), Access::ReadOnly);
-    const Row row = tx.queryRow(look).value();
+    const Row row = tx.queryRow(sql).value();
     tx.commit();
     return validateVersion(row.integer("number"_L1));
 }
@@ -113,13 +112,13 @@ void provision(const Database &maintenance, const ProvisionNames &names,
 QString missingSchemaGrant(const Database &database, const QString &role)
 {
     // The owner passes USAGE on to the server's role.
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT format('GRANT USAGE, CREATE ON SCHEMA public TO %I WITH GRANT OPTION', r.rolname) AS statement
         FROM pg_roles r, pg_namespace n
         WHERE r.rolname = ? AND n.nspname = 'public' AND NOT has_schema_privilege(r.oid, n.oid, 'CREATE'))"_s;
 
     Transaction tx(database.connection(), Access::OneSelect);
-    const auto row = tx.queryRow(look, {role});
+    const auto row = tx.queryRow(sql, {role});
     return row ? row->text("statement"_L1) : QString();
 }
 
@@ -131,12 +130,12 @@ void openSchemaTo(const Database &database, const QString &role)
 
 ConnectedRole connectedRole(const Database &database)
 {
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT current_user AS name, pg_has_role(datdba, 'USAGE') AS is_owner, coalesce(current_schema(), '') AS schema
         FROM pg_database WHERE datname = current_database())"_s;
 
     Transaction tx(database.connection(), Access::OneSelect);
-    const Row row = tx.queryRow(look).value();
+    const Row row = tx.queryRow(sql).value();
     return {.name = row.text("name"_L1),
             .isOwner = row.flag("is_owner"_L1),
             .schema = row.text("schema"_L1)};
@@ -145,13 +144,13 @@ ConnectedRole connectedRole(const Database &database)
 DatabaseSummary summaryOf(const Database &database)
 {
     // Rails and others also have a table schema_migrations, but without this column.
-    static const QString look = uR"(
+    static const QString sql = uR"(
         SELECT current_database() AS name,
                EXISTS (SELECT FROM pg_tables WHERE schemaname !~ '^pg_' AND schemaname <> 'information_schema')
                AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = to_regclass('schema_migrations') AND attname = 'sha256') AS is_foreign)"_s;
 
     Transaction tx(database.connection(), Access::OneSelect);
-    const Row row = tx.queryRow(look).value();
+    const Row row = tx.queryRow(sql).value();
     return {.name = row.text("name"_L1), .hasOnlyForeignTables = row.flag("is_foreign"_L1)};
 }
 

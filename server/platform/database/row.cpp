@@ -125,17 +125,17 @@ int Row::indexOf(QLatin1StringView column) const
 {
     // Most columns are read in the order of the statement, often after a check for NULL. The last
     // column and the next one are therefore tried first.
-    const int columns = PQnfields(m_answer.get());
+    const int columns = PQnfields(m_result.get());
     for (int near = m_column; near < columns && near <= m_column + 1; ++near) {
-        if (column == QLatin1StringView(PQfname(m_answer.get(), near)))
+        if (column == QLatin1StringView(PQfname(m_result.get(), near)))
             return m_column = near;
     }
     // All rows of a list are read alike, so a name is usually where the row before has had it.
     thread_local std::array<int, 1021> lastPlaces{};
     int &index = lastPlaces.at(std::hash<const char *>()(column.data()) % lastPlaces.size());
     if (m_index == 0 || index < 0 || index >= columns ||
-        column != QLatin1StringView(PQfname(m_answer.get(), index)))
-        index = PQfnumber(m_answer.get(), column.data());
+        column != QLatin1StringView(PQfname(m_result.get(), index)))
+        index = PQfnumber(m_result.get(), column.data());
     if (index < 0)
         throw std::logic_error("no column " + nameOf(column));
     return m_column = index;
@@ -144,13 +144,13 @@ int Row::indexOf(QLatin1StringView column) const
 QByteArrayView Row::raw(QLatin1StringView column) const
 {
     const int index = indexOf(column);
-    return {PQgetvalue(m_answer.get(), m_index, index),
-            PQgetlength(m_answer.get(), m_index, index)};
+    return {PQgetvalue(m_result.get(), m_index, index),
+            PQgetlength(m_result.get(), m_index, index)};
 }
 
 bool Row::isNull(QLatin1StringView column) const
 {
-    return PQgetisnull(m_answer.get(), m_index, indexOf(column)) == 1;
+    return PQgetisnull(m_result.get(), m_index, indexOf(column)) == 1;
 }
 
 QString Row::text(QLatin1StringView column) const

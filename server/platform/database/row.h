@@ -21,9 +21,9 @@ namespace sb::storage {
 class Row
 {
 public:
-    /// `answer` is in libpq's text format. All its rows share it.
-    Row(std::shared_ptr<const pg_result> answer, int index)
-        : m_answer(std::move(answer)), m_index(index)
+    /// `result` is in libpq's text format. All its rows share it.
+    Row(std::shared_ptr<const pg_result> result, int index)
+        : m_result(std::move(result)), m_index(index)
     {}
 
     [[nodiscard]] bool isNull(QLatin1StringView column) const;
@@ -50,7 +50,7 @@ private:
     [[nodiscard]] int indexOf(QLatin1StringView column) const;
     [[nodiscard]] QByteArrayView raw(QLatin1StringView column) const;
 
-    std::shared_ptr<const pg_result> m_answer;
+    std::shared_ptr<const pg_result> m_result;
     int m_index;
     /// Column that was read last.
     mutable int m_column = 0;

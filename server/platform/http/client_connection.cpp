@@ -155,19 +155,19 @@ void ClientConnection::enter(State state)
 void ClientConnection::open()
 {
     enter(State::Head);
-    connect(&m_socket, &QIODevice::readyRead, this, &ClientConnection::look);
+    connect(&m_socket, &QIODevice::readyRead, this, &ClientConnection::inspectInput);
 }
 
-void ClientConnection::look()
+void ClientConnection::inspectInput()
 {
     latestConnection = this;
     const qint64 fresh = m_socket.bytesAvailable();
     if (fresh == 0)
         return;
     if (m_state == State::Head) {
-        lookAtHead();
+        inspectHead();
     } else if (!m_call.isComplete) {
-        lookAtBody(fresh);
+        inspectBody(fresh);
     } else {
         // The client did not wait for its response. It repeats such requests on another connection
         // (RFC 9112, section 9.3.2).
@@ -177,7 +177,7 @@ void ClientConnection::look()
     }
 }
 
-void ClientConnection::lookAtHead()
+void ClientConnection::inspectHead()
 {
     const Limits &limits = m_server.m_options.limits;
     if (m_call.headSize == 0)
@@ -214,7 +214,7 @@ void ClientConnection::lookAtHead()
         refuse(*m_call.refusal);
         return;
     }
-    lookAtBody(bodyStart);
+    inspectBody(bodyStart);
     if (m_state != State::Head)
         return;
     // Public routes accept only small bodies, so only authenticated callers reach the budget.
@@ -301,7 +301,7 @@ void ClientConnection::refuse(const core::Error &error)
     refuse(problem(error, *m_call.request));
 }
 
-void ClientConnection::lookAtBody(qint64 fresh)
+void ClientConnection::inspectBody(qint64 fresh)
 {
     const Head &head = m_call.head;
     const qint64 own =
@@ -313,7 +313,7 @@ void ClientConnection::lookAtBody(qint64 fresh)
             {.code = ErrorCode::BadRequest, .message = u"The body is not valid chunked coding."_s});
     else if (head.chunked && m_call.bodyReceived > chunkedSize(maxOfBody()))
         refuse(tooLarge(maxOfBody()));
-    // The start of another request. See `look`.
+    // The start of another request. See `inspectInput`.
     if (own < fresh)
         m_keepAlive = false;
 }

@@ -94,9 +94,9 @@ private:
         qint64 bytesSent = 0;
     };
 
-    void look();
-    void lookAtHead();
-    void lookAtBody(qint64 fresh);
+    void inspectInput();
+    void inspectHead();
+    void inspectBody(qint64 fresh);
     [[nodiscard]] std::optional<Response> prepare();
     [[nodiscard]] bool hasProxyHeader() const;
     [[nodiscard]] qint64 maxOfBody() const;

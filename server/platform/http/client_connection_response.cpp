@@ -27,9 +27,9 @@ constexpr qsizetype minShared = 4096;
 
 QByteArray cacheControlOf(const Response &response, const Request &request)
 {
-    const bool isSaid =
+    const bool usesRouteValue =
         request.route && response.status < 400 && !request.route->cacheControl.isEmpty();
-    return isSaid ? request.route->cacheControl : QByteArray("no-store");
+    return usesRouteValue ? request.route->cacheControl : QByteArray("no-store");
 }
 
 /// Returns the value of the Date header (RFC 9110, section 5.6.7). Agents measure their lease by

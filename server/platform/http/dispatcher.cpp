@@ -19,9 +19,9 @@ constexpr Milliseconds wakeGathering{10};
 /// Longer for streams: there may be a thousand of them, and they are not urgent.
 constexpr Milliseconds streamWakeGathering{60};
 /// Number of checks for overdue calls within the longest wait.
-constexpr int shedLooks = 16;
+constexpr int shedChecks = 16;
 /// Parked calls are retried in this many groups, so that they do not all fill the queue at once.
-constexpr int retryLooks = 16;
+constexpr int retryChecks = 16;
 /// Users' calls that may come before an agent that asks for work.
 constexpr int maxPeopleInARow = 8;
 
@@ -51,9 +51,9 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
         runParked(m_parked, false);
         runParked(m_parkedStreams, false);
     });
-    m_retry.start(m_settings.parkedRetry / retryLooks);
+    m_retry.start(m_settings.parkedRetry / retryChecks);
     connect(&m_shed, &QTimer::timeout, this, &Dispatcher::shedOverdue);
-    m_shed.start(m_settings.maxWait / shedLooks);
+    m_shed.start(m_settings.maxWait / shedChecks);
     m_streamWake.setSingleShot(true);
     connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams, true); });
     start(m_pool, m_settings.workers);
@@ -257,9 +257,9 @@ bool Dispatcher::isOverdue(const Call &call) const
 
 bool Dispatcher::isRetryDue(const Call &call) const
 {
-    // The next look would come too late.
+    // Waiting for the next check would make the retry late.
     return Milliseconds(call.ranSince.elapsed()) >=
-           m_settings.parkedRetry - m_settings.parkedRetry / retryLooks;
+           m_settings.parkedRetry - m_settings.parkedRetry / retryChecks;
 }
 
 /// A call that was parked keeps its last response. Any other call gets a 503.
@@ -332,12 +332,12 @@ void Dispatcher::finish(const std::shared_ptr<Call> &call)
             return;
         }
     }
-    const auto answer = [call] { call->task.done(std::move(call->response)); };
+    const auto respond = [call] { call->task.done(std::move(call->response)); };
     if (pause <= Milliseconds(0) || m_parksNoMore)
-        answer();
+        respond();
     else
-        // A coarse timer would send answers together that their pauses keep apart.
-        QTimer::singleShot(pause, Qt::PreciseTimer, this, answer);
+        // A coarse timer would batch responses that their pauses are supposed to spread out.
+        QTimer::singleShot(pause, Qt::PreciseTimer, this, respond);
 }
 
 void Dispatcher::wake()

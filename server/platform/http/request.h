@@ -57,7 +57,7 @@ struct Request
     /// The rate limit has counted this call. A waiting call runs several times but counts once.
     bool isCounted = false;
     /// Added to every response for this request, errors included. Set by the middleware.
-    std::vector<std::pair<QByteArray, QByteArray>> answerHeaders = {};
+    std::vector<std::pair<QByteArray, QByteArray>> responseHeaders = {};
     /// Absent if the server requested none or the client sent none.
     std::optional<ClientCertificate> clientCertificate = {};
 

@@ -315,7 +315,7 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     series.queuedPassword.Set(static_cast<double>(edge.queuedPassword));
     series.waitingCalls.Set(static_cast<double>(edge.waitingCalls));
     series.bodyBytes.Set(static_cast<double>(edge.bodyBytes));
-    m_database->tellAge();
+    m_database->updateAge();
     return QByteArray::fromStdString(
         prometheus::TextSerializer().Serialize(series.registry.Collect()));
 }

@@ -22,29 +22,29 @@ prometheus::Family<prometheus::Histogram> &histograms(prometheus::Registry &regi
     return prometheus::BuildHistogram().Name(name).Help(help).Register(registry);
 }
 
-/// Sets series that are in `told` but not in `now` to 0. If they disappeared, alerts would use the
-/// last value for several minutes.
-void setAll(prometheus::Family<prometheus::Gauge> &family, const Counts &told, const Counts &now,
-            const char *first, const char *second = nullptr)
+/// Sets series that are in `previous` but not in `now` to 0. If they disappeared, alerts would use
+/// the last value for several minutes.
+void setAll(prometheus::Family<prometheus::Gauge> &family, const Counts &previous,
+            const Counts &now, const char *first, const char *second = nullptr)
 {
     const auto gaugeOf =
-        [&](const std::pair<std::string, std::string> &words) -> prometheus::Gauge & {
-        return second ? family.Add({{first, words.first}, {second, words.second}})
-                      : family.Add({{first, words.first}});
+        [&](const std::pair<std::string, std::string> &labels) -> prometheus::Gauge & {
+        return second ? family.Add({{first, labels.first}, {second, labels.second}})
+                      : family.Add({{first, labels.first}});
     };
-    for (const auto &[words, count] : told) {
-        if (!now.contains(words))
-            gaugeOf(words).Set(0);
+    for (const auto &[labels, count] : previous) {
+        if (!now.contains(labels))
+            gaugeOf(labels).Set(0);
     }
-    for (const auto &[words, count] : now)
-        gaugeOf(words).Set(count);
+    for (const auto &[labels, count] : now)
+        gaugeOf(labels).Set(count);
 }
 
-/// Adds a 0 for each missing word, so that every series exists from the start.
-Counts withZeros(Counts counts, std::initializer_list<const char *> words)
+/// Adds a 0 for each missing label value, so that every series exists from the start.
+Counts withZeros(Counts counts, std::initializer_list<const char *> labels)
 {
-    for (const char *word : words)
-        counts.try_emplace({word, std::string()}, 0);
+    for (const char *label : labels)
+        counts.try_emplace({label, std::string()}, 0);
     return counts;
 }
 
@@ -115,22 +115,22 @@ void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
                                             "executed", "failed", "expired"});
     now.oldestJobs = withZeros(now.oldestJobs, {"patch", "read", "discover"});
     now.secrets = withZeros(now.secrets, {"present", "missing"});
-    setAll(requests, m_told.requests, now.requests, "status");
-    setAll(jobs, m_told.jobs, now.jobs, "type", "status");
-    setAll(oldestJobs, m_told.oldestJobs, now.oldestJobs, "type");
-    setAll(agents, m_told.agents, now.agents, "status");
-    setAll(stores, m_told.stores, now.stores, "health");
-    setAll(secrets, m_told.secrets, now.secrets, "status");
+    setAll(requests, m_previous.requests, now.requests, "status");
+    setAll(jobs, m_previous.jobs, now.jobs, "type", "status");
+    setAll(oldestJobs, m_previous.oldestJobs, now.oldestJobs, "type");
+    setAll(agents, m_previous.agents, now.agents, "status");
+    setAll(stores, m_previous.stores, now.stores, "health");
+    setAll(secrets, m_previous.secrets, now.secrets, "status");
     openReviews.Set(now.openReviews);
     overdueSecrets.Set(now.overdueSecrets);
     waitingNotifications.Set(now.waitingNotifications);
     oldestNotification.Set(now.oldestNotification);
     auditRows.Set(now.auditRows);
-    m_told = std::move(now);
+    m_previous = std::move(now);
     m_readAt = std::chrono::steady_clock::now();
 }
 
-void Metrics::DatabaseSeries::tellAge()
+void Metrics::DatabaseSeries::updateAge()
 {
     const std::lock_guard lock(m_mutex);
     age.Set(std::chrono::duration<double>(std::chrono::steady_clock::now() - m_readAt).count());

@@ -32,7 +32,7 @@ struct Metrics::DatabaseSeries
 
     void set(const DatabaseStats &figures);
     /// Updates the age of the values read from the database.
-    void tellAge();
+    void updateAge();
 
     prometheus::Family<prometheus::Gauge> &requests;
     prometheus::Family<prometheus::Gauge> &jobs;
@@ -51,7 +51,7 @@ struct Metrics::DatabaseSeries
 private:
     std::mutex m_mutex;
     std::chrono::steady_clock::time_point m_readAt = std::chrono::steady_clock::now();
-    DatabaseStats m_told;
+    DatabaseStats m_previous;
 };
 
 } // namespace sb::metrics

@@ -1,4 +1,4 @@
-// Answers that carry an object of the API.
+// Responses that contain an API object.
 #pragma once
 
 #include "server/platform/http/refusal.h"
@@ -34,10 +34,10 @@ template <api::HasFields Object> http::Response respondWith(const std::vector<Ob
     return http::Response::json(json.take());
 }
 
-/// Returns 201 with the new object and its secret, unless that is empty. No other answer has the
-/// secret.
+/// Returns 201 with the new object, plus its secret if that is not empty. No other response
+/// includes the secret.
 template <api::HasFields Object>
-http::Response answerWithSecret(const Object &object, const core::SecretBytes &secret)
+http::Response respondWithSecret(const Object &object, const core::SecretBytes &secret)
 {
     codec::JsonWriter json;
     json.beginObject();
@@ -59,7 +59,7 @@ inline http::Response changedTo(std::int64_t revision)
     return response;
 }
 
-/// Answers a call that replaced the object: 204, or 200 with the object if the caller prefers
+/// Responds to a call that replaced the object: 204, or 200 with the object if the caller prefers
 /// `return=representation`.
 template <api::HasFields Object>
 http::Response respondReplaced(const http::Request &request, const Object &object)
@@ -74,11 +74,11 @@ http::Response respondReplaced(const http::Request &request, const Object &objec
 /// Returns 204, or 200 with the effect if there is one and the caller prefers
 /// `return=representation`.
 inline http::Response respondWithEffect(const http::Request &request,
-                                        const api::EffectAnswer &answer)
+                                        const api::EffectResponse &body)
 {
-    if (!answer.effect || !wantsRepresentation(request))
+    if (!body.effect || !wantsRepresentation(request))
         return http::Response::noContent();
-    http::Response response = respondWith(answer);
+    http::Response response = respondWith(body);
     response.headers.emplace_back("Preference-Applied", "return=representation");
     return response;
 }
@@ -104,7 +104,7 @@ http::Response removeFrom(const Admin &objects, const http::Request &request)
 {
     const QUuid id = idOf(request);
     auto removed = objects.remove(request.call, id, http::orRefuse(ifMatchOf(request)));
-    if constexpr (std::is_same_v<decltype(removed), core::Result<api::EffectAnswer>>) {
+    if constexpr (std::is_same_v<decltype(removed), core::Result<api::EffectResponse>>) {
         return respondWithEffect(request, http::orRefuse(std::move(removed)));
     } else {
         http::orRefuse(std::move(removed));

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/platform/http/request.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/timestamp.h"
 #include "shared/core/uuid_text.h"
 
@@ -31,16 +31,16 @@ idPrefixQuery(const http::Request &request);
 /// Accepts `true` or `false`.
 [[nodiscard]] core::Result<bool> flagQuery(const http::Request &request, const QString &name);
 
-/// Accepts the words of `Enum`.
-template <api::HasWords Enum>
-[[nodiscard]] core::Result<std::optional<QString>> wordQuery(const http::Request &request,
+/// Accepts the names of `Enum`'s values.
+template <api::NamedEnum Enum>
+[[nodiscard]] core::Result<std::optional<QString>> enumQuery(const http::Request &request,
                                                              const QString &name)
 {
-    auto word = request.queryText(name);
-    if (word && !api::fromWord<Enum>(*word))
-        return core::failure(core::ErrorCode::InvalidQuery, api::unknownWord<Enum>(name, *word),
+    auto value = request.queryText(name);
+    if (value && !api::fromName<Enum>(*value))
+        return core::failure(core::ErrorCode::InvalidQuery, api::unknownName<Enum>(name, *value),
                              name);
-    return word;
+    return value;
 }
 
 } // namespace sb::handlers

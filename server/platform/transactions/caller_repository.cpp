@@ -43,7 +43,7 @@ domain::Grant grantFrom(const Row &row)
 domain::Caller personFrom(std::vector<Row> rows)
 {
     const Row &first = rows.front();
-    const auto kind = api::fromWord<api::UserKind>(first.text("kind"_L1)).value();
+    const auto kind = api::fromName<api::UserKind>(first.text("kind"_L1)).value();
     domain::Caller identity{.kind = kind == api::UserKind::Person ? domain::IdentityKind::Person
                                                                   : domain::IdentityKind::Service,
                             .id = first.uuid("id"_L1),

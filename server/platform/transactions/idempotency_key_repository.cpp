@@ -26,8 +26,8 @@ LockedKey idempotency_keys::lock(Transaction &tx, const IdempotencyKey &key, int
                                      .entityTag = row->text("entity_tag"_L1)}};
 }
 
-void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer,
-                            int seconds)
+void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key,
+                            const KeptResponse &response, int seconds)
 {
     // An expired row with the same key may still exist.
     static const QString keepResponse = uR"(
@@ -40,8 +40,8 @@ void idempotency_keys::keep(Transaction &tx, const IdempotencyKey &key, const Ke
             expires_at = excluded.expires_at)"_s;
 
     tx.execute(keepResponse,
-               {key.identity, key.method, key.path, key.key, answer.fingerprint, answer.status,
-                answer.body, answer.resourceId, answer.entityTag, seconds});
+               {key.identity, key.method, key.path, key.key, response.fingerprint, response.status,
+                response.body, response.resourceId, response.entityTag, seconds});
 }
 
 } // namespace sb::storage

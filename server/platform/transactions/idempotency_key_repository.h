@@ -43,7 +43,7 @@ namespace idempotency_keys {
 
 /// Blocks other calls with the same key until the transaction ends.
 [[nodiscard]] LockedKey lock(Transaction &tx, const IdempotencyKey &key, int waitMilliseconds);
-void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &answer, int seconds);
+void keep(Transaction &tx, const IdempotencyKey &key, const KeptResponse &response, int seconds);
 
 } // namespace idempotency_keys
 

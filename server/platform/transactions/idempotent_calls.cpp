@@ -43,12 +43,12 @@ IdempotentCalls::perform(const domain::CallContext &call, const IdempotentCall &
 {
     for (int attempt = 1;; ++attempt) {
         try {
-            auto answer = performOnce(call, wanted, run);
-            if (!answer) {
-                m_auditLog.appendRefusal(m_database, call, answer.error());
-                answer.error().audited = true;
+            auto response = performOnce(call, wanted, run);
+            if (!response) {
+                m_auditLog.appendRefusal(m_database, call, response.error());
+                response.error().audited = true;
             }
-            return answer;
+            return response;
         } catch (const storage::StorageError &error) {
             if (!error.isRetryable() || attempt == attempts)
                 throw;
@@ -76,21 +76,21 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
                                    .retryAfterSeconds = 1});
     if (locked.response)
         return replay(*locked.response, fingerprint);
-    auto answer = run();
-    if (!answer)
-        return answer;
+    auto response = run();
+    if (!response)
+        return response;
     storage::KeptResponse kept{.fingerprint = fingerprint,
-                               .status = answer->status,
-                               .resourceId = answer->resourceId,
-                               .entityTag = answer->entityTag};
+                               .status = response->status,
+                               .resourceId = response->resourceId,
+                               .entityTag = response->entityTag};
     if (!wanted.isSecret)
-        kept.body = QString::fromUtf8(answer->body);
+        kept.body = QString::fromUtf8(response->body);
     storage::idempotency_keys::keep(tx, key, kept, keptSeconds);
     whole.commit();
     m_auditLog.announce();
     if (m_observer)
         m_observer->committed();
-    return answer;
+    return response;
 }
 
 } // namespace sb::services

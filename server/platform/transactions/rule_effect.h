@@ -22,18 +22,17 @@ using EndRuleChange = std::function<api::Effect(std::vector<AuditEvent> &)>;
 using BeginRuleChange = EndRuleChange (*)(storage::Transaction &, RuleWrites);
 
 /// Clients of earlier versions show only warnings, so a mount before a path becomes one, too.
-template <typename Answer> void setEffect(Answer &answer, api::Effect effect)
+template <typename Body> void setEffect(Body &body, api::Effect effect)
 {
-    if constexpr (requires { answer.warnings; }) {
+    if constexpr (requires { body.warnings; }) {
         for (const api::PathCheck &path : effect.paths) {
             if (path.isDeadByMount())
-                answer.warnings.push_back(
-                    {.code = api::LintCode::NeverMatches, .detail = path.text});
+                body.warnings.push_back({.code = api::LintCode::NeverMatches, .detail = path.text});
         }
     }
     if (!effect.lines.isEmpty() || !effect.paths.empty() ||
         std::ranges::any_of(effect.decisions, &api::RuleDecision::isOutranked))
-        answer.effect = std::move(effect);
+        body.effect = std::move(effect);
 }
 
 } // namespace sb::services

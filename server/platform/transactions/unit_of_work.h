@@ -152,26 +152,26 @@ public:
         }
     }
 
-    /// Runs `look(Transaction &) -> Result<T>` in a read-only transaction.
-    template <typename Look> auto read(Look &&look) const
+    /// Runs `query(Transaction &) -> Result<T>` in a read-only transaction.
+    template <typename Query> auto read(Query &&query) const
     {
         storage::Transaction tx(m_database.connection(), storage::Access::ReadOnly);
-        auto outcome = std::forward<Look>(look)(tx);
+        auto outcome = std::forward<Query>(query)(tx);
         tx.commit();
         return outcome;
     }
 
-    /// Like `read`, for a `look` with one SELECT.
-    template <typename Look> auto readOnce(Look &&look) const
+    /// Like `read`, for a `query` with one SELECT.
+    template <typename Query> auto readOnce(Query &&query) const
     {
         storage::Transaction tx(m_database.connection(), storage::Access::OneSelect);
-        return std::forward<Look>(look)(tx);
+        return std::forward<Query>(query)(tx);
     }
 
     /// Like `read`, but also audits rejections of the caller.
-    template <typename Look> auto read(const domain::CallContext &call, Look &&look) const
+    template <typename Query> auto read(const domain::CallContext &call, Query &&query) const
     {
-        auto outcome = read(std::forward<Look>(look));
+        auto outcome = read(std::forward<Query>(query));
         if (!outcome && !m_database.isEnclosed()) {
             m_auditLog.appendRefusal(m_database, call, outcome.error());
             outcome.error().audited = true;

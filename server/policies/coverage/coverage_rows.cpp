@@ -24,19 +24,19 @@ using api::RequestType;
 
 namespace {
 
-bool hasOnlyPolicyForAll(const std::vector<RequestWay> &ways)
+bool hasOnlyPolicyForAll(const std::vector<RequestVariant> &variants)
 {
-    const RequestWay &way = ways.front();
-    return way.obstacle == Obstacle::None &&
-           (!way.choice.policy || way.choice.policy->selector.empty());
+    const RequestVariant &variant = variants.front();
+    return variant.obstacle == Obstacle::None &&
+           (!variant.choice.policy || variant.choice.policy->selector.empty());
 }
 
 /// Returns the note for a place whose name looks like production. Empty if both changes and reads
 /// have a policy of their own.
-QString productionHint(const PlaceWays &ways)
+QString productionHint(const PlaceVariants &variants)
 {
-    const bool forChanges = hasOnlyPolicyForAll(ways.change);
-    if (forChanges == hasOnlyPolicyForAll(ways.read))
+    const bool forChanges = hasOnlyPolicyForAll(variants.change);
+    if (forChanges == hasOnlyPolicyForAll(variants.read))
         return forChanges ? u"Looks like production."_s : QString();
     return u"Looks like production. %1 have no rule of their own."_s.arg(forChanges ? u"Changes"_s
                                                                                     : u"Reads"_s);
@@ -48,11 +48,12 @@ void markAsProduction(CoverageRow &row, const QString &hint)
         row.note = u"%1 %2"_s.arg(hint, row.note).trimmed();
 }
 
-/// Returns the ways around the needed approvals. `requests` is the word for what they apply to.
-QStringList shortcutsOf(const RequestWay &way, const QString &requests)
+/// Returns the ways to bypass the required approvals. `requests` is the noun for what they apply
+/// to.
+QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
 {
-    const api::Workflow *workflow = way.choice.workflow;
-    if (way.obstacle != Obstacle::None || api::approvalsNeeded(*workflow) == 0)
+    const api::Workflow *workflow = variant.choice.workflow;
+    if (variant.obstacle != Obstacle::None || api::approvalsNeeded(*workflow) == 0)
         return {};
     QStringList notes;
     if (workflow->allowSelfApproval)
@@ -63,22 +64,23 @@ QStringList shortcutsOf(const RequestWay &way, const QString &requests)
     return notes;
 }
 
-/// A requester can choose among the ways, so each of them counts.
-QStringList shortcutNotes(const PlaceWays &ways)
+/// A requester can choose any of the variants, so all of them count.
+QStringList shortcutNotes(const PlaceVariants &variants)
 {
-    const auto notesOf = [](const std::vector<RequestWay> &some, const QString &requests) {
+    const auto notesOf = [](const std::vector<RequestVariant> &some, const QString &requests) {
         QStringList notes;
-        for (const RequestWay &way : some)
-            notes += shortcutsOf(way, requests);
+        for (const RequestVariant &variant : some)
+            notes += shortcutsOf(variant, requests);
         return notes;
     };
-    QStringList notes = notesOf(ways.change, u"requests"_s);
-    if (notes != notesOf(ways.read, u"requests"_s))
-        notes = notesOf(ways.change, u"changes"_s) + notesOf(ways.read, u"reads"_s);
+    QStringList notes = notesOf(variants.change, u"requests"_s);
+    if (notes != notesOf(variants.read, u"requests"_s))
+        notes = notesOf(variants.change, u"changes"_s) + notesOf(variants.read, u"reads"_s);
     std::int64_t longest = 0;
-    for (const RequestWay &way : ways.read) {
-        if (way.obstacle == Obstacle::None && api::approvalsNeeded(*way.choice.workflow) > 0)
-            longest = std::max(longest, way.choice.workflow->maxAccessSeconds);
+    for (const RequestVariant &variant : variants.read) {
+        if (variant.obstacle == Obstacle::None &&
+            api::approvalsNeeded(*variant.choice.workflow) > 0)
+            longest = std::max(longest, variant.choice.workflow->maxAccessSeconds);
     }
     if (longest > 0)
         notes.append(u"An approved read can give access for up to %1."_s.arg(
@@ -109,25 +111,25 @@ QString choiceText(const api::Requirement &needed)
         needed.namedEnvironment.isEmpty() ? u"none"_s : core::quoted(needed.namedEnvironment));
 }
 
-QString mountText(const RequestWay &way)
+QString mountText(const RequestVariant &variant)
 {
     const QString mount =
-        way.choice.policy ? ruleIn(way.choice.policy->selector, mountKey) : QString();
+        variant.choice.policy ? ruleIn(variant.choice.policy->selector, mountKey) : QString();
     return mount.isEmpty() ? mount : u"Only in the mount %1."_s.arg(core::quoted(mount));
 }
 
 /// Returns the row without its folder.
-CoverageRow coverageRowOf(const RuleIndex &index, const PlaceWays &ways)
+CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
 {
-    const RequestWay &change = weakestOf(ways.change, RequestType::Patch);
-    const RequestWay &read = weakestOf(ways.read, RequestType::Read);
+    const RequestVariant &change = weakestOf(variants.change, RequestType::Patch);
+    const RequestVariant &read = weakestOf(variants.read, RequestType::Read);
     CoverageRow row;
-    row.rules = index.rulesOf(ways, change, read);
+    row.rules = index.rulesOf(variants, change, read);
     QStringList notes{
         obstacleText(change.obstacle), obstacleText(read.obstacle), choiceText(row.rules.change),
         choiceText(row.rules.read),    mountText(change),           mountText(read)};
-    notes += shortcutNotes(ways);
-    if (index.isArchived(ways.place))
+    notes += shortcutNotes(variants);
+    if (index.isArchived(variants.place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
     notes.removeAll(QString());
     notes.removeDuplicates();
@@ -150,13 +152,14 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
     std::vector<CoverageRow> outcomes;
     std::vector<QString> rowOfClass;
     for (const PathClass &one : classes) {
-        const PlaceWays ways = index.waysAt(store, barePlaceOf(store, area.mount, one.prefix));
-        outcomes.push_back(coverageRowOf(index, ways));
+        const PlaceVariants variants =
+            index.variantsAt(store, barePlaceOf(store, area.mount, one.prefix));
+        outcomes.push_back(coverageRowOf(index, variants));
         const CoverageRow &outcome = outcomes.back();
         const bool isAsParent = !one.prefix.isEmpty() && outcome == outcomes[one.parent];
         const QString prefix = isAsParent ? rowOfClass[one.parent] : one.prefix;
         rowOfClass.push_back(prefix);
-        const QString hint = productionHint(ways);
+        const QString hint = productionHint(variants);
         const bool isBare = !hint.isEmpty();
         for (const QString &path : one.paths) {
             const qsizetype end = isBare && !isProduction ? api::endOfProduction(path) : 0;
@@ -196,8 +199,10 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
 {
     if (!store.defaultMount)
         return {};
-    const RequestWay inside = index.waysAt(store, barePlaceOf(store, std::nullopt)).read.front();
-    const RequestWay outside = index.waysAt(store, barePlaceOf(store, anyOtherMount)).read.front();
+    const RequestVariant inside =
+        index.variantsAt(store, barePlaceOf(store, std::nullopt)).read.front();
+    const RequestVariant outside =
+        index.variantsAt(store, barePlaceOf(store, anyOtherMount)).read.front();
     if (mountText(inside).isEmpty() || lossesOf(inside, outside, RequestType::Read).isEmpty())
         return {};
     const QString name = core::quoted(
@@ -278,15 +283,15 @@ std::vector<SecretArea> secretsListedBy(const Caller &caller, const RuleSet &rul
 
 std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &checks)
 {
-    std::vector<api::PathCheck> told;
+    std::vector<api::PathCheck> distinct;
     for (const api::PathCheck &check : checks) {
-        const auto same = std::ranges::find_if(told, [&](const api::PathCheck &other) {
+        const auto same = std::ranges::find_if(distinct, [&](const api::PathCheck &other) {
             return other.place == check.place && other.state == check.state &&
                    other.correction == check.correction;
         });
         // The check of a policy is never dropped, because the lint reports each policy by itself.
-        if (same == told.end() || check.kind == api::RuleKind::Policy) {
-            told.push_back(check);
+        if (same == distinct.end() || check.kind == api::RuleKind::Policy) {
+            distinct.push_back(check);
             continue;
         }
         const QString repeat =
@@ -296,7 +301,7 @@ std::vector<api::PathCheck> withoutRepeats(const std::vector<api::PathCheck> &ch
         same->text += repeat;
         same->advice = QString(same->advice + repeat).trimmed();
     }
-    return told;
+    return distinct;
 }
 
 api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &secrets,

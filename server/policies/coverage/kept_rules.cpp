@@ -54,7 +54,7 @@ QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
     qsizetype accesses = 0;
     for (const OpenRequest &request : requests) {
         const ScopeTarget now = placeUnder(after, is, request.place);
-        const RequestWay then{
+        const RequestVariant then{
             .choice = was.choiceAt(placeUnder(before, was, request.place), request.type)};
         if (lossesOf({.choice = is.choiceAt(now, request.type)}, then, request.type).isEmpty() ||
             (request.isRunningAccess && endsAccess(request.place, now)))

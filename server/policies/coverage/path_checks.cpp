@@ -223,17 +223,17 @@ private:
                           PathCheck &check) const
     {
         const QString mount = guess.mount.value_or(QString());
-        Scope meant = withRule(check.place, refPrefixKey, guess.path);
+        Scope intended = withRule(check.place, refPrefixKey, guess.path);
         if (!spot.bare.isDefaultMount || guess.path.isEmpty())
-            meant[mountKey] = mount;
-        const bool wouldMatch = countOf(path, meant) > 0;
+            intended[mountKey] = mount;
+        const bool wouldMatch = countOf(path, intended) > 0;
         if (!wouldMatch && !spot.bare.isDefaultMount)
             return false;
         const bool hasNoSuchFolder =
             !m_isPartial && spot.isListed && pathsBelow(spot.paths, mount + u'/').empty();
         check.state = wouldMatch || hasNoSuchFolder ? PathState::Dead : PathState::NearMiss;
         check.leadingMount = mount;
-        check.correction = meant;
+        check.correction = intended;
         return wouldMatch;
     }
 
@@ -274,10 +274,11 @@ private:
             // The person may have pasted a secret's whole name, with its store, as the path.
             if (name && name->store && (!name->mount || name->mount == at.kvMount) &&
                 (spot->bare.storeNames.contains(*name->store) || *name->store == at.providerType)) {
-                Scope meant = withRule(place, refPrefixKey, name->path);
+                Scope intended = withRule(place, refPrefixKey, name->path);
                 if (name->mount)
-                    meant[mountKey] = *name->mount;
-                guesses.push_back(withRule(meant, clusterKey, at.clusterName.value_or(QString())));
+                    intended[mountKey] = *name->mount;
+                guesses.push_back(
+                    withRule(intended, clusterKey, at.clusterName.value_or(QString())));
             }
             if (const QString spelt = respelledPrefix(spot->paths, prefix, spot->withFolders);
                 !spelt.isEmpty())

@@ -37,7 +37,7 @@ ScopeTarget placeOfOwner(ScopeTarget place, const Bounds &owner)
     if (!owner.projectId.isNull())
         place.projectId = owner.projectId;
     place.environment = ifNamed(owner.environment);
-    if (const auto type = api::fromWord<api::EnvironmentType>(owner.environmentType))
+    if (const auto type = api::fromName<api::EnvironmentType>(owner.environmentType))
         place.environmentType = *type;
     return place;
 }
@@ -158,7 +158,7 @@ Places::Places(const RuleSet &rules) : m_rules(rules), m_index(rules, rules, Cal
         const api::EnvironmentTarget &target = claim.target;
         m_targets.add({.projectId = claim.projectId,
                        .environment = claim.environment,
-                       .environmentType = toWord(claim.environmentType),
+                       .environmentType = toName(claim.environmentType),
                        .providerType = target.providerType,
                        .store = target.clusterName.value_or(QString()),
                        .mount = target.kvMount.value_or(QString()),

@@ -43,34 +43,37 @@ struct DecisionCount
         return true;
     }
 
-    void add(const Policy &own, const PlaceWays &ways, int secrets)
+    void add(const Policy &own, const PlaceVariants &variants, int secrets)
     {
         // Any project can be named for any unclaimed secret, which makes it no secret of that one.
-        const auto isOwn = [&](const RequestWay &way) {
-            return way.choice.policy == &own && (!way.named || way.named->environment);
+        const auto isOwn = [&](const RequestVariant &variant) {
+            return variant.choice.policy == &own && (!variant.named || variant.named->environment);
         };
-        if (std::ranges::any_of(ways.change, isOwn) || std::ranges::any_of(ways.read, isOwn))
+        if (std::ranges::any_of(variants.change, isOwn) ||
+            std::ranges::any_of(variants.read, isOwn))
             decided += secrets;
-        const bool losesChanges =
-            noteWinner(own, ways.place, RequestType::Patch, ways.change.front().choice.policy);
-        if (noteWinner(own, ways.place, RequestType::Read, ways.read.front().choice.policy) ||
+        const bool losesChanges = noteWinner(own, variants.place, RequestType::Patch,
+                                             variants.change.front().choice.policy);
+        if (noteWinner(own, variants.place, RequestType::Read,
+                       variants.read.front().choice.policy) ||
             losesChanges)
             taken += secrets;
-        noteNamedWays(own, ways.change);
-        noteNamedWays(own, ways.read);
+        noteNamedVariants(own, variants.change);
+        noteNamedVariants(own, variants.read);
     }
 
-    void noteNamedWays(const Policy &own, const std::vector<RequestWay> &ways)
+    void noteNamedVariants(const Policy &own, const std::vector<RequestVariant> &variants)
     {
-        isChoosable = isChoosable || std::ranges::any_of(ways, [&](const RequestWay &way) {
-                          return way.choice.policy == &own;
-                      });
-        if (own.selector.empty() || ways.front().choice.policy != &own)
+        isChoosable =
+            isChoosable || std::ranges::any_of(variants, [&](const RequestVariant &variant) {
+                return variant.choice.policy == &own;
+            });
+        if (own.selector.empty() || variants.front().choice.policy != &own)
             return;
-        for (const RequestWay &way : ways) {
-            if (way.choice.policy &&
-                ranksBefore(*way.choice.policy, takerByName ? *takerByName : own))
-                takerByName = way.choice.policy;
+        for (const RequestVariant &variant : variants) {
+            if (variant.choice.policy &&
+                ranksBefore(*variant.choice.policy, takerByName ? *takerByName : own))
+                takerByName = variant.choice.policy;
         }
     }
 };
@@ -107,9 +110,10 @@ void countDecisions(const RuleIndex &index, const RuleStore &store, const Secret
          classesOf(index.prefixesIn(barePlaceOf(store, area.mount)), area.paths)) {
         if (one.paths.empty())
             continue;
-        const PlaceWays ways = index.waysAt(store, barePlaceOf(store, area.mount, one.prefix));
+        const PlaceVariants variants =
+            index.variantsAt(store, barePlaceOf(store, area.mount, one.prefix));
         for (const Policy *policy : nearby)
-            counts[policy].add(*policy, ways, static_cast<int>(one.paths.size()));
+            counts[policy].add(*policy, variants, static_cast<int>(one.paths.size()));
     }
 }
 

@@ -54,7 +54,7 @@ QString nameOfFolder(const ProtectedFolder &folder, const RuleSet &rules)
 }
 
 /// A folder has got a slash that the name of a secret lacks.
-void tellOfSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
+void explainSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
 {
     const QString &prefix = folder.target.secretRefPrefix;
     const auto hasIt = [&](const SecretArea &area) {
@@ -126,15 +126,15 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
     if (folders.empty())
         return unfitFolder(stores->empty() ? u"There is no store yet. Connect a store first."_s
                                            : u"Only Vault has mounts. Leave out the “//”."_s);
-    const auto mayBeMeant = [&](const ProtectedFolder &folder) {
+    const auto isCandidate = [&](const ProtectedFolder &folder) {
         return !seesAll || !folder.store.isListed || folderHasSecrets(folder, listed);
     };
     if (folders.size() == 1)
         return folders.front();
-    if (std::ranges::count_if(folders, mayBeMeant) == 1) {
-        const ProtectedFolder &meant = *std::ranges::find_if(folders, mayBeMeant);
-        if (folderHasSecrets(meant, listed))
-            return meant;
+    if (std::ranges::count_if(folders, isCandidate) == 1) {
+        const ProtectedFolder &candidate = *std::ranges::find_if(folders, isCandidate);
+        if (folderHasSecrets(candidate, listed))
+            return candidate;
     }
     QStringList names;
     for (const ProtectedFolder &folder : folders)
@@ -219,11 +219,11 @@ std::vector<FolderDecider> decidersIn(const ProtectedFolder &folder, const RuleS
         for (const QString &prefix : std::as_const(prefixes)) {
             if (!prefix.startsWith(path))
                 continue;
-            const PlaceWays ways =
-                index.waysAt(folder.store, barePlaceOf(folder.store, mount, prefix));
+            const PlaceVariants variants =
+                index.variantsAt(folder.store, barePlaceOf(folder.store, mount, prefix));
             const bool isWhole = prefix == path && mount == mounts.front();
-            deciders.push_back({ways.change.front().choice, RequestType::Patch, isWhole});
-            deciders.push_back({ways.read.front().choice, RequestType::Read, isWhole});
+            deciders.push_back({variants.change.front().choice, RequestType::Patch, isWhole});
+            deciders.push_back({variants.read.front().choice, RequestType::Read, isWhole});
         }
     }
     return deciders;
@@ -377,7 +377,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
     folder->check = pathsWritten(RuleSet(), alone, listed, !listsAllSecrets(caller)).at(0);
     if (const QString fault = validateFolderPath(*folder); !fault.isEmpty())
         return unfitFolder(fault);
-    tellOfSingleSecret(*folder, listed);
+    explainSingleSecret(*folder, listed);
     return folder;
 }
 
@@ -624,7 +624,7 @@ QString needsSummary(const ProtectedFolder &folder, RuleSet rules, const QUuid &
 bool isForProduction(const api::Policy &policy)
 {
     return policy.enabled &&
-           ruleIn(policy.selector, environmentTypeKey) == api::toWord(api::EnvironmentType::Prod);
+           ruleIn(policy.selector, environmentTypeKey) == api::toName(api::EnvironmentType::Prod);
 }
 
 std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder, const RuleSet &placed)

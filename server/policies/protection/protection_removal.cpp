@@ -4,8 +4,8 @@
 #include "server/policies/coverage/rule_change.h"
 #include "server/policies/policy_rule_repository.h"
 #include "server/policies/protection/protection_admin.h"
-#include "server/policies/protection/protection_answer.h"
 #include "server/policies/protection/protection_catalog.h"
+#include "server/policies/protection/protection_response.h"
 #include "server/projects/environment_repository.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
@@ -78,7 +78,7 @@ private:
     template <typename Service, typename... Arguments>
     void addDeletion(const QString &step, const Service &service, const Arguments &...arguments)
     {
-        m_answer.steps.append(step);
+        m_response.steps.append(step);
         m_deletions.emplace_back([this, &service, arguments...]() -> Result<void> {
             if (const auto removed = service.remove(m_call, arguments...); !removed)
                 return failure(removed);
@@ -88,7 +88,8 @@ private:
 
     void keep(const QString &what, const QString &name, const QString &why)
     {
-        m_answer.notes.append(u"The %1 %2 stays, because %3."_s.arg(what, core::quoted(name), why));
+        m_response.notes.append(
+            u"The %1 %2 stays, because %3."_s.arg(what, core::quoted(name), why));
     }
 
     /// Takes the locks for rules and grants.
@@ -140,7 +141,7 @@ private:
         for (const api::Policy *other : m_catalog->policies()) {
             if (other->id != m_made.policyId && domain::isSelectorOf(*folder, other->selector))
                 addProtectionWarning(
-                    m_answer,
+                    m_response,
                     u"The folder has another protection, %1. Unprotect it again to remove that one too."_s
                         .arg(core::quoted(other->name)));
         }
@@ -185,7 +186,7 @@ private:
             if (workflowNamesRole(workflow, role->id) &&
                 (workflow.id != m_made.workflowId || m_isWorkflowUsed)) {
                 addProtectionWarning(
-                    m_answer,
+                    m_response,
                     u"The role %1 stays with its grants, because the workflow %2 needs it."_s.arg(
                         name, core::quoted(workflow.name)));
                 return {};
@@ -221,7 +222,7 @@ private:
             if (!m_made.grantIds.contains(id) || grant.endsAt) {
                 isHeld = true;
                 addProtectionWarning(
-                    m_answer,
+                    m_response,
                     u"A grant to %1 stays, because it came from a file or was made or changed by hand. It still allows approving."_s
                         .arg(grant.text()));
                 continue;
@@ -268,10 +269,10 @@ private:
         if (!environment)
             return {};
         const QString project = ruleObjectWith(m_rules.projects, environment->projectId)->name;
-        m_answer.environment = project + u'/' + environment->name;
-        const QString name = core::quoted(m_answer.environment);
+        m_response.environment = project + u'/' + environment->name;
+        const QString name = core::quoted(m_response.environment);
         if (!m_input.environment) {
-            m_answer.notes.append(u"The environment %1 stays."_s.arg(name));
+            m_response.notes.append(u"The environment %1 stays."_s.arg(name));
             return {};
         }
         if (const QString why = validateEnvironment(tx, *environment); !why.isEmpty())
@@ -283,7 +284,7 @@ private:
                     m_parts.environments, environment->id, domain::RevisionMatch());
         // Its service refuses a caller who has just lost a grant, so it comes first.
         std::ranges::rotate(m_deletions, m_deletions.end() - 1);
-        m_answer.notes.append(u"The project %1 stays."_s.arg(core::quoted(project)));
+        m_response.notes.append(u"The project %1 stays."_s.arg(core::quoted(project)));
         return {};
     }
 
@@ -299,22 +300,22 @@ private:
                          .metadata = {{u"weaken"_s, m_input.weaken}}};
         if (m_folder) {
             event.metadata.insert(u"folder"_s, m_folder->name);
-            m_answer.folder = m_folder->name;
-            m_answer.secrets = m_folder->check.secrets;
-            m_answer.text =
+            m_response.folder = m_folder->name;
+            m_response.secrets = m_folder->check.secrets;
+            m_response.text =
                 domain::needsSummary(*m_folder, storage::coverage::readRules(tx), {}, {});
         }
         std::vector<AuditEvent> events{event};
-        m_answer.effect = m_change.value().finish(tx, m_call.actor, events);
-        m_answer.objections = domain::objectionsTo(m_answer.effect, m_input.weaken);
-        m_answer.isSaved = !m_input.dryRun;
+        m_response.effect = m_change.value().finish(tx, m_call.actor, events);
+        m_response.objections = domain::objectionsTo(m_response.effect, m_input.weaken);
+        m_response.isSaved = !m_input.dryRun;
         // A holder can have several grants.
-        for (QStringList *lines : {&m_answer.steps, &m_answer.notes, &m_answer.warnings})
+        for (QStringList *lines : {&m_response.steps, &m_response.notes, &m_response.warnings})
             lines->removeDuplicates();
-        if (const auto accepted = domain::checkAccepted(m_answer.objections);
+        if (const auto accepted = domain::checkAccepted(m_response.objections);
             !accepted && !m_input.dryRun)
             return failure(accepted);
-        return Audited<api::Protection>(m_answer, std::move(events));
+        return Audited<api::Protection>(m_response, std::move(events));
     }
 
     const ProtectionParts &m_parts;
@@ -333,7 +334,7 @@ private:
     const api::Workflow *m_idleWorkflow = nullptr;
     QStringList m_revokedIds;
     std::vector<std::function<Result<void>()>> m_deletions;
-    api::Protection m_answer;
+    api::Protection m_response;
 };
 
 } // namespace

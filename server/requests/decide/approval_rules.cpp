@@ -50,7 +50,7 @@ core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &reques
                 request.correctedById->toString(QUuid::WithoutBraces)));
     if (request.status != RequestStatus::Pending)
         return core::failure(core::ErrorCode::NotPending,
-                             u"This request is already %1."_s.arg(toWord(request.status)));
+                             u"This request is already %1."_s.arg(toName(request.status)));
     if (auto voter = checkIsVoter(actor, request); !voter)
         return voter;
     return checkHasValues(request);

@@ -111,7 +111,7 @@ QStringList comments::askingSuppliers(Transaction &tx, const QUuid &requestId)
     return channels;
 }
 
-QStringList comments::channelsToTell(Transaction &tx, const api::Comment &comment)
+QStringList comments::channelsToNotify(Transaction &tx, const api::Comment &comment)
 {
     // Approvers who have commented or voted follow the conversation. If there are none, the
     // requester's comment goes to those who were asked.

@@ -25,9 +25,9 @@ namespace comments {
                                              const QString &text);
 /// Returns the addresses of the colleagues who are asked for a value and have commented.
 [[nodiscard]] QStringList askingSuppliers(Transaction &tx, const QUuid &requestId);
-/// Returns the channels that hear of a comment, with addresses in place of people. The author
-/// and webhooks do not.
-[[nodiscard]] QStringList channelsToTell(Transaction &tx, const api::Comment &comment);
+/// Returns the channels to notify about a comment, with people resolved to their addresses.
+/// Excludes the author and webhooks.
+[[nodiscard]] QStringList channelsToNotify(Transaction &tx, const api::Comment &comment);
 
 } // namespace comments
 

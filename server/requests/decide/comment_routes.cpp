@@ -31,10 +31,10 @@ void addCommentRoutes(Routes &routes, const services::RequestComments &comments)
                 commentId = reader.uuid(u"comment_id");
                 if (commentId)
                     part = domain::TextPart::Comment;
-                const auto word = reader.text(u"part");
-                if (!word)
+                const auto partName = reader.text(u"part");
+                if (!partName)
                     return;
-                const auto named = domain::fromWord<domain::TextPart>(*word);
+                const auto named = domain::fromName<domain::TextPart>(*partName);
                 if (commentId)
                     reader.fault(reader.pointerTo(u"part"),
                                  u"cannot be given together with comment_id"_s);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "server/platform/common/caller.h"
-#include "server/platform/common/word_table.h"
+#include "server/platform/common/enum_names.h"
 #include "server/requests/access_request.h"
 #include "shared/core/result.h"
 #include "shared/core/secret_bytes.h"
@@ -15,7 +15,7 @@ constexpr int maxCommentsEach = 20;
 /// The texts of a request that an administrator can remove.
 enum class TextPart { Justification, Comment, Notes, Rejection, Emergency, Review };
 
-constexpr WordTable<TextPart, 6> wordsOf(TextPart)
+constexpr EnumNames<TextPart, 6> enumNames(TextPart)
 {
     return {{{TextPart::Justification, u"justification"},
              {TextPart::Comment, u"comment"},

@@ -28,7 +28,7 @@ bool emergencies::insert(Transaction &tx, const QUuid &requestId, const QUuid &u
     return tx.execute(insertEmergency, {requestId, {"user", userId}, reason}) == 1;
 }
 
-void emergencies::tell(Transaction &tx, const QUuid &requestId)
+void emergencies::notify(Transaction &tx, const QUuid &requestId)
 {
     // Webhooks are for programs, which know a closed list of events. Their `request.approved` names
     // the emergency.

@@ -20,9 +20,9 @@ namespace emergencies {
 /// transaction. Returns false if the user may not (sb_may_use_emergency).
 [[nodiscard]] bool insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
                           const QString &reason);
-/// Queues a message for everybody who may vote, and for the channels of the workflow that
-/// people read. For them, it replaces the message that the request was approved.
-void tell(Transaction &tx, const QUuid &requestId);
+/// Queues a message for everyone who may vote, and for the workflow's channels that people read.
+/// For these recipients, it replaces the usual approval message.
+void notify(Transaction &tx, const QUuid &requestId);
 /// Returns whether the user can approve an undo of the request in an emergency, or has done so.
 [[nodiscard]] bool isConcernedWithUndo(Transaction &tx, const QUuid &requestId,
                                        const QUuid &userId);

@@ -35,7 +35,7 @@ core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest
 {
     if (!request.isPending())
         return failure(ErrorCode::NotPending,
-                       u"This request is already %1."_s.arg(toWord(request.status)));
+                       u"This request is already %1."_s.arg(toName(request.status)));
     if (request.deletesSecret)
         return failure(ErrorCode::NotEligible,
                        u"A delete cannot be approved in an emergency. It needs its approvals."_s);

@@ -39,12 +39,12 @@ QString holdersText(QStringList names)
 
 } // namespace
 
-core::Result<void> checkMayTell(const AccessRequest &request, const ReminderFacts &facts,
-                                NotificationEvent event)
+core::Result<void> checkMayNotify(const AccessRequest &request, const ReminderFacts &facts,
+                                  NotificationEvent event)
 {
     if (const QString why = whyNoMessage(request, facts, event); !why.isEmpty())
         return core::failure(core::ErrorCode::WrongState, why);
-    if (facts.of(event).toldAt)
+    if (facts.of(event).notifiedAt)
         return core::failure(core::ErrorCode::WrongState,
                              u"You have told them within the last hour. Try again later."_s);
     return {};
@@ -54,13 +54,13 @@ api::Reminders remindersOf(const AccessRequest &request, const ReminderFacts &fa
 {
     using enum NotificationEvent;
     const auto state = [&](NotificationEvent event, const QString &done) {
-        const auto at = facts.of(event).toldAt;
+        const auto at = facts.of(event).notifiedAt;
         return at ? u"You %1 on %2. You can do that once an hour."_s.arg(done, timePlaceholder(*at))
                   : withDoubledBraces(whyNoMessage(request, facts, event));
     };
-    api::Reminders reminders{.mayRemind = checkMayTell(request, facts, Reminded).has_value(),
+    api::Reminders reminders{.mayRemind = checkMayNotify(request, facts, Reminded).has_value(),
                              .mayCallEmergency =
-                                 checkMayTell(request, facts, EmergencyCalled).has_value(),
+                                 checkMayNotify(request, facts, EmergencyCalled).has_value(),
                              .remindText = state(Reminded, u"reminded the approvers"_s)};
     if (!request.snapshot.emergencyRoleId)
         return reminders;

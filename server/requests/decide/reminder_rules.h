@@ -13,7 +13,7 @@ struct Addressees
 {
     QStringList channels = {};
     /// Set if the last such message is less than an hour old.
-    std::optional<core::Timestamp> toldAt = {};
+    std::optional<core::Timestamp> notifiedAt = {};
 };
 
 struct ReminderFacts
@@ -30,9 +30,9 @@ struct ReminderFacts
     }
 };
 
-/// Fails with WrongState if nobody would be told, or if it is too early.
-[[nodiscard]] core::Result<void> checkMayTell(const AccessRequest &request,
-                                              const ReminderFacts &facts, NotificationEvent event);
+/// Fails with WrongState if nobody would be notified, or if it is too early.
+[[nodiscard]] core::Result<void>
+checkMayNotify(const AccessRequest &request, const ReminderFacts &facts, NotificationEvent event);
 [[nodiscard]] api::Reminders remindersOf(const AccessRequest &request, const ReminderFacts &facts);
 
 } // namespace sb::domain

@@ -55,12 +55,13 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
                              .authorEmail = author.email,
                              .text = text};
         comment.createdAt = storage::comments::insert(tx, comment);
-        const QStringList channels = storage::comments::channelsToTell(tx, comment);
+        const QStringList channels = storage::comments::channelsToNotify(tx, comment);
         storage::outbox::add(tx, requestId, domain::NotificationEvent::Commented, channels,
                              author.id);
-        // Whatever channels the workflow has, as for the mail that has asked them.
-        const bool isAnswer = author.id == request->requesterId && !request->askedValues.empty();
-        const QStringList suppliers = isAnswer && m_hasMailServer
+        // Like the email that asked the suppliers for values, this ignores the workflow's channels.
+        const bool isReplyToSuppliers =
+            author.id == request->requesterId && !request->askedValues.empty();
+        const QStringList suppliers = isReplyToSuppliers && m_hasMailServer
                                           ? storage::comments::askingSuppliers(tx, requestId)
                                           : QStringList();
         storage::outbox::add(tx, requestId, domain::NotificationEvent::Answered, suppliers,
@@ -107,10 +108,10 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
         // A refusal rolls the change back.
         if (const auto may = domain::checkMayRedact(*request, *author, call.actor); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
-        QJsonObject told{{u"text"_s, domain::toWord(part)}};
+        QJsonObject metadata{{u"text"_s, domain::toName(part)}};
         if (commentId)
-            told.insert(u"comment_id"_s, core::toText(*commentId));
-        return Audited<bool>(true, requestEvent(action, requestId, told));
+            metadata.insert(u"comment_id"_s, core::toText(*commentId));
+        return Audited<bool>(true, requestEvent(action, requestId, metadata));
     });
     return done ? Result<void>() : Result<void>(failure(done));
 }

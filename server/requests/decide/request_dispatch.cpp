@@ -30,7 +30,7 @@ std::optional<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction
     return AuditEvent{.action = u"job.enqueue"_s,
                       .resource = jobResource(job.id),
                       .metadata =
-                          withDeleteFlag({{u"job_type"_s, domain::toWord(request.type)}}, request),
+                          withDeleteFlag({{u"job_type"_s, domain::toName(request.type)}}, request),
                       .correlationId = request.id};
 }
 

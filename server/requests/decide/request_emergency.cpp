@@ -75,7 +75,7 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         if (!enqueued)
             return refuse(
                 {.code = ErrorCode::NotPending, .message = u"This request has expired."_s});
-        storage::emergencies::tell(tx, id);
+        storage::emergencies::notify(tx, id);
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);

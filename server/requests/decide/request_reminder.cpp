@@ -44,7 +44,7 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
         const domain::ReminderFacts facts = query.reminderFacts(tx, opened->request);
         auto may = checkIsWaitingRequester(call.actor, *opened);
         if (may)
-            may = domain::checkMayTell(opened->request, facts, event);
+            may = domain::checkMayNotify(opened->request, facts, event);
         if (!may)
             return auditedRefusal(may.error(), action, requestResource(id), id);
         const QStringList &channels = facts.of(event).channels;

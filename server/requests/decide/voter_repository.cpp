@@ -159,8 +159,8 @@ domain::ReminderFacts voters::reminderFacts(Transaction &tx, const domain::Acces
                                     {{"mails", hasMailServer}, {"id", request.id}})
                             .value();
         facts.approvers = {.channels = row.textList("approvers"_L1),
-                           .toldAt = row.optionalTime("reminded_at"_L1)};
-        facts.onCall.toldAt = row.optionalTime("called_at"_L1);
+                           .notifiedAt = row.optionalTime("reminded_at"_L1)};
+        facts.onCall.notifiedAt = row.optionalTime("called_at"_L1);
     }
     if (!request.snapshot.emergencyRoleId)
         return facts;

@@ -97,16 +97,17 @@ QString agoText(core::Timestamp time, core::Timestamp now)
 }
 
 /// Names the similar key only for callers who may list it.
-void describeSimilar(KeyChange &change, KeySight sight)
+void describeSimilar(KeyChange &change, KeyVisibility visibility)
 {
     const QString similar = std::exchange(change.similarKey, {});
-    if (sight == KeySight::Result)
+    if (visibility == KeyVisibility::Result)
         change.isSuspicious = change.state == KeyState::Absent;
-    if (similar.isEmpty() || sight == KeySight::Result)
+    if (similar.isEmpty() || visibility == KeyVisibility::Result)
         return;
-    if (sight == KeySight::AllKeys)
+    if (visibility == KeyVisibility::AllKeys)
         change.similarKey = similar;
-    const QString name = sight == KeySight::AllKeys ? core::quoted(similar) : u"another key"_s;
+    const QString name =
+        visibility == KeyVisibility::AllKeys ? core::quoted(similar) : u"another key"_s;
     change.note = plainName(similar) == plainName(change.keyName)
                       ? u"like %1, except for case or “-” and “_”"_s.arg(name)
                       : u"one letter from %1"_s.arg(name);
@@ -235,32 +236,35 @@ bool mayListSecret(const Caller &caller, ScopeTarget place)
     return holdsFor(caller, model::permissions::secretList, place);
 }
 
-KeySight keySightOf(const Caller &caller, const AccessRequest &request)
+KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request)
 {
     if (mayListSecret(caller, placeOf(request)))
-        return KeySight::AllKeys;
+        return KeyVisibility::AllKeys;
     // Requesters could otherwise try out names.
     const bool isVoter = checkIsVoter(caller, request) || holdsEmergencyRole(caller, request);
-    return isVoter && caller.id != request.requesterId ? KeySight::OwnKeys : KeySight::Result;
+    return isVoter && caller.id != request.requesterId ? KeyVisibility::OwnKeys
+                                                       : KeyVisibility::Result;
 }
 
-bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts, KeySight sight)
+bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts,
+                       KeyVisibility visibility)
 {
     return (request.mayDecide || request.mayUseEmergency.value_or(false)) &&
-           sight == KeySight::AllKeys && !request.undoesId && !request.deletesSecret &&
+           visibility == KeyVisibility::AllKeys && !request.undoesId && !request.deletesSecret &&
            !request.isSigned() && !facts.knownAt && !facts.isRefreshing;
 }
 
-bool isKnownAsText(const SecretFacts &facts, KeySight sight)
+bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility)
 {
-    return sight != KeySight::Result && facts.knownAt && !facts.isAbsent && !facts.isBinary;
+    return visibility != KeyVisibility::Result && facts.knownAt && !facts.isAbsent &&
+           !facts.isBinary;
 }
 
 std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
-                                          const SecretFacts &facts, KeySight sight,
+                                          const SecretFacts &facts, KeyVisibility visibility,
                                           core::Timestamp now)
 {
-    if (sight == KeySight::Result || request.undoesId || request.deletesSecret ||
+    if (visibility == KeyVisibility::Result || request.undoesId || request.deletesSecret ||
         api::isWholeValue(request.targetProviderConfig))
         return std::nullopt;
     if (facts.knownAt && !facts.jsonError.isEmpty())
@@ -275,10 +279,10 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
             return expectedStateOf(request, facts, key, exists);
         });
     *changes.otherKeyCount += facts.keyCount - static_cast<int>(facts.keys.size());
-    if (sight != KeySight::AllKeys || facts.isAbsent)
+    if (visibility != KeyVisibility::AllKeys || facts.isAbsent)
         changes.otherKeyCount.reset();
     for (KeyChange &change : changes.keys) {
-        describeSimilar(change, sight);
+        describeSimilar(change, visibility);
         // The read warns of the delete, and the spelling is not at fault.
         if (facts.isDeleted && !request.isPatch())
             change.isSuspicious = false;
@@ -328,13 +332,13 @@ KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
     return changes;
 }
 
-KeyChanges shownResult(KeyChanges done, const AccessRequest &request, KeySight sight)
+KeyChanges shownResult(KeyChanges done, const AccessRequest &request, KeyVisibility visibility)
 {
     // A whole value has left none of the other keys.
-    if (sight != KeySight::AllKeys || api::isOfWholeSecret(request))
+    if (visibility != KeyVisibility::AllKeys || api::isOfWholeSecret(request))
         done.otherKeyCount.reset();
     for (KeyChange &change : done.keys)
-        describeSimilar(change, sight);
+        describeSimilar(change, visibility);
     done.knownAt = request.finishedAt;
     done.summaryText =
         (api::isOfWholeSecret(request) ? meaningOfValueKey

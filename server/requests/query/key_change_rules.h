@@ -1,4 +1,4 @@
-// Compares the keys of a request with those of its secret, and says who may learn the result.
+// Compares a request's keys with those of its secret, and decides who may see the result.
 #pragma once
 
 #include "server/inventory/secret_facts.h"
@@ -9,7 +9,7 @@
 namespace sb::domain {
 
 /// How much a caller learns about the keys of a request's secret.
-enum class KeySight {
+enum class KeyVisibility {
     /// What an agent has done with the keys of the request.
     Result,
     /// Also what the request would do with them, and that a key resembles another. For voters.
@@ -20,20 +20,22 @@ enum class KeySight {
 
 /// A project or environment that the requester has only named proves nothing about the secret.
 bool mayListSecret(const Caller &caller, ScopeTarget place);
-KeySight keySightOf(const Caller &caller, const AccessRequest &request);
+KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request);
 
-/// Whether the caller can decide the request and may list its secret, whose keys nobody knows or
-/// has asked for. The request must say what the caller can do.
-bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts, KeySight sight);
+/// Whether the caller can decide the request and may list its secret, but the secret's keys are
+/// unknown and nobody has asked for them yet. `request` must already have the caller's permission
+/// flags set.
+bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts,
+                       KeyVisibility visibility);
 /// Whether the secret exists and is not binary, as far as the caller may learn that.
-bool isKnownAsText(const SecretFacts &facts, KeySight sight);
+bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility);
 
 /// Whether the request reads or sets the key `value` and nothing else.
 bool targetsOnlyValue(const api::AccessRequest &request);
 
 /// Returns what the open request would do. An undo and a whole value have no such list.
 std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
-                                               const SecretFacts &facts, KeySight sight,
+                                               const SecretFacts &facts, KeyVisibility visibility,
                                                core::Timestamp now);
 /// Returns the codes of the warnings about these keys.
 QStringList keyWarnings(const api::KeyChanges &changes);
@@ -42,6 +44,7 @@ QStringList keyWarnings(const api::KeyChanges &changes);
 api::KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
                             const std::optional<QStringList> &after);
 /// Returns a stored result as the caller may see it.
-api::KeyChanges shownResult(api::KeyChanges done, const AccessRequest &request, KeySight sight);
+api::KeyChanges shownResult(api::KeyChanges done, const AccessRequest &request,
+                            KeyVisibility visibility);
 
 } // namespace sb::domain

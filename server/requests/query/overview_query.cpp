@@ -32,7 +32,7 @@ api::PendingStats pendingOf(Transaction &tx, const storage::RequestViewer &viewe
 {
     api::PendingStats pending;
     for (const RequestCount &each :
-         countRequests(tx, viewer, {.status = api::toWord(RequestStatus::Pending)},
+         countRequests(tx, viewer, {.status = api::toName(RequestStatus::Pending)},
                        {.periodStarts = {core::Timestamp()}})) {
         pending.count += each.count;
         pending.oldestAt = std::min(pending.oldestAt.value_or(each.oldest), each.oldest);

@@ -80,7 +80,7 @@ Result<api::Explanation> PolicySimulation::simulate(const domain::CallContext &c
                 quorumWarnings(snapshot->minApprovers, explanation.eligibleApprovers);
         if (explanation.quorum && !explanation.quorum->warning.isEmpty())
             explanation.warnings.append(u"quorum_unreachable"_s);
-        if (!domain::checkAccessWish(request))
+        if (!domain::checkRequestedDuration(request))
             explanation.warnings.append(u"access_not_allowed"_s);
         if (lacksJustification(submission, request))
             explanation.warnings.append(u"justification_required"_s);

@@ -24,8 +24,8 @@ storage::RequestFilter requestFilterFrom(const Request &request)
                      names::search);
     return {.ids = orRefuse(idPrefixQuery(request)),
             .requesterId = orRefuse(uuidQuery(request, names::requesterId)),
-            .status = orRefuse(wordQuery<api::RequestStatus>(request, names::status)),
-            .type = orRefuse(wordQuery<api::RequestType>(request, names::type)),
+            .status = orRefuse(enumQuery<api::RequestStatus>(request, names::status)),
+            .type = orRefuse(enumQuery<api::RequestType>(request, names::type)),
             .projectId = orRefuse(uuidQuery(request, names::projectId)),
             .environment = request.queryText(names::environment),
             .since = orRefuse(timeQuery(request, names::since)),
@@ -98,7 +98,7 @@ void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWo
                [&](const Request &request) {
                    const storage::HistoryFilter filter{
                        .secretId = idOf(request),
-                       .type = orRefuse(wordQuery<api::RequestType>(request, names::type)),
+                       .type = orRefuse(enumQuery<api::RequestType>(request, names::type)),
                        .since = orRefuse(timeQuery(request, names::since))};
                    const auto page = orRefuse(pageRequestOf(request));
                    return respondWithPage(request, orRefuse(services::listSecretHistory(

@@ -91,7 +91,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller,
     for (api::AccessRequest &request : requests) {
         const auto more = opened.find(request.id);
         if (more != opened.end())
-            RequestQuery::addWarnings(*more, domain::keySightOf(caller, more->request));
+            RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
     }
 }
@@ -153,11 +153,11 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
     const auto extras = call.actor.holdsSomewhere(model::permissions::secretApprove)
                             ? storage::RequestExtras::ForVoter
                             : storage::RequestExtras::None;
-    const auto look = [&](Transaction &tx) { return details(tx, call, id, extras); };
-    auto request = m_unitOfWork.readOnce(look);
+    const auto query = [&](Transaction &tx) { return details(tx, call, id, extras); };
+    auto request = m_unitOfWork.readOnce(query);
     if (request && request->mayAskForKeys &&
         askAgentForVoter(m_unitOfWork, call, request->secretId.value()))
-        request = m_unitOfWork.readOnce(look);
+        request = m_unitOfWork.readOnce(query);
     if (!request)
         return failure(request);
     if (request->isReadyToReveal() && m_unitOfWork.readOnce([&](Transaction &tx) {
@@ -253,14 +253,14 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
             trouble.isEmpty() ? QString() : u"The request waits for the secret store: "_s + trouble;
     }
     addActions(caller, opened);
-    const domain::KeySight sight = domain::keySightOf(caller, request);
-    request.maySeeSecret = sight == domain::KeySight::AllKeys;
+    const domain::KeyVisibility visibility = domain::keyVisibilityOf(caller, request);
+    request.maySeeSecret = visibility == domain::KeyVisibility::AllKeys;
     request.mayAskForKeys = opened.warnings.mayHaveInspector &&
-                            domain::lacksKeysToDecide(request, opened.warnings.secret, sight);
+                            domain::lacksKeysToDecide(request, opened.warnings.secret, visibility);
     if (request.keyChanges)
-        request.keyChanges = domain::shownResult(*request.keyChanges, request, sight);
+        request.keyChanges = domain::shownResult(*request.keyChanges, request, visibility);
     domain::hideUndo(caller, request);
-    addWarnings(opened, sight);
+    addWarnings(opened, visibility);
     request.otherRequestId = otherRequestIdFor(caller, opened);
     const core::Timestamp now = core::SystemClock().now();
     domain::addSentences(
@@ -298,7 +298,7 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
         request.mayUseEmergency = true;
 }
 
-void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight sight)
+void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibility visibility)
 {
     const storage::RequestWarnings &found = opened.warnings;
     AccessRequest &request = opened.request;
@@ -316,7 +316,7 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     request.isUrgent = found.isUrgent;
     if (!request.keyChanges)
         request.keyChanges =
-            domain::expectedChanges(request, found.secret, sight, core::SystemClock().now());
+            domain::expectedChanges(request, found.secret, visibility, core::SystemClock().now());
     warn(request.lacksValues(), u"values_missing"_s);
     warn(found.isColleagueDisabled, u"colleague_disabled"_s);
     warn(found.hasRequesterAccess, u"requester_has_access"_s);
@@ -349,7 +349,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeySight 
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,
          u"replaces_whole_secret"_s);
     domain::addSecretWarnings(request, found.secret, request.keyChanges);
-    warn(found.hasBinaryValue && domain::isKnownAsText(found.secret, sight), u"binary_for_text"_s);
+    warn(found.hasBinaryValue && domain::isKnownAsText(found.secret, visibility),
+         u"binary_for_text"_s);
     warn(request.isPending() && found.isAskedTwice, u"asked_twice"_s);
     warn(request.isPending() && !found.isQuorumReachable && !request.quorum,
          u"quorum_unreachable"_s);

@@ -434,7 +434,7 @@ std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &vi
     for (const Row &row : tx.query(countInPeriods.arg(reaches.join(u" OR "_s)), values))
         counts.push_back(
             {.period = static_cast<int>(row.integer("period"_L1)),
-             .status = api::fromWord<api::RequestStatus>(row.text("status"_L1)).value(),
+             .status = api::fromName<api::RequestStatus>(row.text("status"_L1)).value(),
              .duration = row.isNull("duration"_L1)
                              ? std::nullopt
                              : std::optional(static_cast<int>(row.integer("duration"_L1))),

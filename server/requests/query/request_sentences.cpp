@@ -76,8 +76,8 @@ bool hasEnteredValues(const api::AccessRequest &request)
            std::ranges::any_of(request.targetKeys, isEntered);
 }
 
-/// Says how a request gets to an agent if none may take it. Is empty, or begins with a space.
-QString wayToStoreText(const api::AccessRequest &request, SentenceReader reader)
+/// Returns advice for a request that no agent may take. The text is empty, or begins with a space.
+QString wrongStoreAdvice(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.clusterName)
         return {};
@@ -109,7 +109,7 @@ QString pendingText(const api::AccessRequest &request, SentenceReader reader)
     if (const auto time = api::waitsUntil(request, reader.now))
         text += u" Nothing is written before "_s + timePlaceholder(*time) + u'.';
     if (request.warnings.contains("no_agent_for_store"_L1))
-        text += wayToStoreText(request, reader);
+        text += wrongStoreAdvice(request, reader);
     return text;
 }
 
@@ -122,7 +122,7 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
         return u"Nothing happens until the account of the requester is enabled again."_s;
     if (warns("no_agent_for_store"_L1))
         return u"Nothing happens until an agent serves its store."_s +
-               wayToStoreText(request, reader);
+               wrongStoreAdvice(request, reader);
     if (const auto time = api::waitsUntil(request, reader.now))
         return u"An agent %1 on %2."_s.arg(work, timePlaceholder(*time));
     if (warns("earlier_change_waits"_L1))

@@ -40,26 +40,26 @@ HistoryKind kindOf(const AccessRequest &request)
     return request.isPatch() ? HistoryKind::Changed : HistoryKind::Read;
 }
 
-/// Returns such as `changed “A”` and `removed “B”`. Leaves out a verb without keys.
-QStringList deedsWithKeys(std::initializer_list<std::pair<QString, QStringList>> keysByVerb)
+/// Returns phrases such as `changed “A”` and `removed “B”`. Skips verbs that have no keys.
+QStringList phrasesWithKeys(std::initializer_list<std::pair<QString, QStringList>> keysByVerb)
 {
-    QStringList deeds;
+    QStringList phrases;
     for (const auto &[verb, keys] : keysByVerb) {
         if (!keys.isEmpty())
-            deeds.append(verb + u' ' + keysText(keys));
+            phrases.append(verb + u' ' + keysText(keys));
     }
-    return deeds;
+    return phrases;
 }
 
-QStringList deedsOfRead(const storage::ReadValues &values)
+QStringList phrasesOfRead(const storage::ReadValues &values)
 {
-    const QStringList deeds = deedsWithKeys({{u"saw"_s, values.revealed},
-                                             {u"may still reveal"_s, values.waiting},
-                                             {u"did not reveal"_s, values.deleted}});
-    return deeds.isEmpty() ? QStringList{u"saw nothing"_s} : deeds;
+    const QStringList phrases = phrasesWithKeys({{u"saw"_s, values.revealed},
+                                                 {u"may still reveal"_s, values.waiting},
+                                                 {u"did not reveal"_s, values.deleted}});
+    return phrases.isEmpty() ? QStringList{u"saw nothing"_s} : phrases;
 }
 
-QStringList deedsOfPatch(const AccessRequest &request)
+QStringList phrasesOfPatch(const AccessRequest &request)
 {
     if (api::isOfWholeSecret(request))
         return {u"replaced the whole secret"_s};
@@ -76,15 +76,16 @@ QStringList deedsOfPatch(const AccessRequest &request)
     });
     QStringList removed = request.removedKeys;
     removed.removeIf([&](const QString &key) { return notFound.contains(key); });
-    QStringList deeds =
-        deedsWithKeys({{u"changed"_s, changed}, {u"added"_s, added}, {u"removed"_s, removed}});
+    QStringList phrases =
+        phrasesWithKeys({{u"changed"_s, changed}, {u"added"_s, added}, {u"removed"_s, removed}});
     if (removed.isEmpty() && !notFound.isEmpty())
-        deeds.append(u"removed nothing"_s);
-    return deeds;
+        phrases.append(u"removed nothing"_s);
+    return phrases;
 }
 
-/// Follows the name of the requester.
-QString deedText(const AccessRequest &request, HistoryKind kind, const storage::ReadValues &values)
+/// Returns the text that follows the requester's name.
+QString describeAction(const AccessRequest &request, HistoryKind kind,
+                       const storage::ReadValues &values)
 {
     if (request.deletesOrRestores())
         return kind == HistoryKind::Unknown
@@ -96,11 +97,12 @@ QString deedText(const AccessRequest &request, HistoryKind kind, const storage::
         return u"asked to change %1. Nobody knows whether the agent has written it."_s.arg(keys);
     if (kind == HistoryKind::Undone)
         return u"undid a change of %1."_s.arg(keys);
-    QStringList deeds = kind == HistoryKind::Read ? deedsOfRead(values) : deedsOfPatch(request);
+    QStringList phrases =
+        kind == HistoryKind::Read ? phrasesOfRead(values) : phrasesOfPatch(request);
     const QStringList notFound = api::keysNotFound(request);
-    // A deed may have an “and” of its own.
-    const QString last = deeds.isEmpty() ? u"changed the secret"_s : deeds.takeLast();
-    return (deeds.isEmpty() ? last : u"%1, and %2"_s.arg(deeds.join(u", "_s), last)) + u'.' +
+    // A phrase may contain an “and” of its own.
+    const QString last = phrases.isEmpty() ? u"changed the secret"_s : phrases.takeLast();
+    return (phrases.isEmpty() ? last : u"%1, and %2"_s.arg(phrases.join(u", "_s), last)) + u'.' +
            (notFound.isEmpty() ? QString()
                                : u" The secret did not have %1."_s.arg(keysText(notFound)));
 }
@@ -139,7 +141,7 @@ SecretHistoryEntry entryOf(storage::Transaction &tx, AccessRequest request,
     return {.id = request.id,
             .kind = kind,
             .at = request.finishedAt.value(),
-            .text = request.requesterName + u' ' + deedText(request, kind, values),
+            .text = request.requesterName + u' ' + describeAction(request, kind, values),
             .laterText = revealText(values),
             .requestId = request.id,
             .requesterName = request.requesterName,

@@ -120,7 +120,7 @@ int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
 }
 
 /// Returns the words after `asks to`.
-QString wishOf(const api::AccessRequest &request)
+QString requestedAction(const api::AccessRequest &request)
 {
     if (!request.deletesOrRestores())
         return actionText(request) + u" of "_s + request.shownName();
@@ -180,8 +180,8 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
                                 .tags = tagsOf(request, now),
                                 .urgency = urgencyOf(request, now)};
     summary.sentence = shortName(request.requesterName, request.requesterEmail) +
-                       (request.isPending() ? u" asks to "_s : u" asked to "_s) + wishOf(request) +
-                       u'.';
+                       (request.isPending() ? u" asks to "_s : u" asked to "_s) +
+                       requestedAction(request) + u'.';
     summary.isRoutine = request.isPatch() && std::ranges::all_of(summary.tags, [](const auto &tag) {
                             return tag.level == infoLevel;
                         });

@@ -99,12 +99,12 @@ ThreadLine rolloutLine(const AuditEvent &event)
 }
 
 /// Returns what a person has done, to follow their name.
-ThreadLine deedOf(const AuditEvent &event, const AccessRequest &request)
+ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
 {
     const QString key = core::quoted(textIn(event, "key_name"_L1));
     const api::Emergency emergency = request.emergency.value_or(api::Emergency());
     const bool hasCause = event.metadata.contains("cause"_L1);
-    const QHash<QString, ThreadLine> deeds{
+    const QHash<QString, ThreadLine> linesByAction{
         {u"request.submit"_s,
          {.text = request.correctsId ? u"created the request as a correction of an earlier one"_s
                                      : u"created the request"_s,
@@ -128,7 +128,7 @@ ThreadLine deedOf(const AuditEvent &event, const AccessRequest &request)
               hasCause ? u"ended the access by disabling the requester"_s : u"ended the access"_s}},
         {u"value.link"_s, {.text = u"created a link for the value of "_s + key}},
         {u"value.enter"_s, {.text = u"entered the value of "_s + key}}};
-    return deeds.value(event.action);
+    return linesByAction.value(event.action);
 }
 
 ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
@@ -157,7 +157,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
         return {.text = nameIn(event) + u" commented."_s,
                 .quote = comment == comments.end() ? QString() : comment->text};
     }
-    ThreadLine line = deedOf(event, request);
+    ThreadLine line = actionLineOf(event, request);
     const bool isByLink = event.metadata.value("by_link"_L1).toBool();
     if (!line.text.isEmpty())
         line.text =

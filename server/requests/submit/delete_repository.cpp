@@ -26,7 +26,7 @@ domain::DeleteFacts findDeleteFacts(Transaction &tx, const std::optional<QUuid> 
     if (!row)
         return {.providerType = where.providerType};
     return {.providerType = where.providerType,
-            .status = api::fromWord<api::SecretState>(row->text("status"_L1)).value(),
+            .status = api::fromName<api::SecretState>(row->text("status"_L1)).value(),
             .version = {.name = row->text("version"_L1),
                         .createdAt = row->optionalTime("version_created_at"_L1)},
             .hasAgent = row->flag("has_agent"_L1),

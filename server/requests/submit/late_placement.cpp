@@ -90,13 +90,13 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
                                 const storage::SecretContext &context, bool isStoreOfSecret)
 {
     const ScopeTarget seen = domain::placeOf(request);
-    if (!context.meant && (request.undoesId || request.accessRequestId))
+    if (!context.resolvedStore && (request.undoesId || request.accessRequestId))
         return unplaceable(request,
                            u"It is not known which store the earlier request has reached."_s);
-    if (!context.meant && context.stores.size() != 1)
+    if (!context.resolvedStore && context.stores.size() != 1)
         return unplaceable(request, u"This request names no store, and there are several now."_s);
-    ScopeTarget place =
-        domain::placeIn(context.meant ? *context.meant : context.stores.front(), seen.location);
+    ScopeTarget place = domain::placeIn(
+        context.resolvedStore ? *context.resolvedStore : context.stores.front(), seen.location);
     const NamedSecret named{.location = seen.location,
                             .owner = {.projectId = seen.projectId, .environment = seen.environment},
                             .type = request.type};
@@ -160,17 +160,18 @@ std::optional<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
     const auto storeOfSecret = storage::placements::findStoreOfSecret(tx, *request);
     const auto context = storage::findSecretContext(tx, domain::placeOf(*request).location,
                                                     storeOfSecret, request->projectId);
-    if (!context.meant && (request->clusterName || context.stores.empty()))
+    if (!context.resolvedStore && (request->clusterName || context.stores.empty()))
         return std::nullopt;
     const auto place = latePlaceOf(tx, *request, context, storeOfSecret.has_value());
     if (place)
         return placeAt(tx, *request, *place);
-    auto told = RequestStop().end(tx, *request, RequestStatus::Failed, core::textOf(place.error()));
-    if (!told)
+    auto metadata =
+        RequestStop().end(tx, *request, RequestStatus::Failed, core::textOf(place.error()));
+    if (!metadata)
         return std::nullopt;
-    told->insert(u"target"_s, domain::toWord(RequestStatus::Failed));
-    told->insert(u"cause"_s, u"store known"_s);
-    return requestEvent(u"request.transition"_s, request->id, *told);
+    metadata->insert(u"target"_s, domain::toName(RequestStatus::Failed));
+    metadata->insert(u"cause"_s, u"store known"_s);
+    return requestEvent(u"request.transition"_s, request->id, *metadata);
 }
 
 } // namespace

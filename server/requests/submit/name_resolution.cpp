@@ -304,10 +304,10 @@ Result<void> checkPathIsNoName(Transaction &tx, const domain::Caller &caller,
     const domain::Location &target = found.place.location;
     if (found.wasSeen || !caller.holdsSomewhere(model::permissions::secretList))
         return {};
-    const std::vector<PlacedSecret> meant = secretsNamedByPath(tx, caller, target);
-    if (meant.empty())
+    const std::vector<PlacedSecret> matches = secretsNamedByPath(tx, caller, target);
+    if (matches.empty())
         return {};
-    const domain::Location &where = meant.front().place.location;
+    const domain::Location &where = matches.front().place.location;
     QStringList place{u"the path "_s + core::quoted(where.effectiveRef)};
     if (where.clusterName)
         place.append(u"the store "_s + core::quoted(*where.clusterName));
@@ -317,7 +317,7 @@ Result<void> checkPathIsNoName(Transaction &tx, const domain::Caller &caller,
                    u"This request would create a new secret with the path %1. To change the "
                    "existing secret %2, use %3."_s.arg(
                        core::quoted(target.effectiveRef),
-                       core::quoted(meant.front().details.secretName), core::enumeration(place)),
+                       core::quoted(matches.front().details.secretName), core::enumeration(place)),
                    u"/target_secret_ref"_s);
 }
 

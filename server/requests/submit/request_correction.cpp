@@ -139,13 +139,13 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
                            value.pointer);
         keptKeys.append(value.keyName);
     }
-    auto told = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
-    if (!told)
-        return refusedCorrection(told.error(), id);
+    auto metadata = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);
+    if (!metadata)
+        return refusedCorrection(metadata.error(), id);
     storage::requests::nameCorrection(tx, id, correction.id);
-    told->insert(u"corrected_by_id"_s, core::toText(correction.id));
-    told->insert(u"kept_keys"_s, keptKeys);
-    return decisionEvent(withdrawalAction, *corrected, *told);
+    metadata->insert(u"corrected_by_id"_s, core::toText(correction.id));
+    metadata->insert(u"kept_keys"_s, keptKeys);
+    return decisionEvent(withdrawalAction, *corrected, *metadata);
 }
 
 } // namespace sb::services

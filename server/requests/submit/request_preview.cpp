@@ -19,7 +19,7 @@
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
 #include "shared/api/store_rules.h"
-#include "shared/api/word_list.h"
+#include "shared/api/unknown_name.h"
 #include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
@@ -53,7 +53,8 @@ api::RequestPreview previewOf(const api::RequestDraft &draft, const domain::Loca
                                .createdAt = now};
     request.effectiveRef = location.effectiveRef;
     request.kvMount = location.kvMount;
-    const auto changes = domain::expectedChanges(request, facts, domain::KeySight::AllKeys, now);
+    const auto changes =
+        domain::expectedChanges(request, facts, domain::KeyVisibility::AllKeys, now);
     if (request.deletesSecret && api::factsOf(request.targetProviderType).canDelete)
         domain::addWarning(request, u"deletes_secret"_s);
     domain::addSecretWarnings(request, facts, changes);
@@ -75,9 +76,9 @@ QString refusalOfPath(Transaction &tx, const domain::Caller &caller, const Secre
     QString fault = api::validateStoreName(where.providerType, where.effectiveRef);
     if (!fault.isEmpty() || draft.type != api::RequestType::Patch)
         return fault;
-    if (const auto meant = checkPathIsNoName(tx, caller, found);
-        !meant && !draft.deletesSecret.value_or(false))
-        return core::textOf(meant.error());
+    if (const auto checked = checkPathIsNoName(tx, caller, found);
+        !checked && !draft.deletesSecret.value_or(false))
+        return core::textOf(checked.error());
     return api::validateNameToChange(where.providerType, where.effectiveRef);
 }
 
@@ -151,7 +152,7 @@ Result<void> checkTypeOfDraft(const api::RequestDraft &draft)
 {
     if (!draft.type.isKnown())
         return failure(ErrorCode::InvalidValue,
-                       api::unknownWord<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
+                       api::unknownName<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
     if (draft.deletesSecret.value_or(false) &&
         (draft.type != api::RequestType::Patch || !draft.targetKeys.isEmpty()))
         return failure(ErrorCode::InvalidValue, u"A delete has the type “patch”, and no keys."_s,

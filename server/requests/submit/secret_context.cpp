@@ -56,7 +56,7 @@ SecretContext storesFrom(const Row &row)
                                   .defaultMount = textIfSet(one["default_mount"_L1]),
                                   .isListed = one["is_listed"_L1].toBool()});
     if (row.flag("is_meant"_L1) && !context.stores.empty())
-        context.meant = std::exchange(context.stores, {}).front();
+        context.resolvedStore = std::exchange(context.stores, {}).front();
     for (const QJsonValue one : found["rows"_L1].toArray())
         context.rows.push_back({.id = QUuid::fromString(one["id"_L1].toString()),
                                 .storeId = core::uuidFromText(one["store_id"_L1].toString()),
@@ -125,7 +125,7 @@ SecretContext findSecretContext(Transaction &tx, const domain::Location &locatio
         if (row.isNull("environment"_L1))
             continue;
         const QString name = row.text("environment"_L1);
-        const auto type = api::fromWord<api::EnvironmentType>(row.text("type"_L1)).value();
+        const auto type = api::fromName<api::EnvironmentType>(row.text("type"_L1)).value();
         owner.environments.insert(name, {.type = type, .hasTargets = row.flag("has_targets"_L1)});
         if (!row.isNull("provider_type"_L1))
             context.claims.push_back({.projectId = owner.project->id,

@@ -17,7 +17,7 @@ namespace sb::storage {
 
 struct EnvironmentFacts
 {
-    api::Word<api::EnvironmentType> type = api::EnvironmentType::Prod;
+    api::OpenEnum<api::EnvironmentType> type = api::EnvironmentType::Prod;
     /// The environment has at least one target, for whatever secret.
     bool hasTargets = false;
 };
@@ -59,12 +59,13 @@ struct FirstPlace
 struct SecretContext
 {
     /// The store with the ID or name that was asked for.
-    std::optional<StoreFacts> meant = {};
-    /// Only if `meant` is unset: all stores of the type that are not forgotten, oldest first.
+    std::optional<StoreFacts> resolvedStore = {};
+    /// Only if `resolvedStore` is unset: all stores of the type that are not forgotten, oldest
+    /// first.
     std::vector<StoreFacts> stores = {};
     std::vector<NamesakeRow> rows = {};
     /// Store names that policies and targets for this type use, but that no store has. Filled only
-    /// if `meant` or one of `stores` has no name.
+    /// if `resolvedStore` or one of `stores` has no name.
     QStringList unknownNames = {};
     bool hasInspector = false;
     /// Some agent has a lock file, for whatever store.

@@ -71,7 +71,7 @@ std::vector<ScopeTarget> coveredAt(const NamedSecret &named, const ScopeTarget &
         if (environments.contains(*owner.environment))
             owner.environmentType = environments.value(*owner.environment).type;
     }
-    auto places = domain::placesMeant(owner, bare.location, claimsAt(bare, context));
+    auto places = domain::candidatePlaces(owner, bare.location, claimsAt(bare, context));
     for (ScopeTarget &place : places) {
         place.isDefaultMount = bare.isDefaultMount;
         if (place.location.clusterName == bare.location.clusterName) {
@@ -253,8 +253,8 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
 Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
                               const SecretContext &context, const Coverage &isCovered)
 {
-    if (context.meant)
-        return placeIn(*context.meant, given.sent);
+    if (context.resolvedStore)
+        return placeIn(*context.resolvedStore, given.sent);
     if (given.sent.clusterName || context.stores.empty())
         return ScopeTarget{.location = given.sent};
     if (given.isLost)
@@ -271,7 +271,7 @@ Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
 bool missesUnnamedStore(storage::Transaction &tx, const NamedSecret &named,
                         const SecretContext &context)
 {
-    return named.wantsUnnamedStore && !context.meant &&
+    return named.wantsUnnamedStore && !context.resolvedStore &&
            (context.stores.size() > 1 ||
             storage::store_links::findHolder(tx, named.location.providerType, u""_s).has_value());
 }
@@ -298,8 +298,8 @@ std::vector<PlaceInStore> placesInStores(storage::Transaction &tx, const Locatio
                                          const std::optional<QUuid> &onlyStore)
 {
     SecretContext context = storage::findSecretContext(tx, sent, onlyStore, std::nullopt);
-    if (context.meant)
-        context.stores = {*context.meant};
+    if (context.resolvedStore)
+        context.stores = {*context.resolvedStore};
     std::vector<PlaceInStore> places;
     places.reserve(context.stores.size());
     for (const StoreFacts &store : context.stores) {

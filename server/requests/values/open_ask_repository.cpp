@@ -107,7 +107,7 @@ void open_asks::noteEntered(Transaction &tx, const api::AccessRequest &request)
     tx.execute(setAsked, {jsonText(request.askedValues), request.id});
 }
 
-void open_asks::tellApprovers(Transaction &tx, const QUuid &requestId)
+void open_asks::notifyApprovers(Transaction &tx, const QUuid &requestId)
 {
     // As sb_notify_of_request does for other requests.
     static const QString addMessages = uR"(

@@ -30,7 +30,7 @@ void insert(Transaction &tx, const api::AccessRequest &request);
 /// Stores the request's `askedValues`.
 void noteEntered(Transaction &tx, const api::AccessRequest &request);
 /// Queues the messages that the request needs approval, which were left out at its submission.
-void tellApprovers(Transaction &tx, const QUuid &requestId);
+void notifyApprovers(Transaction &tx, const QUuid &requestId);
 
 } // namespace open_asks
 

@@ -39,21 +39,21 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
         if (const auto fresh = domain::checkFreshLogin(call, first->snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
-        return domain::furtherLook(*first, std::move(wanted));
+        return domain::asRepeatReveal(*first, std::move(wanted));
     }
     if (wanted.accessRequestId)
         return failure(core::ErrorCode::WrongState,
                        u"This access has ended, or the secret was deleted or now belongs to "
                        "another environment. Create a new request."_s);
-    if (const auto allowed = domain::checkAccessWish(wanted); !allowed)
+    if (const auto allowed = domain::checkRequestedDuration(wanted); !allowed)
         return failure(allowed);
     return wanted;
 }
 
-AuditEvent RepeatReveals::eventOf(const AccessRequest &look)
+AuditEvent RepeatReveals::eventOf(const AccessRequest &repeatReveal)
 {
-    return requestEvent(u"request.reveal_again"_s, look.accessRequestId.value(),
-                        {{u"look_id"_s, core::toText(look.id)}});
+    return requestEvent(u"request.reveal_again"_s, repeatReveal.accessRequestId.value(),
+                        {{u"look_id"_s, core::toText(repeatReveal.id)}});
 }
 
 } // namespace sb::services

@@ -17,8 +17,8 @@ public:
     underAccess(storage::Transaction &tx, const domain::CallContext &call,
                 domain::AccessRequest wanted) const;
 
-    /// Returns the event that leads from the first request to the repeat reveal.
-    [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &look);
+    /// Returns the audit event that links the first request to the repeat reveal.
+    [[nodiscard]] static AuditEvent eventOf(const domain::AccessRequest &repeatReveal);
 
 private:
     [[nodiscard]] std::optional<domain::AccessRequest>

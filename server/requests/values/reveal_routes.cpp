@@ -21,7 +21,7 @@ void checkUserId(const Request &request)
 }
 
 /// The response contains a secret value.
-Response answerWithValue(const services::RevealedWrap &revealed)
+Response respondWithValue(const services::RevealedWrap &revealed)
 {
     const QByteArrayView value(reinterpret_cast<const char *>(revealed.value.data()),
                                static_cast<qsizetype>(revealed.value.size()));
@@ -65,7 +65,7 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                    const QUuid wrapId = orRefuse(request.pathUuid(u"wrap_id"));
                    checkUserId(request);
                    if (request.method != http::Method::Head)
-                       return answerWithValue(orRefuse(reveal.reveal(request.call, id, wrapId)));
+                       return respondWithValue(orRefuse(reveal.reveal(request.call, id, wrapId)));
                    orRefuse(reveal.probe(request.call, id, wrapId));
                    return {};
                });
@@ -78,7 +78,7 @@ void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal)
                     checkUserId(request);
                     const QByteArray key = request.header("idempotency-key").value_or(QByteArray());
                     const bool isSealed = orRefuse(flagQuery(request, names::sealed));
-                    return answerWithValue(
+                    return respondWithValue(
                         orRefuse(reveal.reveal(request.call, id, wrapId, key, isSealed)));
                 });
 }

@@ -20,8 +20,9 @@ AccessRequest TimedAccess::firstOf(Transaction &tx, const AccessRequest &request
                : request;
 }
 
-Result<Submission> TimedAccess::lookLike(Transaction &tx, const domain::CallContext &call,
-                                         const QUuid &id, const QStringList &keys) const
+Result<Submission> TimedAccess::prepareRepeatReveal(Transaction &tx,
+                                                    const domain::CallContext &call,
+                                                    const QUuid &id, const QStringList &keys) const
 {
     const auto named = ifVisible(storage::requests::find(tx, id), call.actor);
     if (!named)
@@ -39,27 +40,27 @@ Result<Submission> TimedAccess::lookLike(Transaction &tx, const domain::CallCont
     }
     if (!allowed)
         return auditedRefusal(allowed.error(), u"request.reveal_again"_s, requestResource(id), id);
-    Submission look;
-    look.type = domain::RequestType::Read;
-    look.targetProviderType = first.targetProviderType;
-    look.targetProviderConfig = first.targetProviderConfig;
-    look.targetSecretRef = first.targetSecretRef;
-    look.targetKeys = keys.isEmpty() ? named->targetKeys : keys;
-    look.clusterName = first.clusterName;
-    look.projectId = first.projectId;
-    look.environment = first.environment;
-    look.accessRequestId = first.id;
-    return look;
+    Submission repeatReveal;
+    repeatReveal.type = domain::RequestType::Read;
+    repeatReveal.targetProviderType = first.targetProviderType;
+    repeatReveal.targetProviderConfig = first.targetProviderConfig;
+    repeatReveal.targetSecretRef = first.targetSecretRef;
+    repeatReveal.targetKeys = keys.isEmpty() ? named->targetKeys : keys;
+    repeatReveal.clusterName = first.clusterName;
+    repeatReveal.projectId = first.projectId;
+    repeatReveal.environment = first.environment;
+    repeatReveal.accessRequestId = first.id;
+    return repeatReveal;
 }
 
 Result<AccessRequest> TimedAccess::revealAgain(const domain::CallContext &call, const QUuid &id,
                                                const QStringList &keys) const
 {
-    const auto look =
-        m_unitOfWork.read(call, [&](Transaction &tx) { return lookLike(tx, call, id, keys); });
-    if (!look)
-        return failure(look);
-    return m_submission.submit(call, *look);
+    const auto repeatReveal = m_unitOfWork.read(
+        call, [&](Transaction &tx) { return prepareRepeatReveal(tx, call, id, keys); });
+    if (!repeatReveal)
+        return failure(repeatReveal);
+    return m_submission.submit(call, *repeatReveal);
 }
 
 Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QUuid &id) const

@@ -26,9 +26,10 @@ public:
                                                           const QUuid &id) const;
 
 private:
-    [[nodiscard]] core::Result<Submission> lookLike(storage::Transaction &tx,
-                                                    const domain::CallContext &call,
-                                                    const QUuid &id, const QStringList &keys) const;
+    [[nodiscard]] core::Result<Submission> prepareRepeatReveal(storage::Transaction &tx,
+                                                               const domain::CallContext &call,
+                                                               const QUuid &id,
+                                                               const QStringList &keys) const;
     /// Returns the first request of the access. Without one, returns `request`.
     [[nodiscard]] domain::AccessRequest firstOf(storage::Transaction &tx,
                                                 const domain::AccessRequest &request) const;

@@ -39,10 +39,11 @@ bool timed_access::stop(Transaction &tx, const QUuid &id)
     return tx.execute(stopAccess, {id}) == 1;
 }
 
-std::vector<QUuid> timed_access::lockOpenLooks(Transaction &tx, const QUuid &id)
+std::vector<QUuid> timed_access::lockOpenRepeatReveals(Transaction &tx, const QUuid &id)
 {
-    // Chooses the rows before it waits, so that it keeps a look that an agent finishes meanwhile.
-    static const QString lockLooks = uR"(
+    // Selects the rows before waiting for their locks, so that a repeat reveal is still included if
+    // an agent finishes it in the meantime.
+    static const QString lockRepeatReveals = uR"(
         SELECT r.id FROM access_requests r
         WHERE r.id = ANY (ARRAY(
             SELECT l.id FROM access_requests l
@@ -53,7 +54,7 @@ std::vector<QUuid> timed_access::lockOpenLooks(Transaction &tx, const QUuid &id)
         FOR NO KEY UPDATE)"_s;
 
     std::vector<QUuid> ids;
-    for (const Row &row : tx.query(lockLooks, {id}))
+    for (const Row &row : tx.query(lockRepeatReveals, {id}))
         ids.push_back(row.uuid("id"_L1));
     return ids;
 }

@@ -24,7 +24,7 @@ namespace timed_access {
 /// afterwards. Returns false if it does not run.
 [[nodiscard]] bool stop(Transaction &tx, const QUuid &id);
 /// Locks and lists the requests of an access that wait for an agent or have values.
-[[nodiscard]] std::vector<QUuid> lockOpenLooks(Transaction &tx, const QUuid &id);
+[[nodiscard]] std::vector<QUuid> lockOpenRepeatReveals(Transaction &tx, const QUuid &id);
 
 } // namespace timed_access
 

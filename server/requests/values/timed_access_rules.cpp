@@ -16,7 +16,7 @@ namespace sb::domain {
 
 using namespace Qt::StringLiterals;
 
-core::Result<void> checkAccessWish(const AccessRequest &request)
+core::Result<void> checkRequestedDuration(const AccessRequest &request)
 {
     const auto refuse = [](const QString &why) {
         return core::failure(core::ErrorCode::InvalidValue, why, u"/access_seconds"_s);
@@ -54,7 +54,7 @@ bool accessCovers(const AccessRequest &first, const AccessRequest &wanted)
            wanted.requesterId == first.requesterId && ownerOf(wanted) == ownerOf(first);
 }
 
-AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted)
+AccessRequest asRepeatReveal(const AccessRequest &first, AccessRequest wanted)
 {
     wanted.accessRequestId = first.id;
     wanted.accessSeconds.reset();

@@ -9,14 +9,14 @@
 namespace sb::domain {
 
 /// Checks the duration that a request asks for against the rules that apply to it.
-core::Result<void> checkAccessWish(const AccessRequest &request);
+core::Result<void> checkRequestedDuration(const AccessRequest &request);
 
 /// Returns whether the access of `first` allows what `wanted` asks for. Another duration asks for
 /// the next access. Does not look at the clock, or at the secret.
 bool accessCovers(const AccessRequest &first, const AccessRequest &wanted);
 
 /// Returns `wanted` as a repeat reveal. It has the rules of `first`, but needs no votes.
-AccessRequest furtherLook(const AccessRequest &first, AccessRequest wanted);
+AccessRequest asRepeatReveal(const AccessRequest &first, AccessRequest wanted);
 
 /// Fails with 409 wrong_state unless the request has or uses a running access.
 core::Result<void> checkAccessRuns(const AccessRequest &request);

@@ -213,7 +213,7 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
     if (request.lacksValues())
         return events;
     if (!domain::approvesItself(request.snapshot))
-        storage::open_asks::tellApprovers(tx, request.id);
+        storage::open_asks::notifyApprovers(tx, request.id);
     else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request))
         events.insert(events.end(), {approvedWithoutVotes(request), *enqueued});
     return events;

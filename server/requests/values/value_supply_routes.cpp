@@ -54,7 +54,7 @@ void addValueSupplyRoutes(Routes &routes, const services::ValueSupply &supply)
                     const QUuid id = idOf(request);
                     const auto wanted = newObjectFrom<api::ValueLink>(request);
                     const auto made = orRefuse(supply.createLink(request.call, id, wanted.keyName));
-                    return answerWithSecret(made.link, made.url);
+                    return respondWithSecret(made.link, made.url);
                 });
 
     // The secret of a link is in the body, which no log has.

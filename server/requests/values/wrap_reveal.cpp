@@ -135,13 +135,13 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
                                    .message = u"This value has expired and was deleted."_s},
                                   retrieve, wrapResource(wrapId), requestId);
 
-        QJsonObject told = withSecretLocation({{u"key_name"_s, wrap->keyName}}, found->request);
+        QJsonObject metadata = withSecretLocation({{u"key_name"_s, wrap->keyName}}, found->request);
         // The database has started the access with the first reveal.
         const auto end = found->request.accessSeconds
                              ? storage::requests::find(tx, requestId).value().accessEndsAt
                              : std::nullopt;
         if (end)
-            told.insert(u"access_ends_at"_s, QString::fromLatin1(core::toTextTn(*end)));
+            metadata.insert(u"access_ends_at"_s, QString::fromLatin1(core::toTextTn(*end)));
         RevealedWrap revealed{.wrapId = wrap->id,
                               .requestId = wrap->requestId,
                               .keyName = wrap->keyName,
@@ -150,7 +150,7 @@ Result<RevealedWrap> WrapReveal::reveal(const domain::CallContext &call, const Q
         return Audited<RevealedWrap>(std::move(revealed),
                                      AuditEvent{.action = isFirst ? retrieve : u"wrap.refetch"_s,
                                                 .resource = wrapResource(wrapId),
-                                                .metadata = told,
+                                                .metadata = metadata,
                                                 .correlationId = requestId});
     });
 }

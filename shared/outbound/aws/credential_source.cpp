@@ -54,39 +54,39 @@ Result<QByteArray> tokenFrom(const QString &path)
     return viewOf(codec::plainBytes(file.read(largestFile))).trimmed().toByteArray();
 }
 
-/// Returns the status and the first line of `said`, without the token that the call has sent.
-/// Further lines of STS quote the whole call.
-QString refusalText(int status, QByteArray said, const QByteArray &sentToken)
+/// Returns the status and the first line of `message`, without the token that the call sent. In an
+/// STS error, the remaining lines quote the whole call.
+QString refusalText(int status, QByteArray message, const QByteArray &sentToken)
 {
     if (!sentToken.isEmpty())
-        said.replace(sentToken, "(token)");
-    const QString cause = outbound::plainCauseIn(said.trimmed().split('\n').first());
+        message.replace(sentToken, "(token)");
+    const QString cause = outbound::plainCauseIn(message.trimmed().split('\n').first());
     return u"status %1"_s.arg(status) + (cause.isEmpty() ? QString() : u": "_s + cause);
 }
 
 /// EKS gives its reason as plain text. ECS and the instance metadata service give theirs in JSON.
-QString localRefusalText(const HttpsResponse &answer, const QByteArray &sentToken = {})
+QString localRefusalText(const HttpsResponse &response, const QByteArray &sentToken = {})
 {
-    const auto body = codec::JsonDocument::parseObject(answer.body);
+    const auto body = codec::JsonDocument::parseObject(response.body);
     for (const QStringView name : {u"message", u"Message"}) {
-        if (const auto said = body ? body->root().member(name) : std::nullopt;
-            said && said->isString())
-            return refusalText(answer.status, said->toText().toUtf8(), sentToken);
+        if (const auto message = body ? body->root().member(name) : std::nullopt;
+            message && message->isString())
+            return refusalText(response.status, message->toText().toUtf8(), sentToken);
     }
     // The body of a success may be credentials in a form that we cannot read.
-    return answer.status == 200 ? u"the response has none"_s
-                                : refusalText(answer.status, answer.body, sentToken);
+    return response.status == 200 ? u"the response has none"_s
+                                  : refusalText(response.status, response.body, sentToken);
 }
 
 /// Reads the response of the container endpoint or the instance metadata service. `source` names it
 /// in errors.
-Result<Credentials> fromJson(HttpsResponse &answer, const QString &source,
+Result<Credentials> fromJson(HttpsResponse &response, const QString &source,
                              const QByteArray &sentToken, QStringView sessionToken = u"Token")
 {
-    const auto refused = noCredentials(source + u": "_s + localRefusalText(answer, sentToken));
-    const auto body = codec::JsonDocument::parseObject(answer.body);
-    core::wipe(answer.body);
-    if (answer.status != 200 || !body)
+    const auto refused = noCredentials(source + u": "_s + localRefusalText(response, sentToken));
+    const auto body = codec::JsonDocument::parseObject(response.body);
+    core::wipe(response.body);
+    if (response.status != 200 || !body)
         return refused;
     codec::ObjectReader reader(body->root(), codec::Strictness::Lenient);
     auto secret = reader.secret(u"SecretAccessKey");
@@ -101,11 +101,11 @@ Result<Credentials> fromJson(HttpsResponse &answer, const QString &source,
 }
 
 /// Reads the response of AssumeRoleWithWebIdentity.
-Result<Credentials> fromXml(HttpsResponse &answer, const QByteArray &sentToken)
+Result<Credentials> fromXml(HttpsResponse &response, const QByteArray &sentToken)
 {
     Credentials made;
-    QByteArrayList said;
-    QXmlStreamReader xml(answer.body);
+    QByteArrayList errorParts;
+    QXmlStreamReader xml(response.body);
     while (!xml.atEnd()) {
         if (xml.readNext() != QXmlStreamReader::StartElement)
             continue;
@@ -118,12 +118,12 @@ Result<Credentials> fromXml(HttpsResponse &answer, const QByteArray &sentToken)
         else if (xml.name() == "Expiration"_L1)
             made.expiresAt = QDateTime::fromString(xml.readElementText(), Qt::ISODate);
         else if (xml.name() == "Code"_L1 || xml.name() == "Message"_L1)
-            said.append(xml.readElementText().toUtf8());
+            errorParts.append(xml.readElementText().toUtf8());
     }
-    core::wipe(answer.body);
-    if (answer.status != 200 || made.accessKeyId.isEmpty() || made.secretAccessKey.isEmpty())
+    core::wipe(response.body);
+    if (response.status != 200 || made.accessKeyId.isEmpty() || made.secretAccessKey.isEmpty())
         return noCredentials(u"STS responded with the "_s +
-                             refusalText(answer.status, said.join(": "), sentToken));
+                             refusalText(response.status, errorParts.join(": "), sentToken));
     return made;
 }
 
@@ -139,11 +139,11 @@ QByteArray formOf(const std::vector<std::pair<QByteArray, QString>> &fields)
     return pairs.join('&');
 }
 
-Result<Credentials> fromSts(Result<HttpsResponse> answer, const QByteArray &sentToken)
+Result<Credentials> fromSts(Result<HttpsResponse> response, const QByteArray &sentToken)
 {
-    if (!answer)
-        return noCredentials(u"STS: "_s + answer.error().message);
-    return fromXml(*answer, sentToken);
+    if (!response)
+        return noCredentials(u"STS: "_s + response.error().message);
+    return fromXml(*response, sentToken);
 }
 
 Credentials ofEnvironment(const CredentialSettings &from)
@@ -185,8 +185,8 @@ Result<Credentials> ofProgram(const QString &command, CredentialSource::Clock::t
         process.waitForFinished();
         return noCredentials(u"%1 failed (%2)"_s.arg(program, why));
     }
-    HttpsResponse answer{.status = 200, .body = process.readAllStandardOutput()};
-    return fromJson(answer, program, {}, u"SessionToken");
+    HttpsResponse response{.status = 200, .body = process.readAllStandardOutput()};
+    return fromJson(response, program, {}, u"SessionToken");
 }
 
 HttpsRequest localRequest(const QUrl &url, CredentialSource::Clock::time_point until)
@@ -362,10 +362,10 @@ Result<Credentials> CredentialSource::ofContainer(Clock::time_point until) const
     if (!token.isEmpty())
         request.headers = {{"Authorization", token}};
     const QString source = u"the container (ECS or EKS Pod Identity)"_s;
-    auto answer = m_client.get(request);
-    if (!answer)
-        return noCredentials(source + u": "_s + answer.error().message);
-    return fromJson(*answer, source, token);
+    auto response = m_client.get(request);
+    if (!response)
+        return noCredentials(source + u": "_s + response.error().message);
+    return fromJson(*response, source, token);
 }
 
 Result<Credentials> CredentialSource::ofProfile(const QString &name, const Profile &profile,
@@ -477,10 +477,10 @@ Result<Credentials> CredentialSource::ofMachine(Clock::time_point until) const
         return failed(u"no role is attached"_s);
     HttpsRequest keys = place(u"meta-data/iam/security-credentials/"_s + roleName);
     keys.headers = proof;
-    auto answer = m_client.get(keys);
-    if (!answer)
-        return failed(answer.error().message);
-    return fromJson(*answer, source, token->body);
+    auto response = m_client.get(keys);
+    if (!response)
+        return failed(response.error().message);
+    return fromJson(*response, source, token->body);
 }
 
 } // namespace sb::aws

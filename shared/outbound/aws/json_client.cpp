@@ -15,18 +15,18 @@ namespace {
 
 constexpr int tooManyRequests = 429;
 
-bool isRefusal(const HttpsResponse &answer)
+bool isRefusal(const HttpsResponse &response)
 {
-    return answer.status >= 400 && answer.status < 500;
+    return response.status >= 400 && response.status < 500;
 }
 
 /// Returns whether AWS rejected the credentials because they expired or were revoked. The source
 /// may have new ones by now.
-bool refusesCredentials(const HttpsResponse &answer)
+bool refusesCredentials(const HttpsResponse &response)
 {
     static const QStringList faults{u"ExpiredTokenException"_s, u"UnrecognizedClientException"_s,
                                     u"InvalidClientTokenId"_s, u"InvalidSignatureException"_s};
-    return isRefusal(answer) && faults.contains(errorTextOf(answer));
+    return isRefusal(response) && faults.contains(errorTextOf(response));
 }
 
 } // namespace
@@ -43,17 +43,17 @@ Result<HttpsResponse> JsonClient::send(const Call &call)
     const auto credentials = m_credentials.get(until);
     if (!credentials)
         return failure(credentials);
-    auto answer = sendOnce(call, *credentials, until);
-    if (answer && refusesCredentials(*answer) && m_credentials.replace(*credentials, until)) {
+    auto response = sendOnce(call, *credentials, until);
+    if (response && refusesCredentials(*response) && m_credentials.replace(*credentials, until)) {
         const auto others = m_credentials.get(until);
         if (!others)
             return failure(others);
-        answer = sendOnce(call, *others, until);
+        response = sendOnce(call, *others, until);
     }
     // AWS reports throttling with status 400.
-    if (answer && isRefusal(*answer) && errorTextOf(*answer) == "ThrottlingException"_L1)
-        answer->status = tooManyRequests;
-    return answer;
+    if (response && isRefusal(*response) && errorTextOf(*response) == "ThrottlingException"_L1)
+        response->status = tooManyRequests;
+    return response;
 }
 
 Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &credentials,
@@ -89,12 +89,12 @@ Result<HttpsResponse> JsonClient::sendOnce(const Call &call, const Credentials &
     return m_client.post(request, call.body);
 }
 
-QString errorTextOf(const HttpsResponse &answer)
+QString errorTextOf(const HttpsResponse &response)
 {
-    const auto body = codec::JsonDocument::parseObject(answer.body);
+    const auto body = codec::JsonDocument::parseObject(response.body);
     const auto type = body ? body->root().member(u"__type") : std::nullopt;
     if (!type || !type->isString())
-        return u"status %1"_s.arg(answer.status);
+        return u"status %1"_s.arg(response.status);
     return type->toText().section(u'#', -1).left(100);
 }
 

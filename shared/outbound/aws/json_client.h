@@ -59,6 +59,6 @@ private:
 };
 
 /// Returns AWS's error type, such as `InvalidCiphertextException`, or the status.
-[[nodiscard]] QString errorTextOf(const outbound::HttpsResponse &answer);
+[[nodiscard]] QString errorTextOf(const outbound::HttpsResponse &response);
 
 } // namespace sb::aws

@@ -60,15 +60,15 @@ QByteArray formEncoded(QByteArrayView text)
 }
 
 /// Returns the error of the token endpoint (RFC 6749, section 5.2) for the log.
-core::Failure tokenFault(const QUrl &url, const HttpsResponse &answer)
+core::Failure tokenFault(const QUrl &url, const HttpsResponse &response)
 {
-    const QJsonObject told = objectIn(url, answer.body).value_or(QJsonObject());
-    const QString error = told.value("error"_L1).toString();
-    QString text = u"The provider answered %1"_s.arg(answer.status);
+    const QJsonObject json = objectIn(url, response.body).value_or(QJsonObject());
+    const QString error = json.value("error"_L1).toString();
+    QString text = u"The provider answered %1"_s.arg(response.status);
     if (!error.isEmpty())
         text += u' ' + core::quoted(error) + u' ' +
-                core::quoted(told.value("error_description"_L1).toString());
-    if (answer.status >= 500 || answer.status == 429)
+                core::quoted(json.value("error_description"_L1).toString());
+    if (response.status >= 500 || response.status == 429)
         return providerFault(url, text, ErrorCode::Unavailable);
     if (error == "invalid_client"_L1 || error == "unauthorized_client"_L1)
         return providerFault(url, text, ErrorCode::Unauthenticated);
@@ -131,9 +131,9 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
                       .endSession = urlOf("end_session_endpoint"_L1, false)};
     if (!fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
-    const QJsonValue ways = root.value("token_endpoint_auth_methods_supported"_L1);
-    metadata.takesBasic =
-        !ways.isArray() || ways.toArray().contains(QJsonValue(u"client_secret_basic"_s));
+    const QJsonValue authMethods = root.value("token_endpoint_auth_methods_supported"_L1);
+    metadata.takesBasic = !authMethods.isArray() ||
+                          authMethods.toArray().contains(QJsonValue(u"client_secret_basic"_s));
     return metadata;
 }
 
@@ -198,14 +198,14 @@ outbound::HttpsRequest Provider::requestTo(const QUrl &url) const
 
 Result<QByteArray> Provider::fetch(const QUrl &url) const
 {
-    const auto answer = m_https.get(requestTo(url));
-    if (!answer)
-        return providerFault(url, answer.error().message, answer.error().code);
-    if (answer->status != 200)
-        return providerFault(url, u"The provider answered %1."_s.arg(answer->status),
-                             answer->status >= 500 ? ErrorCode::Unavailable
-                                                   : ErrorCode::InvalidValue);
-    return answer->body;
+    const auto response = m_https.get(requestTo(url));
+    if (!response)
+        return providerFault(url, response.error().message, response.error().code);
+    if (response->status != 200)
+        return providerFault(url, u"The provider answered %1."_s.arg(response->status),
+                             response->status >= 500 ? ErrorCode::Unavailable
+                                                     : ErrorCode::InvalidValue);
+    return response->body;
 }
 
 Result<Metadata> Provider::metadata() const
@@ -231,11 +231,11 @@ Result<QByteArray> Provider::keysOfAge(std::chrono::seconds freshFor) const
     if (!known)
         return failure(known);
     return renewed(m_keys, freshFor, usableKeyTime, [&]() -> Result<QByteArray> {
-        auto answer = fetch(known->keys);
+        auto response = fetch(known->keys);
         // A maintenance page must not replace good keys.
-        if (answer && !QJsonDocument::fromJson(*answer).object().value("keys"_L1).isArray())
+        if (response && !QJsonDocument::fromJson(*response).object().value("keys"_L1).isArray())
             return providerFault(known->keys, u"The answer is no key set."_s);
-        return answer;
+        return response;
     });
 }
 
@@ -303,13 +303,13 @@ Result<codec::JsonDocument> Provider::askForTokens(QByteArray &form) const
     else
         form += "&client_id=" + id + "&client_secret=" + secret;
     core::wipe(secret);
-    auto answer = m_https.post(request, form);
-    if (!answer)
-        return providerFault(known->token, answer.error().message, answer.error().code);
-    if (answer->status != 200)
-        return tokenFault(known->token, *answer);
-    auto document = codec::JsonDocument::parseObject(answer->body);
-    core::wipe(answer->body);
+    auto response = m_https.post(request, form);
+    if (!response)
+        return providerFault(known->token, response.error().message, response.error().code);
+    if (response->status != 200)
+        return tokenFault(known->token, *response);
+    auto document = codec::JsonDocument::parseObject(response->body);
+    core::wipe(response->body);
     if (!document)
         return providerFault(known->token, u"The answer is no JSON object."_s);
     return document;
@@ -400,12 +400,12 @@ Result<QJsonObject> Provider::userInfo(const core::SecretBytes &accessToken) con
     auto request = requestTo(known->userInfo);
     request.headers.emplace_back("Authorization",
                                  "Bearer " + core::viewOf(accessToken).toByteArray());
-    const auto answer = m_https.get(request);
-    if (!answer)
-        return providerFault(known->userInfo, answer.error().message, answer.error().code);
-    if (answer->status != 200)
-        return providerFault(known->userInfo, u"The provider answered %1."_s.arg(answer->status));
-    return objectIn(known->userInfo, answer->body);
+    const auto response = m_https.get(request);
+    if (!response)
+        return providerFault(known->userInfo, response.error().message, response.error().code);
+    if (response->status != 200)
+        return providerFault(known->userInfo, u"The provider answered %1."_s.arg(response->status));
+    return objectIn(known->userInfo, response->body);
 }
 
 } // namespace sb::oidc

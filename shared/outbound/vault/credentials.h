@@ -30,7 +30,7 @@ struct Credentials
     [[nodiscard]] bool isGivenToken() const { return !token.isEmpty(); }
 
     /// Number of login methods that are set.
-    [[nodiscard]] int ways() const
+    [[nodiscard]] int methodCount() const
     {
         return int(!token.isEmpty()) + int(!kubernetesRole.isEmpty()) + int(!appRoleId.isEmpty());
     }

@@ -38,29 +38,30 @@ constexpr std::chrono::seconds loginPause = 1s;
 /// role at the fifth refusal, and forgets refusals after 15 minutes without one.
 constexpr std::array<std::chrono::seconds, 3> secretIdPauses{30s, 2min, 16min};
 
-core::Failure refused(const Response &answer)
+core::Failure refused(const Response &response)
 {
-    const Refusal why =
-        refusalOf(answer.status, QByteArrayView(answer.body.data(), qsizetype(answer.body.size())));
+    const Refusal why = refusalOf(
+        response.status, QByteArrayView(response.body.data(), qsizetype(response.body.size())));
     ErrorCode code = ErrorCode::StoreDown;
     if (why == Refusal::Away)
         code = ErrorCode::Unavailable;
     else if (why == Refusal::Denied)
         code = ErrorCode::Forbidden;
-    return failure(code, wordsFor(why, answer.status));
+    return failure(code, wordsFor(why, response.status));
 }
 
-core::Failure nonsense()
+core::Failure invalidResponse()
 {
     return failure(ErrorCode::Unavailable, u"The response of Vault is not valid."_s);
 }
 
-/// Applies `read` to an object member of the answer. Returns `without` if there is no such member.
+/// Applies `read` to an object member of the response. Returns `without` if there is no such
+/// member.
 template <typename Found, typename Read>
-Found memberOf(const Response &answer, QStringView name, Found without, Read read)
+Found memberOf(const Response &response, QStringView name, Found without, Read read)
 {
     const auto body = JsonDocument::parseObject(
-        QByteArrayView(answer.body.data(), qsizetype(answer.body.size())));
+        QByteArrayView(response.body.data(), qsizetype(response.body.size())));
     const auto member = body ? body->root().member(name) : std::nullopt;
     return member && member->isObject() ? read(*member) : std::move(without);
 }
@@ -119,17 +120,17 @@ Result<SecretBytes> Session::tokenAfter(const SecretBytes &refused, const Send &
 Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, const Send &send,
                             const std::stop_token &stop) const
 {
-    auto answer = send({.path = u"auth/token/lookup-self"_s}, token, stop);
-    if (answer && answer->status == 403 && !alsoOpen.isEmpty())
-        answer = send({.path = alsoOpen}, token, stop);
-    if (!answer)
-        return failure(answer);
+    auto response = send({.path = u"auth/token/lookup-self"_s}, token, stop);
+    if (response && response->status == 403 && !alsoOpen.isEmpty())
+        response = send({.path = alsoOpen}, token, stop);
+    if (!response)
+        return failure(response);
     // A gateway's page can have this status too, and so can a response that was cut.
-    if (answer->status == 200)
-        return memberOf(*answer, u"data", Result<void>(nonsense()),
+    if (response->status == 200)
+        return memberOf(*response, u"data", Result<void>(invalidResponse()),
                         [](const codec::JsonNode &) { return Result<void>(); });
-    if (answer->status != 403)
-        return refused(*answer);
+    if (response->status != 403)
+        return refused(*response);
     if (!m_credentials.isGivenToken())
         return failure(ErrorCode::StoreDown,
                        u"Vault rejects the token that it has just issued (403)."_s);
@@ -213,8 +214,8 @@ Result<void> Session::logIn(const Send &send, const std::stop_token &stop)
         m_failedLogin.reset();
     if (m_failedLogin && m_now() < m_failedLogin->nextTry)
         return failure(m_failedLogin->error);
-    const auto answer = send(*call, {}, stop);
-    const auto done = takeLogin(answer);
+    const auto response = send(*call, {}, stop);
+    const auto done = takeLogin(response);
     if (done) {
         m_failedLogin.reset();
         return {};
@@ -223,7 +224,7 @@ Result<void> Session::logIn(const Send &send, const std::stop_token &stop)
                        .error = done.error(),
                        .refusals = m_failedLogin ? m_failedLogin->refusals : 0};
     std::chrono::seconds pause = loginPause;
-    if (answer && answer->status == 400 && !m_credentials.appRoleId.isEmpty()) {
+    if (response && response->status == 400 && !m_credentials.appRoleId.isEmpty()) {
         pause = secretIdPauses.at(std::min(failed.refusals++, secretIdPauses.size() - 1));
         const auto then =
             core::Timestamp::fromSeconds(core::SystemClock().now().seconds() + pause.count());
@@ -235,20 +236,20 @@ Result<void> Session::logIn(const Send &send, const std::stop_token &stop)
     return failure(m_failedLogin->error);
 }
 
-Result<void> Session::takeLogin(const Result<Response> &answer)
+Result<void> Session::takeLogin(const Result<Response> &response)
 {
-    if (!answer)
-        return failure(answer);
-    // Vault also answers with these statuses if the login path does not exist.
-    if (answer->status >= 400 && answer->status <= 404)
-        return failure(ErrorCode::StoreDown, loginRefused(answer->status) + m_namespaceHint);
-    if (answer->status != 200)
-        return refused(*answer);
-    return memberOf(*answer, u"auth", Result<void>(nonsense()),
+    if (!response)
+        return failure(response);
+    // Vault also responds with these statuses if the login path does not exist.
+    if (response->status >= 400 && response->status <= 404)
+        return failure(ErrorCode::StoreDown, loginRefused(response->status) + m_namespaceHint);
+    if (response->status != 200)
+        return refused(*response);
+    return memberOf(*response, u"auth", Result<void>(invalidResponse()),
                     [&](const codec::JsonNode &auth) -> Result<void> {
                         const auto token = auth.member(u"client_token");
                         if (!token || !token->isString() || token->utf8().empty())
-                            return nonsense();
+                            return invalidResponse();
                         m_token = token->toSecret();
                         codec::ObjectReader reader(auth, codec::Strictness::Lenient);
                         const std::chrono::seconds left(
@@ -278,17 +279,17 @@ QString Session::loginRefused(int status) const
 Result<TokenLife> Session::prolong(const SecretBytes &token, const Send &send,
                                    const std::stop_token &stop) const
 {
-    const auto looked = send({.path = u"auth/token/lookup-self"_s}, token, stop);
-    if (!looked)
-        return failure(looked);
-    if (looked->status != 200)
-        return refused(*looked);
+    const auto lookup = send({.path = u"auth/token/lookup-self"_s}, token, stop);
+    if (!lookup)
+        return failure(lookup);
+    if (lookup->status != 200)
+        return refused(*lookup);
     const core::SystemClock clock;
     const auto found =
-        memberOf(*looked, u"data", std::optional<TokenLife>(),
+        memberOf(*lookup, u"data", std::optional<TokenLife>(),
                  [&](const codec::JsonNode &data) { return lifeFromLookUp(data, clock.now()); });
     if (!found)
-        return nonsense();
+        return invalidResponse();
     if (!found->left || !found->isRenewable)
         return *found;
     const auto renewed = send(
@@ -300,7 +301,7 @@ Result<TokenLife> Session::prolong(const SecretBytes &token, const Send &send,
                                         [&](const codec::JsonNode &auth) {
                                             return lifeFromRenewal(auth, *found, clock.now());
                                         });
-        return prolonged ? Result<TokenLife>(*prolonged) : Result<TokenLife>(nonsense());
+        return prolonged ? Result<TokenLife>(*prolonged) : Result<TokenLife>(invalidResponse());
     }
     if (refusalOf(renewed->status, {}) == Refusal::Away)
         return refused(*renewed);
@@ -311,11 +312,11 @@ Result<TokenLife> Session::prolong(const SecretBytes &token, const Send &send,
     return life;
 }
 
-void Session::tell(const QString &warning)
+void Session::warnIfChanged(const QString &warning)
 {
-    if (!warning.isEmpty() && warning != m_told)
+    if (!warning.isEmpty() && warning != m_lastWarning)
         qCWarning(vaultLog, "%s", qPrintable(warning));
-    m_told = warning;
+    m_lastWarning = warning;
 }
 
 void Session::keepAlive(const std::stop_token &stop)
@@ -332,14 +333,14 @@ void Session::keepAlive(const std::stop_token &stop)
             return;
         std::chrono::milliseconds pause = maxPause;
         if (life) {
-            tell(warningOf(*life, setting, core::SystemClock().now()));
+            warnIfChanged(warningOf(*life, setting, core::SystemClock().now()));
             // Half of the remaining time leaves room for many failed attempts.
             if (life->left)
                 pause = std::clamp<std::chrono::milliseconds>(
                     std::chrono::milliseconds(*life->left) / 2, 100ms, maxPause);
         } else {
             const bool isDenied = life.error().code == ErrorCode::Forbidden;
-            tell(
+            warnIfChanged(
                 isDenied
                     ? u"Vault does not let the token in %1 read its own data (403). It has expired "
                       "or was revoked, or its policy lacks auth/token/lookup-self."_s.arg(setting)

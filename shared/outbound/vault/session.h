@@ -93,8 +93,8 @@ private:
 
     /// Returns the last error while the same login must pause. Requires the lock.
     [[nodiscard]] core::Result<void> logIn(const Send &send, const std::stop_token &stop);
-    /// Keeps the token from the answer to a login. Requires the lock.
-    [[nodiscard]] core::Result<void> takeLogin(const core::Result<Response> &answer);
+    /// Keeps the token from a login response. Requires the lock.
+    [[nodiscard]] core::Result<void> takeLogin(const core::Result<Response> &response);
     [[nodiscard]] QString loginRefused(int status) const;
     [[nodiscard]] core::Result<Call> loginCall() const;
     /// Reads a new token from the file, if there is one. Requires the lock.
@@ -106,7 +106,7 @@ private:
                                                   const std::stop_token &stop) const;
     void waitForAnother(const core::SecretBytes &than, std::chrono::milliseconds pause,
                         const std::stop_token &stop);
-    void tell(const QString &warning);
+    void warnIfChanged(const QString &warning);
 
     const Credentials m_credentials;
     const QString m_namespaceHint;
@@ -123,7 +123,7 @@ private:
     std::optional<FailedLogin> m_failedLogin;
     QString m_fileProblem;
     std::condition_variable_any m_changed;
-    QString m_told;
+    QString m_lastWarning;
     std::jthread m_thread;
 };
 

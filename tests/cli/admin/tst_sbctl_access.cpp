@@ -119,7 +119,7 @@ private Q_SLOTS:
         VERIFY_MATCH(auditor(u"policy approvers shop"_s).ending(), u"^0"_s);
     }
 
-    void theRoleOfAGroupIsToldEverywhere()
+    void aRoleFromAGroupIsShownEverywhere()
     {
         QCOMPARE(admin(u"grant add ada@example.org approver"_s).ending(), u"0 "_s);
         sql(R"(INSERT INTO group_roles (group_name, role_id) SELECT 'leads', id FROM roles WHERE name = 'approver';

@@ -21,13 +21,13 @@ private:
     QString shown(const QString &line) { return m_fixture->shownBy(u"admin"_s, line); }
 
     /// Returns the exit code, or -1 if no question has followed `warning`.
-    int answered(const QString &line, const QByteArray &warning, const QByteArray &answer)
+    int runWithPrompt(const QString &line, const QByteArray &warning, const QByteArray &typedAnswer)
     {
         test::Terminal terminal(test::programPath(u"sbctl"_s), line.split(u' '),
                                 m_fixture->environmentOf(u"admin"_s));
         if (!terminal.hasNext(warning) || !terminal.hasNext("[y/N]"))
             return -1;
-        terminal.type(answer + '\n');
+        terminal.type(typedAnswer + '\n');
         return terminal.exitCode();
     }
 
@@ -81,8 +81,8 @@ private Q_SLOTS:
     void anUnknownTypeDoesNotUseUpTheName()
     {
         const QString line = u"agent create bao --provider openbao"_s;
-        QCOMPARE(answered(line, "For OpenBao, use “vault”", ""), 1);
-        QCOMPARE(answered(line, "no such type", "y"), 0);
+        QCOMPARE(runWithPrompt(line, "For OpenBao, use “vault”", ""), 1);
+        QCOMPARE(runWithPrompt(line, "no such type", "y"), 0);
         VERIFY_MATCH(piped(u"agent create newer --provider newer"_s).ending(),
                      u"^0 .*no such type"_s);
     }
@@ -91,9 +91,9 @@ private Q_SLOTS:
     {
         for (const QString &name : {u"asked"_s, u"unasked"_s})
             QCOMPARE(piped(u"agent create "_s + name).exitCode, 0);
-        QCOMPARE(answered(u"agent revoke asked"_s, "never connect again", ""), 1);
+        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never connect again", ""), 1);
         QVERIFY(!piped(u"agent list"_s).out.contains("revoked"));
-        QCOMPARE(answered(u"agent revoke asked"_s, "never connect again", "y"), 0);
+        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never connect again", "y"), 0);
         VERIFY_MATCH(shown(u"agent revoke unasked --yes"_s), u"Revoked agent"_s);
         QCOMPARE(piped(u"agent list"_s).out.count("revoked"), 2);
     }

@@ -58,9 +58,9 @@ private Q_SLOTS:
     void aTerminalAsksBeforeAWeakening();
     void aTerminalShowsWhatAPathCovers();
     void aScriptIsWarned();
-    void aLossOfChangesAndReadsIsToldOnce();
+    void aLossOfChangesAndReadsIsReportedOnce();
     void aFileHasOneEffect();
-    void aWeakeningAfterTheReviewIsTold();
+    void aWeakeningAfterTheReviewIsReported();
 
 private:
     SbctlRun admin(const QString &line, const QByteArray &input = {})
@@ -180,9 +180,9 @@ void TestSbctlCoverage::aTerminalAsksBeforeAWeakening()
         }
     }
     QCOMPARE(admin(u"workflow update two --min-approvers 2"_s).exitCode, 0);
-    const auto told = atTerminal(u"policy delete production --yes"_s);
-    QCOMPARE(told->exitCode(), 0);
-    QVERIFY2(told->has("Warning: " + weakerCrm), told->shown());
+    const auto unprompted = atTerminal(u"policy delete production --yes"_s);
+    QCOMPARE(unprompted->exitCode(), 0);
+    QVERIFY2(unprompted->has("Warning: " + weakerCrm), unprompted->shown());
 }
 
 void TestSbctlCoverage::aTerminalShowsWhatAPathCovers()
@@ -211,7 +211,7 @@ void TestSbctlCoverage::aScriptIsWarned()
              deleted.error.constData());
 }
 
-void TestSbctlCoverage::aLossOfChangesAndReadsIsToldOnce()
+void TestSbctlCoverage::aLossOfChangesAndReadsIsReportedOnce()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     const QString wide = u"wide --min-approvers 2 --emergency-role admin --max-access 8h"_s;
@@ -250,7 +250,7 @@ void TestSbctlCoverage::aFileHasOneEffect()
     QCOMPARE(admin(u"diff -f - --fail-if-weaker"_s, mistypedFile).exitCode, 0);
 }
 
-void TestSbctlCoverage::aWeakeningAfterTheReviewIsTold()
+void TestSbctlCoverage::aWeakeningAfterTheReviewIsReported()
 {
     QCOMPARE(protectCrm().exitCode, 0);
     QCOMPARE(admin(u"policy create spare --workflow two --match secret_ref_prefix=crm/"_s).exitCode,

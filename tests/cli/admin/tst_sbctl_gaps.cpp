@@ -35,48 +35,49 @@ private Q_SLOTS:
     void halfARuleIsNoProtection()
     {
         addRule("min_approvers: 2", "crm/prod/, type: patch");
-        VERIFY_MATCH(said(u"coverage"_s), u"Looks like production. Reads have no rule"_s);
-        VERIFY_MATCH(said(u"doctor"_s),
+        VERIFY_MATCH(outputOf(u"coverage"_s), u"Looks like production. Reads have no rule"_s);
+        VERIFY_MATCH(outputOf(u"doctor"_s),
                      u"warn +rules: .* needs 2 approvers, and a read needs 1 approver"_s);
         addRule("min_approvers: 2", "crm/prod/, type: read");
-        VERIFY_MATCH(said(u"coverage"_s), u"Looks like production. Changes have no rule"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s), u"Looks like production. Changes have no rule"_s);
     }
 
     void theCoverageNamesSelfApprovalAndEmergencies()
     {
         addRule("allow_self_approval: true, emergency_role: admin", "crm/prod/");
         VERIFY_MATCH(
-            said(u"coverage"_s),
+            outputOf(u"coverage"_s),
             u"  Approvers can approve their own requests. In an emergency, the role “admin” can approve requests.\n"_s);
         addRule("allow_self_approval: true", "crm/prod/, type: read");
-        VERIFY_MATCH(said(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
         addRule("allow_self_approval: true, min_approvers: 0", "crm/prod/");
-        VERIFY_MATCH(said(u"coverage"_s), u"no approval *\n"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s), u"no approval *\n"_s);
     }
 
     void theCoverageNamesTimedAccess()
     {
         addRule("max_access_seconds: 28800", "crm/prod/");
-        VERIFY_MATCH(said(u"coverage"_s), u"An approved read can give access for up to 8 hours"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s),
+                     u"An approved read can give access for up to 8 hours"_s);
         addRule("max_access_seconds: 28800", "crm/prod/, type: patch");
-        QVERIFY(!said(u"coverage"_s).contains(u"8 hours"));
+        QVERIFY(!outputOf(u"coverage"_s).contains(u"8 hours"));
     }
 
     void protectSaysWhatAKeptPartNeeds()
     {
         addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
-        const QString lax = said(m_protect);
+        const QString lax = outputOf(m_protect);
         VERIFY_MATCH(
             lax, u"in crm/prod/ci/ still need no approval. These are FEWER .* needs no ticket"_s);
         VERIFY_MATCH(lax, u"Saved.*, except where the rule “own” decides"_s);
         addRule("min_approvers: 3", "crm/prod/ci/");
-        VERIFY_MATCH(said(m_protect), u"still need 3 approvers.\n"_s);
+        VERIFY_MATCH(outputOf(m_protect), u"still need 3 approvers.\n"_s);
     }
 
     void aKeptPartWithoutTheFoldersApproversIsAWarning()
     {
         addRule("allow_self_approval: true, justification_pattern: OPS", "crm/prod/pay/");
-        VERIFY_MATCH(said(m_protect + u" -o json"_s),
+        VERIFY_MATCH(outputOf(m_protect + u" -o json"_s),
                      uR"("warnings": \[[^\]]*“own” keeps its part of the folder)"_s);
     }
 
@@ -84,7 +85,7 @@ private Q_SLOTS:
     {
         prepare(m_protect);
         sql("UPDATE user_roles SET ends_at = '2097-01-10Z' WHERE scope <> '{}'");
-        VERIFY_MATCH(said(m_protect), u"cem@example.org” now holds .* until .*2097-01-"_s);
+        VERIFY_MATCH(outputOf(m_protect), u"cem@example.org” now holds .* until .*2097-01-"_s);
     }
 
     void protectSaysWhomAGroupKeepsIn()
@@ -93,17 +94,17 @@ private Q_SLOTS:
                SELECT id, 'https://idp.example.org', 'cem', '["leads"]' FROM users WHERE email = 'cem@example.org')");
         prepare(m_protect);
         const QString protect = u"protect eu:crm/prod/ --dry-run --approver-group "_s;
-        VERIFY_MATCH(said(protect + u"leads"_s),
+        VERIFY_MATCH(outputOf(protect + u"leads"_s),
                      u"“cem@example.org” still holds the role .*, through the group “leads”"_s);
-        QVERIFY(!said(protect + u"others"_s).contains(u"still holds"));
+        QVERIFY(!outputOf(protect + u"others"_s).contains(u"still holds"));
     }
 
     void doctorMissesTheLastApprover()
     {
         prepare(m_protect);
-        VERIFY_MATCH(said(u"doctor"_s), u"ok +approvers: "_s);
+        VERIFY_MATCH(outputOf(u"doctor"_s), u"ok +approvers: "_s);
         prepare(u"user disable cem@example.org"_s);
-        VERIFY_MATCH(said(u"doctor"_s),
+        VERIFY_MATCH(outputOf(u"doctor"_s),
                      u"warn +approvers: +Rule “eu:crm/prod”: .*nobody can approve"_s);
     }
 
@@ -116,14 +117,14 @@ private Q_SLOTS:
                                      u"me idle --valid 2d"_s, u"me long --valid 15d"_s})
             prepare(u"token create %1 --token-file \"%2\""_s.arg(token, folder.filePath(token)));
         sql("UPDATE api_tokens SET last_used_at = now() WHERE name <> 'idle'");
-        const QString found = said(u"doctor"_s);
+        const QString found = outputOf(u"doctor"_s);
         VERIFY_MATCH(found, u"warn +tokens: .*“export” of ci@example.org expires in 1. days"_s);
         VERIFY_MATCH(found, u"warn +tokens: .*“own” of admin@"_s);
         QCOMPARE(found.count(u"tokens:"_s), 2);
     }
 
 private:
-    QString said(const QString &line)
+    QString outputOf(const QString &line)
     {
         const test::SbctlRun run = m_fixture->runLine(u"admin"_s, line);
         return QString::fromUtf8(run.out + run.error);

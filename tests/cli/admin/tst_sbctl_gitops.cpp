@@ -47,10 +47,10 @@ private:
     /// Compares the table in a pipe with that of version 0.1.0.
     void isAsReleased(const QString &person, const test::ReleasedTable &table)
     {
-        const QJsonValue answer =
+        const QJsonValue response =
             m_fixture->run(person, table.command + QStringList{u"-o"_s, u"json"_s}).json();
-        QVERIFY(!test::rowsOf(answer).isEmpty());
-        QCOMPARE(m_fixture->run(person, table.command).out, test::releasedForm(table, answer));
+        QVERIFY(!test::rowsOf(response).isEmpty());
+        QCOMPARE(m_fixture->run(person, table.command).out, test::releasedForm(table, response));
     }
 
     std::unique_ptr<SbctlFixture> m_fixture;

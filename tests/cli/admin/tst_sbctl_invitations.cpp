@@ -49,7 +49,7 @@ private Q_SLOTS:
         VERIFY_MATCH(denied.ending(), u"Not invited: “a@example.org”, “b@example.org”"_s);
     }
 
-    void theExitCodeTellsWhatBecameOfTheMail()
+    void theExitCodeReflectsEmailDelivery()
     {
         test::SmtpServer mail;
         SbctlFixture fixture(test::ProgramFixture::Environment{

@@ -72,7 +72,7 @@ private Q_SLOTS:
     {
         expect(createForCrm(u"crm --priority 300"_s), "nobody can approve");
         expect(u"policy lint"_s, "nobody can approve", 1);
-        QVERIFY(!said(u"policy approvers crm"_s).contains("Sue"));
+        QVERIFY(!outputOf(u"policy approvers crm"_s).contains("Sue"));
         expect(u"policy approvers production"_s, "Sue");
     }
 
@@ -81,16 +81,16 @@ private Q_SLOTS:
         const QByteArray note = "Too few people can approve in “crm/prod”. There, the rule "
                                 "“production” needs 1 of security.";
         expect(u"policy lint"_s, note);
-        QVERIFY(said(u"doctor"_s).contains(note));
+        QVERIFY(outputOf(u"doctor"_s).contains(note));
         expect(u"grant add cem@example.org security --scope project=crm"_s);
-        QVERIFY(said(u"doctor"_s).contains("has enough approvers"));
+        QVERIFY(outputOf(u"doctor"_s).contains("has enough approvers"));
         expect(u"grant remove cem@example.org security"_s, note);
     }
 
     void aProjectsReportLeavesOutOtherFolders()
     {
         expect(u"grant add cem@example.org developer --scope secret_ref_prefix=crm/"_s);
-        const QByteArray shop = said(u"report access --project shop"_s);
+        const QByteArray shop = outputOf(u"report access --project shop"_s);
         QVERIFY2(shop.contains("sue@") && shop.contains("admin") && !shop.contains("cem@"),
                  shop.constData());
         expect(u"report access --project crm"_s, "cem@");
@@ -113,7 +113,7 @@ private Q_SLOTS:
         expect(u"workflow update standard"_s + stricter, note);
         expect(u"policy lint"_s, note);
         expect(u"workflow update careful"_s + stricter);
-        QVERIFY(!said(u"policy lint"_s).contains("The default rule needs"));
+        QVERIFY(!outputOf(u"policy lint"_s).contains("The default rule needs"));
     }
 
 private:
@@ -123,7 +123,7 @@ private:
             .arg(name, workflow);
     }
 
-    QByteArray said(const QString &line)
+    QByteArray outputOf(const QString &line)
     {
         const test::SbctlRun run = m_fixture->runLine(u"admin"_s, line);
         m_exitCode = run.exitCode;
@@ -132,7 +132,7 @@ private:
 
     void expect(const QString &line, const QByteArray &text = {}, int exitCode = 0)
     {
-        const QByteArray all = said(line);
+        const QByteArray all = outputOf(line);
         QVERIFY2(all.contains(text) && m_exitCode == exitCode,
                  QByteArray(line.toUtf8() + '\n' + all).constData());
     }

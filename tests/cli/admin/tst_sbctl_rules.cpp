@@ -185,12 +185,13 @@ void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone()
 
 void TestSbctlRules::simulates()
 {
-    const SbctlRun told = admin({u"policy"_s, u"simulate"_s, u"vault"_s, u"db"_s, u"--kv-mount"_s,
-                                 u"kv"_s, u"--kv-prefix"_s, u"app"_s, u"--type"_s, u"read"_s});
-    QVERIFY2(told.exitCode == 0, told.error.constData());
+    const SbctlRun simulated =
+        admin({u"policy"_s, u"simulate"_s, u"vault"_s, u"db"_s, u"--kv-mount"_s, u"kv"_s,
+               u"--kv-prefix"_s, u"app"_s, u"--type"_s, u"read"_s});
+    QVERIFY2(simulated.exitCode == 0, simulated.error.constData());
     for (const char *text :
          {"app/db", "standard", "match-all", "matched", "no_live_agent", "justification_required"})
-        QVERIFY2(told.out.contains(text), told.out.constData());
+        QVERIFY2(simulated.out.contains(text), simulated.out.constData());
     QCOMPARE(admin({u"policy"_s, u"simulate"_s, u"floppy"_s, u"db"_s}).exitCode, 1);
 }
 
@@ -205,9 +206,9 @@ void TestSbctlRules::projectsHaveNames()
         QCOMPARE(made.json()[u"selector"][u"project_id"].toString(), id);
         QCOMPARE(admin({u"policy"_s, u"delete"_s, u"bank"_s}).exitCode, 0);
     }
-    const SbctlRun told = admin({u"policy"_s, u"simulate"_s, u"file"_s, u"db"_s, u"--project"_s,
-                                 u"bank"_s, u"--environment"_s, u"live"_s});
-    QVERIFY2(told.exitCode == 0, told.error.constData());
+    const SbctlRun simulated = admin({u"policy"_s, u"simulate"_s, u"file"_s, u"db"_s,
+                                      u"--project"_s, u"bank"_s, u"--environment"_s, u"live"_s});
+    QVERIFY2(simulated.exitCode == 0, simulated.error.constData());
     QCOMPARE(admin({u"environment"_s, u"delete"_s, u"bank/live"_s}).exitCode, 0);
     const SbctlRun unknown = admin({u"policy"_s, u"create"_s, u"x"_s, u"--workflow"_s,
                                     u"standard"_s, u"--match"_s, u"project=bnak"_s});

@@ -274,7 +274,7 @@ private Q_SLOTS:
                  QStringList{u"- role r"_s});
     }
 
-    void tellsWhatChanges()
+    void describesWhatChanges()
     {
         const auto steps =
             plannedFrom("workflows: [{name: w}]",
@@ -304,7 +304,7 @@ private Q_SLOTS:
     }
 
     /// A reader of the log could otherwise post to the webhooks.
-    void tellsNoAddressOfAWebhook()
+    void hidesWebhookUrls()
     {
         const auto steps =
             plannedFrom(

@@ -108,7 +108,7 @@ grants:
         QCOMPARE(source->placeOf(StepObject::Grant, grant).line, 10);
     }
 
-    void tellsBothPlacesOfARepeatedObject()
+    void reportsBothLocationsOfADuplicateObject()
     {
         QCOMPARE(errorsOf({{u"a"_s, "roles:\n  - name: r"}, {u"b"_s, "roles: [{name: r}]"}}),
                  (QStringList{u"b:1: role “r”: This is already in a:2."_s}));
@@ -158,7 +158,7 @@ grants:
         }
     }
 
-    void tellsAllErrorsWithTheirPlaces()
+    void reportsAllErrorsWithTheirLocations()
     {
         QCOMPARE(errorsOf({{u"a"_s, "roles: [{name: r}]\nrolls: []"},
                            {u"b"_s, "workflows:\n  - min_approvers: two"},

@@ -89,8 +89,8 @@ private Q_SLOTS:
     void aMovingTargetIsNeverWeaker();
     void namesTheRequestsThatKeepTheirRules();
     void findsWhatTheServerWouldRefuse();
-    void tellsMissingRights();
-    void tellsWhatIsSuspicious();
+    void reportsMissingPermissions();
+    void warnsAboutSuspiciousSettings();
     void theExampleOfTheManual();
     void severalFiles();
     void forPrograms();
@@ -181,9 +181,9 @@ void TestSbctlConfig::appliesOnce()
     QCOMPARE(again.out, "nothing to do\n"_ba);
 
     // The server confirms the applied configuration.
-    const SbctlRun told = m_fixture->run(
+    const SbctlRun simulated = m_fixture->run(
         u"admin"_s, {u"policy"_s, u"simulate"_s, u"file"_s, u"prod/db"_s, u"-o"_s, u"json"_s});
-    const QJsonObject explanation = told.json().toObject();
+    const QJsonObject explanation = simulated.json().toObject();
     QCOMPARE(explanation.value("policy"_L1).toObject().value("name"_L1).toString(),
              u"production"_s);
     QCOMPARE(explanation.value("workflow"_L1).toObject().value("approver_role_name"_L1).toString(),
@@ -356,9 +356,9 @@ void TestSbctlConfig::aServiceAccountDoesIt()
     more.replace("min_approvers: 2", "min_approvers: 1");
     const QByteArray refusal = "Not allowed: grant shop-approver to ci@example.org. API "
                                "tokens cannot grant permissions.\n";
-    const SbctlRun told = with(more, {u"diff"_s}, u"pipeline"_s);
-    QCOMPARE(told.exitCode, 1);
-    QVERIFY2(told.error.contains(refusal), told.error.constData());
+    const SbctlRun diff = with(more, {u"diff"_s}, u"pipeline"_s);
+    QCOMPARE(diff.exitCode, 1);
+    QVERIFY2(diff.error.contains(refusal), diff.error.constData());
     const SbctlRun partly = with(more, {u"apply"_s, u"--yes"_s}, u"pipeline"_s);
     QCOMPARE(partly.exitCode, 4);
     QVERIFY2(partly.error.contains(refusal) && partly.error.contains("All other changes"),
@@ -410,14 +410,14 @@ void TestSbctlConfig::overwritesNobody()
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write("workflows: [{name: strict, min_approvers: 3}]");
     file.close();
-    const auto applied = [&](const QByteArray &answer) {
+    const auto applied = [&](const QByteArray &typedAnswer) {
         test::Terminal terminal(test::programPath(u"sbctl"_s),
                                 {u"apply"_s, u"-f"_s, file.fileName()},
                                 m_fixture->environmentOf(u"admin"_s));
         if (!terminal.has("[y/N]"))
             return -1;
         prepare({{u"workflow"_s, u"update"_s, u"strict"_s, u"--min-approvers"_s, u"5"_s}});
-        terminal.type(answer);
+        terminal.type(typedAnswer);
         return terminal.exitCode();
     };
     QCOMPARE(applied("y\n"), 6);
@@ -562,7 +562,7 @@ void TestSbctlConfig::findsWhatTheServerWouldRefuse()
 }
 
 /// Reading is sufficient for `diff`. `apply` changes nothing if a change is not allowed.
-void TestSbctlConfig::tellsMissingRights()
+void TestSbctlConfig::reportsMissingPermissions()
 {
     const SbctlRun seen = with(shopFile, {u"diff"_s}, u"developer"_s);
     QCOMPARE(seen.exitCode, 1);
@@ -580,7 +580,7 @@ void TestSbctlConfig::tellsMissingRights()
     QCOMPARE(audited.out, QByteArray());
 }
 
-void TestSbctlConfig::tellsWhatIsSuspicious()
+void TestSbctlConfig::warnsAboutSuspiciousSettings()
 {
     QByteArray file = shopFile;
     file.replace("environment: prod", "environment: prud");

@@ -124,10 +124,10 @@ private Q_SLOTS:
 
     void anArchivedProjectNamesItsPeople()
     {
-        const QStringList told{doraLoses +
-                               u" for new requests in the project “shop”, which gets archived."_s};
-        QCOMPARE(lossesOf("projects: []"), told);
-        QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), told);
+        const QStringList expected{
+            doraLoses + u" for new requests in the project “shop”, which gets archived."_s};
+        QCOMPARE(lossesOf("projects: []"), expected);
+        QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), expected);
     }
 
     void singleCommandsNameThePeopleToo()
@@ -135,10 +135,11 @@ private Q_SLOTS:
         apply("grants: [{role: devs, users: [kim@example.org], scope: {environment_type: dev}}]");
         for (const QString &command :
              {u"project archive shop"_s, u"environment delete shop/dev"_s}) {
-            const QString said = admin(command).ending();
+            const QString output = admin(command).ending();
             for (const QString &name : {u"dora"_s, u"kim"_s})
                 VERIFY_MATCH(
-                    said, u"(?s)^0 .*Warning: “%1@example.org” loses the role “devs”"_s.arg(name));
+                    output,
+                    u"(?s)^0 .*Warning: “%1@example.org” loses the role “devs”"_s.arg(name));
             QCOMPARE(admin(u"project activate shop"_s).exitCode, 0);
         }
     }
@@ -242,12 +243,12 @@ private Q_SLOTS:
             u"has not checked who loses access"_s);
         apply("roles: [{name: editor, permissions: [project.edit]}]\n"
               "grants: [{role: editor, users: [developer@secret-broker.dev]}]");
-        const SbctlRun told =
+        const SbctlRun result =
             m_fixture->runLine(u"developer"_s, u"diff --prune -o json -f -"_s, "projects: []");
         VERIFY_MATCH(
-            told.ending(),
+            result.ending(),
             u"At least one user or group loses the role “devs” for new requests in the project"_s);
-        QVERIFY(!told.out.contains("dora"));
+        QVERIFY(!result.out.contains("dora"));
     }
 
     void eachMissingKeyGetsItsDefault_data()

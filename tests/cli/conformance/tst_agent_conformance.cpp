@@ -162,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(!verdict.failed.contains(u"registers its x25519 key"_s));
     }
 
-    void whatAFailedAgentSaidIsTold()
+    void theOutputOfAFailedAgentIsShown()
     {
         const Verdict verdict =
             examine(u"GREETING='I am' sh -c 'echo $GREETING lost >&2; echo $SB_AGENT_SECRET'"_s);
@@ -172,7 +172,7 @@ private Q_SLOTS:
         QCOMPARE(verdict.error.count('\n'), 3);
     }
 
-    void anAgentThatIsNoneIsTold()
+    void aProgramThatIsNotAnAgentFails()
     {
         const Verdict verdict = examine(u"false"_s);
         QCOMPARE(verdict.exitCode, 1);

@@ -58,7 +58,7 @@ private Q_SLOTS:
         }
     }
 
-    void whatIsNoRequestIsTold_data()
+    void aMalformedRequestIsReported_data()
     {
         QTest::addColumn<QByteArray>("sent");
         const QByteArray line = "POST /a HTTP/1.1\r\n";
@@ -68,12 +68,12 @@ private Q_SLOTS:
         QTest::newRow("a chunk that is none") << line + "Transfer-Encoding: chunked\r\n\r\nx\r\n";
     }
 
-    void whatIsNoRequestIsTold()
+    void aMalformedRequestIsReported()
     {
         QFETCH(QByteArray, sent);
-        int told = 0;
+        int reported = 0;
         HttpListener listener([&](const PlainRequest &request) {
-            told += request.method.isEmpty() ? 1 : 100;
+            reported += request.method.isEmpty() ? 1 : 100;
             return PlainResponse{.status = 400};
         });
         QTcpSocket socket;
@@ -82,7 +82,7 @@ private Q_SLOTS:
         socket.write(sent);
         QTRY_COMPARE(socket.state(), QTcpSocket::UnconnectedState);
         QVERIFY(socket.readAll().startsWith("HTTP/1.1 400 "));
-        QCOMPARE(told, 1);
+        QCOMPARE(reported, 1);
     }
 };
 

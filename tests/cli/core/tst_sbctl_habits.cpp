@@ -53,8 +53,8 @@ struct Use
     Text commands = {};
     /// Follows the command. `@` is the typed text, `CHANGE` and `READ` are open requests.
     Text words = {};
-    /// An answer that is also right for each habit.
-    Text otherAnswer = {};
+    /// A pattern for output that is also accepted for every habit.
+    Text alsoAccepted = {};
 };
 
 const std::vector<Use> pathUses{
@@ -246,7 +246,7 @@ struct Habit
 {
     Text typed = {};
     /// A pattern for the output. Empty: the command does what it does for `crm/prod/db`.
-    Text answer = {};
+    Text expected = {};
 };
 
 std::vector<Habit> habitsOf(Kind kind)
@@ -443,19 +443,20 @@ private Q_SLOTS:
             const QByteArray countSecrets = "SELECT count(*) FROM secrets";
             const QString secrets = sqlValue(countSecrets);
             const SbctlRun run = runWith(use, habit.typed);
-            const QString said = allOf(run);
+            const QString output = allOf(run);
             const auto says = [&](const QString &pattern) {
                 return !pattern.isEmpty() &&
-                       said.contains(QRegularExpression(
+                       output.contains(QRegularExpression(
                            pattern, QRegularExpression::DotMatchesEverythingOption));
             };
             const bool isUsual =
                 run.exitCode == usual.exitCode && sqlValue(countSecrets) == secrets &&
                 !says(u"Did you mean|There is no secret"_s) &&
                 run.out.contains("crm/prod/db") == usual.out.contains("crm/prod/db");
-            if (!says(use.otherAnswer) &&
-                (says(u"hunter2"_s) || !(habit.answer.isEmpty() ? isUsual : says(habit.answer))))
-                wrong.append(habit.typed + u": "_s + said.left(400));
+            if (!says(use.alsoAccepted) &&
+                (says(u"hunter2"_s) ||
+                 !(habit.expected.isEmpty() ? isUsual : says(habit.expected))))
+                wrong.append(habit.typed + u": "_s + output.left(400));
             reset();
         }
         QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
@@ -466,10 +467,11 @@ private Q_SLOTS:
 
     void oddNamesThatExistKeepWorking()
     {
-        for (const auto &[typed, meant] : {std::pair("secret/data/both", "data/both"),
-                                           std::pair("secret/data/crm/old", "secret/data/crm/old")})
+        for (const auto &[typed, resolved] :
+             {std::pair("secret/data/both", "data/both"),
+              std::pair("secret/data/crm/old", "secret/data/crm/old")})
             QCOMPARE(admin(u"show -o json "_s + Text(typed)).json()[u"secret_ref"].toString(),
-                     QString::fromUtf8(meant));
+                     QString::fromUtf8(resolved));
         VERIFY_MATCH(developer(u"change crm/prod/db --generate cn=admin --reason x"_s).ending(),
                      u"(?s)^0 (?!.*“=”)"_s);
         VERIFY_MATCH(allOf(admin(u"secrets --search cn=admin"_s)), u"(?s)^0 .*crm/prod/db"_s);
@@ -493,16 +495,16 @@ private Q_SLOTS:
                 .exitCode,
             0);
         m_fixture->variables[u"SB_TOKEN_FILE"_s] = token;
-        QStringList answers;
+        QStringList outputs;
         for (const char *line :
              {"change crm/prod/db --key K=hunter2", "read crm/prod/db --timeout 1s --key K=hunter2",
               "read crm/prod/db --timeout 1s --key =hunter2"})
-            answers.append(allOf(developer(Text(line) + u" --reason x"_s)));
+            outputs.append(allOf(developer(Text(line) + u" --reason x"_s)));
         const SbctlRun literal =
             developer(u"request read vault crm/prod/db --key cn=admin --reason x"_s);
         m_fixture->variables.clear();
-        for (const QString &answer : std::as_const(answers))
-            VERIFY_MATCH(answer, u"(?s)^2 (?!.*hunter2).*remove it from the history"_s);
+        for (const QString &output : std::as_const(outputs))
+            VERIFY_MATCH(output, u"(?s)^2 (?!.*hunter2).*remove it from the history"_s);
         VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A name with “=”"_s);
     }
 
@@ -530,7 +532,7 @@ private Q_SLOTS:
 
     void eachCauseHasItsSentence()
     {
-        for (const auto &[line, said] :
+        for (const auto &[line, expected] :
              {std::pair("change crm/prd/db PASSWORD",
                         "^2 .*no secret “crm/prd/db”. Did you mean “crm/prod/db”\\?\n[^-]*$"),
               std::pair("read crm/unread PASSWORD", "^2 .*No agent has answered, so the keys"),
@@ -542,7 +544,7 @@ private Q_SLOTS:
               std::pair("secrets list", "^2 .*mean “sbctl secrets "),
               std::pair("read crm/prod/db PASSWORD",
                         "^1 .*must not be blank. Give it with --reason")})
-            VERIFY_MATCH(developer(Text(line)).ending(), Text(said));
+            VERIFY_MATCH(developer(Text(line)).ending(), Text(expected));
     }
 
     void oneWordOfAnotherToolIsSearchedIfItMatches()
@@ -560,21 +562,21 @@ private Q_SLOTS:
         VERIFY_MATCH(developer(u"secrets get"_s).ending(), u"(?s)^2 .*finds no secret"_s);
     }
 
-    void aNearMissNamesWhatWasMeant_data()
+    void aNearMissGetsASuggestion_data()
     {
-        QTest::addColumn<QString>("said");
-        const QString meant = u"Did you mean “crm/prod/db”\\?"_s;
-        QTest::newRow("change data/crm/prod/db PASSWORD") << meant;
-        QTest::newRow("change data/crm/prod/db --generate PASSWORD --reason x") << meant;
+        QTest::addColumn<QString>("expected");
+        const QString suggestion = u"Did you mean “crm/prod/db”\\?"_s;
+        QTest::newRow("change data/crm/prod/db PASSWORD") << suggestion;
+        QTest::newRow("change data/crm/prod/db --generate PASSWORD --reason x") << suggestion;
         QTest::newRow("copy crm/prod/db crm/stage/ --reason x") << u"(?s)^1 .*“crm/stage/db”"_s;
         QTest::newRow("mapping add main team/checkout --prefix crm/") << u"^1 .*--namespace"_s;
         QTest::newRow("store show eu") << u"^5 .*type first: vault “eu”"_s;
     }
 
-    void aNearMissNamesWhatWasMeant()
+    void aNearMissGetsASuggestion()
     {
-        QFETCH(const QString, said);
-        VERIFY_MATCH(admin(QString::fromUtf8(QTest::currentDataTag())).ending(), said);
+        QFETCH(const QString, expected);
+        VERIFY_MATCH(admin(QString::fromUtf8(QTest::currentDataTag())).ending(), expected);
     }
 
     void aCapturedReadAsksOnlyForARequiredReason()
@@ -596,8 +598,9 @@ private Q_SLOTS:
             sqlValue("SELECT count(*) FROM access_requests WHERE justification = 'typed aside'"),
             u"1"_s);
 
-        const auto told = captured(u"--yes crm/prod/db"_s);
-        QVERIFY2(told->hasNext("--reason") && told->hasNext("got []"), told->shown());
+        const auto unprompted = captured(u"--yes crm/prod/db"_s);
+        QVERIFY2(unprompted->hasNext("--reason") && unprompted->hasNext("got []"),
+                 unprompted->shown());
 
         for (
             const QString &line :

@@ -93,7 +93,7 @@ private Q_SLOTS:
 
     void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
 
-    void aCallWhoseAnswerIsLostIsRepeated_data()
+    void aCallIsRetriedIfItsResponseIsLost_data()
     {
         QTest::addColumn<QStringList>("words");
         const QStringList reason{u"--justification"_s, u"x"_s};
@@ -102,7 +102,7 @@ private Q_SLOTS:
         QTest::newRow("project") << QStringList{u"project"_s, u"create"_s, u"shop"_s};
     }
 
-    void aCallWhoseAnswerIsLostIsRepeated()
+    void aCallIsRetriedIfItsResponseIsLost()
     {
         QFETCH(QStringList, words);
         std::atomic<int> calls = 0;
@@ -192,14 +192,14 @@ private Q_SLOTS:
     }
 
     /// The value would be lost without further attempts, so they take long.
-    void revealSaysThatTheServerDoesNotAnswer_data()
+    void revealReportsAnUnresponsiveServer_data()
     {
         QTest::addColumn<bool>("isSilent");
         QTest::newRow("the connection breaks") << false;
         QTest::newRow("the server is silent") << true;
     }
 
-    void revealSaysThatTheServerDoesNotAnswer()
+    void revealReportsAnUnresponsiveServer()
     {
         QFETCH(bool, isSilent);
         std::atomic<int> reveals = 0;
@@ -219,10 +219,10 @@ private Q_SLOTS:
         const Run revealed = run(server, {u"reveal"_s, requestId});
         QVERIFY2(revealed.exitCode == 0, revealed.error.constData());
         QCOMPARE(revealed.out, "K=v\n"_ba);
-        const QRegularExpression told(
+        const QRegularExpression notice(
             u"^sbctl: The server does not answer\\. sbctl tries again until (\\d\\d:\\d\\d:\\d\\d)"
             u"\\.\n$"_s);
-        const auto match = told.match(QString::fromUtf8(revealed.error));
+        const auto match = notice.match(QString::fromUtf8(revealed.error));
         QVERIFY2(match.hasMatch(), revealed.error.constData());
         const int ahead = start.secsTo(QTime::fromString(match.captured(1), u"HH:mm:ss"_s));
         // The day may end during the test.
@@ -316,7 +316,7 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), 1U);
     }
 
-    void aServerThatNeverAnsweredIsNotWatched()
+    void aServerThatNeverRespondedIsNotWatched()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) { return ScriptedResponse{}; });
         server.goAway();
@@ -330,12 +330,13 @@ private Q_SLOTS:
     void theDoctorFinds_data()
     {
         QTest::addColumn<QByteArray>("part");
-        QTest::addColumn<ScriptedResponse>("answer");
+        QTest::addColumn<ScriptedResponse>("response");
         QTest::addColumn<int>("exitCode");
-        QTest::addColumn<QByteArray>("told");
+        QTest::addColumn<QByteArray>("expected");
         const auto row = [](const char *name, const QByteArray &part,
-                            const ScriptedResponse &answer, int exitCode, const QByteArray &told) {
-            QTest::newRow(name) << part << answer << exitCode << told;
+                            const ScriptedResponse &response, int exitCode,
+                            const QByteArray &expected) {
+            QTest::newRow(name) << part << response << exitCode << expected;
         };
         row("nothing", "none", {}, 0, "ok    sweepers:");
         row("a clock that is late", "/healthz",
@@ -364,12 +365,12 @@ private Q_SLOTS:
     void theDoctorFinds()
     {
         QFETCH(QByteArray, part);
-        QFETCH(ScriptedResponse, answer);
+        QFETCH(ScriptedResponse, response);
         QFETCH(int, exitCode);
-        QFETCH(QByteArray, told);
+        QFETCH(QByteArray, expected);
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (asked.target.contains(part))
-                return answer;
+                return response;
             ScriptedResponse good{.headers = {{"Date", httpDate(0)}},
                                   .body = healthyBody(asked.target)};
             if (asked.target == "/metrics")
@@ -387,7 +388,7 @@ private Q_SLOTS:
             return good;
         });
         const Run found = run(server, {u"doctor"_s});
-        QVERIFY2(found.out.contains(told), found.out.constData());
+        QVERIFY2(found.out.contains(expected), found.out.constData());
         QCOMPARE(found.exitCode, exitCode);
         QVERIFY(found.out.contains("sb-server doctor"));
     }
@@ -395,7 +396,7 @@ private Q_SLOTS:
     void theDoctorReadsTheCertificate_data()
     {
         QTest::addColumn<int>("days");
-        QTest::addColumn<QByteArray>("told");
+        QTest::addColumn<QByteArray>("expected");
         QTest::newRow("good") << 60 << "ok    certificate:"_ba;
         QTest::newRow("near its end") << 5 << "warn  certificate:"_ba;
     }
@@ -403,7 +404,7 @@ private Q_SLOTS:
     void theDoctorReadsTheCertificate()
     {
         QFETCH(int, days);
-        QFETCH(QByteArray, told);
+        QFETCH(QByteArray, expected);
         const TestAuthority authority;
         const Issued issued = authority.issue(
             {.commonName = u"127.0.0.1"_s, .isLocal = true, .validUntil = days * 24L * 3600L});
@@ -417,7 +418,7 @@ private Q_SLOTS:
             tls);
         const Run found = run(server, {u"doctor"_s},
                               writeFile(m_dir.path(), u"ca.pem"_s, authority.certificate()));
-        QVERIFY2(found.out.contains(told), (found.out + found.error).constData());
+        QVERIFY2(found.out.contains(expected), (found.out + found.error).constData());
         QVERIFY2(found.exitCode == 0, (found.out + found.error).constData());
     }
 };

@@ -73,7 +73,7 @@ private Q_SLOTS:
                  u"succeeded"_s);
     }
 
-    void aStoreNeedsNoNameAndAFailureIsTold()
+    void aStoreNeedsNoNameAndAFailureIsReported()
     {
         Kv2Server vault;
         vault.put("kv/data/a", R"({"K":"v"})");

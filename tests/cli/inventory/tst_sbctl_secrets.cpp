@@ -133,7 +133,7 @@ private Q_SLOTS:
     void theFormOffersAndChecksKeys()
     {
         const auto form = open(u"developer"_s, u"request"_s);
-        for (const auto &[question, answer] :
+        for (const auto &[question, typedAnswer] :
              {std::pair("What do you need?", "\n"),
               {"Secret:", "shop/db"},
               {"Another secret: shop/db", "\n"},
@@ -145,7 +145,7 @@ private Q_SLOTS:
               {"Reason", "look\n"},
               {"Read:        DB_URL\r", ""}}) {
             QVERIFY2(form->hasNext(question), form->shown());
-            form->type(answer);
+            form->type(typedAnswer);
         }
     }
 
@@ -448,15 +448,15 @@ private Q_SLOTS:
                        : std::nullopt;
         });
         const QString undo = carryOut(u"undo "_s + change);
-        const QString told = u"on 20.* by Developer, with request "_s + undo.first(8);
+        const QString undoneBy = u"on 20.* by Developer, with request "_s + undo.first(8);
         VERIFY_MATCH(shown(u"request show "_s + change),
-                     u"status: +undone, .*\nundone: +"_s + told);
+                     u"status: +undone, .*\nundone: +"_s + undoneBy);
         const QByteArray piped = developer(u"request show "_s + change).out;
         VERIFY_MATCH(QString::fromUtf8(piped), u"status: +executed\n(.*\n)+undone by: +"_s + undo);
 
         const QString id =
             developer(u"request show -o json "_s + change).json()[u"secret_id"].toString();
-        VERIFY_MATCH(shown(u"secret history "_s + id), u"Undone "_s + told);
+        VERIFY_MATCH(shown(u"secret history "_s + id), u"Undone "_s + undoneBy);
         for (const QString &command :
              {u"secret show "_s, u"secret set-due --never "_s, u"audit --secret "_s}) {
             const QString refusal = admin(command + u"shop/db"_s).ending();

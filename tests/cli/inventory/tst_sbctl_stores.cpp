@@ -216,7 +216,7 @@ private Q_SLOTS:
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
     }
 
-    void aNewDefaultMountIsToldAndConfirmed()
+    void aNewDefaultMountIsReportedAndConfirmed()
     {
         QCOMPARE(admin(u"agent revoke plain"_s).exitCode, 0);
         QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));

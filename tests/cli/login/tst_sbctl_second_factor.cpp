@@ -29,7 +29,8 @@ private:
                                           m_fixture->environmentOf(developer), 100);
     }
 
-    static void answer(Terminal &terminal, const QByteArray &question, const QByteArray &typed)
+    static void typeAtPrompt(Terminal &terminal, const QByteArray &question,
+                             const QByteArray &typed)
     {
         if (!terminal.hasNext(question))
             qFatal("no question \"%s\" in: %s", question.constData(), terminal.shown());
@@ -48,15 +49,15 @@ private:
     [[nodiscard]] Enabled enable() const
     {
         const auto terminal = open({u"second-factor"_s, u"enable"_s});
-        answer(*terminal, "Your password: ", password());
+        typeAtPrompt(*terminal, "Your password: ", password());
         if (!terminal->hasNext("Or type this key into the app: ") ||
             !terminal->has("Code that the app shows: "))
             qFatal("no key in: %s", terminal->shown());
         static const QRegularExpression key(u"into the app: ([A-Z2-7 ]+)"_s);
         const QString shown = QString::fromUtf8(terminal->shown());
         Enabled enabled{.app = AuthenticatorApp(key.match(shown).captured(1).trimmed())};
-        answer(*terminal, "Code that the app shows: ", "000000");
-        answer(*terminal, "Code that the app shows: ", enabled.app.code());
+        typeAtPrompt(*terminal, "Code that the app shows: ", "000000");
+        typeAtPrompt(*terminal, "Code that the app shows: ", enabled.app.code());
         if (terminal->exitCode() != 0)
             qFatal("not enabled: %s", terminal->shown());
         static const QRegularExpression code(u"^  ([0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})$"_s);
@@ -90,9 +91,9 @@ private Q_SLOTS:
 
         {
             const auto login = open({u"login"_s, email});
-            answer(*login, "Password of developer@secret-broker.dev: ", password());
-            answer(*login, "or a recovery code: ", "000000");
-            answer(*login, "or a recovery code: ", enabled.app.code(1));
+            typeAtPrompt(*login, "Password of developer@secret-broker.dev: ", password());
+            typeAtPrompt(*login, "or a recovery code: ", "000000");
+            typeAtPrompt(*login, "or a recovery code: ", enabled.app.code(1));
             QVERIFY2(login->has("Logged in as " + email.toLatin1()), login->shown());
             QCOMPARE(login->exitCode(), 0);
             QVERIFY2(login->has("This code is wrong", 0), login->shown());
@@ -107,14 +108,14 @@ private Q_SLOTS:
         QCOMPARE(wrong.exitCode, 3);
 
         const auto addKey = open({u"second-factor"_s, u"add-key"_s});
-        answer(*addKey, "Your password: ", password());
-        answer(*addKey, "or a recovery code: ", enabled.recoveryCodes.at(2));
+        typeAtPrompt(*addKey, "Your password: ", password());
+        typeAtPrompt(*addKey, "or a recovery code: ", enabled.recoveryCodes.at(2));
         QVERIFY2(addKey->has("https://broker.example/security-key#"), addKey->shown());
         QCOMPARE(addKey->exitCode(), 0);
 
         const auto disable = open({u"second-factor"_s, u"disable"_s});
-        answer(*disable, "Your password: ", password());
-        answer(*disable, "or a recovery code: ", enabled.recoveryCodes.at(1));
+        typeAtPrompt(*disable, "Your password: ", password());
+        typeAtPrompt(*disable, "or a recovery code: ", enabled.recoveryCodes.at(1));
         QVERIFY2(disable->exitCode() == 0, disable->shown());
         m_fixture->login(developer);
     }

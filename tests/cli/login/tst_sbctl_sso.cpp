@@ -104,9 +104,9 @@ private Q_SLOTS:
         whoami.setProcessEnvironment(environment());
         whoami.start(programPath(u"sbctl"_s), {u"whoami"_s});
         QVERIFY(whoami.waitForFinished(deadlineMs));
-        const QByteArray said = whoami.readAllStandardError();
-        QVERIFY2(said.contains("Log in: sbctl login <email>, or sbctl login --sso"),
-                 said.constData());
+        const QByteArray output = whoami.readAllStandardError();
+        QVERIFY2(output.contains("Log in: sbctl login <email>, or sbctl login --sso"),
+                 output.constData());
     }
 
     void browserBringsTheCode()
@@ -118,9 +118,9 @@ private Q_SLOTS:
         QVERIFY2(page.address.endsWith("/api/v1/auth/oidc/result?outcome=ok"),
                  page.address.constData());
         QVERIFY(hasEnded(*sbctl));
-        const QByteArray said = sbctl->readAll();
-        QVERIFY2(sbctl->exitCode() == 0 && said.contains("logged in as ada@corp.example"),
-                 said.constData());
+        const QByteArray output = sbctl->readAll();
+        QVERIFY2(sbctl->exitCode() == 0 && output.contains("logged in as ada@corp.example"),
+                 output.constData());
 
         QProcess whoami;
         whoami.setProcessEnvironment(environment());
@@ -133,16 +133,16 @@ private Q_SLOTS:
         QVERIFY(QDateTime::currentDateTimeUtc().secsTo(end) <= 600);
     }
 
-    void refusalIsTold()
+    void refusalIsReported()
     {
         m_provider.behave({.error = u"access_denied"_s});
         const auto sbctl = startLogin();
         const VisitedPage page = browse(openedAddress());
         QVERIFY2(page.text.contains("You are not logged in"), page.text.constData());
         QVERIFY(hasEnded(*sbctl));
-        const QByteArray said = sbctl->readAll();
+        const QByteArray output = sbctl->readAll();
         QCOMPARE(sbctl->exitCode(), 1);
-        QVERIFY2(said.contains("The identity provider did not log you in."), said.constData());
+        QVERIFY2(output.contains("The identity provider did not log you in."), output.constData());
     }
 
     void otherPagesCannotEndTheLogin()
@@ -183,7 +183,7 @@ private Q_SLOTS:
         QVERIFY(!QByteArray(terminal.shown()).contains(code));
     }
 
-    void serverWithoutAProviderIsTold()
+    void serverWithoutAProviderIsReported()
     {
         ProgramFixture plain;
         plain.startServer();
@@ -197,7 +197,7 @@ private Q_SLOTS:
         QVERIFY(sbctl.readAllStandardError().contains("has no login with an identity provider"));
     }
 
-    void proxyWithoutANameIsTold()
+    void untrustedProxyIsLoggedOnce()
     {
         for (int call = 0; call < 2; ++call)
             QCOMPARE(m_programs
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QTRY_COMPARE(m_programs->logs().count("SB_TRUSTED_PROXIES is not set"), 1);
     }
 
-    void logTellsWhyGroupsAreMissing()
+    void logExplainsWhyGroupsAreMissing()
     {
         m_provider.behave({.breaksUserInfo = true});
         const auto sbctl = startLogin();
@@ -280,9 +280,9 @@ private Q_SLOTS:
         token.write(m_programs->bearerOf(u"admin"_s));
         token.close();
         settings.insert(u"SB_TOKEN_FILE"_s, token.fileName());
-        const QByteArray said = outputOf(u"doctor"_s);
-        QVERIFY2(said.contains("“cem@corp.example”") && said.contains("push the groups again"),
-                 said.constData());
+        const QByteArray output = outputOf(u"doctor"_s);
+        QVERIFY2(output.contains("“cem@corp.example”") && output.contains("push the groups again"),
+                 output.constData());
     }
 };
 

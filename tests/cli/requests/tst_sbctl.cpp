@@ -23,7 +23,7 @@ private Q_SLOTS:
     void whoami();
     void theLoginIsItsOwnersAlone();
     void patch();
-    void whoRequestsHearsThatNobodyCanApprove();
+    void theRequesterIsWarnedThatNobodyCanApprove();
     void valuesComeFromEverywhere();
     void readAndReveal();
     void oddKeysAreRevealed();
@@ -33,7 +33,7 @@ private Q_SLOTS:
     void lists();
     void agents();
     void discoveries();
-    void watchTellsHowItEnded();
+    void watchReportsTheOutcome();
     void scriptsOfTheFirstReleaseWork();
     void passwdAndLogout();
 
@@ -119,7 +119,7 @@ void TestSbctl::patch()
              timeline.out.constData());
 }
 
-void TestSbctl::whoRequestsHearsThatNobodyCanApprove()
+void TestSbctl::theRequesterIsWarnedThatNobodyCanApprove()
 {
     const QByteArray warning = "quorum_unreachable";
     for (const QStringList &rule :
@@ -420,7 +420,7 @@ void TestSbctl::discoveries()
     QVERIFY2(refused.error.contains("target_provider_config"), refused.error.constData());
 }
 
-void TestSbctl::watchTellsHowItEnded()
+void TestSbctl::watchReportsTheOutcome()
 {
     // The secret does not exist, so the agent fails.
     const QString id = idFrom(

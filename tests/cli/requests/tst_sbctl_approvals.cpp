@@ -206,7 +206,7 @@ private Q_SLOTS:
         }
     }
 
-    void aShortenedGrantIsToldAndListedWithItsLastDay()
+    void aShortenedGrantIsReportedAndListedWithItsLastDay()
     {
         const QString admin = u"admin"_s;
         piped(admin, u"user add ana@example.org"_s);
@@ -260,9 +260,9 @@ private Q_SLOTS:
         piped(admin, u"user disable developer@secret-broker.dev"_s);
         const QByteArray shown = seen(admin, u"request show "_s + voted);
         QVERIFY2(shown.contains("Approved (no longer counts)"), shown.constData());
-        const QByteArray said = seen(admin, u"request approve --yes "_s + waiting);
-        QVERIFY2(said.contains("It has all approvals") && said.contains("until it is enabled"),
-                 said.constData());
+        const QByteArray output = seen(admin, u"request approve --yes "_s + waiting);
+        QVERIFY2(output.contains("It has all approvals") && output.contains("until it is enabled"),
+                 output.constData());
     }
 };
 

@@ -175,7 +175,7 @@ private Q_SLOTS:
     void aCopyThatCannotWorkCostsNoApproval()
     {
         const QString before = count("access_requests");
-        for (const auto &[words, said] :
+        for (const auto &[words, expected] :
              {std::pair("shop/db shop/new --reason x --not-before \"in 60d\"",
                         "^1 .*at most 30 days"),
               std::pair("shop/db shop/new --reason x --due 2020-01-01", "^1 .*due date"),
@@ -191,7 +191,7 @@ private Q_SLOTS:
               std::pair("shop/db shop/.hidden", "^[12] "),
               std::pair("shop/db shop/new --request=", "^2 .*is empty")})
             VERIFY_MATCH(developer(u"copy --timeout 1s "_s + QString::fromUtf8(words)).ending(),
-                         u"(?s)"_s + QString::fromUtf8(said));
+                         u"(?s)"_s + QString::fromUtf8(expected));
         VERIFY_MATCH(approver(u"copy shop/db shop/cache --reason x"_s).ending(),
                      u"^4 .*secret.request"_s);
         QCOMPARE(count("access_requests"), before);
@@ -264,7 +264,7 @@ private Q_SLOTS:
                      u"(?s)^0 .*when an agent last looked"_s);
     }
 
-    void aCopyTellsAnAbsentSourceFromOtherFailures()
+    void aCopyDistinguishesAMissingSourceFromOtherFailures()
     {
         VERIFY_MATCH(copy(u"shop/never shop/new"_s).ending(), u"(?s)^5 .*does not exist"_s);
         const QString file = m_fixture->programs.filePath(u"shop/link"_s);
@@ -420,8 +420,8 @@ private Q_SLOTS:
 
     void peopleAreAskedAboutADelete()
     {
-        const auto answer = [&](const QString &person, const QString &line,
-                                const QByteArray &question, const QByteArray &typed) {
+        const auto runWithPrompt = [&](const QString &person, const QString &line,
+                                       const QByteArray &question, const QByteArray &typed) {
             Terminal terminal(programPath(u"sbctl"_s), QProcess::splitCommand(line),
                               m_fixture->environmentOf(person));
             if (terminal.has(question))
@@ -432,20 +432,22 @@ private Q_SLOTS:
             return u"%1 %2"_s.arg(code).arg(terminal.lines().join(u' '));
         };
         const QString line = u"delete shop/older"_s;
-        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "\n"),
+        VERIFY_MATCH(runWithPrompt(m_developer, line, "all its keys? [y/N]", "\n"),
                      u"^1 .*needs .*Nothing was requested"_s);
-        VERIFY_MATCH(answer(m_developer, line, "all its keys? [y/N]", "y\n"),
+        VERIFY_MATCH(runWithPrompt(m_developer, line, "all its keys? [y/N]", "y\n"),
                      u"^0 .*Requested \\w+: DELETE shop/older"_s);
         QCOMPARE(newest()[u"justification"].toString(), u"retired"_s);
         const QString id = newestId();
         VERIFY_MATCH(m_fixture->shownBy(m_approver, u"inbox"_s), u"delete the secret shop/older"_s);
-        VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
+        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
                      u"^1 .*asks to DELETE.*renamed.*Nothing was decided"_s);
-        VERIFY_MATCH(answer(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"), u"^0 "_s);
+        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"),
+                     u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
-        VERIFY_MATCH(answer(m_developer, u"request undo "_s + id, "for the approvers:", "back\n"),
-                     u"^0 .*restore shop/older"_s);
+        VERIFY_MATCH(
+            runWithPrompt(m_developer, u"request undo "_s + id, "for the approvers:", "back\n"),
+            u"^0 .*restore shop/older"_s);
     }
 
     /// The last one, because names without a store mean something else beside a second store.

@@ -355,26 +355,26 @@ private Q_SLOTS:
         if (run.exitCode == 0)
             QTRY_VERIFY(value(status) != u"approved");
         const QJsonObject after = m_stores->read(crossing.to, crossing.name());
-        const QByteArray told = run.error + QJsonDocument(after).toJson();
+        const QByteArray diagnostics = run.error + QJsonDocument(after).toJson();
         if (run.exitCode != 0 || value(status) != u"executed") {
             QCOMPARE(after, before);
             if (crossing.to == aws && !before.isEmpty())
-                QVERIFY2(!run.error.contains("arrives as SecretBinary"), told.constData());
+                QVERIFY2(!run.error.contains("arrives as SecretBinary"), diagnostics.constData());
             const bool isNoText = QJsonDocument(source).toJson().contains("ÿ");
             QVERIFY2(isNoText || (needsOption && !before.isEmpty()) ||
                          (source.size() > 1 && !crossing.destination.takesKeys()),
-                     told.constData());
+                     diagnostics.constData());
             return;
         }
         for (const QString &key : source.keys())
             QVERIFY2(after[key] == source[key] || warnsOf(run, key),
-                     qPrintable(key + u": "_s + QString::fromUtf8(told)));
-        QVERIFY2(!warnsOf(run, u"TEXT"_s) && !warnsOf(run, u"EMPTY"_s), told.constData());
-        QVERIFY2(after[u"STAYS"] == before[u"STAYS"] || warnsOf(run, {}), told.constData());
+                     qPrintable(key + u": "_s + QString::fromUtf8(diagnostics)));
+        QVERIFY2(!warnsOf(run, u"TEXT"_s) && !warnsOf(run, u"EMPTY"_s), diagnostics.constData());
+        QVERIFY2(after[u"STAYS"] == before[u"STAYS"] || warnsOf(run, {}), diagnostics.constData());
         if (crossing.from == aws && crossing.to == aws)
             QVERIFY2(m_stores->isSecretBinary(crossing.name()) == crossing.source.isBinary ||
                          warnsOf(run, {}),
-                     told.constData());
+                     diagnostics.constData());
         // Where a new secret can be one value, a warning is not enough.
         if (source.contains(u"") && before.isEmpty() &&
             QStringList({aws, azure, google}).contains(crossing.to))

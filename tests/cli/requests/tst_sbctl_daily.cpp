@@ -42,11 +42,12 @@ private:
         return terminal->lines().join(u'\n') + u"\nexit %1"_s.arg(code);
     }
 
-    static bool answers(Terminal &terminal, const QByteArray &question, const QByteArray &answer)
+    static bool typeAtPrompt(Terminal &terminal, const QByteArray &question,
+                             const QByteArray &typedAnswer)
     {
         if (!terminal.hasNext(question))
             return false;
-        terminal.type(answer + '\n');
+        terminal.type(typedAnswer + '\n');
         return true;
     }
 
@@ -94,7 +95,7 @@ private Q_SLOTS:
 
     void everyGuessWorksOrNamesTheCommand()
     {
-        for (const auto &[guess, said] :
+        for (const auto &[guess, expected] :
              {std::pair("secret list stripe", "mean “sbctl secrets "),
               std::pair("request patch shop/db", "mean “sbctl change "),
               std::pair("request read shop/db", "mean “sbctl read "),
@@ -104,7 +105,7 @@ private Q_SLOTS:
               std::pair("approve", "Usage: sbctl approve <request>"),
               std::pair("inbox", "No request waits for you")})
             VERIFY_MATCH(endOf(open(m_approver, QString::fromUtf8(guess))),
-                         QString::fromUtf8(said));
+                         QString::fromUtf8(expected));
         const QString found = endOf(open(m_developer, u"secrets stripe"_s));
         QVERIFY2(found.contains(u"credentials"_s) && !found.contains(u"shop/db"_s),
                  qPrintable(found));
@@ -115,10 +116,10 @@ private Q_SLOTS:
         for (const QString &line :
              {u"change shop/db PASSWORD hunter2"_s, u"change shop/db PASSWORD=hunter2"_s,
               u"change shop/db --key PASSWORD=hunter2"_s, u"read shop/db hunter2"_s}) {
-            const QString said = endOf(open(m_developer, line));
-            QVERIFY2(said.contains(u"not a known key"_s) && said.endsWith(u"exit 2"_s) &&
-                         !said.contains(u"hunter2"_s),
-                     qPrintable(said));
+            const QString output = endOf(open(m_developer, line));
+            QVERIFY2(output.contains(u"not a known key"_s) && output.endsWith(u"exit 2"_s) &&
+                         !output.contains(u"hunter2"_s),
+                     qPrintable(output));
         }
         QCOMPARE(requests().size(), 0);
     }
@@ -126,9 +127,9 @@ private Q_SLOTS:
     void aValueAtTheQuestionForKeysIsNoKey()
     {
         const auto change = open(m_developer, u"change shop/db --reason x"_s);
-        QVERIFY2(answers(*change, "Key to change: ", "hunter2") &&
-                     answers(*change, "Use it as a name? [y/N] ", "") &&
-                     answers(*change, "Key to change: ", ""),
+        QVERIFY2(typeAtPrompt(*change, "Key to change: ", "hunter2") &&
+                     typeAtPrompt(*change, "Use it as a name? [y/N] ", "") &&
+                     typeAtPrompt(*change, "Key to change: ", ""),
                  change->shown());
         QCOMPARE(change->exitCode(), 1);
         QCOMPARE(requests().size(), 0);
@@ -137,12 +138,12 @@ private Q_SLOTS:
     void aValueIsChangedAndRead()
     {
         const auto change = open(m_developer, u"change shop/db PASSWORD"_s);
-        QVERIFY2(answers(*change, "Value of PASSWORD: ", "new-valeu") &&
-                     answers(*change, "again: ", "new-value") &&
+        QVERIFY2(typeAtPrompt(*change, "Value of PASSWORD: ", "new-valeu") &&
+                     typeAtPrompt(*change, "again: ", "new-value") &&
                      change->hasNext("The two entries differ. Try again.") &&
-                     answers(*change, "Value of PASSWORD: ", "new-value") &&
-                     answers(*change, "again: ", "new-value") &&
-                     answers(*change, "Reason, for the approvers: ", "rotation"),
+                     typeAtPrompt(*change, "Value of PASSWORD: ", "new-value") &&
+                     typeAtPrompt(*change, "again: ", "new-value") &&
+                     typeAtPrompt(*change, "Reason, for the approvers: ", "rotation"),
                  change->shown());
         VERIFY_MATCH(endOf(change), u"exit 0$"_s);
         VERIFY_MATCH(endOf(open(m_approver, u"show "_s + newestId())),
@@ -151,13 +152,14 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->runLine(m_developer, u"request watch"_s).exitCode, 0);
 
         const auto read = open(m_developer, u"read shop/db PASSWORD"_s);
-        QVERIFY2(answers(*read, "Reason, for the approvers: ", "check") && read->has("Pending"),
+        QVERIFY2(typeAtPrompt(*read, "Reason, for the approvers: ", "check") &&
+                     read->has("Pending"),
                  read->shown());
         QCOMPARE(m_fixture->runLine(m_approver, u"approve "_s + newestId()).exitCode, 0);
-        const QString said = endOf(read);
-        QVERIFY2(said.contains(u"PASSWORD=new-value"_s) && !said.contains(u"USER="_s) &&
-                     said.endsWith(u"exit 0"_s),
-                 qPrintable(said));
+        const QString output = endOf(read);
+        QVERIFY2(output.contains(u"PASSWORD=new-value"_s) && !output.contains(u"USER="_s) &&
+                     output.endsWith(u"exit 0"_s),
+                 qPrintable(output));
     }
 
     void aNewSecretIsQuestionedBeforeTheRequestAndTheVote()
@@ -166,7 +168,7 @@ private Q_SLOTS:
         for (const QString &start : {u"change"_s, u"request patch file"_s}) {
             const auto refused = open(m_developer, start + u" shop/bd --generate K --reason x"_s);
             QVERIFY2(refused->hasNext("creates the secret “shop/bd”") &&
-                         answers(*refused, "[y/N] ", ""),
+                         typeAtPrompt(*refused, "[y/N] ", ""),
                      refused->shown());
             QCOMPARE(refused->exitCode(), 1);
         }
@@ -175,23 +177,24 @@ private Q_SLOTS:
             m_fixture->runLine(m_developer, u"change shop/bd --generate K --reason x"_s).ending(),
             u"(?s)^0 .*creates the secret"_s);
         const auto vote = open(m_approver, u"approve "_s + newestId());
-        QVERIFY2(vote->hasNext("No agent has seen this secret") && answers(*vote, "[y/N] ", ""),
+        QVERIFY2(vote->hasNext("No agent has seen this secret") &&
+                     typeAtPrompt(*vote, "[y/N] ", ""),
                  vote->shown());
         QCOMPARE(vote->exitCode(), 1);
         QCOMPARE(requests().at(0)[u"status"].toString(), u"pending"_s);
         const auto rejection = open(m_approver, u"reject "_s + newestId());
-        QVERIFY2(answers(*rejection, "Reason, for the requester: ", "misspelt"),
+        QVERIFY2(typeAtPrompt(*rejection, "Reason, for the requester: ", "misspelt"),
                  rejection->shown());
         QCOMPARE(rejection->exitCode(), 0);
         QCOMPARE(requests().at(0)[u"reject_reason"].toString(), u"misspelt"_s);
     }
 
-    void anAnsweredWarningIsNotRepeated()
+    void aConfirmedWarningIsNotRepeated()
     {
         for (const QString &secrets : {u"shop/new"_s, u"shop/one --also shop/two"_s}) {
             const auto change =
                 open(m_developer, u"change %1 --generate K --reason x"_s.arg(secrets));
-            QVERIFY2(change->hasNext("No agent has seen") && answers(*change, "[y/N] ", "y"),
+            QVERIFY2(change->hasNext("No agent has seen") && typeAtPrompt(*change, "[y/N] ", "y"),
                      change->shown());
             const QString after = endOf(change).section(u"[y/N]"_s, 1);
             QVERIFY2(after.endsWith(u"exit 0"_s) && !after.contains(u"No agent has seen"_s),
@@ -242,13 +245,13 @@ private Q_SLOTS:
     void theListHasTheRowsOfTheInbox()
     {
         const auto list = open(m_developer, u"request list"_s);
-        const QString said = endOf(list);
+        const QString output = endOf(list);
         for (const QString &row :
              {u"^[0-9a-f]{8}: remove 1 key of shop/db \\[pending\\] \\[removal\\]"_s,
               u": remove 1 key of "_s + m_longName, u": change 1 key of shop/bd \\[rejected\\]\n"_s,
               u": change 1 key of shop/db \\[executed\\]\n"
               "  Developer \\(developer@secret-broker.dev\\), [^:]+: “rotation”\n"_s})
-            VERIFY_MATCH(said, row);
+            VERIFY_MATCH(output, row);
         for (const QString &row : list->rows())
             QVERIFY2(row.size() <= 80, list->shown());
         VERIFY_MATCH(endOf(open(m_developer, u"request list --status expired"_s)),
@@ -260,13 +263,13 @@ private Q_SLOTS:
         QCOMPARE(
             m_fixture->runLine(m_developer, u"change shop/typo --generate K --reason x"_s).exitCode,
             0);
-        const QString said = endOf(open(m_approver, u"show "_s + newestId()));
+        const QString output = endOf(open(m_approver, u"show "_s + newestId()));
         VERIFY_MATCH(
-            said,
+            output,
             u"^Developer asks to change 1 key of shop/typo\\..*\nwarning: +No agent has seen"_s);
-        QVERIFY2(said.count(QRegularExpression(u"\n[a-z ]+:  "_s)) <= 12 &&
-                     !said.contains(u"patch"_s),
-                 qPrintable(said));
+        QVERIFY2(output.count(QRegularExpression(u"\n[a-z ]+:  "_s)) <= 12 &&
+                     !output.contains(u"patch"_s),
+                 qPrintable(output));
     }
 
     void anErrorBreaksBetweenWordsOnlyAtATerminal()
@@ -325,9 +328,9 @@ private Q_SLOTS:
         const auto login =
             openIn(environment,
                    u"login developer@secret-broker.dev --insecure-transport --server "_s + server);
-        QVERIFY2(
-            answers(*login, "secret-broker.dev: ", m_fixture->passwordOf(m_developer).toUtf8()),
-            login->shown());
+        QVERIFY2(typeAtPrompt(*login,
+                              "secret-broker.dev: ", m_fixture->passwordOf(m_developer).toUtf8()),
+                 login->shown());
         VERIFY_MATCH(endOf(login), u"(?s)From now on.*exit 0$"_s);
         VERIFY_MATCH(endOf(openIn(environment, u"whoami"_s)),
                      u"(?s)Plain HTTP would send.*exit 2$"_s);
@@ -341,14 +344,14 @@ private Q_SLOTS:
         environment.remove(u"SB_SERVER"_s);
         const auto login = openIn(environment, u"login developer@secret-broker.dev --server "_s +
                                                    m_fixture->server);
-        QVERIFY2(
-            answers(*login, "secret-broker.dev: ", m_fixture->passwordOf(m_developer).toUtf8()),
-            login->shown());
+        QVERIFY2(typeAtPrompt(*login,
+                              "secret-broker.dev: ", m_fixture->passwordOf(m_developer).toUtf8()),
+                 login->shown());
         QCOMPARE(login->exitCode(), 0);
-        const QString said = endOf(openIn(environment, u"whoami"_s));
-        QVERIFY2(said.simplified().startsWith(u"server: "_s + m_fixture->server) &&
-                     said.endsWith(u"exit 0"_s),
-                 qPrintable(said));
+        const QString output = endOf(openIn(environment, u"whoami"_s));
+        QVERIFY2(output.simplified().startsWith(u"server: "_s + m_fixture->server) &&
+                     output.endsWith(u"exit 0"_s),
+                 qPrintable(output));
         VERIFY_MATCH(endOf(openIn(environment, u"inbox"_s)), u"^No request waits"_s);
         const auto again = openIn(environment, u"login developer@secret-broker.dev"_s);
         QVERIFY2(again->hasNext("You log in to " + m_fixture->server.toUtf8()) &&

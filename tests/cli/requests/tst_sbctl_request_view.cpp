@@ -154,13 +154,13 @@ private Q_SLOTS:
         const QString second = column(made, u"id").last();
         const QString production = submit(u"read file db"_s);
         const QString reject = u"request reject --reason no -o json %1 %2"_s.arg(second, first);
-        for (const auto &[more, said] :
+        for (const auto &[more, expectedError] :
              {std::pair(u""_s, "confirm this list with --yes"),
               std::pair(u" --yes "_s + production, "production are decided one by one"),
               std::pair(u" --alike"_s, "Name one request")}) {
             const SbctlRun refused = tried(u"approver"_s, reject + more);
             QCOMPARE(refused.exitCode, 2);
-            QVERIFY2(refused.error.contains(said), refused.error.constData());
+            QVERIFY2(refused.error.contains(expectedError), refused.error.constData());
         }
         QCOMPARE(tried(u"approver"_s, u"request approve --alike --yes "_s + first).exitCode, 2);
         piped(u"developer"_s, u"request cancel "_s + second);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         }
     }
 
-    void whoeverDecidesIsToldOfDurationRemovalAndLink()
+    void approversSeeDurationRemovalAndLink()
     {
         const QString admin = u"admin"_s;
         const QString approver = u"approver"_s;
@@ -404,8 +404,8 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         logInForEmergency(approver);
         for (const QString &words :
              {u"request approve "_s, u"request emergency --reason down "_s}) {
-            const QByteArray said = seen(approver, words + read() + u" --yes"_s);
-            QVERIFY2(said.contains(duration), said.constData());
+            const QByteArray output = seen(approver, words + read() + u" --yes"_s);
+            QVERIFY2(output.contains(duration), output.constData());
             const QString change = submit(u"patch file test/hours/a --remove OLD --ask-link NEW"_s);
             const QByteArray link = piped(u"developer"_s, u"value link "_s + change).trimmed();
             QCOMPARE(m_fixture->programs

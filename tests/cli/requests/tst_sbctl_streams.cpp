@@ -125,7 +125,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<int>("exitCode");
-        QTest::addColumn<bool>("complains");
+        QTest::addColumn<bool>("printsError");
         QTest::newRow("a list") << u"\"$0\" role list | true"_s << 0 << false;
         QTest::newRow("an export") << u"\"$0\" audit export | head -1 >/dev/null"_s << 0 << false;
         QTest::newRow("help") << u"\"$0\" --help | true"_s << 0 << false;
@@ -142,7 +142,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, command);
         QFETCH(int, exitCode);
-        QFETCH(bool, complains);
+        QFETCH(bool, printsError);
         QProcess shell;
         shell.setProcessEnvironment(m_fixture->environmentOf(u"admin"_s));
         shell.start(u"bash"_s,
@@ -150,7 +150,8 @@ private Q_SLOTS:
         QVERIFY(shell.waitForFinished(test::deadlineMs));
         const QByteArray error = shell.readAllStandardError();
         QCOMPARE(shell.exitCode(), exitCode);
-        QVERIFY2(error.contains("Cannot write to standard output") == complains, error.constData());
+        QVERIFY2(error.contains("Cannot write to standard output") == printsError,
+                 error.constData());
     }
 
     void aBadCountIsUsage()

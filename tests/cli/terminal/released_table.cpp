@@ -56,17 +56,17 @@ qsizetype releasedWidth(const QString &text)
 
 } // namespace
 
-QJsonArray rowsOf(const QJsonValue &answer)
+QJsonArray rowsOf(const QJsonValue &response)
 {
-    return answer.isArray() ? answer.toArray() : answer[u"items"].toArray();
+    return response.isArray() ? response.toArray() : response[u"items"].toArray();
 }
 
-QByteArray releasedForm(const ReleasedTable &table, const QJsonValue &answer)
+QByteArray releasedForm(const ReleasedTable &table, const QJsonValue &response)
 {
     std::vector<QStringList> rows(1);
     for (const auto &[heading, member] : table.columns)
         rows[0].append(heading);
-    for (const QJsonValue &object : rowsOf(answer)) {
+    for (const QJsonValue &object : rowsOf(response)) {
         QStringList &row = rows.emplace_back();
         for (const auto &[heading, member] : table.columns)
             row.append(releasedCell(object, member));

@@ -17,10 +17,10 @@ struct ReleasedTable
     std::vector<std::pair<QString, QString>> columns;
 };
 
-/// Returns the objects of an answer with -o json.
-[[nodiscard]] QJsonArray rowsOf(const QJsonValue &answer);
+/// Returns the objects in a response printed with -o json.
+[[nodiscard]] QJsonArray rowsOf(const QJsonValue &response);
 
-/// Formats the answer with -o json as version 0.1.0 did.
-[[nodiscard]] QByteArray releasedForm(const ReleasedTable &table, const QJsonValue &answer);
+/// Formats a response printed with -o json the way version 0.1.0 did.
+[[nodiscard]] QByteArray releasedForm(const ReleasedTable &table, const QJsonValue &response);
 
 } // namespace sb::test

@@ -360,14 +360,14 @@ private Q_SLOTS:
 
     void anApprovalWaitsForTheKeys()
     {
-        std::atomic<int> looks = 0;
+        std::atomic<int> polls = 0;
         const ScriptedHttpServer server([&](const ScriptedRequest &asked) {
             if (!asked.target.contains("requests/" + workflowId))
                 return oldResponse(asked);
             if (asked.method == "POST")
                 return ScriptedResponse{.body = oldRequest()};
             const QByteArray keys =
-                ++looks == 1
+                ++polls == 1
                     ? R"("is_refreshing":true,"keys":[])"_ba
                     : R"("is_refreshing":false,"keys":[{"key_name":"K","state":"new","is_suspicious":true}])"_ba;
             const QByteArray more =
@@ -412,7 +412,7 @@ private Q_SLOTS:
         QCOMPARE(linted.exitCode, 0);
     }
 
-    void anEndedLoginIsToldBeforeAnyQuestion_data()
+    void anEndedLoginIsReportedBeforeAnyPrompt_data()
     {
         QTest::addColumn<QStringList>("words");
         QTest::newRow("patch") << QStringList{u"request"_s, u"patch"_s, u"vault"_s,
@@ -422,7 +422,7 @@ private Q_SLOTS:
                                                 u"https://cd.example"_s};
     }
 
-    void anEndedLoginIsToldBeforeAnyQuestion()
+    void anEndedLoginIsReportedBeforeAnyPrompt()
     {
         QFETCH(QStringList, words);
         const ScriptedHttpServer server([](const ScriptedRequest &) {

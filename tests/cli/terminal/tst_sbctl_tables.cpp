@@ -255,16 +255,17 @@ void TestSbctlTables::pipesGetTheReleasedTables()
     QFETCH(int, at);
     const ReleasedTable &table = releasedTables()[std::size_t(at)];
     const QStringList asJson = table.command + QStringList{u"-o"_s, u"json"_s};
-    QJsonValue answer;
+    QJsonValue response;
     QByteArray printed;
     // The server queues discoveries at times of its own, which adds jobs and audit events.
     QVERIFY(test::waitUntil([&] {
-        answer = admin(asJson).json();
+        response = admin(asJson).json();
         printed = admin(table.command).out;
-        return test::releasedForm(table, admin(asJson).json()) == test::releasedForm(table, answer);
+        return test::releasedForm(table, admin(asJson).json()) ==
+               test::releasedForm(table, response);
     }));
-    QVERIFY(!test::rowsOf(answer).isEmpty());
-    QCOMPARE(printed, test::releasedForm(table, answer));
+    QVERIFY(!test::rowsOf(response).isEmpty());
+    QCOMPARE(printed, test::releasedForm(table, response));
 }
 
 void TestSbctlTables::terminalsGetReadableTables_data()

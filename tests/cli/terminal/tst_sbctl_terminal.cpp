@@ -55,12 +55,12 @@ private:
             .toArray();
     }
 
-    using Answers = std::vector<std::pair<QByteArray, QByteArray>>;
+    using TypedAnswers = std::vector<std::pair<QByteArray, QByteArray>>;
 
     /// Waits for each question and types its answer.
-    static void answer(Terminal &terminal, const Answers &answers)
+    static void typeAtPrompts(Terminal &terminal, const TypedAnswers &typedAnswers)
     {
-        for (const auto &[question, typed] : answers) {
+        for (const auto &[question, typed] : typedAnswers) {
             if (!terminal.hasNext(question))
                 qFatal("no question \"%s\" in: %s", question.constData(), terminal.shown());
             terminal.type(typed);
@@ -127,7 +127,7 @@ private Q_SLOTS:
     void whatALineCannotCarryIsRefused_data()
     {
         QTest::addColumn<QByteArray>("typed");
-        QTest::addColumn<QByteArray>("told");
+        QTest::addColumn<QByteArray>("expectedError");
         QTest::newRow("two lines") << "one\ntwo\n"_ba
                                    << "--value-file"_ba;
         QTest::newRow("the second without end") << "one\ntwo"_ba
@@ -142,13 +142,13 @@ private Q_SLOTS:
     void whatALineCannotCarryIsRefused()
     {
         QFETCH(QByteArray, typed);
-        QFETCH(QByteArray, told);
+        QFETCH(QByteArray, expectedError);
         const qsizetype before = requests().size();
         const auto terminal = openPatch();
         QVERIFY2(terminal->has("Value of K: "), terminal->shown());
         terminal->type(typed);
         QCOMPARE(terminal->exitCode(), 2);
-        QVERIFY2(terminal->has(told, 0), terminal->shown());
+        QVERIFY2(terminal->has(expectedError, 0), terminal->shown());
         QVERIFY(terminal->hasEcho());
         QCOMPARE(requests().size(), before);
     }
@@ -169,7 +169,7 @@ private Q_SLOTS:
     }
 
     /// A failed program in a pipe sends an empty value: `false | sbctl …`.
-    void anEmptyValueHasToBeMeant()
+    void anEmptyValueMustBeAllowedExplicitly()
     {
         const QStringList fromStdin{u"--value-stdin"_s, u"K"_s};
         const SbctlRun refused = patch(fromStdin);
@@ -179,8 +179,8 @@ private Q_SLOTS:
                  refused.error.constData());
         const SbctlRun line = patch(fromStdin, "\n");
         QCOMPARE(line.exitCode, 2);
-        const SbctlRun meant = patch(fromStdin + QStringList{u"--allow-empty"_s});
-        QVERIFY2(meant.exitCode == 0, meant.error.constData());
+        const SbctlRun allowed = patch(fromStdin + QStringList{u"--allow-empty"_s});
+        QVERIFY2(allowed.exitCode == 0, allowed.error.constData());
         const auto terminal = openPatch({u"--allow-empty"_s});
         QVERIFY2(terminal->has("Value of K: "), terminal->shown());
         terminal->type("\n");
@@ -252,16 +252,16 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->run(u"approver"_s, {u"request"_s, u"approve"_s, id}).exitCode, 0);
         QCOMPARE(m_fixture->run(u"developer"_s, {u"request"_s, u"watch"_s, id}).exitCode, 0);
         const auto refused = open(u"developer"_s, {u"reveal"_s});
-        answer(*refused, {{"Reveal the values now?", "\n"}});
+        typeAtPrompts(*refused, {{"Reveal the values now?", "\n"}});
         QCOMPARE(refused->exitCode(), 1);
         QVERIFY(!refused->has("canary", 0));
         const auto wanted = open(u"developer"_s, {u"reveal"_s});
-        answer(*wanted, {{"Reveal the values now?", "y\n"}});
+        typeAtPrompts(*wanted, {{"Reveal the values now?", "y\n"}});
         QVERIFY2(wanted->exitCode() == 0, wanted->shown());
         QVERIFY2(wanted->has("A=canary", 0), wanted->shown());
     }
 
-    void aRequestTellsItsNoteAndHowLongItsValuesWait()
+    void aRequestShowsItsNoteAndHowLongItsValuesWait()
     {
         QFile file(m_fixture->programs.filePath(u"noted"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
@@ -323,17 +323,17 @@ private Q_SLOTS:
 
         // The second one of the three is found by a part of its name.
         const auto terminal = open(u"developer"_s, {u"request"_s});
-        answer(*terminal, {{"What do you need?", "2\n"},
-                           {"ask-users", "PAYM"},
-                           {"Secret: PAYM", "\n"},
-                           {"Secret: ask-payments", ""},
-                           {"Key:", "PASSWORD\n"},
-                           {"Value of PASSWORD: ", "a new one\n"},
-                           {"Value of PASSWORD again: ", "a new one\n"},
-                           {"Another key", "\n"},
-                           {"Reason", "rotation\n"},
-                           {"Environment: shop/prod", ""},
-                           {"Send the request?", "\n"}});
+        typeAtPrompts(*terminal, {{"What do you need?", "2\n"},
+                                  {"ask-users", "PAYM"},
+                                  {"Secret: PAYM", "\n"},
+                                  {"Secret: ask-payments", ""},
+                                  {"Key:", "PASSWORD\n"},
+                                  {"Value of PASSWORD: ", "a new one\n"},
+                                  {"Value of PASSWORD again: ", "a new one\n"},
+                                  {"Another key", "\n"},
+                                  {"Reason", "rotation\n"},
+                                  {"Environment: shop/prod", ""},
+                                  {"Send the request?", "\n"}});
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY2(terminal->has("1 approval is needed", 0), terminal->shown());
         QVERIFY(!terminal->has("a new one", 0));
@@ -352,21 +352,21 @@ private Q_SLOTS:
     void anotherSecretCanBeNamed()
     {
         const auto terminal = open(u"developer"_s, {u"request"_s});
-        answer(*terminal, {{"What do you need?", "\n"},
-                           {"Secret:", "new/one"},
-                           {"Another secret: new/one", "\n"},
-                           {"Type of the secret store:", "fil\n"},
-                           {"Name of the store", "\n"},
-                           {"Key (", "A\n"},
-                           {"Another key", "B\n"},
-                           {"Another key", "\n"},
-                           {"Reason", "\n"},
-                           {"Send the request?", "y\n"},
-                           // This workflow requires a reason.
-                           {"The reason must not be blank", ""},
-                           {"Reason", "to look\n"},
-                           {"Reason:      to look", ""},
-                           {"Send the request?", "y\n"}});
+        typeAtPrompts(*terminal, {{"What do you need?", "\n"},
+                                  {"Secret:", "new/one"},
+                                  {"Another secret: new/one", "\n"},
+                                  {"Type of the secret store:", "fil\n"},
+                                  {"Name of the store", "\n"},
+                                  {"Key (", "A\n"},
+                                  {"Another key", "B\n"},
+                                  {"Another key", "\n"},
+                                  {"Reason", "\n"},
+                                  {"Send the request?", "y\n"},
+                                  // This workflow requires a reason.
+                                  {"The reason must not be blank", ""},
+                                  {"Reason", "to look\n"},
+                                  {"Reason:      to look", ""},
+                                  {"Send the request?", "y\n"}});
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         const QJsonValue made = requests().at(0);
         QCOMPARE(made[u"type"], u"read"_s);
@@ -385,7 +385,7 @@ private Q_SLOTS:
 
     void aFormCanBeLeftAnywhere_data()
     {
-        QTest::addColumn<int>("answered");
+        QTest::addColumn<int>("completedPrompts");
         QTest::addColumn<QByteArray>("key");
         const QStringList places{u"the kind"_s, u"the secret"_s, u"a key"_s,
                                  u"a value"_s,  u"the reason"_s, u"the end"_s};
@@ -397,19 +397,19 @@ private Q_SLOTS:
 
     void aFormCanBeLeftAnywhere()
     {
-        QFETCH(int, answered);
+        QFETCH(int, completedPrompts);
         QFETCH(QByteArray, key);
-        const Answers answers{
+        const TypedAnswers typedAnswers{
             {"What do you need?", "2\n"}, {"Secret:", "ask-o\n"}, {"Key:", "K\n"},
             {"Value of K: ", "x\n"},      {"Reason", "none\n"},   {"Send the request?", ""}};
         const qsizetype before = requests().size();
         const auto terminal = open(u"developer"_s, {u"request"_s});
-        for (int at = 0; at < answered; ++at) {
-            answer(*terminal, {answers[std::size_t(at)]});
-            if (answers[std::size_t(at)].first.startsWith("Value"))
-                answer(*terminal, {{"again: ", "x\n"}, {"Another key", "\n"}});
+        for (int at = 0; at < completedPrompts; ++at) {
+            typeAtPrompts(*terminal, {typedAnswers[std::size_t(at)]});
+            if (typedAnswers[std::size_t(at)].first.startsWith("Value"))
+                typeAtPrompts(*terminal, {{"again: ", "x\n"}, {"Another key", "\n"}});
         }
-        answer(*terminal, {{answers[std::size_t(answered)].first, key}});
+        typeAtPrompts(*terminal, {{typedAnswers[std::size_t(completedPrompts)].first, key}});
         QCOMPARE(terminal->exitCode(), key == "\x03" ? -1 : 1);
         QVERIFY(terminal->hasEcho());
         QCOMPARE(requests().size(), before);

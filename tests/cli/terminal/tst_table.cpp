@@ -32,7 +32,7 @@ private Q_SLOTS:
 
     void initTestCase() { sb::core::chooseUtf8(); }
 
-    void theLeastTellingIsCutFirst()
+    void theLeastUsefulColumnIsCutFirst()
     {
         const std::vector<QStringList> rows{{u"1f0c9a77"_s, u"vault"_s,
                                              u"production/payments/database"_s, u"Ada Lovelace"_s,

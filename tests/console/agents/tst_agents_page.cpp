@@ -7,9 +7,9 @@
 #include "shared/api/provider_types.h"
 #include "shared/crypto/sha256.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return page->panel().shownState() == u"table"_s; }));
     }
 
-    void aNameThatIsTakenIsSaid()
+    void aTakenNameIsReported()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent();
@@ -323,11 +323,11 @@ private Q_SLOTS:
     {
         ConsoleFixture fixture;
         const auto agent = fixture.broker.mintAgent();
-        const test::Reply told =
+        const test::Reply heartbeat =
             fixture.broker.asAgent(agent, "POST", u"/heartbeat"_s,
                                    R"({"stores":[{"provider_type":"vault","cluster_name":"eu-1"},
                 {"provider_type":"vault","cluster_name":"us-1","trouble":"Vault is sealed."}]})");
-        QCOMPARE(told.status / 100, 2);
+        QCOMPARE(heartbeat.status / 100, 2);
         fixture.signIn(u"developer"_s);
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         test::chooseRow(page, u"Vault · us-1"_s);
@@ -338,7 +338,7 @@ private Q_SLOTS:
                     .contains(u"Vault · eu-1\nVault · us-1 is in trouble: Vault is sealed."_s));
     }
 
-    void whoMayOnlyLookIsOfferedNothingElse()
+    void aReadOnlyUserIsOfferedNoActions()
     {
         ConsoleFixture fixture;
         fixture.broker.mintAgent();

@@ -5,7 +5,7 @@
 #include "console/pages/object_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
-#include "tests/console/support/story_reader.h"
+#include "tests/console/support/detail_reader.h"
 
 #include <QJsonArray>
 #include <QTest>
@@ -182,7 +182,7 @@ private Q_SLOTS:
                  u"read file eu-1 shop/database"_s);
     }
 
-    void aJobToLookForSecretsIsMadeAndShown()
+    void aDiscoveryJobIsCreatedAndShown()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);

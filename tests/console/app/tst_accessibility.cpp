@@ -279,7 +279,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void aFaultIsToldAtItsFieldUntilItIsMended()
+    void aFieldReportsItsErrorUntilItIsFixed()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -319,7 +319,7 @@ private Q_SLOTS:
 
     void afterAFailedCallTheFocusIsWhereItWas()
     {
-        const auto fail = [](QObject *context, const client::PeopleCallback<void> &done) {
+        const auto fail = [](QObject *context, const client::ResponseCallback<void> &done) {
             QTimer::singleShot(0, context, [done] {
                 done(client::apiFailure(client::ApiError::unreachable(u"it is away"_s)));
             });
@@ -354,12 +354,12 @@ private Q_SLOTS:
     void aStatusIconFollowsTheTheme()
     {
         console::Theme theme;
-        theme.apply(console::LookChoice::Dark);
+        theme.apply(console::ThemeChoice::Dark);
         console::IconLabel status(16);
         status.showIcon(u"done"_s, console::Tone::Good);
         status.show();
         const QImage dark = status.pixmap().toImage();
-        theme.apply(console::LookChoice::Light);
+        theme.apply(console::ThemeChoice::Light);
         QVERIFY(ConsoleFixture::waitFor([&] { return status.pixmap().toImage() != dark; }));
     }
 
@@ -367,7 +367,7 @@ private Q_SLOTS:
     void anOpenListIsNoMenu()
     {
         console::Theme theme;
-        theme.apply(console::LookChoice::Light);
+        theme.apply(console::ThemeChoice::Light);
         QComboBox list;
         list.ensurePolished();
         QStyleOptionComboBox option;

@@ -6,7 +6,7 @@
 #include "console/requests/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/console_fixture.h"
-#include "tests/console/support/story_reader.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QDir>
@@ -25,10 +25,11 @@ namespace {
 /// Collects all notifications from now on.
 std::shared_ptr<std::vector<DesktopNotice>> collect(ConsoleFixture &fixture)
 {
-    auto told = std::make_shared<std::vector<DesktopNotice>>();
-    QObject::connect(&fixture.console().notifier(), &console::Notifier::told, &fixture.window(),
-                     [told](const DesktopNotice &notice) { told->push_back(notice); });
-    return told;
+    auto notices = std::make_shared<std::vector<DesktopNotice>>();
+    QObject::connect(&fixture.console().notifier(), &console::Notifier::noticeRaised,
+                     &fixture.window(),
+                     [notices](const DesktopNotice &notice) { notices->push_back(notice); });
+    return notices;
 }
 
 void waitUntilLive(ConsoleFixture &fixture)
@@ -71,9 +72,9 @@ private Q_SLOTS:
         const QString path = settings.filePath(u"console.ini"_s);
         SingleInstance first(path);
         QCOMPARE(first.begin({}), SingleInstance::Role::First);
-        QStringList heard;
+        QStringList received;
         connect(&first, &SingleInstance::messageReceived, this,
-                [&](const QString &message) { heard.append(message); });
+                [&](const QString &message) { received.append(message); });
         QProcess program;
         program.setProgram(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s);
         const QString link = u"sbroker://request/7d444840-9dc0-11d1-b245-5ffdce74fad2"_s;
@@ -81,12 +82,12 @@ private Q_SLOTS:
         program.start();
         QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
         QCOMPARE(program.exitCode(), 0);
-        QCOMPARE(heard, QStringList{link});
+        QCOMPARE(received, QStringList{link});
         program.setArguments({u"--settings"_s, path, u"sbroker://reveal/1"_s});
         program.start();
         QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
         QCOMPARE(program.exitCode(), 2);
-        QCOMPARE(heard.size(), 1);
+        QCOMPARE(received.size(), 1);
     }
 
     void quitEndsTheRunningConsole()
@@ -134,8 +135,8 @@ private Q_SLOTS:
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-console"_s,
                       {u"--settings"_s, path});
         QVERIFY(ConsoleFixture::waitFor([&] { return program.state() == QProcess::NotRunning; }));
-        const QByteArray said = program.readAllStandardError();
-        QVERIFY2(!said.contains("cannot be preloaded"), said.constData());
+        const QByteArray stderrText = program.readAllStandardError();
+        QVERIFY2(!stderrText.contains("cannot be preloaded"), stderrText.constData());
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
         QCOMPARE(program.exitCode(), 0);
     }
@@ -177,15 +178,15 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([&] { return core::toText(shown->detail().shownId()) == id; }));
     }
 
-    void whoMayDecideIsToldWithoutValues()
+    void approversAreNotifiedWithoutValues()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"approver"_s);
         waitUntilLive(fixture);
-        const auto told = collect(fixture);
+        const auto notices = collect(fixture);
         const QString id = fixture.broker.submitPatch(R"({"KEYNAME":"CANARY-VALUE"})");
-        QVERIFY(ConsoleFixture::waitFor([&] { return !told->empty(); }));
-        const DesktopNotice notice = told->front();
+        QVERIFY(ConsoleFixture::waitFor([&] { return !notices->empty(); }));
+        const DesktopNotice notice = notices->front();
         QVERIFY2(notice.title.contains(u"developer"_s), qPrintable(notice.title));
         QVERIFY2(notice.text.contains(u"app/db"_s), qPrintable(notice.text));
         QVERIFY(!notice.text.contains(u"CANARY"_s) && !notice.title.contains(u"CANARY"_s));
@@ -196,24 +197,24 @@ private Q_SLOTS:
         fixture.broker.approve(id);
         // Notifications keep the order of their events.
         const QString next = fixture.broker.submitPatch();
-        QVERIFY(ConsoleFixture::waitFor([&] { return told->size() > 1; }));
-        QCOMPARE(core::toText(told->at(1).requestId), next);
+        QVERIFY(ConsoleFixture::waitFor([&] { return notices->size() > 1; }));
+        QCOMPARE(core::toText(notices->at(1).requestId), next);
         fixture.window().showPage(u"secrets"_s);
         Q_EMIT fixture.console().tray().requestWanted(notice.requestId);
         QCOMPARE(fixture.window().currentPage()->info().id, u"inbox"_s);
     }
 
-    void theRequesterIsToldWhatBecameOfIt()
+    void theRequesterIsNotifiedOfTheOutcome()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
         waitUntilLive(fixture);
-        const auto told = collect(fixture);
+        const auto notices = collect(fixture);
         const QString id = fixture.broker.submitPatch();
         fixture.broker.approve(id);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !told->empty(); }));
-        QCOMPARE(told->size(), std::size_t{1});
-        QCOMPARE(told->front().title, u"Your request was approved"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return !notices->empty(); }));
+        QCOMPARE(notices->size(), std::size_t{1});
+        QCOMPARE(notices->front().title, u"Your request was approved"_s);
     }
 
     void noticesHoldNoMarkup()

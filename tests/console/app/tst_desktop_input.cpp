@@ -65,7 +65,7 @@ public:
 
     [[nodiscard]] QByteArray socket() const { return m_socket; }
 
-    void tell(Event event) const
+    void sendEvent(Event event) const
     {
         if (::write(m_orders[1], &event, sizeof event) != sizeof event)
             qFatal("the compositor takes no orders");
@@ -122,17 +122,17 @@ public Q_SLOTS:
     qulonglong GetIdletime() { return 4711; }
 };
 
-/// Returns nullopt if the desktop does not tell within the timeout.
+/// Returns nullopt if the desktop does not report its idle time before the timeout.
 std::optional<std::chrono::milliseconds> askedFrom(DesktopInput &input,
                                                    int timeoutMs = test::deadlineMs)
 {
-    std::optional<std::chrono::milliseconds> told;
-    const auto connection = QObject::connect(&input, &DesktopInput::seen,
-                                             [&](std::chrono::milliseconds ago) { told = ago; });
+    std::optional<std::chrono::milliseconds> idleTime;
+    const auto connection = QObject::connect(
+        &input, &DesktopInput::seen, [&](std::chrono::milliseconds ago) { idleTime = ago; });
     input.ask();
-    (void)QTest::qWaitFor([&] { return told.has_value(); }, timeoutMs);
+    (void)QTest::qWaitFor([&] { return idleTime.has_value(); }, timeoutMs);
     QObject::disconnect(connection);
-    return told;
+    return idleTime;
 }
 
 class TestDesktopInput : public QObject
@@ -150,7 +150,7 @@ private Q_SLOTS:
         QVERIFY(askedFrom(input) < before);
     }
 
-    void gnomeTells()
+    void gnomeReportsIdleTime()
     {
         qputenv("WAYLAND_DISPLAY", "none");
         DesktopInput input;
@@ -163,7 +163,7 @@ private Q_SLOTS:
         QCOMPARE(askedFrom(input), std::optional(4711ms));
     }
 
-    void waylandCompositorsTell()
+    void waylandCompositorsReportIdleTime()
     {
         const QTemporaryDir runtime;
         qputenv("XDG_RUNTIME_DIR", runtime.path().toUtf8());
@@ -171,9 +171,9 @@ private Q_SLOTS:
         qputenv("WAYLAND_DISPLAY", compositor.socket());
         DesktopInput input;
         QCOMPARE(askedFrom(input), std::optional(0ms));
-        compositor.tell(FakeCompositor::Idled);
+        compositor.sendEvent(FakeCompositor::Idled);
         QVERIFY(test::waitUntil([&] { return askedFrom(input) >= 5s; }));
-        compositor.tell(FakeCompositor::Resumed);
+        compositor.sendEvent(FakeCompositor::Resumed);
         QVERIFY(test::waitUntil([&] { return askedFrom(input) == 0ms; }));
     }
 };

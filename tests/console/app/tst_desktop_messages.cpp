@@ -70,16 +70,16 @@ private:
 
 private Q_SLOTS:
 
-    void withoutAServiceSomebodyElseTells()
+    void withoutAServiceTheNoticeIsHandedBack()
     {
         DesktopMessages messages;
-        std::vector<DesktopNotice> untold;
-        connect(&messages, &DesktopMessages::untold, this,
-                [&](const DesktopNotice &each) { untold.push_back(each); });
+        std::vector<DesktopNotice> undelivered;
+        connect(&messages, &DesktopMessages::undelivered, this,
+                [&](const DesktopNotice &each) { undelivered.push_back(each); });
         const DesktopNotice one = notice(u"one"_s);
-        messages.tell(one);
-        QTRY_COMPARE(untold.size(), std::size_t{1});
-        QCOMPARE(untold.front().requestId, one.requestId);
+        messages.showNotice(one);
+        QTRY_COMPARE(undelivered.size(), std::size_t{1});
+        QCOMPARE(undelivered.front().requestId, one.requestId);
     }
 
     void aClickOpensWhatWasClicked()
@@ -96,8 +96,8 @@ private Q_SLOTS:
                 [&](const QUuid &id) { wanted.push_back(id); });
         const DesktopNotice first = notice(u"first"_s);
         const DesktopNotice second = notice(u"second"_s);
-        messages.tell(first);
-        messages.tell(second);
+        messages.showNotice(first);
+        messages.showNotice(second);
         QTRY_COMPARE(desktop.shown.size(), std::size_t{2});
         QCOMPARE(desktop.shown.front().title, u"first"_s);
         QVERIFY(desktop.shown.front().actions.contains(u"default"_s));
@@ -111,7 +111,7 @@ private Q_SLOTS:
 
         // The open message is merged into the new one.
         for (int number = 0; number < 20; ++number)
-            messages.tell(notice(QString::number(number)));
+            messages.showNotice(notice(QString::number(number)));
         QTRY_VERIFY(desktop.shown.size() == 1 && desktop.shown.front().title.contains(u"21"_s));
         QVERIFY(desktop.shown.front().text.contains(u"19"_s));
         QTRY_VERIFY(hasAllReplies(messages));
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QTRY_COMPARE(wanted.size(), std::size_t{2});
         QVERIFY(wanted.back().isNull());
 
-        messages.tell(notice(u"secret business"_s));
+        messages.showNotice(notice(u"secret business"_s));
         QTRY_COMPARE(desktop.shown.size(), std::size_t{1});
         QTRY_VERIFY(hasAllReplies(messages));
         messages.withdraw();

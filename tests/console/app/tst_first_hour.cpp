@@ -4,8 +4,8 @@
 #include "console/requests/decide/decide_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/kv2_server.h"
 
 #include <QClipboard>
@@ -41,7 +41,7 @@ int visibleFieldsIn(const QWidget *dialog)
     return fields;
 }
 
-bool comesToSay(QWidget *page, const QString &text, const QString &section = u"attention"_s)
+bool waitForSectionText(QWidget *page, const QString &text, const QString &section = u"attention"_s)
 {
     return ConsoleFixture::waitFor([&] { return test::sectionIn(page, section).contains(text); });
 }
@@ -110,7 +110,7 @@ private Q_SLOTS:
             qEnvironmentVariable("SB_TEST_VAULT_TOKEN", QString::fromLatin1(fake.token()))
                 .toLatin1());
         store->reject();
-        QVERIFY2(comesToSay(start, u"2 secrets found"_s), agent.readAll().constData());
+        QVERIFY2(waitForSectionText(start, u"2 secrets found"_s), agent.readAll().constData());
 
         test::press(start, u"invitePeople"_s);
         auto *invite = fixture.dialog<console::OnceDialog>(u"inviteDialog"_s);
@@ -125,7 +125,7 @@ private Q_SLOTS:
         const QByteArray link = shownOnce(invite);
         test::copyShown(invite);
         invite->reject();
-        QVERIFY(comesToSay(start, u"ben@example.org"_s));
+        QVERIFY(waitForSectionText(start, u"ben@example.org"_s));
 
         test::press(start, u"protectFolder"_s);
         auto *protect = fixture.dialog<console::FormDialog>(u"protectDialog"_s);
@@ -143,7 +143,7 @@ private Q_SLOTS:
         keepPicture(protect, u"4-protect"_s);
         clickOn(protect, u"send"_s);
         test::waitUntilClosed(protect);
-        QVERIFY(comesToSay(start, u"1 own rule"_s, u"coverage"_s));
+        QVERIFY(waitForSectionText(start, u"1 own rule"_s, u"coverage"_s));
         keepPicture(&fixture.window(), u"5-done"_s);
         // The role of a folder is not offered, because an invitation has no scope.
         clickOn(fixture.page<console::Page>(u"users"_s), u"invitePeople"_s);

@@ -140,7 +140,7 @@ private Q_SLOTS:
     void enterOpensTheDetailsOfANote()
     {
         console::Banner note;
-        note.show(console::Tone::Info, u"Effect."_s, {}, u"More."_s);
+        note.showMessage(console::Tone::Info, u"Effect."_s, {}, u"More."_s);
         auto *shown = note.findChild<console::TextBlock *>();
         QCOMPARE(shown->text(), u"Effect. Details"_s);
         shown->setFocus();

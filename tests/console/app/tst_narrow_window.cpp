@@ -38,7 +38,7 @@ api::AccessRequest pendingRequest(const QString &ref)
 int columnOf(const TableModel &model, const QString &id)
 {
     int column = 0;
-    while (column < model.columnCount() && model.lookOf(column).id != id)
+    while (column < model.columnCount() && model.styleOf(column).id != id)
         ++column;
     return column;
 }
@@ -74,7 +74,7 @@ bool isWhole(const QWidget &widget)
 }
 
 /// True when the details of the page show that fact without scrolling.
-bool tells(const TablePage *page, const QString &fact)
+bool showsFact(const TablePage *page, const QString &fact)
 {
     const auto texts = page->findChildren<TextBlock *>();
     return std::any_of(texts.begin(), texts.end(), [&fact](const TextBlock *text) {
@@ -182,8 +182,8 @@ private Q_SLOTS:
     void twoTimesStandSideBySide()
     {
         FactList facts;
-        facts.show({{u"Created"_s, u"2026-12-22 17:53:43 UTC"_s},
-                    {u"Changed"_s, u"2026-12-22 17:53:44 UTC"_s}});
+        facts.setFacts({{u"Created"_s, u"2026-12-22 17:53:43 UTC"_s},
+                        {u"Changed"_s, u"2026-12-22 17:53:44 UTC"_s}});
         facts.resize(facts.fontMetrics().averageCharWidth() * 92, 100);
         facts.setVisible(true);
         const auto values = facts.findChildren<TextBlock *>();
@@ -197,7 +197,7 @@ private Q_SLOTS:
         FactList facts;
         facts.setVisible(true);
         for (const bool isMono : {true, false, true, false}) {
-            facts.show({{.name = u"Name"_s, .value = u"value"_s, .isMono = isMono}});
+            facts.setFacts({{.name = u"Name"_s, .value = u"value"_s, .isMono = isMono}});
             QCoreApplication::processEvents();
             QCOMPARE(facts.findChild<TextBlock *>()->document()->defaultFont().family(),
                      fontOf(isMono ? TextRole::Mono : TextRole::Body).family());
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QTRY_VERIFY(isVisible());
     }
 
-    void listsTellWhatMatters()
+    void listsShowWhatMatters()
     {
         ConsoleFixture fixture;
         test::seed(fixture.broker);
@@ -244,7 +244,7 @@ private Q_SLOTS:
         QTRY_VERIFY(shows(jobs, {u"Status"_s, u"Secret"_s, u"Message"_s}));
         // A narrow window shows the details in place of the list.
         jobs->findChild<Split *>()->openDetail();
-        QTRY_VERIFY(tells(jobs, u"Vault is sealed."_s));
+        QTRY_VERIFY(showsFact(jobs, u"Vault is sealed."_s));
         // The result of a test stands below its form.
         auto *policies = fixture.page<ObjectPage>(u"policies"_s);
         test::clickOn(policies, u"testRequest"_s);

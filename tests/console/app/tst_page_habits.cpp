@@ -1,8 +1,8 @@
 // What all pages have in common: keys, and a header that fits.
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QFileDialog>
 #include <QTest>

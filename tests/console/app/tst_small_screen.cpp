@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
-    void theEffectOfARuleStaysInSight()
+    void theEffectOfARuleStaysInView()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"admin"_s);
@@ -144,8 +144,8 @@ private Q_SLOTS:
     void placeholdersAreReadable()
     {
         console::Theme theme;
-        for (const auto look : {console::LookChoice::Dark, console::LookChoice::Light}) {
-            theme.apply(look);
+        for (const auto choice : {console::ThemeChoice::Dark, console::ThemeChoice::Light}) {
+            theme.apply(choice);
             const Colours &colours = console::currentColours();
             QLineEdit field;
             field.ensurePolished();
@@ -206,7 +206,7 @@ private Q_SLOTS:
             const QList<QRect> before = places();
             const QList<QPoint> cornersBefore = corners();
             QVERIFY(!cornersBefore.isEmpty());
-            page->tell({.text = u"A long notice. "_s.repeated(40)});
+            page->showNotice({.text = u"A long notice. "_s.repeated(40)});
             QCoreApplication::processEvents();
             QVERIFY(page->notices().isVisible());
             QCOMPARE(places(), before);

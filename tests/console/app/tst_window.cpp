@@ -4,11 +4,11 @@
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QMessageBox>
@@ -249,7 +249,7 @@ private Q_SLOTS:
         };
         openResult(fixture, u"zoe"_s, u"User: zoe@example.org"_s);
         QTRY_VERIFY(
-            test::storyIn(fixture.window().page(u"users"_s)).contains(u"zoe@example.org"_s));
+            test::detailTextIn(fixture.window().page(u"users"_s)).contains(u"zoe@example.org"_s));
         openResult(fixture, u"relay eu-1"_s, u"Secret: eu-1:mail/relay"_s);
         QVERIFY(comesToShow(u"secrets"_s, u"About"_s, u"app:mail"_s));
         openResult(fixture, u"vault/eu-1:shop/search"_s, u"Secret: eu-1:shop/search"_s);
@@ -312,15 +312,15 @@ private Q_SLOTS:
             [&] { return dialog->problem() == u"The server responds again. Try again."_s; }));
     }
 
-    void aMissingPermissionIsSaidOnceAndInWords()
+    void aMissingPermissionIsExplainedOnce()
     {
         ConsoleFixture fixture;
         fixture.broker.grant(fixture.broker.addUser(u"nina"_s), u"developer"_s,
                              R"({"secret_ref_prefix":"shop/"})");
         fixture.signIn(u"nina"_s);
         QStringList texts;
-        const auto note = [&texts](const auto &answer) {
-            texts.append(answer ? QString() : console::problemText(answer.error()));
+        const auto note = [&texts](const auto &response) {
+            texts.append(response ? QString() : console::problemText(response.error()));
         };
         QObject context;
         fixture.session().audit().list({}, {}, &context, note);

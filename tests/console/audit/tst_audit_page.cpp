@@ -5,10 +5,10 @@
 #include "console/widgets/text_block.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QAbstractItemView>
 #include <QFile>
@@ -303,7 +303,7 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().page(u"audit"_s) && fixture.window().page(u"request-report"_s));
     }
 
-    void refusalsAndDecisionsSayWhatTheyWereAbout()
+    void refusalsAndDecisionsShowTheirSubject()
     {
         ConsoleFixture fixture;
         fixture.broker.approve(fixture.broker.submitPatch());

@@ -1,5 +1,5 @@
 // Which events share a row of the page Audit, and how the rows come in pages.
-#include "console/audit/audit_story.h"
+#include "console/audit/audit_content.h"
 
 #include <QTest>
 
@@ -30,7 +30,7 @@ std::vector<AuditEvent> eventsOf(const QString &text)
             {.id = idOf(1'000'000 - place),
              .actor = parts.at(0),
              .action = parts.at(1),
-             .status = api::Word<api::AuditStatus>::fromText(parts.value(3, u"success"_s)),
+             .status = api::OpenEnum<api::AuditStatus>::fromText(parts.value(3, u"success"_s)),
              // A caller can choose these two.
              .correlationId = idOf(1),
              .requestId = u"same"_s,
@@ -160,7 +160,7 @@ private Q_SLOTS:
                                        .actorDisplay = u"ada@x.org"_s,
                                        .action = u"request.approve"_s}}};
         QCOMPARE(console::auditListRow(row).title.text, u"ada@x.org · Approve request"_s);
-        QCOMPARE(console::auditStory(row, {}, false, {}).title.text,
+        QCOMPARE(console::auditContent(row, {}, false, {}).title.text,
                  u"ada@x.org · Approve request"_s);
     }
 

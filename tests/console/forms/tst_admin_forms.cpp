@@ -7,10 +7,10 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QCompleter>
 #include <QJsonArray>
@@ -29,7 +29,7 @@ using test::waitUntilClosed;
 
 namespace {
 
-bool comesToSay(QWidget *dialog, const QString &text)
+bool waitForEffect(QWidget *dialog, const QString &text)
 {
     return ConsoleFixture::waitFor([&] { return effectIn(dialog).contains(text); });
 }
@@ -97,9 +97,9 @@ private Q_SLOTS:
         test::setCondition(policy, u"environment"_s, u"prod"_s);
         ConsoleFixture::child<QSpinBox>(policy, u"min_approvers"_s)->setValue(2);
         chooseEntry(policy, u"approver_role_id"_s, u"security"_s);
-        QVERIFY(comesToSay(policy, u"Nobody has the role “security” yet."_s));
+        QVERIFY(waitForEffect(policy, u"Nobody has the role “security” yet."_s));
         grantFromWarning(fixture, policy, u"bea"_s);
-        QVERIFY(comesToSay(policy, u"Only 1 user has the role “security”."_s));
+        QVERIFY(waitForEffect(policy, u"Only 1 user has the role “security”."_s));
         QVERIFY(test::ruleIn(policy).endsWith(u"needs 2 of security."_s));
         QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Save anyway"_s);
         grantFromWarning(fixture, policy, u"zoe"_s);
@@ -131,7 +131,7 @@ private Q_SLOTS:
             fixture.session(), names, {bea, u"bea@example.org"_s}, {role, u"approver"_s}));
         dialog->show();
         typeInto(dialog.get(), u"ends_at"_s, u"14d"_s);
-        QVERIFY(comesToSay(dialog.get(), u"already has this role without an end"_s));
+        QVERIFY(waitForEffect(dialog.get(), u"already has this role without an end"_s));
     }
 
     void aPolicyNamesARoleThatIsNewerThanItsPage()
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(test::ruleIn(policy).endsWith(u"needs 1 of security."_s));
     }
 
-    void withAMailServerANewWorkflowTellsPeople()
+    void withAMailServerANewWorkflowNotifiesPeople()
     {
         ConsoleFixture fixture([](config::ServerConfig &config) {
             config.notifications.mail.url = QUrl(u"smtp://localhost:1"_s);
@@ -259,7 +259,7 @@ private Q_SLOTS:
         QCOMPARE(role->currentText(), u"developer"_s);
         clickOn(dialog, u"changeScope"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
-        QVERIFY(comesToSay(dialog, u"only for secrets of the project “shop”"_s));
+        QVERIFY(waitForEffect(dialog, u"only for secrets of the project “shop”"_s));
         QVERIFY(!effectIn(dialog).contains(u"approve"_s));
         // A whole address means one person only.
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
@@ -314,8 +314,8 @@ private Q_SLOTS:
         const auto agent = fixture.broker.mintAgent();
         const QString read = fixture.broker.submitRead(R"(["GONE","SEEN","UNSEEN"])");
         fixture.broker.approve(read);
-        test::answerRead(fixture.broker, agent, read,
-                         {{u"GONE"_s, "a"}, {u"SEEN"_s, "b"}, {u"UNSEEN"_s, "c"}});
+        test::completeRead(fixture.broker, agent, read,
+                           {{u"GONE"_s, "a"}, {u"SEEN"_s, "b"}, {u"UNSEEN"_s, "c"}});
         for (const char *key : {"GONE", "SEEN"}) {
             const QString wrap = u"/api/v1/requests/%1/wraps/%2"_s.arg(
                 read, fixture.broker.value("SELECT id FROM secret_wraps WHERE key_name = '"_ba +

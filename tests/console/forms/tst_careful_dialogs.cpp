@@ -24,13 +24,13 @@ using test::ConsoleFixture;
 
 namespace {
 
-/// Answers the question whether empty values are intended.
-void answerEmptyValues(ConsoleFixture &fixture, bool isMeant)
+/// Accepts or declines the prompt about empty values.
+void confirmEmptyValues(ConsoleFixture &fixture, bool isIntended)
 {
     auto *question = fixture.dialog<QMessageBox>();
     for (QAbstractButton *button : question->buttons()) {
         const bool writes = question->buttonRole(button) == QMessageBox::DestructiveRole;
-        if (writes == isMeant)
+        if (writes == isIntended)
             return ConsoleFixture::click(button);
     }
     qFatal("the question has no such answer");
@@ -60,11 +60,11 @@ private Q_SLOTS:
                     ->placeholderText()
                     .contains(u"locked"_s));
         clickOn(dialog, u"send"_s);
-        answerEmptyValues(fixture, false);
+        confirmEmptyValues(fixture, false);
         test::settle(fixture.session());
         QCOMPARE(fixture.broker.count("access_requests"), 0);
         clickOn(dialog, u"send"_s);
-        answerEmptyValues(fixture, true);
+        confirmEmptyValues(fixture, true);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return fixture.broker.count("access_requests") == 1; }));
     }
@@ -75,7 +75,7 @@ private Q_SLOTS:
         const QString id = fixture.broker.submitRead();
         const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
         fixture.broker.approve(id);
-        test::answerRead(fixture.broker, agent, id, {{u"A"_s, "value of A"}});
+        test::completeRead(fixture.broker, agent, id, {{u"A"_s, "value of A"}});
         fixture.signIn(u"developer"_s);
         auto *page = fixture.allRequests();
         page->open(id);
@@ -115,7 +115,7 @@ private Q_SLOTS:
         QVERIFY(!test::shownOnce(dialog).isEmpty());
         QCOMPARE(dialog->problem(), QString());
         // A change of the theme must not offer to create the agent again.
-        fixture.console().theme().apply(console::LookChoice::Dark);
+        fixture.console().theme().apply(console::ThemeChoice::Dark);
         QVERIFY(ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isHidden());
     }
 

@@ -7,9 +7,9 @@
 #include "console/requests/inbox_page.h"
 #include "console/requests/timeline_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
     }
 
-    void itsEndIsToldInWords_data()
+    void theEndOfARolloutIsDescribed_data()
     {
         QTest::addColumn<QString>("state");
         QTest::addColumn<QString>("title");
@@ -215,7 +215,7 @@ private Q_SLOTS:
                                   << u"It is not known whether shop uses the new values"_s;
     }
 
-    void itsEndIsToldInWords()
+    void theEndOfARolloutIsDescribed()
     {
         QFETCH(const QString, state);
         QFETCH(const QString, title);

@@ -4,10 +4,10 @@
 #include "console/pages/records.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/scripted_provider.h"
 
 #include <QAbstractItemView>
@@ -102,10 +102,11 @@ private Q_SLOTS:
         QTest::keyClick(person->completer()->popup(), Qt::Key_Return);
         QCOMPARE(person->currentText(), u"dora@example.org"_s);
         test::typeInto(form, u"ends_at"_s, u"two weeks"_s);
-        const QString said = ConsoleFixture::awaitPreview(form);
-        QVERIFY2(said.startsWith(u"After saving: Dora Novak can approve requests") &&
-                     !said.contains(u'\n') && said.contains(u" until ") && !said.contains(u'{'),
-                 qPrintable(said));
+        const QString previewText = ConsoleFixture::awaitPreview(form);
+        QVERIFY2(previewText.startsWith(u"After saving: Dora Novak can approve requests") &&
+                     !previewText.contains(u'\n') && previewText.contains(u" until ") &&
+                     !previewText.contains(u'{'),
+                 qPrintable(previewText));
         QVERIFY(ConsoleFixture::child<console::Banner>(form, u"preview"_s)
                     ->details()
                     .contains(u"Covers"));
@@ -163,9 +164,9 @@ private Q_SLOTS:
         listOf(form, u"role_id"_s)->setEditText(m_role);
         test::settle(m_fixture->session());
         test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm"_s);
-        const QString said = ConsoleFixture::awaitPreview(form);
+        const QString previewText = ConsoleFixture::awaitPreview(form);
         for (const QString &part : {u"is meant for"_s, u"Grants add up"_s, u"Covers"_s})
-            QVERIFY2(said.contains(part), qPrintable(said));
+            QVERIFY2(previewText.contains(part), qPrintable(previewText));
         QVERIFY(!test::effectIn(form).contains(u"wider"));
     }
 

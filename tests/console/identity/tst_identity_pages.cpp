@@ -4,9 +4,9 @@
 #include "console/forms/plain_dialog.h"
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -46,7 +46,7 @@ class TestIdentityPages : public QObject
 
 private Q_SLOTS:
 
-    void aListInADialogTellsOfAFailedExport()
+    void aListInADialogReportsAFailedExport()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);

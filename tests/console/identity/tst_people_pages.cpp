@@ -10,8 +10,8 @@
 #include "console/pages/object_page.h"
 #include "console/pages/records.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -108,7 +108,7 @@ private Q_SLOTS:
                      u"The role “release” was removed. This affects no user so far."_s);
     }
 
-    void whatSomebodyElseChangedIsTold()
+    void aConcurrentChangeIsReported()
     {
         ConsoleFixture fixture;
         const Reply made = fixture.broker.post(u"/api/v1/roles"_s, u"admin"_s,
@@ -209,7 +209,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"0"_s);
     }
 
-    void rolesThatDifferInCapitalsAreToldApart()
+    void rolesThatDifferInCaseAreDistinguished()
     {
         ConsoleFixture fixture;
         fixture.broker.addUser(u"nora"_s);
@@ -353,7 +353,7 @@ private Q_SLOTS:
                         .contains(u"Requests changes and reads everywhere"_s));
     }
 
-    void whoMayNotGrantRolesIsToldWhoCan()
+    void aUserWhoCannotGrantRolesSeesWhoCan()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"helpdesk"_s, R"(["user.edit"])");

@@ -7,10 +7,10 @@
 #include "console/widgets/banner.h"
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QMessageBox>
 #include <QRegularExpression>
@@ -57,7 +57,7 @@ class TestRoleDetails : public QObject
 
 private Q_SLOTS:
 
-    void aRoleIsToldInWords()
+    void aRoleIsDescribedInPlainLanguage()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
@@ -67,16 +67,16 @@ private Q_SLOTS:
         VERIFY_HAS(rows, u"No permissions. Named in 1 rule"_s);
         QVERIFY(rows.indexOf(u"team-leads") < rows.indexOf(u"Built in"));
         VERIFY_HAS(test::selectedRowIn(page), u"2 people"_s);
-        const QString story = test::storyIn(page);
-        VERIFY_HAS(story, u"2 people can approve requests and see the names of secrets."_s);
+        const QString content = test::detailTextIn(page);
+        VERIFY_HAS(content, u"2 people can approve requests and see the names of secrets."_s);
         VERIFY_HAS(sectionIn(page, u"holders"_s), u"samira@example.org"_s);
-        VERIFY_HAS(story, u"everywhere, no end"_s);
+        VERIFY_HAS(content, u"everywhere, no end"_s);
         VERIFY_HAS(
             sectionIn(page, u"rules"_s),
             u"A request in every production environment needs 1 of team-leads and 1 of security."_s);
         static const QRegularExpression code(
             uR"([0-9a-f]{8}-[0-9a-f]{4}|\b[a-z]+\.(approve|list|edit)\b|_id\b)"_s);
-        QVERIFY2(!QString(story + rows).contains(code), qPrintable(story + rows));
+        QVERIFY2(!QString(content + rows).contains(code), qPrintable(content + rows));
         VERIFY_HAS(test::detailIn(page, u"Permissions"_s), u"secret.approve"_s);
 
         openRow(fixture, u"roles"_s, u"on-call"_s);
@@ -87,7 +87,7 @@ private Q_SLOTS:
         page = openRow(fixture, u"users"_s, u"ben@"_s);
         VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"Approves requests everywhere"_s);
         VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"crm/prod"_s);
-        QVERIFY2(!test::storyIn(page).contains(code), qPrintable(test::storyIn(page)));
+        QVERIFY2(!test::detailTextIn(page).contains(code), qPrintable(test::detailTextIn(page)));
         // The server audits each look at the known values.
         QCOMPARE(fixture.broker.count("audit_events WHERE action = 'report.known_values'"), 0);
     }
@@ -174,7 +174,7 @@ private Q_SLOTS:
         fixture.signIn(u"gina"_s);
         page = openRow(fixture, u"assignments"_s, u"<b>x"_s);
         VERIFY_HAS(test::selectedRowIn(page), u"<b>x</b>"_s);
-        VERIFY_HAS(test::storyIn(page), u"<b>x</b>"_s);
+        VERIFY_HAS(test::detailTextIn(page), u"<b>x</b>"_s);
         press(page, u"setGrantEnd"_s, leaId);
         auto *form = fixture.dialog<console::EditDialogBase>();
         QCOMPARE(form->windowTitle(), u"Set the end of “<b>x</b>” for %1"_s.arg(leaId));
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"nobody"));
     }
 
-    void aRevokedGrantTellsOfTheGroupThatRemains()
+    void revokingAGrantMentionsTheRemainingGroup()
     {
         ConsoleFixture fixture;
         addLeads(fixture);
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("user_roles WHERE from_group"), 0);
     }
 
-    void aWiderGrantOffersTheScopeThatWasMeant()
+    void aWiderGrantOffersTheIntendedScope()
     {
         ConsoleFixture fixture;
         fixture.addRole(u"leads"_s, R"(["secret.approve"])");
@@ -294,8 +294,8 @@ private Q_SLOTS:
         TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
         for (const QString &name : {u"holders"_s, u"rules"_s})
             VERIFY_HAS(sectionIn(page, name), u"server"_s);
-        QVERIFY(!test::storyIn(page).contains(u"No user") &&
-                !test::storyIn(page).contains(u"No rule"));
+        QVERIFY(!test::detailTextIn(page).contains(u"No user") &&
+                !test::detailTextIn(page).contains(u"No rule"));
     }
 
     void aRoleIsEditedByKeyboard()

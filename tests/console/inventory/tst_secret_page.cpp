@@ -6,10 +6,10 @@
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QTest>
 
@@ -17,12 +17,12 @@ using namespace Qt::StringLiterals;
 using namespace sb;
 using test::clickOn;
 using test::ConsoleFixture;
+using test::detailTextIn;
 using test::press;
 using test::rowsIn;
 using test::sectionIn;
-using test::storyIn;
 
-#define SB_COMES_TO_SAY(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
+#define SB_TRY_CONTAINS(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
 
 namespace {
 
@@ -73,7 +73,7 @@ QStringList textsIn(console::TablePanel &list, const QString &id)
     const console::TableModel &table = list.filter().table();
     QStringList texts;
     for (int column = 0; column < table.columnCount(); ++column) {
-        for (int row = 0; table.lookOf(column).id == id && row < table.rowCount(); ++row)
+        for (int row = 0; table.styleOf(column).id == id && row < table.rowCount(); ++row)
             texts.append(table.index(row, column).data().toString());
     }
     return texts;
@@ -106,14 +106,14 @@ private Q_SLOTS:
         console::TablePage *page = shownPage(fixture);
         QCOMPARE(page->info().id, u"secrets"_s);
         QTRY_COMPARE(rowsIn(page), (QStringList{u"mail, relay"_s, u"shop, db"_s}));
-        SB_COMES_TO_SAY(storyIn(page), u"mail/relay"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"mail/relay"_s);
         test::typeInto(page, u"quickFilter"_s, u"password"_s);
         QTRY_COMPARE(rowsIn(page), QStringList{u"shop, db DB_PASSWORD"_s});
-        SB_COMES_TO_SAY(keysOn(page), u"DB_PASSWORD, yes: present\nDB_USER, yes: set just now"_s);
-        SB_COMES_TO_SAY(keysOn(page), u"A request needs, 1 approval"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"DB_PASSWORD, yes: present\nDB_USER, yes: set just now"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"A request needs, 1 approval"_s);
         QVERIFY(!keysOn(page).contains(u"2 keys."_s));
         QVERIFY(!test::offers(page, u"editWatch"_s));
-        QVERIFY(!storyIn(page).contains(vault.argumentOf(database).left(36)));
+        QVERIFY(!detailTextIn(page).contains(vault.argumentOf(database).left(36)));
         QCOMPARE(test::detailIn(page, u"ID"_s), vault.argumentOf(database).left(36));
     }
 
@@ -128,8 +128,8 @@ private Q_SLOTS:
         QTRY_COMPARE(rowsIn(page).size(), 3);
         QTest::keyClick(&page->panel().view(), Qt::Key_Down);
         QCOMPARE(test::selectedRowIn(page), u"shop/prod, Production, db"_s);
-        SB_COMES_TO_SAY(keysOn(page), u"prod · this secret, dev, staging"_s);
-        SB_COMES_TO_SAY(keysOn(page), u"REPLICA, yes: present, not known, not known"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"prod · this secret, dev, staging"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"REPLICA, yes: present, not known, not known"_s);
         page->refreshAll();
         test::settle(fixture.session());
         QCOMPARE(fixture.broker.count("sync_jobs"), jobs);
@@ -139,8 +139,8 @@ private Q_SLOTS:
         // The page waits for the keys without an event.
         const QSignalBlocker noEvents(fixture.session());
         QCOMPARE(vault.work(), 2);
-        SB_COMES_TO_SAY(keysOn(page), u"REPLICA, yes: present, yes: present, not in staging"_s);
-        SB_COMES_TO_SAY(keysOn(page), u"DEBUG, not in prod, yes: present, not in staging"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"REPLICA, yes: present, yes: present, not in staging"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"DEBUG, not in prod, yes: present, not in staging"_s);
         test::followLink(page, u"staging"_s);
         QCOMPARE(test::selectedRowIn(page), u"shop/staging, db"_s);
     }
@@ -154,8 +154,8 @@ private Q_SLOTS:
         vault.discover();
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
-        SB_COMES_TO_SAY(keysOn(page), u"prod · this secret, dev, staging, test\n"_s);
-        SB_COMES_TO_SAY(keysOn(page), u"Other environments have 4 secrets with this name."_s);
+        SB_TRY_CONTAINS(keysOn(page), u"prod · this secret, dev, staging, test\n"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"Other environments have 4 secrets with this name."_s);
     }
 
     void aDifferenceStandsAboveTheFold()
@@ -169,7 +169,7 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
         vault.work();
-        SB_COMES_TO_SAY(keysOn(page), u"Z, yes: present, not in dev, not in staging\nA,"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"Z, yes: present, not in dev, not in staging\nA,"_s);
         QCOMPARE(
             ConsoleFixture::child<QPushButton>(page->findChild<QWidget *>(u"keys"_s), u"showAll"_s)
                 ->text(),
@@ -185,7 +185,7 @@ private Q_SLOTS:
             "secrets");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = shownPage(fixture);
-        SB_COMES_TO_SAY(keysOn(page), u"not known"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"not known"_s);
         test::settle(fixture.session());
         // A held key has one detail on its way.
         const auto calls = [&] { return fixture.proxy.requests("GET /api/v1/secrets/").size(); };
@@ -195,14 +195,14 @@ private Q_SLOTS:
             QCoreApplication::sendEvent(&page->panel().view(), &down);
         }
         test::settle(fixture.session());
-        SB_COMES_TO_SAY(storyIn(page), u"shop/00013"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"shop/00013"_s);
         QVERIFY(calls() <= before + 3);
 
         openSecret(fixture,
                    fixture.broker.value("SELECT id FROM secrets WHERE secret_ref = 'shop/49999'"));
         page->refresh();
         test::settle(fixture.session());
-        SB_COMES_TO_SAY(storyIn(page), u"shop/49999"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"shop/49999"_s);
         QVERIFY(test::offers(page, u"change"_s));
         QCOMPARE(page->panel().view().currentSourceRow(), -1);
         QCOMPARE(page->panel().filter().rowCount(), 100);
@@ -225,7 +225,7 @@ private Q_SLOTS:
             fixture.broker.addUser(permission, {permission});
             fixture.signIn(permission);
             console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-            SB_COMES_TO_SAY(sectionIn(page, u"history"_s),
+            SB_TRY_CONTAINS(sectionIn(page, u"history"_s),
                             u"No executed request that you may see"_s);
             QStringList offered = u"newSecret read change editWatch"_s.split(u' ');
             offered.removeIf([&](const QString &name) { return !test::offers(page, name); });
@@ -246,18 +246,18 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
         for (const QString &text : {u"<b>x</b>"_s, u"<b>why</b>"_s, u"a:<b>label</b>"_s})
-            SB_COMES_TO_SAY(storyIn(page), text);
+            SB_TRY_CONTAINS(detailTextIn(page), text);
         QCOMPARE(rowsIn(page).last(), u"<b>x<, b>"_s);
     }
 
-    void aLowerBoundOfTheAgeIsToldAsSuch()
+    void aMinimumAgeIsLabeledAsSuch()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);
         fixture.broker.sql("UPDATE secrets SET changed_at = now() - interval '400 days 2 hours'");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        SB_COMES_TO_SAY(test::detailIn(page, u"Last changed"_s),
+        SB_TRY_CONTAINS(test::detailIn(page, u"Last changed"_s),
                         u"The value is at least 400 days old."_s);
     }
 
@@ -281,7 +281,7 @@ private Q_SLOTS:
             const QString &text :
             {u"developer@example.org may still reveal “DB_PASSWORD”. A reveal is possible until "_s,
              u"Approved by approver"_s})
-            SB_COMES_TO_SAY(sectionIn(page, u"history"_s), text);
+            SB_TRY_CONTAINS(sectionIn(page, u"history"_s), text);
         press(page, u"wholeHistory"_s);
         auto *whole = fixture.dialog<QDialog>(u"secretHistoryDialog"_s);
         console::TablePanel &entries = test::listIn(whole, u"history"_s);
@@ -303,22 +303,23 @@ private Q_SLOTS:
         const QString open = vault.submit(database, R"({"target_keys":["DB_USER"]})");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        SB_COMES_TO_SAY(storyIn(page), u"asks to read 1 key. 0 of 1 approvals."_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"asks to read 1 key. 0 of 1 approvals."_s);
         press(page, u"showRequest"_s);
         QCOMPARE(
             core::toText(fixture.window().findChild<console::InboxPage *>()->detail().shownId()),
             open);
 
         fixture.window().showPage(u"secrets"_s, vault.argumentOf(u"mail/relay"_s));
-        QVERIFY(!storyIn(page).contains(u"DB_USER"_s) && !storyIn(page).contains(u"asks to"_s));
+        QVERIFY(!detailTextIn(page).contains(u"DB_USER"_s) &&
+                !detailTextIn(page).contains(u"asks to"_s));
         // A link looks up the keys.
-        SB_COMES_TO_SAY(keysOn(page), u"An agent is asked"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"An agent is asked"_s);
         QCOMPARE(vault.work(), 1);
-        SB_COMES_TO_SAY(keysOn(page), u"TOKEN"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"TOKEN"_s);
 
         openSecret(fixture, core::toText(QUuid::createUuid()));
-        SB_COMES_TO_SAY(keysOn(page), u"Not found."_s);
-        QVERIFY(!storyIn(page).contains(u"TOKEN"_s) && !test::offers(page, u"change"_s));
+        SB_TRY_CONTAINS(keysOn(page), u"Not found."_s);
+        QVERIFY(!detailTextIn(page).contains(u"TOKEN"_s) && !test::offers(page, u"change"_s));
     }
 
     void chosenKeysAreRotatedAndThatIsUndone()
@@ -351,8 +352,8 @@ private Q_SLOTS:
             u"[\"DB_PASSWORD\"] 32"_s);
         press(page, u"undo"_s);
         sendAndExecute(fixture.dialog<console::UndoDialog>());
-        SB_COMES_TO_SAY(sectionIn(page, u"history"_s), u" undid a change of “DB_PASSWORD”."_s);
-        SB_COMES_TO_SAY(sectionIn(page, u"history"_s),
+        SB_TRY_CONTAINS(sectionIn(page, u"history"_s), u" undid a change of “DB_PASSWORD”."_s);
+        SB_TRY_CONTAINS(sectionIn(page, u"history"_s),
                         u" changed “DB_PASSWORD”. Undone just now."_s);
     }
 
@@ -404,11 +405,11 @@ private Q_SLOTS:
                      u"Enter a date."_s);
             test::typeInto(form, u"due_at"_s, u"2020-05-01"_s);
         });
-        SB_COMES_TO_SAY(storyIn(page), u"Overdue since Fri 2020-05-01 00:00"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"Overdue since Fri 2020-05-01 00:00"_s);
         edit([](QWidget *form) {
             ConsoleFixture::child<QCheckBox>(form, u"outside_changes"_s)->click();
         });
-        SB_COMES_TO_SAY(storyIn(page), u"Changes outside are ignored"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"Changes outside are ignored"_s);
         QCOMPARE(fixture.broker.count(
                      "audit_events WHERE action IN ('secret.due.set', 'secret.watch.set')"),
                  2);
@@ -426,11 +427,11 @@ private Q_SLOTS:
 
         openSecret(fixture, vault.argumentOf(database));
         edit([](QWidget *form) { choose(form, u"never_due"_s, u"Never"_s); });
-        SB_COMES_TO_SAY(storyIn(page), u"Never due"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"Never due"_s);
         edit([](QWidget *form) {
             choose(form, u"never_due"_s, u"By its store or its environment"_s);
         });
-        QVERIFY(!storyIn(page).contains(u"due"_s, Qt::CaseInsensitive));
+        QVERIFY(!detailTextIn(page).contains(u"due"_s, Qt::CaseInsensitive));
     }
 
     void jobsAndAuditEventsLeadToTheirSecret()
@@ -450,7 +451,7 @@ private Q_SLOTS:
             QTRY_COMPARE(list->panel().filter().rowCount(), 1);
             list->panel().enterList();
             clickOn(list, u"showSecret"_s);
-            SB_COMES_TO_SAY(keysOn(shownPage(fixture)), u"DB_PASSWORD"_s);
+            SB_TRY_CONTAINS(keysOn(shownPage(fixture)), u"DB_PASSWORD"_s);
         }
     }
 
@@ -473,7 +474,7 @@ private Q_SLOTS:
         auto *list = fixture.page<console::TablePage>(u"secrets"_s);
         test::typeInto(list, u"quickFilter"_s, u"shop"_s);
         QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{database});
-        SB_COMES_TO_SAY(keysOn(list), u"too old for the keys and the history"_s);
+        SB_TRY_CONTAINS(keysOn(list), u"too old for the keys and the history"_s);
         QVERIFY(test::offers(list, u"read"_s));
         list->open(core::toText(QUuid::createUuid()) + u" mail/relay"_s);
         press(list, u"searchSecret"_s);

@@ -4,9 +4,9 @@
 #include "console/requests/submit/submit_request_dialog.h"
 #include "console/widgets/banner.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QTest>
@@ -149,7 +149,7 @@ private Q_SLOTS:
                  u"Request 2 &changes"_s);
     }
 
-    void aRuleThatSecretsShareIsToldOnce()
+    void aRuleThatSecretsShareIsShownOnce()
     {
         ConsoleFixture fixture;
         overdueShopIn(fixture);
@@ -174,7 +174,7 @@ private Q_SLOTS:
         QVERIFY(test::effectIn(form).contains(u"For all 2: This request needs 1 approval"_s));
     }
 
-    void incompleteAnswersSaySo()
+    void incompleteResultsAreLabeled()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault(fixture.broker);
@@ -226,7 +226,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         test::press(page, u"acknowledge"_s, u"Changed outside Secret Broker"_s);
-        QTRY_VERIFY(!test::storyIn(page).contains(u"Changed outside"_s));
+        QTRY_VERIFY(!test::detailTextIn(page).contains(u"Changed outside"_s));
         QCOMPARE(fixture.broker.count("secrets WHERE changed_outside_at IS NOT NULL"), 0);
     }
 };

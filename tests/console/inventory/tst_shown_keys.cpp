@@ -83,7 +83,7 @@ class TestShownKeys : public QObject
 
 private Q_SLOTS:
 
-    void anApproverSeesAMisspeltKeyAsSoonAsTheAgentHasLooked()
+    void anApproverSeesAMisspeltKeyAsSoonAsTheAgentHasChecked()
     {
         ConsoleFixture fixture;
         test::PlayedVault vault = shopIn(fixture);

@@ -2,10 +2,10 @@
 #include "console/forms/edit_dialog.h"
 #include "console/pages/object_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <algorithm>
 
@@ -23,9 +23,9 @@ using test::offers;
 
 namespace {
 
-bool tells(console::Page *page, const QString &text)
+bool detailContains(console::Page *page, const QString &text)
 {
-    return test::storyIn(page).contains(text);
+    return test::detailTextIn(page).contains(text);
 }
 
 void confirm(ConsoleFixture &fixture, QWidget *page, const QString &button)
@@ -45,7 +45,7 @@ class TestStoresPage : public QObject
 
 private Q_SLOTS:
 
-    void discoverNowReachesThisStoreAndTellsTheResult_data()
+    void discoverNowReachesThisStoreAndShowsTheResult_data()
     {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("title");
@@ -53,7 +53,7 @@ private Q_SLOTS:
         QTest::newRow("without a name") << QString() << u"Vault without a name"_s;
     }
 
-    void discoverNowReachesThisStoreAndTellsTheResult()
+    void discoverNowReachesThisStoreAndShowsTheResult()
     {
         QFETCH(QString, name);
         QFETCH(QString, title);
@@ -72,7 +72,7 @@ private Q_SLOTS:
         QCOMPARE(vault.work(), 1);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return page->notice().startsWith(u"Found 2 secrets"_s); }));
-        QTRY_VERIFY(tells(page, u"\n2 secrets found."_s));
+        QTRY_VERIFY(detailContains(page, u"\n2 secrets found."_s));
         QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).contains(u"succeeded"_s));
         test::chooseRow(page, u"us-1"_s);
         QTRY_VERIFY(test::sectionIn(page, u"jobs"_s).endsWith(u"No jobs."_s));
@@ -96,7 +96,7 @@ private Q_SLOTS:
         vault.discover();
         vault.reportMount(u"secret"_s, u"Vault is sealed."_s);
         page->refreshAll();
-        QTRY_VERIFY(tells(page, u"Vault is sealed."_s));
+        QTRY_VERIFY(detailContains(page, u"Vault is sealed."_s));
         QCOMPARE(detailIn(page, u"Default mount"_s), u"kv"_s);
         confirm(fixture, page, u"confirmMount"_s);
         QCOMPARE(detailIn(page, u"Default mount"_s), u"secret"_s);
@@ -107,7 +107,7 @@ private Q_SLOTS:
                      100,
                  2);
         page->refreshAll();
-        QTRY_VERIFY(tells(page, u"No agent serves this store."_s));
+        QTRY_VERIFY(detailContains(page, u"No agent serves this store."_s));
         QVERIFY(!offers(page, u"discoverNow"_s));
         confirm(fixture, page, u"forgetStore"_s);
         QCOMPARE(test::rowsIn(page).size(), 1);
@@ -173,13 +173,13 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] {
             return test::selectedRowIn(page).startsWith(u"Not connected yet, <b>x</b>, never"_s);
         }));
-        QVERIFY(tells(page, u"May serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
+        QVERIFY(detailContains(page, u"May serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
         QVERIFY(test::stepsIn(form).contains(u"SB_VAULT_KV_MOUNT=kv"_s));
         // A link to an agent leads to its store.
         fixture.window().showPage(u"agents"_s, vault.agentId());
         QTRY_VERIFY(test::selectedRowIn(page).startsWith(u"eu-1"_s));
         QVERIFY(test::sectionIn(page, u"agents"_s).contains(u"online, Replace secret…, Revoke…"_s));
-        QVERIFY(!tells(page, vault.agentId()));
+        QVERIFY(!detailContains(page, vault.agentId()));
     }
 
     void aViewerGetsNoButtons()
@@ -209,7 +209,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(page, u"shop"_s);
-        const auto shown = [&] { return test::storyIn(page).section(u"Watch"_s, -1); };
+        const auto shown = [&] { return test::detailTextIn(page).section(u"Watch"_s, -1); };
         QTRY_VERIFY(shown().contains(u"None"_s));
         const auto edit = [&](const std::function<void(QWidget *)> &change) {
             test::press(page, u"editWatch"_s);

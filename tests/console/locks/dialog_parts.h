@@ -11,13 +11,13 @@
 #include <QPushButton>
 #include <QTest>
 
-/// Waits for it, and tells the text otherwise.
-#define SB_SAYS(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
+/// Waits until `text` contains `part`. Prints `text` on failure.
+#define SB_TRY_CONTAINS(text, part) QTRY_VERIFY2((text).contains(part), qPrintable(text))
 
 namespace sb::test {
 
 /// Checks that no text is cut, and saves a picture if SB_TEST_PICTURES names a folder.
-inline void look(QWidget *widget, const QString &name)
+inline void checkLayout(QWidget *widget, const QString &name)
 {
     using namespace Qt::StringLiterals;
     settle();

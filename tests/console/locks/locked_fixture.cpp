@@ -221,16 +221,16 @@ QString LockedFixture::submitAsCarl(const QString &ref, const QString &undoneId)
 {
     std::vector<client::PatchValue> values;
     values.push_back({.keyName = u"PASSWORD"_s, .value = secretOf("of Carl")});
-    lock::OrderWish wish{.values = &values};
+    lock::OrderOptions options{.values = &values};
     if (undoneId.isEmpty())
         vault.put(vaultPathOf(ref), R"({"PASSWORD":"old"})");
     else
-        wish = {.undo = lock::idOf(lock::orderFrom(request(undoneId).order.toUtf8()).value())};
+        options = {.undo = lock::idOf(lock::orderFrom(request(undoneId).order.toUtf8()).value())};
     crypto::SystemRandom random;
     const lock::NewOrder made = lock::makeOrder(console::ownLockAt(locationOf(ref)).value().value(),
                                                 lock::publicKeyOf(m_carlKey),
                                                 {{.justification = u"<b>Leaver</b>\nOPS-7"_s}},
-                                                wish, core::SystemClock().now(), random)
+                                                options, core::SystemClock().now(), random)
                                     .value();
     QJsonObject sealed;
     for (const QString &key : made.order.set)
@@ -271,7 +271,8 @@ api::AccessRequest LockedFixture::request(const QString &id)
 {
     std::optional<api::AccessRequest> found;
     QObject here;
-    session().requests().get(QUuid(id), &here, [&](const auto &answer) { found = answer.value(); });
+    session().requests().get(QUuid(id), &here,
+                             [&](const auto &response) { found = response.value(); });
     waitFor([&] { return found.has_value(); });
     return found.value();
 }
@@ -281,7 +282,7 @@ api::AccessRequest LockedFixture::listed(const QString &id)
     std::vector<api::AccessRequest> rows;
     QObject here;
     session().requests().list({}, {}, &here,
-                              [&](const auto &answer) { rows = answer.value().items; });
+                              [&](const auto &response) { rows = response.value().items; });
     waitFor([&] { return !rows.empty(); });
     std::erase_if(rows, [&](const api::AccessRequest &row) { return row.id != QUuid(id); });
     return rows.at(0);

@@ -40,8 +40,8 @@ using console::Tone;
 using console::UndoDialog;
 using test::bannerIn;
 using test::buttonOf;
+using test::checkLayout;
 using test::LockedFixture;
-using test::look;
 using test::orderIn;
 using test::revealedIn;
 
@@ -70,8 +70,8 @@ int copyKeyWithoutKeychain()
     test::clickOn(&dialog, u"copyKey"_s);
     LockedFixture::waitFor([&] { return !bannerIn(&dialog, u"result"_s).isEmpty(); });
     qInfo("%s", qPrintable(bannerIn(&dialog, u"result"_s)));
-    const bool isTold = bannerIn(&dialog, u"result"_s).contains("or use sbctl"_L1);
-    return isTold && !console::findOwnKey().value() ? 0 : 1;
+    const bool suggestsSbctl = bannerIn(&dialog, u"result"_s).contains("or use sbctl"_L1);
+    return suggestsSbctl && !console::findOwnKey().value() ? 0 : 1;
 }
 
 } // namespace
@@ -123,11 +123,11 @@ private Q_SLOTS:
         QDialog *locks = fixture().openLocks();
         QGuiApplication::clipboard()->clear();
         test::clickOn(locks, u"copyKey"_s);
-        SB_SAYS(QGuiApplication::clipboard()->text(), fixture().doraKey);
+        SB_TRY_CONTAINS(QGuiApplication::clipboard()->text(), fixture().doraKey);
         console::TableView &list = locks->findChild<console::TablePanel *>()->view();
-        SB_SAYS(list.table()->table().searchText(0), u"vault eu kv/prod/"_s);
-        SB_SAYS(list.table()->table().searchText(0), u"dora@example.org"_s);
-        look(locks, u"locks"_s);
+        SB_TRY_CONTAINS(list.table()->table().searchText(0), u"vault eu kv/prod/"_s);
+        SB_TRY_CONTAINS(list.table()->table().searchText(0), u"dora@example.org"_s);
+        checkLayout(locks, u"locks"_s);
 
         const auto prefix = [] {
             return lock::readOwnLocks().value().at(0).places.at(0).where.effectiveRef;
@@ -135,53 +135,55 @@ private Q_SLOTS:
         LockedFixture::addLockFile(locks, fixture().writeLockFile(u"next.yaml"_s, u"live/"_s));
         QCOMPARE(prefix(), u"prod/"_s);
         auto *question = fixture().dialog<console::ConfirmDialog>();
-        look(question, u"locks-replace"_s);
+        checkLayout(question, u"locks-replace"_s);
         fixture().send(question);
         QCOMPARE(prefix(), u"live/"_s);
 
         LockedFixture::addLockFile(locks, fixture().writeLockFile(u"bad.yaml"_s, u"a*"_s));
-        SB_SAYS(bannerIn(locks, u"result"_s), u"secret_ref_prefix"_s);
+        SB_TRY_CONTAINS(bannerIn(locks, u"result"_s), u"secret_ref_prefix"_s);
         list.selectSourceRow(0);
         test::clickOn(locks, u"removeLock"_s);
         QCOMPARE(prefix(), u"live/"_s);
         fixture().send(fixture().dialog<console::ConfirmDialog>());
         QVERIFY(lock::readOwnLocks().value().empty());
-        look(locks, u"locks-empty"_s);
+        checkLayout(locks, u"locks-empty"_s);
     }
 
     void changeIsSealedConfirmedAndUndone()
     {
         const QString ref = newRef();
         SubmitRequestDialog *form = fixture().openForm(ref);
-        SB_SAYS(bannerIn(form, u"lock"_s),
-                u"Locked. You sign this request for vault eu kv/"_s + ref);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s),
+                        u"Locked. You sign this request for vault eu kv/"_s + ref);
         LockedFixture::enterValue(form, "new-canary-0815");
-        look(form, u"form"_s);
+        checkLayout(form, u"form"_s);
         const QString id = fixture().send(form);
         fixture().execute(id);
         QCOMPARE(fixture().valueInVault(ref), u"new-canary-0815"_s);
         QVERIFY(!fixture().hasReachedServer("new-canary-0815"));
         console::RequestDetail &detail = fixture().open(id);
-        SB_SAYS(detail.outcome(), lock::confirmedText);
+        SB_TRY_CONTAINS(detail.outcome(), lock::confirmedText);
         QCOMPARE(LockedFixture::child<Banner>(&detail, u"outcome"_s)->property("tone"), u"good"_s);
-        SB_SAYS(test::factIn(&detail, u"Protection"_s), u"Locked."_s);
-        look(&fixture().window(), u"confirmed"_s);
+        SB_TRY_CONTAINS(test::factIn(&detail, u"Protection"_s), u"Locked."_s);
+        checkLayout(&fixture().window(), u"confirmed"_s);
 
         auto *undo = openBy<UndoDialog>(id, u"undo"_s);
-        SB_SAYS(orderIn(undo, u"undoneOrder"_s), u"Change PASSWORD of vault eu kv/"_s + ref);
+        SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s),
+                        u"Change PASSWORD of vault eu kv/"_s + ref);
         LockedFixture::child<QPlainTextEdit>(undo, u"justification"_s)->setPlainText(u"Outage"_s);
-        look(undo, u"undo"_s);
+        checkLayout(undo, u"undo"_s);
         const QString first = fixture().send(undo);
         undo = openBy<UndoDialog>(first, u"again"_s);
-        SB_SAYS(orderIn(undo, u"undoneOrder"_s), u"Change PASSWORD of vault eu kv/"_s + ref);
+        SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s),
+                        u"Change PASSWORD of vault eu kv/"_s + ref);
         fixture().execute(fixture().send(undo));
         QCOMPARE(fixture().statusOf(first), u"cancelled"_s);
         QCOMPARE(fixture().valueInVault(ref), u"old-canary-4711"_s);
 
         fixture().window().showPage(
             u"secrets"_s, console::secretArgument(fixture().request(id).secretId.value(), ref));
-        SB_SAYS(test::factIn(fixture().window().currentPage(), u"Note"_s), u"Locked."_s);
-        look(&fixture().window(), u"secret"_s);
+        SB_TRY_CONTAINS(test::factIn(fixture().window().currentPage(), u"Note"_s), u"Locked."_s);
+        checkLayout(&fixture().window(), u"secret"_s);
     }
 
     void readIsOpenedAndItsKeyGoesAfterTheLastValue()
@@ -191,7 +193,7 @@ private Q_SLOTS:
         test::clickOn(dialog, u"reveal-PASSWORD"_s);
         QTRY_COMPARE(revealedIn(dialog, u"PASSWORD"_s), "old-canary-4711"_ba);
         QVERIFY(hasKeyOfValues(id));
-        look(dialog, u"reveal"_s);
+        checkLayout(dialog, u"reveal"_s);
         test::clickOn(dialog, u"reveal-USER"_s);
         QTRY_COMPARE(revealedIn(dialog, u"USER"_s), "shop"_ba);
         QVERIFY(!hasKeyOfValues(id));
@@ -206,7 +208,7 @@ private Q_SLOTS:
         auto *inbox = fixture().page<console::TablePage>(u"inbox"_s);
         inbox->refresh();
         test::chooseRow(inbox, ref);
-        look(inbox->findChild<console::RequestDetail *>(), u"pending"_s);
+        checkLayout(inbox->findChild<console::RequestDetail *>(), u"pending"_s);
         auto *dialog =
             new DecideRequestDialog(fixture().session(), fixture().listed(id),
                                     DecideRequestDialog::Decision::Approve, &fixture().window());
@@ -214,19 +216,19 @@ private Q_SLOTS:
         const lock::Order order = lock::orderFrom(fixture().request(id).order.toUtf8()).value();
         QCOMPARE(orderIn(dialog), lock::linesOf(order).join(u'\n'));
         QCOMPARE(buttonOf(dialog).text(), u"Sign and &approve"_s);
-        look(dialog, u"approve"_s);
+        checkLayout(dialog, u"approve"_s);
         fixture().send(dialog);
         fixture().waitUntilExecuted(id);
         QCOMPARE(fixture().valueInVault(ref), u"of Carl"_s);
-        SB_SAYS(fixture().open(id).outcome(), lock::uncheckedText);
+        SB_TRY_CONTAINS(fixture().open(id).outcome(), lock::uncheckedText);
         QCOMPARE(console::statusOf(fixture().listed(id)).tone, Tone::Info);
 
         const QString undo = fixture().submitAsCarl(ref, id);
         auto *emergency = openBy<console::EmergencyDialog>(undo, u"emergency"_s);
-        SB_SAYS(orderIn(emergency), u"Undo a change of"_s);
+        SB_TRY_CONTAINS(orderIn(emergency), u"Undo a change of"_s);
         QCOMPARE(orderIn(emergency, u"undoneOrder"_s), lock::linesOf(order).join(u'\n'));
         LockedFixture::child<QPlainTextEdit>(emergency, u"text"_s)->setPlainText(u"Outage"_s);
-        look(emergency, u"emergency"_s);
+        checkLayout(emergency, u"emergency"_s);
         fixture().send(emergency);
         fixture().waitUntilExecuted(undo);
         QCOMPARE(fixture().valueInVault(ref), u"old"_s);
@@ -248,7 +250,7 @@ private Q_SLOTS:
         // The earlier order must not pass for one with the new value.
         fixture().proxy.spoilNothing();
         QVERIFY(attempt("second") != first);
-        SB_SAYS(form->problem(), u"An earlier attempt has arrived with other content"_s);
+        SB_TRY_CONTAINS(form->problem(), u"An earlier attempt has arrived with other content"_s);
         fixture().execute(fixture().send(form));
         QCOMPARE(fixture().valueInVault(ref), u"second"_s);
     }
@@ -261,8 +263,8 @@ private Q_SLOTS:
         test::typeInto(form, u"secret"_s, u"dev/db"_s);
         LockedFixture::enterValue(form, "both-canary");
         LockedFixture::pressSend(form);
-        SB_SAYS(form->problem(), u"Only some of these secrets are locked"_s);
-        look(form, u"several"_s);
+        SB_TRY_CONTAINS(form->problem(), u"Only some of these secrets are locked"_s);
+        checkLayout(form, u"several"_s);
         LockedFixture::child<QToolButton>(form, u"remove-dev/db"_s)->click();
         test::typeInto(form, u"secret"_s, newRef());
         fixture().send(form);
@@ -291,13 +293,13 @@ private Q_SLOTS:
     {
         QVERIFY(lock::removeOwnLock(lock::readOwnLocks().value().at(0)));
         SubmitRequestDialog *form = fixture().openForm(newRef());
-        SB_SAYS(bannerIn(form, u"lock"_s), u"You need the lock file"_s);
-        look(form, u"form-without-file"_s);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"You need the lock file"_s);
+        checkLayout(form, u"form-without-file"_s);
         // A later preview that fails changes nothing.
         fixture().proxy.spoil("POST /api/v1/requests/preview", {.status = 403});
         LockedFixture::enterValue(form, "no-file-canary");
         LockedFixture::pressSend(form);
-        SB_SAYS(form->problem(), u"You need the lock file"_s);
+        SB_TRY_CONTAINS(form->problem(), u"You need the lock file"_s);
         QVERIFY(!fixture().hasReachedServer("no-file-canary"));
     }
 
@@ -321,7 +323,7 @@ private Q_SLOTS:
         LockedFixture::pressSend(form);
         test::settle(fixture().session());
         QCOMPARE(fixture().calls(plainCall) + fixture().calls(signedCall), 0U);
-        SB_SAYS(form->problem(), problem);
+        SB_TRY_CONTAINS(form->problem(), problem);
     }
 
     void serversClockDoesNotLengthenAnOrder()
@@ -350,11 +352,11 @@ private Q_SLOTS:
         fixture().falsify(
             shown, copyOf("order_text, signatures, target_secret_ref, effective_ref", other));
         Q_EMIT fixture().session().refreshDue();
-        SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), u"The order has changed"_s);
-        look(dialog, u"approve-changed"_s);
+        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"The order has changed"_s);
+        checkLayout(dialog, u"approve-changed"_s);
         QVERIFY(!buttonOf(dialog).isVisible());
         Q_EMIT buttonOf(dialog).clicked();
-        SB_SAYS(dialog->problem(), u"The order has changed"_s);
+        SB_TRY_CONTAINS(dialog->problem(), u"The order has changed"_s);
         QCOMPARE(fixture().calls("POST /api/v1/requests/"), 0U);
     }
 
@@ -376,7 +378,7 @@ private Q_SLOTS:
         fixture().falsify(id, lie);
         for (const QString &button : {u"approve"_s, u"emergency"_s}) {
             auto *dialog = openBy<console::FormDialog>(id, button);
-            SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), refusal);
+            SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), refusal);
             QVERIFY(!buttonOf(dialog).isVisible());
             delete dialog;
         }
@@ -388,7 +390,8 @@ private Q_SLOTS:
         DecideRequestDialog dialog(fixture().session(), own,
                                    DecideRequestDialog::Decision::Approve);
         dialog.show();
-        SB_SAYS(bannerIn(&dialog, u"orderRefusal"_s), u"Nobody can approve their own order"_s);
+        SB_TRY_CONTAINS(bannerIn(&dialog, u"orderRefusal"_s),
+                        u"Nobody can approve their own order"_s);
     }
 
     void undoOfAnotherOrderIsNotSigned()
@@ -398,7 +401,7 @@ private Q_SLOTS:
         const QString undo = fixture().submitAsCarl(ref, change);
         fixture().falsify(change, "order_text = replace(order_text, 'PASSWORD', 'NOTE')");
         auto *dialog = openBy<DecideRequestDialog>(undo, u"approve"_s);
-        SB_SAYS(bannerIn(dialog, u"orderRefusal"_s), u"order that is to be undone"_s);
+        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"order that is to be undone"_s);
         QVERIFY(!buttonOf(dialog).isVisible());
     }
 
@@ -410,9 +413,9 @@ private Q_SLOTS:
         DecideRequestDialog dialog(fixture().session(), undo,
                                    DecideRequestDialog::Decision::Approve);
         dialog.show();
-        // No event has been processed yet, so no answer has arrived.
+        // No event has been processed yet, so no response has arrived.
         Q_EMIT buttonOf(&dialog).clicked();
-        SB_SAYS(dialog.problem(), u"The change to undo has not arrived yet"_s);
+        SB_TRY_CONTAINS(dialog.problem(), u"The change to undo has not arrived yet"_s);
         QCOMPARE(fixture().statusOf(undo.id.toString(QUuid::WithoutBraces)), u"pending"_s);
     }
 
@@ -421,7 +424,7 @@ private Q_SLOTS:
         const QString change = changeByCarl(newRef());
         fixture().falsify(change, R"(target_keys = '["NOTE"]')");
         auto *undo = openBy<UndoDialog>(change, u"undo"_s);
-        SB_SAYS(bannerIn(undo, u"orderRefusal"_s), u"in its keys"_s);
+        SB_TRY_CONTAINS(bannerIn(undo, u"orderRefusal"_s), u"in its keys"_s);
         QVERIFY(!buttonOf(undo).isVisible());
     }
 
@@ -432,7 +435,7 @@ private Q_SLOTS:
         fixture().execute(id);
         fixture().falsify(id, copyOf("order_text, signatures", fixture().submitAsCarl(newRef())));
         auto *undo = openBy<UndoDialog>(id, u"undo"_s);
-        SB_SAYS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
+        SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s), ref + u" for dora"_s);
     }
 
     void changeOfAFormerKeyIsUndoneAndItsOrderKept()
@@ -445,7 +448,7 @@ private Q_SLOTS:
         file[u"people"] = people;
         QVERIFY(lock::addOwnLock(lock::lockFileFrom(file).value()));
         const QPointer undo = openBy<UndoDialog>(change, u"undo"_s);
-        SB_SAYS(orderIn(undo, u"undoneOrder"_s), ref + u" for carl"_s);
+        SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s), ref + u" for carl"_s);
         LockedFixture::child<QPlainTextEdit>(undo, u"justification"_s)->setPlainText(u"Outage"_s);
         test::settle(fixture().session());
         const qsizetype kept = lock::keptRequestIds().size();
@@ -466,7 +469,7 @@ private Q_SLOTS:
         auto *form = openBy<SubmitRequestDialog>(id, u"again"_s);
         QCOMPARE(LockedFixture::child<QLineEdit>(form, u"secret"_s)->text(), ref);
         QCOMPARE(form->keys().keysWithoutValue(), QStringList{u"PASSWORD"_s});
-        look(form, u"correct"_s);
+        checkLayout(form, u"correct"_s);
         LockedFixture::enterValue(form, "corrected-canary");
         fixture().execute(fixture().send(form));
         QCOMPARE(fixture().statusOf(id), u"cancelled"_s);
@@ -497,15 +500,15 @@ private Q_SLOTS:
         QCOMPARE(console::statusOf(fixture().listed(id)).tone, Tone::Good);
         fixture().falsify(id, lie);
         console::RequestDetail &detail = fixture().open(id);
-        SB_SAYS(detail.outcome(), lock::unconfirmedText);
+        SB_TRY_CONTAINS(detail.outcome(), lock::unconfirmedText);
         QCOMPARE(LockedFixture::child<Banner>(&detail, u"outcome"_s)->property("tone"), u"bad"_s);
-        look(&fixture().window(), u"unconfirmed"_s);
+        checkLayout(&fixture().window(), u"unconfirmed"_s);
         const api::AccessRequest request = fixture().request(id);
         QCOMPARE(console::progressText(request, true).tone, Tone::Bad);
-        SB_SAYS(console::noticeOf(request, request.requesterId).value().text,
-                lock::unconfirmedText);
+        SB_TRY_CONTAINS(console::noticeOf(request, request.requesterId).value().text,
+                        lock::unconfirmedText);
         QTRY_COMPARE(console::statusOf(fixture().listed(id)).text, u"not confirmed"_s);
-        SB_SAYS(console::noticeOfSubmissions({request}), u"not confirmed"_s);
+        SB_TRY_CONTAINS(console::noticeOfSubmissions({request}), u"not confirmed"_s);
     }
 
     void earlierRequestDoesNotPassForANewOne()
@@ -529,16 +532,18 @@ private Q_SLOTS:
 
         // A list could also have the earlier request with any time.
         fixture().falsify(earlier, "created_at = created_at - interval '1 day'");
-        SB_SAYS(fixture().open(earlier).outcome(),
-                console::exactText(lock::findKeptOrder(QUuid(earlier)).value().value().order.made));
+        SB_TRY_CONTAINS(
+            fixture().open(earlier).outcome(),
+            console::exactText(lock::findKeptOrder(QUuid(earlier)).value().value().order.made));
     }
 
     void serversWordsDoNotPassForTheConfirmation()
     {
-        api::AccessRequest told = fixture().request(fixture().requestChange(newRef()));
-        told.status = api::RequestStatus::Approved;
-        told.progressText = lock::confirmedText.toString();
-        SB_SAYS(console::progressText(told, true).text, u"The server says: "_s + told.progressText);
+        api::AccessRequest unverified = fixture().request(fixture().requestChange(newRef()));
+        unverified.status = api::RequestStatus::Approved;
+        unverified.progressText = lock::confirmedText.toString();
+        SB_TRY_CONTAINS(console::progressText(unverified, true).text,
+                        u"The server says: "_s + unverified.progressText);
     }
 
     void changeWithoutAnOrderIsNotGreen()
@@ -565,18 +570,18 @@ private Q_SLOTS:
     {
         QFETCH(bool, isPlain);
         const QString id = fixture().readOf(newRef());
-        QJsonObject answer =
+        QJsonObject response =
             fixture().broker.post(wrapOf(id, "USER") + u"?sealed=true"_s, u"dora"_s, {}).object();
         if (isPlain) {
-            answer.insert(u"key_name"_s, u"PASSWORD"_s);
-            answer.insert(u"value"_s, QString::fromLatin1("chosen by the server"_ba.toBase64()));
+            response.insert(u"key_name"_s, u"PASSWORD"_s);
+            response.insert(u"value"_s, QString::fromLatin1("chosen by the server"_ba.toBase64()));
             fixture().falsify(id, noOrder + ", effective_ref = 'dev/db'");
         }
         fixture().proxy.spoil("POST " + wrapOf(id, "PASSWORD").toUtf8(),
-                              {.body = QJsonDocument(answer).toJson()});
+                              {.body = QJsonDocument(response).toJson()});
         auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
         test::clickOn(dialog, u"reveal-PASSWORD"_s);
-        SB_SAYS(dialog->problem(), u"not sealed for this order and key"_s);
+        SB_TRY_CONTAINS(dialog->problem(), u"not sealed for this order and key"_s);
         QCOMPARE(revealedIn(dialog, u"PASSWORD"_s), QByteArray());
     }
 
@@ -596,8 +601,8 @@ private Q_SLOTS:
         fixture().falsify(id, lie);
         auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
         QVERIFY(!dialog->findChild<QPushButton *>(u"reveal-PASSWORD"_s));
-        SB_SAYS(dialog->problem(), u"this machine has no order"_s);
-        look(dialog, u"reveal-elsewhere"_s);
+        SB_TRY_CONTAINS(dialog->problem(), u"this machine has no order"_s);
+        checkLayout(dialog, u"reveal-elsewhere"_s);
     }
 
     void repeatRevealIsRefused()
@@ -612,7 +617,7 @@ private Q_SLOTS:
         console::RequestDetail &detail = fixture().open(id);
         detail.take(lie);
         test::ConsoleFixture::child<QPushButton>(&detail, u"reveal"_s)->click();
-        SB_SAYS(fixture().requests().notice(), u"A repeat reveal is not possible"_s);
+        SB_TRY_CONTAINS(fixture().requests().notice(), u"A repeat reveal is not possible"_s);
     }
 
     void askedValueIsNotEntered()
@@ -623,11 +628,11 @@ private Q_SLOTS:
                                                                 .effectiveRef = newRef()}});
         dialog.show();
         test::typeInto(&dialog, u"value"_s, u"asked-canary"_s);
-        const QString told = dialog.problem();
+        const QString problem = dialog.problem();
         LockedFixture::pressSend(&dialog);
         test::settle(fixture().session());
         QVERIFY(!fixture().hasReachedServer("asked-canary"));
-        SB_SAYS(told, u"not possible for locked secrets"_s);
+        SB_TRY_CONTAINS(problem, u"not possible for locked secrets"_s);
     }
 
     void noKeyIsMadeWithoutAKeychain() { QCOMPARE(test::runInOwnSession({}, false), 0); }
@@ -643,7 +648,7 @@ private Q_SLOTS:
                  QDBusMessage::ReplyMessage);
         QDialog *locks = fixture().openLocks();
         test::clickOn(locks, u"copyKey"_s);
-        SB_SAYS(bannerIn(locks, u"result"_s), u"nlock the keychain"_s);
+        SB_TRY_CONTAINS(bannerIn(locks, u"result"_s), u"nlock the keychain"_s);
         QCOMPARE(lock::toText(console::ownKey().value()), fixture().doraKey);
     }
 };

@@ -19,8 +19,8 @@ using namespace sb;
 using console::ConfirmDialog;
 using console::SubmitRequestDialog;
 using test::bannerIn;
+using test::checkLayout;
 using test::LockedFixture;
-using test::look;
 
 namespace {
 
@@ -158,8 +158,8 @@ private Q_SLOTS:
         enterAndSend(form, "corrected-canary");
         QVERIFY(!fixture().hasReachedServer("corrected-canary"));
         auto *question = fixture().dialog<ConfirmDialog>();
-        SB_SAYS(textsIn(question), u"Not locked: vault eu kv/dev/db. The server can see"_s);
-        look(question, u"plain-question"_s);
+        SB_TRY_CONTAINS(textsIn(question), u"Not locked: vault eu kv/dev/db. The server can see"_s);
+        checkLayout(question, u"plain-question"_s);
         question->reject();
         test::settle(fixture().session());
         QCOMPARE(fixture().calls(plainCall), 0U);
@@ -176,9 +176,10 @@ private Q_SLOTS:
         QTest::keyClicks(field, u"2"_s);
         enterAndSend(form, "lookalike-canary");
         QVERIFY(!fixture().hasReachedServer("lookalike-canary"));
-        SB_SAYS(textsIn(fixture().dialog<ConfirmDialog>()), uR"("pr\u043ed/db2". The server)"_s);
-        SB_SAYS(bannerIn(form, u"lock"_s), u"pr\\u043ed/db2"_s);
-        look(form, u"form-lookalike"_s);
+        SB_TRY_CONTAINS(textsIn(fixture().dialog<ConfirmDialog>()),
+                        uR"("pr\u043ed/db2". The server)"_s);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"pr\\u043ed/db2"_s);
+        checkLayout(form, u"form-lookalike"_s);
     }
 
     void formForSeveralSealsOrAsksForEach()
@@ -186,7 +187,7 @@ private Q_SLOTS:
         console::FormDialog *form = formForSeveral("sealed-canary", "plain-canary");
         LockedFixture::pressSend(form);
         auto *question = fixture().dialog<ConfirmDialog>();
-        SB_SAYS(textsIn(question), u"Not locked: vault eu kv/dev/db."_s);
+        SB_TRY_CONTAINS(textsIn(question), u"Not locked: vault eu kv/dev/db."_s);
         QVERIFY(!fixture().hasReachedServer("plain-canary"));
         fixture().send(question);
         QTRY_COMPARE(fixture().calls(plainCall), 1U);
@@ -194,7 +195,7 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("sealed-canary"));
     }
 
-    void noValueIsSentBeforeTheServerHasToldOfLocks_data()
+    void noValueIsSentBeforeTheServerReportsLocks_data()
     {
         QTest::addColumn<QString>("kind");
         QTest::newRow("one secret") << u"one"_s;
@@ -202,7 +203,7 @@ private Q_SLOTS:
         QTest::newRow("form for several") << u"several"_s;
     }
 
-    void noValueIsSentBeforeTheServerHasToldOfLocks()
+    void noValueIsSentBeforeTheServerReportsLocks()
     {
         QFETCH(QString, kind);
         removeLockFile();
@@ -226,7 +227,7 @@ private Q_SLOTS:
         fixture().proxy.spoilNothing();
         hurryToSend(form);
         QTRY_VERIFY(!form->problem().isEmpty());
-        SB_SAYS(textsIn(form), u"You need the lock file"_s);
+        SB_TRY_CONTAINS(textsIn(form), u"You need the lock file"_s);
         QCOMPARE(fixture().calls(plainCall), 0U);
         QVERIFY(!fixture().hasReachedServer("hurried-canary"));
     }
@@ -241,7 +242,7 @@ private Q_SLOTS:
         fixture().proxy.spoilNothing();
         hurryToSend(form);
         QTest::keyClicks(form->findChildren<QLineEdit *>(u"value"_s).last(), u"-typed"_s);
-        SB_SAYS(form->problem(), u"you have changed the form"_s);
+        SB_TRY_CONTAINS(form->problem(), u"you have changed the form"_s);
         QCOMPARE(fixture().calls(plainCall), 0U);
         fixture().send(form);
         QVERIFY(fixture().hasReachedServer("half-typed"));
@@ -263,10 +264,11 @@ private Q_SLOTS:
                 "items":[{"secret_ref":"prod/namesake"}]})");
         QCOMPARE(reported.status / 100, 2);
         SubmitRequestDialog *form = formWithTyped(u"prod/namesake"_s);
-        SB_SAYS(bannerIn(form, u"lock"_s), u"Not locked: vault eu2 kv/prod/namesake."_s);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"Not locked: vault eu2 kv/prod/namesake."_s);
         enterAndSend(form, "namesake-canary");
         QVERIFY(!fixture().hasReachedServer("namesake-canary"));
-        SB_SAYS(textsIn(fixture().dialog<ConfirmDialog>()), u"vault eu2 kv/prod/namesake"_s);
+        SB_TRY_CONTAINS(textsIn(fixture().dialog<ConfirmDialog>()),
+                        u"vault eu2 kv/prod/namesake"_s);
     }
 
     void printedNameOfALockedSecretIsSealed()
@@ -276,17 +278,17 @@ private Q_SLOTS:
         QVERIFY(!fixture().hasReachedServer("named-canary"));
     }
 
-    void lateAnswerLeavesATypedPrefix()
+    void lateResponseLeavesATypedPrefix()
     {
         SubmitRequestDialog *form = formWithLateSearch();
         addText(form, u"secret"_s, u"db"_s);
         addText(form, u"kvPrefix"_s, u"prod"_s);
-        SB_SAYS(bannerIn(form, u"lock"_s), u"Locked. You sign"_s);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"Locked. You sign"_s);
         awaitSearches(1);
         expectSealed(form, "late-canary");
     }
 
-    void earlierAnswerLeavesATypedPrefixWhenThePathChanges()
+    void earlierResponseLeavesATypedPrefixWhenThePathChanges()
     {
         SubmitRequestDialog *form = formWithLateSearch();
         addText(form, u"secret"_s, u"db"_s);
@@ -309,21 +311,22 @@ private Q_SLOTS:
         QTest::keyClick(QApplication::activePopupWidget(), Qt::Key_Return);
         enterAndSend(form, "chosen-canary");
         QVERIFY(!fixture().hasReachedServer("chosen-canary"));
-        SB_SAYS(textsIn(fixture().dialog<ConfirmDialog>()), u"Not locked: vault eu kv/db."_s);
+        SB_TRY_CONTAINS(textsIn(fixture().dialog<ConfirmDialog>()),
+                        u"Not locked: vault eu kv/db."_s);
     }
 
     void eachListedSecretIsTypedOrConfirmed()
     {
         SubmitRequestDialog *form = formWithTyped(u"dev/own"_s);
         test::clickOn(form, u"anotherSecret"_s);
-        SB_SAYS(textsIn(form), u"A random value is different for each secret."_s);
+        SB_TRY_CONTAINS(textsIn(form), u"A random value is different for each secret."_s);
         LockedFixture::child<QLineEdit>(form, u"secret"_s)->setText(u"dev/offered"_s);
         enterAndSend(form, "listed-canary");
         QVERIFY(!fixture().hasReachedServer("listed-canary"));
         auto *question = fixture().dialog<ConfirmDialog>();
-        SB_SAYS(textsIn(question), u"dev/offered"_s);
+        SB_TRY_CONTAINS(textsIn(question), u"dev/offered"_s);
         QVERIFY(!textsIn(question).contains(u"dev/own"_s));
-        look(form, u"form-listed"_s);
+        checkLayout(form, u"form-listed"_s);
         fixture().send(question);
         QTRY_COMPARE(fixture().calls(plainCall), 2U);
     }
@@ -340,23 +343,23 @@ private Q_SLOTS:
         test::settle(fixture().session());
         QVERIFY(!fixture().hasReachedServer("asked-canary"));
         auto *question = fixture().dialog<ConfirmDialog>();
-        SB_SAYS(textsIn(question), u"Not locked: vault \"pr\\u043ed/db\"."_s);
+        SB_TRY_CONTAINS(textsIn(question), u"Not locked: vault \"pr\\u043ed/db\"."_s);
         fixture().send(question);
         QTRY_VERIFY(fixture().hasReachedServer("asked-canary"));
     }
 
     void linkIsRefusedOrAsksFirst()
     {
-        api::AccessRequest told{.requesterId = fixture().session().user().id,
-                                .status = api::RequestStatus::Pending,
-                                .targetProviderType = u"vault"_s};
-        told.askedValues.push_back({.keyName = u"PASSWORD"_s});
-        told.effectiveRef = u"prod/db"_s;
+        api::AccessRequest request{.requesterId = fixture().session().user().id,
+                                   .status = api::RequestStatus::Pending,
+                                   .targetProviderType = u"vault"_s};
+        request.askedValues.push_back({.keyName = u"PASSWORD"_s});
+        request.effectiveRef = u"prod/db"_s;
         console::ValueLinkBanner banner(fixture().session(), nullptr);
-        banner.follow(told);
-        SB_SAYS(banner.text(), u"not possible for locked secrets"_s);
-        told.effectiveRef = u"dev/db"_s;
-        banner.follow(told);
+        banner.follow(request);
+        SB_TRY_CONTAINS(banner.text(), u"not possible for locked secrets"_s);
+        request.effectiveRef = u"dev/db"_s;
+        banner.follow(request);
         Q_EMIT banner.actionTriggered();
         QVERIFY(!banner.findChild<console::ValueLinkDialog *>());
         fixture().send(fixture().dialog<ConfirmDialog>());
@@ -371,7 +374,7 @@ private Q_SLOTS:
                               {.status = 201, .body = QJsonDocument(earlier.source).toJson()});
         enterAndSend(form, "value");
         QVERIFY(form && form->isVisible());
-        SB_SAYS(form->problem(), u"the ID of an earlier one"_s);
+        SB_TRY_CONTAINS(form->problem(), u"the ID of an earlier one"_s);
     }
 
     void longJustificationDoesNotHideWhatIsSigned()
@@ -384,7 +387,7 @@ private Q_SLOTS:
         auto *dialog = fixture().dialog<console::EmergencyDialog>();
         auto *area = dialog->findChild<console::FormArea *>();
         area->ensureWidgetVisible(LockedFixture::child<QPlainTextEdit>(dialog, u"text"_s));
-        look(dialog, u"emergency-long"_s);
+        checkLayout(dialog, u"emergency-long"_s);
         const auto isReadable = [](const console::TextBlock *block) {
             return block->toPlainText().contains(u"Change PASSWORD of vault eu kv/prod/long"_s) &&
                    block->visibleRegion().boundingRect().top() == 0 &&

@@ -112,15 +112,15 @@ private Q_SLOTS:
         // The keychain is missing, so a session that is stored again would be forgotten. Calls run
         // in order, so this reply is the last one.
         console::CredentialStore keychain;
-        bool isAnswered = false;
+        bool hasResponded = false;
         keychain.read(u"any"_s, &fixture.window(),
-                      [&](const console::KeychainResponse &) { isAnswered = true; });
-        QVERIFY(ConsoleFixture::waitFor([&] { return isAnswered; }));
+                      [&](const console::KeychainResponse &) { hasResponded = true; });
+        QVERIFY(ConsoleFixture::waitFor([&] { return hasResponded; }));
         const auto kept = fixture.store().find(profile.id);
         QVERIFY(kept && kept->isLoginRemembered);
     }
 
-    void badInputIsSaidAndCanBeMended()
+    void badInputIsReportedAndCanBeFixed()
     {
         ConsoleFixture fixture;
         ChangePasswordDialog *dialog = dialogAfterLogin(fixture);
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isSignedIn(); }));
     }
 
-    void whoDoesNotIsSignedOutAndToldWhy()
+    void decliningSignsOutAndShowsWhy()
     {
         ConsoleFixture fixture;
         const QPointer<ChangePasswordDialog> dialog = dialogAfterLogin(fixture);

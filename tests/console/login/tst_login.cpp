@@ -23,7 +23,7 @@ class TestLogin : public QObject
 
 private Q_SLOTS:
 
-    void aWrongPasswordIsSaidAndNothingIsShown()
+    void aWrongPasswordIsReportedAndNothingIsShown()
     {
         ConsoleFixture fixture;
         fixture.window().begin();
@@ -38,13 +38,13 @@ private Q_SLOTS:
         QVERIFY(!fixture.window().currentPage());
     }
 
-    void whoMayNeedTheProviderIsTold()
+    void aFailedSignInSuggestsTheProvider()
     {
         test::ScriptedBroker broker;
-        broker.answer(
+        broker.setResponse(
             "GET /api/v1/auth/methods",
             {.body = test::json("{'identity_provider':'Example Corp','password':false}")});
-        broker.answer(
+        broker.setResponse(
             "POST /api/v1/auth/login",
             {.status = 401,
              .body = test::json("{'error':'invalid_credentials','message':'Login failed.'}")});
@@ -102,10 +102,10 @@ private Q_SLOTS:
         QCOMPARE(console.window().focusWidget(), password);
     }
 
-    void aWrongAddressIsToldAtTheField_data()
+    void aWrongAddressIsReportedAtTheField_data()
     {
         QTest::addColumn<QString>("typed");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("nothing") << QString() << u"Enter the address"_s;
         QTest::newRow("words") << u"our server"_s << u"not an address"_s;
         QTest::newRow("another scheme") << u"ftp://broker.example.org"_s << u"https://"_s;
@@ -113,12 +113,12 @@ private Q_SLOTS:
         QTest::newRow("another server") << u"other"_s << u"another service has answered"_s;
     }
 
-    void aWrongAddressIsToldAtTheField()
+    void aWrongAddressIsReportedAtTheField()
     {
         QFETCH(const QString, typed);
-        QFETCH(const QString, said);
+        QFETCH(const QString, expectedError);
         test::ScriptedBroker other;
-        other.answer("GET /api/v1/users/me", {.status = 404, .body = "<html>"});
+        other.setResponse("GET /api/v1/users/me", {.status = 404, .body = "<html>"});
         const QTemporaryDir settings;
         console::ConsoleApplication console({.settingsPath = settings.filePath(u"c.ini"_s)});
         console.window().show();
@@ -129,7 +129,7 @@ private Q_SLOTS:
         test::clickOn(login, u"send"_s);
         auto *fault = ConsoleFixture::child<QLabel>(login, u"fault-server"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
-        QVERIFY2(fault->text().contains(said), qPrintable(fault->text()));
+        QVERIFY2(fault->text().contains(expectedError), qPrintable(fault->text()));
         QVERIFY(console.store().profiles().empty());
         QCOMPARE(console.window().focusWidget(),
                  ConsoleFixture::child<QLineEdit>(login, u"server"_s));
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return login->focusWidget() == password; }));
     }
 
-    void aMissingKeychainIsTold()
+    void aMissingKeychainIsReported()
     {
         // No service of the desktop answers at this address.
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");

@@ -5,9 +5,9 @@
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/own_factor.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QCheckBox>
 #include <QDesktopServices>

@@ -5,10 +5,10 @@
 #include "shared/model/permission.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QComboBox>
 
@@ -125,7 +125,7 @@ private Q_SLOTS:
     void aNameInAToolTipStaysText()
     {
         console::ActionButton button(nullptr);
-        button.show({.what = u"<b>x</b>"_s}, {});
+        button.setAction({.what = u"<b>x</b>"_s}, {});
         QCOMPARE(button.toolTip(), u"<p>&lt;b&gt;x&lt;/b&gt;</p>"_s);
     }
 
@@ -162,7 +162,7 @@ private Q_SLOTS:
         }
     }
 
-    void allIsWellOnlyIfEveryCallHasAnswered()
+    void allIsWellOnlyIfEveryCallHasSucceeded()
     {
         test::ProxiedFixture fixture;
         console::Page *page = overviewOf(fixture, u"auditor"_s);

@@ -5,11 +5,11 @@
 #include "console/policies/rule_list.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QAbstractItemView>
 #include <QFileDialog>
@@ -150,8 +150,9 @@ private Q_SLOTS:
             if (!store.isEmpty())
                 test::setCondition(form, u"cluster_name"_s, store);
             ConsoleFixture::child<QPushButton>(form, u"send"_s)->click();
-            const QString said = ConsoleFixture::awaitPreview(form);
-            QVERIFY2(said.startsWith(u"Covers no"_s), qPrintable(path + u": "_s + said));
+            const QString previewText = ConsoleFixture::awaitPreview(form);
+            QVERIFY2(previewText.startsWith(u"Covers no"_s),
+                     qPrintable(path + u": "_s + previewText));
             QVERIFY2(!form->problem().isEmpty(), qPrintable(path));
             test::settle(shop.session());
             QCOMPARE(shop.broker.count("policy_rules WHERE name = 'crm'"), 0);
@@ -203,15 +204,16 @@ private Q_SLOTS:
                     .contains(u"Covers 2 secrets"_s));
     }
 
-    void eachWeakeningIsSaidFirst()
+    void eachWeakeningIsShownFirst()
     {
         CoveredShop shop;
         shop.signIn(u"admin"_s);
         const auto warns = [](console::FormDialog *form) {
-            const QString said = ConsoleFixture::awaitPreview(form);
-            const QString all = said + test::cardIn(form);
+            const QString previewText = ConsoleFixture::awaitPreview(form);
+            const QString all = previewText + test::cardIn(form);
             delete form;
-            return said.contains(u"weaker"_s, Qt::CaseInsensitive) && all.contains(u"shop/prod/"_s);
+            return previewText.contains(u"weaker"_s, Qt::CaseInsensitive) &&
+                   all.contains(u"shop/prod/"_s);
         };
         QVERIFY(warns(shop.openFor(u"policies"_s, u"careful"_s, u"disablePolicy"_s)));
         QVERIFY(warns(shop.openFor(u"policies"_s, u"careful"_s, u"deletePolicy"_s)));
@@ -260,8 +262,8 @@ private Q_SLOTS:
 
         ConsoleFixture::click(
             ConsoleFixture::child<console::Banner>(form, u"problem"_s)->findChild<QPushButton *>());
-        const QString said = shop.dialog<QMessageBox>(u"effectOfChange"_s)->text();
-        QVERIFY2(said.contains(u"2 secrets get WEAKER"_s), qPrintable(said));
+        const QString message = shop.dialog<QMessageBox>(u"effectOfChange"_s)->text();
+        QVERIFY2(message.contains(u"2 secrets get WEAKER"_s), qPrintable(message));
     }
 
     void aDryRunWaitsForTheOneBefore()
@@ -269,20 +271,20 @@ private Q_SLOTS:
         CoveredShop shop;
         shop.signIn(u"admin"_s);
         console::ChangePreview preview(shop.session(), nullptr);
-        std::vector<client::PeopleCallback<console::Outlook>> asked;
+        std::vector<client::ResponseCallback<console::PreviewResult>> asked;
         for (const int input : {1, 2, 3}) {
             preview.follow(
                 QJsonArray{input},
-                [&asked](QObject *, const client::PeopleCallback<console::Outlook> &done) {
+                [&asked](QObject *, const client::ResponseCallback<console::PreviewResult> &done) {
                     asked.push_back(done);
                 });
             preview.hurry();
         }
         QCOMPARE(asked.size(), 1U);
-        std::exchange(asked[0], {})(console::Outlook{.lines = {u"first"_s}});
+        std::exchange(asked[0], {})(console::PreviewResult{.lines = {u"first"_s}});
         QVERIFY(preview.isPending() && preview.text().isEmpty());
         QCOMPARE(asked.size(), 2U);
-        asked[1](console::Outlook{.lines = {u"last"_s}});
+        asked[1](console::PreviewResult{.lines = {u"last"_s}});
         QVERIFY(!preview.isPending());
         QCOMPARE(preview.text(), u"last"_s);
     }
@@ -319,12 +321,12 @@ private Q_SLOTS:
         shop.signIn(u"admin"_s);
         console::FormDialog *form = shop.openFor(u"stores"_s, u"eu-1"_s, u"renameStore"_s);
         test::typeInto(form, u"name"_s, u"lab"_s);
-        QString said = ConsoleFixture::awaitPreview(form);
-        QVERIFY2(said.contains(u"WEAKER"_s), qPrintable(said));
+        QString previewText = ConsoleFixture::awaitPreview(form);
+        QVERIFY2(previewText.contains(u"WEAKER"_s), qPrintable(previewText));
         delete form;
-        said =
+        previewText =
             ConsoleFixture::awaitPreview(shop.openFor(u"stores"_s, u"eu-1"_s, u"confirmMount"_s));
-        QVERIFY2(said.contains(u"WEAKER"_s), qPrintable(said));
+        QVERIFY2(previewText.contains(u"WEAKER"_s), qPrintable(previewText));
         QCOMPARE(shop.broker.count("stores WHERE name = 'eu-1' AND default_mount = 'kv'"), 1);
     }
 
@@ -348,8 +350,8 @@ private Q_SLOTS:
         auto *type = ConsoleFixture::child<QComboBox>(form.get(), u"type"_s);
         QTRY_VERIFY(type->isEnabled() && type->currentText() == u"Production"_s);
         type->setCurrentIndex((type->currentIndex() + 1) % type->count());
-        const QString said = ConsoleFixture::awaitPreview(form.get());
-        QVERIFY2(said.contains(u"2 secrets get WEAKER"_s), qPrintable(said));
+        const QString previewText = ConsoleFixture::awaitPreview(form.get());
+        QVERIFY2(previewText.contains(u"2 secrets get WEAKER"_s), qPrintable(previewText));
     }
 
     void aGroupsGrantIsOfferedTheNearPath()
@@ -385,8 +387,8 @@ private Q_SLOTS:
         QTRY_VERIFY(offered() >= 0);
         folder->setCurrentIndex(offered());
         test::addChip(form.get(), u"approver@example.org"_s);
-        const QString said = ConsoleFixture::awaitPreview(form.get());
-        QVERIFY2(said.contains(u"in eu-1: need 1 of"_s), qPrintable(said));
+        const QString previewText = ConsoleFixture::awaitPreview(form.get());
+        QVERIFY2(previewText.contains(u"in eu-1: need 1 of"_s), qPrintable(previewText));
         QVERIFY(form->findChild<console::ChangePreview *>()->details().contains(u"in every mount"));
     }
 
@@ -406,7 +408,7 @@ private Q_SLOTS:
         QCOMPARE(shop.broker.count("protections"), 0);
     }
 
-    void aProtectionIsToldInShortAndRemovedWithItsRule()
+    void aProtectionIsSummarizedAndRemovedWithItsRule()
     {
         CoveredShop shop;
         shop.broker.sql(
@@ -504,8 +506,8 @@ private Q_SLOTS:
         ConsoleFixture::child<QSpinBox>(form.get(), u"approvals"_s)->setValue(5);
         auto *send = ConsoleFixture::child<QPushButton>(form.get(), u"send"_s);
         send->click();
-        const QString said = ConsoleFixture::awaitPreview(form.get());
-        QVERIFY2(said.contains(u"Requests need 5 approvals"_s), qPrintable(said));
+        const QString previewText = ConsoleFixture::awaitPreview(form.get());
+        QVERIFY2(previewText.contains(u"Requests need 5 approvals"_s), qPrintable(previewText));
         QCOMPARE(send->text(), u"&Protect folder"_s);
         test::settle(shop.session());
         QCOMPARE(shop.broker.count("policy_rules"), before);

@@ -2,11 +2,11 @@
 #include "console/forms/change_preview.h"
 #include "console/pages/table_page.h"
 #include "tests/console/support/cut_texts.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/screen.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QApplication>
 #include <QSpinBox>
@@ -128,14 +128,14 @@ private Q_SLOTS:
 
     void aNoteFoldsNothingThatWeakensOrWidens()
     {
-        const console::Outlook outlook =
-            console::outlookOf({.rows = {{{}, {}, {}, true, false, {}, u"weaker"_s},
-                                         {{}, {}, {}, false, true, {}, u"stricter"_s}},
-                                .gains = {{.text = u"gains"_s}},
-                                .lines = {u"weaker"_s, u"stricter"_s, u"gains"_s, u"kept"_s},
-                                .keptRules = u"kept"_s});
-        QCOMPARE(outlook.lines, (QStringList{u"weaker"_s, u"gains"_s}));
-        QCOMPARE(outlook.details, (QStringList{u"stricter"_s, u"kept"_s}));
+        const console::PreviewResult result =
+            console::previewResultOf({.rows = {{{}, {}, {}, true, false, {}, u"weaker"_s},
+                                               {{}, {}, {}, false, true, {}, u"stricter"_s}},
+                                      .gains = {{.text = u"gains"_s}},
+                                      .lines = {u"weaker"_s, u"stricter"_s, u"gains"_s, u"kept"_s},
+                                      .keptRules = u"kept"_s});
+        QCOMPARE(result.lines, (QStringList{u"weaker"_s, u"gains"_s}));
+        QCOMPARE(result.details, (QStringList{u"stricter"_s, u"kept"_s}));
     }
 
     void thePageShowsOnlyTheHostOfAWebhook()

@@ -5,10 +5,10 @@
 #include "console/pages/object_page.h"
 #include "console/policies/policy_simulator.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("policy_rules WHERE name = 'everything'"), 0);
     }
 
-    void aPolicyIsMadeAndTheirChangeToItIsTold()
+    void aPolicyIsCreatedAndAConcurrentChangeIsReported()
     {
         ConsoleFixture fixture;
         workflowOf(fixture.broker, "careful", 2);

@@ -2,11 +2,11 @@
 #include "console/forms/edit_dialog.h"
 #include "console/pages/table_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QJsonDocument>
 #include <QRadioButton>

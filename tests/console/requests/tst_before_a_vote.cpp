@@ -1,11 +1,11 @@
-// Whoever votes has chosen the request, and has had its place and its warnings in sight.
+// Before voting, a user must have selected the request and had its location and warnings in view.
 #include "console/requests/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QMenu>
 #include <QScrollBar>
@@ -28,7 +28,7 @@ class TestBeforeAVote : public QObject
         return inbox;
     }
 
-    static bool isInSight(const QWidget &widget)
+    static bool isInView(const QWidget &widget)
     {
         QRect part = widget.rect();
         for (const QWidget *each = &widget; !each->isWindow(); each = each->parentWidget())
@@ -137,7 +137,7 @@ private Q_SLOTS:
         QCOMPARE(linked, QList<int>({21, 22, 23, 24}));
     }
 
-    void aLateWarningComesIntoSight_data()
+    void aLateWarningComesIntoView_data()
     {
         QTest::addColumn<QString>("button");
         QTest::addColumn<int>("count");
@@ -151,7 +151,7 @@ private Q_SLOTS:
         QTest::newRow("long set") << u"approve"_s << 2 << true;
     }
 
-    void aLateWarningComesIntoSight()
+    void aLateWarningComesIntoView()
     {
         QFETCH(const QString, button);
         QFETCH(const int, count);
@@ -190,8 +190,8 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return warning->isVisible() && send->isEnabled(); }));
         watch.stop();
         QVERIFY(wasHeldBack);
-        QVERIFY(isInSight(*warning));
-        QVERIFY(isInSight(*ConsoleFixture::child<QWidget>(dialog, u"effect"_s)));
+        QVERIFY(isInView(*warning));
+        QVERIFY(isInView(*ConsoleFixture::child<QWidget>(dialog, u"effect"_s)));
         for (const QScrollArea *area : areas)
             QVERIFY(isLong || !area->verticalScrollBar()->isVisible());
     }

@@ -144,7 +144,7 @@ private Q_SLOTS:
     }
 
     /// Some identity providers let people choose their name, also that of a colleague.
-    void theAddressTellsWhoAsks()
+    void theAddressIdentifiesTheRequester()
     {
         ConsoleFixture fixture;
         QVERIFY(!fixture.broker.submitPatch().isEmpty());
@@ -152,21 +152,21 @@ private Q_SLOTS:
                            "WHERE email = 'developer@example.org'");
         console::InboxPage *inbox = openInbox(fixture);
         const QString person = u"Ben Example (developer@example.org)"_s;
-        const auto tells = [&](const QWidget *place) {
+        const auto showsRequester = [&](const QWidget *place) {
             const auto texts = place->findChildren<console::TextBlock *>();
             return std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {
                 return text->isVisible() && text->toPlainText().endsWith(person);
             });
         };
-        QVERIFY(tells(&inbox->detail()));
+        QVERIFY(showsRequester(&inbox->detail()));
         const QString row =
             inbox->panel().filter().index(0, 0).data(Qt::AccessibleTextRole).toString();
         QVERIFY2(row.startsWith(person), qPrintable(row));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
-        QVERIFY(tells(fixture.dialog<DecideRequestDialog>()));
+        QVERIFY(showsRequester(fixture.dialog<DecideRequestDialog>()));
     }
 
-    void onlyAKeyThatIsMeantApproves()
+    void onlyADeliberateKeyPressApproves()
     {
         ConsoleFixture fixture;
         const QString id = fixture.broker.submitPatch();

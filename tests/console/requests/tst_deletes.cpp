@@ -4,8 +4,8 @@
 #include "console/requests/submit/delete_dialog.h"
 #include "console/requests/submit/undo_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/programs/agent_process.h"
 #include "tests/support/services/secret_rows.h"
 
@@ -106,8 +106,8 @@ private Q_SLOTS:
         broker.addUser(u"pia"_s, {u"developer"_s});
         fixture.signIn(u"pia"_s);
         auto *secrets = fixture.page<console::Page>(u"secrets"_s);
-        QTRY_VERIFY2(test::storyIn(secrets).contains(u"Deleted by developer"_s),
-                     qPrintable(test::storyIn(secrets)));
+        QTRY_VERIFY2(test::detailTextIn(secrets).contains(u"Deleted by developer"_s),
+                     qPrintable(test::detailTextIn(secrets)));
         for (const QString &button : {u"read"_s, u"rotate"_s, u"deleteSecret"_s})
             QVERIFY(!test::offers(secrets, button));
         test::press(secrets, u"undoDelete"_s);

@@ -7,11 +7,11 @@
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/cut_texts.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/scripted_broker.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/fakes/smtp_server.h"
 
 #include <QAccessible>
@@ -478,21 +478,22 @@ private Q_SLOTS:
                                      "target_keys':['K'],'may_decide':true,"
                                      "'requester_name':'Bo','comment_count':1,"));
         const QByteArray one = path + '/' + test::requestId(0);
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(path + '?', {.body = '[' + request + ']'});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse(path + '?', {.body = '[' + request + ']'});
         const QByteArray tooNew = path + "?may_decide=true&with_reviews=true&with_summary=";
-        broker.answer(tooNew,
-                      {.status = 400,
-                       .body = test::json("{'error':'invalid_query','message':'Unknown.','errors':["
-                                          "{'pointer':'with_summary','detail':'Unknown.'}]}")});
-        broker.answer(one, {.body = request});
-        broker.answer(one + "/timeline",
-                      {.body = test::json("[{'id':'" + test::requestId(1) +
-                                          "','type':'request.comment','actor':'Al',"
-                                          "'at':'2026-01-01T00:00:00Z','data':{'comment_id':'" +
-                                          test::requestId(2) + "'}}]")});
-        broker.answer(one + "/comments",
-                      {.body = test::json("[{'id':'" + test::requestId(2) + "','text':'Why?'}]")});
+        broker.setResponse(
+            tooNew, {.status = 400,
+                     .body = test::json("{'error':'invalid_query','message':'Unknown.','errors':["
+                                        "{'pointer':'with_summary','detail':'Unknown.'}]}")});
+        broker.setResponse(one, {.body = request});
+        broker.setResponse(
+            one + "/timeline",
+            {.body = test::json("[{'id':'" + test::requestId(1) +
+                                "','type':'request.comment','actor':'Al',"
+                                "'at':'2026-01-01T00:00:00Z','data':{'comment_id':'" +
+                                test::requestId(2) + "'}}]")});
+        broker.setResponse(one + "/comments", {.body = test::json("[{'id':'" + test::requestId(2) +
+                                                                  "','text':'Why?'}]")});
         test::ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console.app.window().showPage(u"inbox"_s);
@@ -548,13 +549,13 @@ private Q_SLOTS:
         form.startWith(earlier);
         form.open();
         const auto *effect = ConsoleFixture::child<console::Banner>(&form, u"effect"_s);
-        const auto comesToSay = [&](const QString &text) {
+        const auto waitForText = [&](const QString &text) {
             return ConsoleFixture::waitFor(
                 [&] { return effect->isVisible() && effect->text().startsWith(text); });
         };
-        QVERIFY(comesToSay(u"This request goes to “shop/staging” and needs 1 approval"_s));
+        QVERIFY(waitForText(u"This request goes to “shop/staging” and needs 1 approval"_s));
         ConsoleFixture::child<QComboBox>(&form, u"environment"_s)->setEditText(u"prod"_s);
-        QVERIFY(comesToSay(u"This request goes to “shop/prod”"_s));
+        QVERIFY(waitForText(u"This request goes to “shop/prod”"_s));
         QCOMPARE(form.findChild<console::ChipLabel *>()->text(), u"Production"_s);
     }
 };

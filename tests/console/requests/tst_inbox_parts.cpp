@@ -178,7 +178,7 @@ private Q_SLOTS:
             inbox->open(id);
             test::settle(fixture.session());
             const QRect before = placeOf(approve);
-            inbox->tell({.text = u"A long notice. "_s.repeated(40)});
+            inbox->showNotice({.text = u"A long notice. "_s.repeated(40)});
             QCOMPARE(placeOf(approve), before);
             QVERIFY(inbox->notices().isVisible());
             QVERIFY(!placeOf(&inbox->notices()).intersects(placeOf(&inbox->detail())));
@@ -376,14 +376,14 @@ private Q_SLOTS:
             QCOMPARE(factIn(view, u"Author"_s), u"Reason of <b>x</b> (developer@example.org)"_s);
         }
         Banner note;
-        note.show(Tone::Info, odd);
+        note.showMessage(Tone::Info, odd);
         QCOMPARE(factIn(&note, u"Note"_s), odd);
     }
 
     void aNarrowNoteHasItsLinkBelow()
     {
         Banner note;
-        note.show(Tone::Warning, u"No secret is there."_s, u"Use the folder above"_s);
+        note.showMessage(Tone::Warning, u"No secret is there."_s, u"Use the folder above"_s);
         const auto *text = note.findChild<TextBlock *>();
         const auto *link = note.findChild<QPushButton *>();
         note.resize(2 * link->sizeHint().width(), 100);

@@ -106,10 +106,10 @@ console::ConnectionProfile profileBehindTls(QProcess &speaker, const QUrl &serve
                   {u"--speak-tls"_s, QString::number(server.port())});
     if (!speaker.waitForReadyRead(test::deadlineMs))
         qFatal("nobody speaks TLS");
-    const QList<QByteArray> told = speaker.readLine().trimmed().split(' ');
+    const QList<QByteArray> portAndPin = speaker.readLine().trimmed().split(' ');
     return {.id = u"p"_s,
-            .server = QUrl(u"https://127.0.0.1:"_s + QString::fromLatin1(told.value(0))),
-            .pinnedCertificate = QString::fromLatin1(told.value(1))};
+            .server = QUrl(u"https://127.0.0.1:"_s + QString::fromLatin1(portAndPin.value(0))),
+            .pinnedCertificate = QString::fromLatin1(portAndPin.value(1))};
 }
 
 /// Returns an executed read request of the value. Only other processes create it.

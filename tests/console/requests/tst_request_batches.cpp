@@ -88,37 +88,37 @@ void pressSend(QWidget *dialog, const QString &text)
     ConsoleFixture::click(awaitButton(dialog, u"send"_s, text));
 }
 
-bool comesToTell(QWidget *dialog, const QString &name, const QString &text)
+bool waitForLabel(QWidget *dialog, const QString &name, const QString &text)
 {
     const auto *label = ConsoleFixture::child<QLabel>(dialog, name);
     return ConsoleFixture::waitFor(
         [&] { return label->isVisible() && label->text().contains(text); });
 }
 
-/// Returns the texts that are in sight without scrolling.
-QString textsInSight(const QWidget *dialog)
+/// Returns the texts that are visible without scrolling.
+QString textsInView(const QWidget *dialog)
 {
     QStringList texts;
-    const auto isInSight = [](const QWidget *part) {
+    const auto isInView = [](const QWidget *part) {
         return part->isVisible() && part->visibleRegion().boundingRect().height() == part->height();
     };
     for (const auto *text : dialog->findChildren<console::TextBlock *>()) {
-        if (isInSight(text->viewport()))
+        if (isInView(text->viewport()))
             texts.append(text->toPlainText());
     }
     for (const auto *label : dialog->findChildren<QLabel *>()) {
-        if (isInSight(label))
+        if (isInView(label))
             texts.append(label->text());
     }
     return texts.join(u'\n');
 }
 
-void expectInSight(QDialog *dialog, const QStringList &texts)
+void expectInView(QDialog *dialog, const QStringList &texts)
 {
     for (const QString &text : texts)
-        QVERIFY2(ConsoleFixture::waitFor([&] { return textsInSight(dialog).contains(text); }),
-                 qPrintable(u"%1 lacks “%2”:\n%3"_s.arg(dialog->objectName(), text,
-                                                        textsInSight(dialog))));
+        QVERIFY2(ConsoleFixture::waitFor([&] { return textsInView(dialog).contains(text); }),
+                 qPrintable(
+                     u"%1 lacks “%2”:\n%3"_s.arg(dialog->objectName(), text, textsInView(dialog))));
 }
 
 } // namespace
@@ -162,7 +162,7 @@ private Q_SLOTS:
         QTest::keyClick(dialog, Qt::Key_Return, Qt::ControlModifier);
         QPushButton *send = awaitButton(dialog, u"send"_s, u"&Approve 10 requests"_s);
         QCOMPARE(fixture.broker.count("approvals"), 0);
-        QVERIFY(comesToTell(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
+        QVERIFY(waitForLabel(dialog, u"warnings-"_s + ids[9], u"changes the same key"_s));
         QVERIFY(ConsoleFixture::child<console::TextBlock>(dialog, u"facts-"_s + ids[0])
                     ->toPlainText()
                     .contains(u"Change PASSWORD"_s));
@@ -190,9 +190,9 @@ private Q_SLOTS:
         ConsoleFixture::click(awaitButton(inbox, u"reject"_s, u"&Reject 2…"_s));
         const QPointer<DecideBatchDialog> rejection = fixture.dialog<DecideBatchDialog>();
         pressSend(rejection, u"&Reject 2 requests"_s);
-        QVERIFY(comesToTell(rejection, u"fault-reason"_s, u"Enter a reason."_s));
+        QVERIFY(waitForLabel(rejection, u"fault-reason"_s, u"Enter a reason."_s));
         fixture.broker.approve(other);
-        QVERIFY(comesToTell(rejection, u"result-"_s + other, u"Left out. Approved by"_s));
+        QVERIFY(waitForLabel(rejection, u"result-"_s + other, u"Left out. Approved by"_s));
         ConsoleFixture::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
@@ -212,11 +212,11 @@ private Q_SLOTS:
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
-        expectInSight(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s,
-                               u"developer asks to read or change 14 secrets in shop/staging"_s,
-                               u"developer@example.org"_s});
+        expectInView(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s,
+                              u"developer asks to read or change 14 secrets in shop/staging"_s,
+                              u"developer@example.org"_s});
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
-        expectInSight(dialog, {u"In total: 12 changes, 1 removal."_s});
+        expectInView(dialog, {u"In total: 12 changes, 1 removal."_s});
     }
 
     void aLongJustificationHidesNoRequest_data()
@@ -242,8 +242,8 @@ private Q_SLOTS:
         pressShiftWith(Qt::Key_A, inbox);
         auto *dialog = fixture.dialog<DecideBatchDialog>();
         awaitButton(dialog, u"send"_s, u"&Approve 2 requests"_s);
-        expectInSight(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
-                               first == second ? u"Reason"_s : u"below the requests"_s});
+        expectInView(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
+                              first == second ? u"Reason"_s : u"below the requests"_s});
         QVERIFY(std::ranges::any_of(
             dialog->findChildren<console::TextBlock *>(),
             [&](const console::TextBlock *text) { return text->toPlainText().endsWith(second); }));
@@ -298,7 +298,7 @@ private Q_SLOTS:
             QTRY_VERIFY(offer->isVisible() && offer->isEnabled());
             clickOn(inbox, button);
             auto *dialog = fixture.dialog<console::FormDialog>();
-            expectInSight(dialog, texts);
+            expectInView(dialog, texts);
             QCOMPARE(test::cardIn(dialog).startsWith(u"OLD, remove\n"_s), texts.contains(u"OLD"_s));
             dialog->reject();
         };
@@ -310,15 +310,15 @@ private Q_SLOTS:
                    ofChange + QStringList{u"OLD"_s, u"writes 2 values and removes 1 key"_s});
         }
         pressShiftWith(Qt::Key_A, inbox);
-        expectInSight(fixture.dialog<DecideBatchDialog>(),
-                      ofRead + ofChange + QStringList{u"OLD (remove)"_s});
+        expectInView(fixture.dialog<DecideBatchDialog>(),
+                     ofRead + ofChange + QStringList{u"OLD (remove)"_s});
         fixture.dialog<DecideBatchDialog>()->reject();
 
         // Like a vote, an emergency shows a warning that arises while the dialog is open.
         clickOn(inbox, u"emergency"_s);
         auto *dialog = fixture.dialog<console::EmergencyDialog>();
         shop.request(u"staging/change"_s, {{u"key_values"_s, QJsonObject{{u"OLD"_s, u"v"_s}}}});
-        expectInSight(dialog, {u"Another open request changes the same key."_s});
+        expectInView(dialog, {u"Another open request changes the same key."_s});
     }
 
     void aVoteThatFailsHidesNoOther()
@@ -338,15 +338,15 @@ private Q_SLOTS:
         ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
                                           u"approve"_s, u"&Approve 6…"_s));
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
-        const auto tells = [&](const QString &name, const QString &text) {
-            return comesToTell(dialog, u"result-"_s + ids.value(name), text);
+        const auto waitForResult = [&](const QString &name, const QString &text) {
+            return waitForLabel(dialog, u"result-"_s + ids.value(name), text);
         };
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + ids.value(u"unticked"_s))->click();
         fixture.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
         pressSend(dialog, u"&Approve 5 requests"_s);
         fixture.dialog<console::ReauthenticationDialog>()->reject();
-        QVERIFY(tells(u"good"_s, u"needs a recent sign-in"_s));
-        QVERIFY(tells(u"last"_s, u"Not sent yet."_s));
+        QVERIFY(waitForResult(u"good"_s, u"needs a recent sign-in"_s));
+        QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
 
         fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         awaitButton(dialog, u"send"_s, u"&Approve 5 requests"_s);
@@ -354,11 +354,11 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(path(u"voted"_s, u"approve"_s), u"admin"_s).status, 200);
         fixture.proxy.spoil("POST " + path(u"lost"_s, u"approve"_s).toUtf8(), {.status = 504});
         pressSend(dialog, u"&Approve 5 requests"_s);
-        QVERIFY(tells(u"good"_s, u"1 more approval is needed."_s));
-        QVERIFY(tells(u"gone"_s, u"Withdrawn"_s));
-        QVERIFY(tells(u"voted"_s, u"somebody else has voted"_s));
-        QVERIFY(tells(u"lost"_s, u"Approved the request"_s));
-        QVERIFY(tells(u"last"_s, u"Not sent yet."_s));
+        QVERIFY(waitForResult(u"good"_s, u"1 more approval is needed."_s));
+        QVERIFY(waitForResult(u"gone"_s, u"Withdrawn"_s));
+        QVERIFY(waitForResult(u"voted"_s, u"somebody else has voted"_s));
+        QVERIFY(waitForResult(u"lost"_s, u"Approved the request"_s));
+        QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
         QVERIFY2(dialog->problem().startsWith(u"You have approved 2 requests."_s) &&
                      dialog->problem().contains(u"staging/gone"_s),
                  qPrintable(dialog->problem()));
@@ -391,12 +391,12 @@ private Q_SLOTS:
         test::typeInto(dialog, u"value"_s, u"hidden"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(dialog, u"Request 3 &changes"_s);
-        QVERIFY(comesToTell(dialog, u"result-shop/a"_s, u"unclear"_s));
-        QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
+        QVERIFY(waitForLabel(dialog, u"result-shop/a"_s, u"unclear"_s));
+        QVERIFY(waitForLabel(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
         fixture.proxy.spoilNothing();
         pressSend(dialog, u"Request 3 &changes"_s);
-        QVERIFY(comesToTell(dialog, u"result-shop/b"_s, u"Request created."_s));
-        QVERIFY(comesToTell(dialog, u"result-../up"_s, u"No request was created."_s));
+        QVERIFY(waitForLabel(dialog, u"result-shop/b"_s, u"Request created."_s));
+        QVERIFY(waitForLabel(dialog, u"result-../up"_s, u"No request was created."_s));
         QVERIFY2(dialog->problem().contains(u"../up"_s), qPrintable(dialog->problem()));
         QCOMPARE(page->notice(), u"Created 2 requests. 2 wait for approvers."_s);
         ConsoleFixture::click(ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s));
@@ -418,7 +418,7 @@ private Q_SLOTS:
         clickOn(second, u"anotherSecret"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(second, u"Re&quest read"_s);
-        QVERIFY(comesToTell(second, u"result-shop/d"_s, u"unclear"_s));
+        QVERIFY(waitForLabel(second, u"result-shop/d"_s, u"unclear"_s));
         fixture.proxy.spoilNothing();
         ConsoleFixture::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
         pressSend(second, u"Re&quest read"_s);
@@ -467,8 +467,8 @@ private Q_SLOTS:
                             {.status = 400, .body = R"({"error":"invalid_field","message":"unknown",
                               "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
         pressSend(dialog.get(), u"Request 2 &changes"_s);
-        QVERIFY(comesToTell(dialog.get(), u"result-shop/b"_s,
-                            u"too old for changes at a later time"_s));
+        QVERIFY(waitForLabel(dialog.get(), u"result-shop/b"_s,
+                             u"too old for changes at a later time"_s));
         const QJsonDocument first =
             QJsonDocument::fromJson(fixture.proxy.submissions().front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);

@@ -11,10 +11,10 @@
 #include "console/style/time_text.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QClipboard>
@@ -72,9 +72,9 @@ bool hasRows(TablePage *page, int count)
     return ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == count; });
 }
 
-bool tells(const Page *page, const QString &words)
+bool waitForNotice(const Page *page, const QString &text)
 {
-    return ConsoleFixture::waitFor([&] { return page->notice().contains(words); });
+    return ConsoleFixture::waitFor([&] { return page->notice().contains(text); });
 }
 
 QPushButton *noticeButton(Page *page)
@@ -183,7 +183,7 @@ private Q_SLOTS:
     {
         RowTableModel<api::AccessRequest> model(requestColumns());
         model.setRows({{.effectiveRef = u"shop/prod/db"_s, .environment = u"prod"_s}});
-        QCOMPARE(model.lookOf(5).id, u"environment"_s);
+        QCOMPARE(model.styleOf(5).id, u"environment"_s);
         QCOMPARE(model.index(0, 5).data(), u"prod"_s);
         QCOMPARE(historyText(model.at(0)), QString());
         QCOMPARE(linkTo(model.at(0)), u"sbroker://request/"_s + model.rowId(0));
@@ -237,7 +237,7 @@ private Q_SLOTS:
         approveSelected(fixture, inbox);
         const QString second = selectedId(inbox);
         approveSelected(fixture, inbox);
-        QVERIFY(tells(inbox, u"Approved the request for app/db."_s));
+        QVERIFY(waitForNotice(inbox, u"Approved the request for app/db."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Info);
         // The console polls a server without events only every few seconds.
         const auto poll = [&] {
@@ -246,22 +246,22 @@ private Q_SLOTS:
         };
         finishJob(fixture, R"({"status":"failed","error":"the secret is not a JSON object"})");
         poll();
-        QVERIFY(tells(inbox, u"Failed: the secret is not a JSON object"_s));
+        QVERIFY(waitForNotice(inbox, u"Failed: the secret is not a JSON object"_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Bad);
         // The failure returns after another notice, also after a visit to another page.
-        inbox->tell({.text = u"Something else."_s});
+        inbox->showNotice({.text = u"Something else."_s});
         fixture.window().showPage(u"secrets"_s);
         fixture.window().showPage(u"inbox"_s);
         QVERIFY(inbox->notice().contains(u"Failed"_s));
         ConsoleFixture::click(noticeButton(inbox));
         QCOMPARE(core::toText(inbox->detail().shownId()), first);
-        test::answerRead(fixture.broker, fixture.broker.mintAgent(), second, {{u"A"_s, "a"}});
+        test::completeRead(fixture.broker, fixture.broker.mintAgent(), second, {{u"A"_s, "a"}});
         poll();
-        QVERIFY(tells(inbox, u"Request for app/db: An agent has read all values."_s));
+        QVERIFY(waitForNotice(inbox, u"Request for app/db: An agent has read all values."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Good);
     }
 
-    void aNewRequestIsSelectedAndToldOnce()
+    void aNewRequestIsSelectedAndAnnouncedOnce()
     {
         ConsoleFixture fixture;
         const QString old = fixture.broker.submitPatch();
@@ -299,7 +299,7 @@ private Q_SLOTS:
         const QString used = askToRead(fixture, u"shop/live/db"_s, u"outage"_s);
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<InboxPage>(u"inbox"_s);
-        const auto answer = [&](const QString &row, const QString &text) {
+        const auto sendEmergencyForm = [&](const QString &row, const QString &text) {
             test::chooseRow(page, row);
             const auto *button = ConsoleFixture::child<QPushButton>(page, u"emergency"_s);
             QVERIFY(ConsoleFixture::waitFor(
@@ -314,7 +314,7 @@ private Q_SLOTS:
             QVERIFY(
                 ConsoleFixture::waitFor([&] { return page->panel().filter().rowCount() == 0; }));
         };
-        answer(u"shop/live/db"_s, u"down"_s);
+        sendEmergencyForm(u"shop/live/db"_s, u"down"_s);
         QCOMPARE(fixture.broker.statusOf(used), u"approved"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
             return page->detail().outcome().startsWith(u"Approved in an emergency by "_s);
@@ -325,7 +325,7 @@ private Q_SLOTS:
                            R"({"reason":"No mail leaves."})")
                      .status,
                  200);
-        answer(u"shop/live/mail"_s, u"needed"_s);
+        sendEmergencyForm(u"shop/live/mail"_s, u"needed"_s);
         QCOMPARE(fixture.broker.value("SELECT string_agg(review_comment, '') FROM emergencies"),
                  u"needed"_s);
 
@@ -358,29 +358,29 @@ private Q_SLOTS:
             u"/api/v1/requests/"_s +
             fixture.broker.submitPatch(R"({"K":{"ask":{"email":"admin@example.org"}}})");
         fixture.signIn(u"approver"_s);
-        QStringList told;
-        connect(&fixture.console().notifier(), &Notifier::told, this,
-                [&](const DesktopNotice &notice) { told.append(notice.title); });
+        QStringList noticeTitles;
+        connect(&fixture.console().notifier(), &Notifier::noticeRaised, this,
+                [&](const DesktopNotice &notice) { noticeTitles.append(notice.title); });
         QVERIFY(ConsoleFixture::waitFor([&] { return fixture.session().isLive(); }));
         QCOMPARE(
             fixture.broker.post(path + u"/comments"_s, u"developer"_s, R"({"text":"Soon"})").status,
             201);
-        QVERIFY(ConsoleFixture::waitFor([&] { return told.size() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return noticeTitles.size() == 1; }));
         QCOMPARE(
             fixture.broker.post(path + u"/values"_s, u"admin"_s, R"({"key_name":"K","value":"v"})")
                 .status,
             204);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return told.join(u'\n').contains(u"requests a change"_s); }));
+            [&] { return noticeTitles.join(u'\n').contains(u"requests a change"_s); }));
     }
 
-    void aQuestionIsAnsweredAndTheRequestCorrected()
+    void theRequesterRepliesAndCorrectsTheRequest()
     {
         ConsoleFixture fixture;
         fixture.signIn(u"developer"_s);
-        QStringList told;
-        connect(&fixture.console().notifier(), &Notifier::told, this,
-                [&](const DesktopNotice &notice) { told.append(notice.title); });
+        QStringList noticeTitles;
+        connect(&fixture.console().notifier(), &Notifier::noticeRaised, this,
+                [&](const DesktopNotice &notice) { noticeTitles.append(notice.title); });
         auto *page = fixture.allRequests();
         sendForm(fillForm(fixture, page));
         const QString first = core::toText(page->detail().shownId());
@@ -391,15 +391,16 @@ private Q_SLOTS:
                      .status,
                  201);
         const auto *comments = ConsoleFixture::child<QWidget>(page, u"thread"_s);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return comments->findChild<TextBlock *>(u"quote"_s) && told.size() == 1; }));
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return comments->findChild<TextBlock *>(u"quote"_s) && noticeTitles.size() == 1;
+        }));
         QCOMPARE(comments->findChild<TextBlock *>(u"quote"_s)->toPlainText(), u"<b>Why</b> now?"_s);
-        QVERIFY(told.front().endsWith(u"commented on a request"_s));
+        QVERIFY(noticeTitles.front().endsWith(u"commented on a request"_s));
         clickOn(page, u"comment"_s);
-        auto *answer = fixture.dialog<CommentDialog>();
-        QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(answer, u"text"_s),
+        auto *replyDialog = fixture.dialog<CommentDialog>();
+        QTest::keyClicks(ConsoleFixture::child<QPlainTextEdit>(replyDialog, u"text"_s),
                          u"It can wait."_s);
-        clickOn(answer, u"send"_s);
+        clickOn(replyDialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return comments->findChildren<TextBlock *>(u"quote"_s).size() == 2; }));
 
@@ -601,7 +602,7 @@ private Q_SLOTS:
         QVERIFY(hasRows(page, 2));
         QCOMPARE(selectedId(page), later);
         fixture.broker.approve(id);
-        test::answerRead(fixture.broker, fixture.broker.mintAgent(), id, {{u"A"_s, "a"}});
+        test::completeRead(fixture.broker, fixture.broker.mintAgent(), id, {{u"A"_s, "a"}});
         QTRY_COMPARE(page->panel().filter().table().rowId(0), id);
         const Chip status = firstRow(page).chips.at(0);
         // A day, or just less.

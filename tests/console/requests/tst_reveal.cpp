@@ -31,7 +31,7 @@ QString readableRequest(ConsoleFixture &fixture, const std::map<QString, QByteAr
     const QString id = fixture.broker.submitRead();
     const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
     fixture.broker.approve(id);
-    test::answerRead(fixture.broker, agent, id, values);
+    test::completeRead(fixture.broker, agent, id, values);
     return id;
 }
 
@@ -213,7 +213,7 @@ private Q_SLOTS:
         QVERIFY(says(u"Access for 2 hours, from the first reveal."_s));
         const auto agent = fixture.broker.mintAgent();
         fixture.broker.approve(newest());
-        test::answerRead(fixture.broker, agent, newest(), {{u"A"_s, "old"}});
+        test::completeRead(fixture.broker, agent, newest(), {{u"A"_s, "old"}});
         QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/wraps/%2/consume"_s.arg(
                                newest(), fixture.broker.value("SELECT id FROM secret_wraps")),
@@ -225,7 +225,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
         press(page, u"reveal"_s);
         QVERIFY(says(u"Repeat reveal"_s));
-        test::answerRead(fixture.broker, agent, newest(), {{u"A"_s, "new"}});
+        test::completeRead(fixture.broker, agent, newest(), {{u"A"_s, "new"}});
         auto *dialog = fixture.dialog<RevealDialog>();
         ConsoleFixture::click(buttonOf(dialog, u"A"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return valueIn(dialog) == "new"; }));
@@ -321,7 +321,7 @@ private Q_SLOTS:
             ConsoleFixture::waitFor([] { return QGuiApplication::clipboard()->text().isEmpty(); }));
     }
 
-    void whatWasRevealedElsewhereIsSaidSo()
+    void aValueRevealedElsewhereIsLabeled()
     {
         ConsoleFixture fixture;
         const QString id = readableRequest(fixture, {{u"A"_s, "a"}});

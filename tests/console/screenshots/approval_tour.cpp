@@ -5,8 +5,8 @@
 #include "console/requests/inbox_page.h"
 #include "shared/core/uuid_text.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/seeded_data.h"
-#include "tests/console/support/story_reader.h"
 #include "tests/support/broker/executed_change.h"
 
 #include <QJsonDocument>
@@ -94,7 +94,7 @@ public:
         m_fixture.broker.sql("UPDATE sessions SET proven_at = now()");
         post(u"requests/%1/emergency"_s.arg(m_access), u"li"_s,
              R"({"reason":"No payment has gone through since 03:10."})");
-        answerRead(m_fixture.broker, m_agent, m_access, {{u"PASSWORD"_s, "changeme"}});
+        completeRead(m_fixture.broker, m_agent, m_access, {{u"PASSWORD"_s, "changeme"}});
         show(*inbox, m_access, u"inbox-review"_s);
         clickOn(inbox, u"emergency"_s);
         shootAndClose(u"emergencyDialog"_s, u"review"_s);

@@ -65,7 +65,7 @@ void photographManual(ConsoleFixture &fixture, Photographer &photographer)
     // The server of this process has a port of its own, which says nothing to a reader.
     photographer.prepareWith([&fixture] {
         settle(fixture.session());
-        fixture.window().findChild<console::Sidebar *>()->show(
+        fixture.window().findChild<console::Sidebar *>()->setProfile(
             {.server = QUrl(u"https://broker.example.org"_s)}, fixture.session().user().name());
         settle();
     });

@@ -31,9 +31,9 @@
 #include "tests/console/screenshots/secret_tour.h"
 #include "tests/console/screenshots/weeks_of_use.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/own_factor.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <cstdio>
 

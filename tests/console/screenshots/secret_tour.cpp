@@ -6,10 +6,10 @@
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/chip_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/played_vault.h"
 #include "tests/console/support/rule_clicks.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QTabWidget>
 

@@ -41,8 +41,8 @@ struct SignedInConsole
 {
     SignedInConsole()
     {
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer("GET /api/v1/requests?", {.body = test::waitingRequests(3)});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse("GET /api/v1/requests?", {.body = test::waitingRequests(3)});
         program = std::make_unique<test::ScriptedConsole>(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor([this] { return session().isSignedIn(); }));
     }
@@ -135,7 +135,8 @@ private Q_SLOTS:
         QElapsedTimer time;
         time.start();
         for (const int rows : {2, 1, 4}) {
-            signedIn.broker.answer("GET /api/v1/requests?", {.body = test::waitingRequests(rows)});
+            signedIn.broker.setResponse("GET /api/v1/requests?",
+                                        {.body = test::waitingRequests(rows)});
             QVERIFY(ConsoleFixture::waitFor([&] {
                 Q_EMIT signedIn.session().refreshDue();
                 return table.rowCount() == rows;

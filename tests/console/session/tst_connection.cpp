@@ -95,13 +95,13 @@ private Q_SLOTS:
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         const QByteArray events = "GET /api/v1/audit-events";
-        broker.answer(events, {.status = 503});
+        broker.setResponse(events, {.status = 503});
         const QTemporaryDir directory;
         console::AuditExport running(console.app.session(), {}, directory.filePath(u"a.csv"_s));
         QSignalSpy finished(&running, &console::AuditExport::finished);
         running.start();
         QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(events) > 0; }));
-        broker.answer(events, {.body = "[]"});
+        broker.setResponse(events, {.body = "[]"});
         QVERIFY(ConsoleFixture::waitFor([&] { return finished.count() == 1; }));
         QCOMPARE(finished.front().at(1).toString(), QString());
     }
@@ -195,16 +195,17 @@ private Q_SLOTS:
         QByteArray pending = test::requestOf(0, "pending");
         pending.insert(1, test::json("'required_approvals':1,"));
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(lists, {.body = '[' + pending + ']'});
-        broker.answer(one, {.body = pending});
-        broker.answer(one + "/timeline", {.body = "[]"});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse(lists, {.body = '[' + pending + ']'});
+        broker.setResponse(one, {.body = pending});
+        broker.setResponse(one + "/timeline", {.body = "[]"});
         const QByteArray anyId = test::requestId(1);
-        broker.answer(one + "/explain",
-                      {.body = test::json(
-                           "{'location':{'provider_type':'file'},'workflow':{'id':'" + anyId +
-                           "','approver_role_name':'security'},'eligible_approvers':[{'user_id':'" +
-                           anyId + "','display_name':'sam'}]}")});
+        broker.setResponse(
+            one + "/explain",
+            {.body = test::json(
+                 "{'location':{'provider_type':'file'},'workflow':{'id':'" + anyId +
+                 "','approver_role_name':'security'},'eligible_approvers':[{'user_id':'" + anyId +
+                 "','display_name':'sam'}]}")});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
@@ -218,8 +219,8 @@ private Q_SLOTS:
     void listsRefreshAfterTheNextLogin()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(lists, {.silent = true});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse(lists, {.silent = true});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
@@ -227,7 +228,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->panel().shownState(), u"loading"_s);
         // Signing out cancels the running call.
         console.app.session().lock();
-        broker.answer(lists, {.body = "[]"});
+        broker.setResponse(lists, {.body = "[]"});
         console.app.session().signIn({.id = u"p"_s, .server = broker.server.url()}, u"a@b"_s,
                                      core::SecretBytes::copyOf(std::string_view("p")));
         QVERIFY(isSignedIn(console));
@@ -237,12 +238,12 @@ private Q_SLOTS:
     void whatHappensWhileAListIsFetchedIsFetchedToo()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.silent = true});
+        broker.setResponse("GET /api/v1/events", {.silent = true});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(shows(inbox, u"empty"_s));
-        broker.answer(lists, {.body = "[]", .delay = 500ms});
+        broker.setResponse(lists, {.body = "[]", .delay = 500ms});
         // The inbox also looks for emergencies, at a time of its own.
         const QByteArray waiting = lists + "?may_decide=";
         const int before = broker.count(waiting);
@@ -252,11 +253,11 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return broker.count(waiting) == before + 2; }));
     }
 
-    void aBusyServerIsSaidAndAskedAgain()
+    void aBusyServerIsReportedAndRetried()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(lists + '?', {.body = test::waitingRequests(1)});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse(lists + '?', {.body = test::waitingRequests(1)});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
@@ -264,47 +265,47 @@ private Q_SLOTS:
         // Blocks the session's own refreshes.
         const QSignalBlocker quiet(&console.app.session());
         const QSignalSpy notices(inbox, &console::Page::noticeRaised);
-        broker.answer(lists + '?',
-                      {.status = 503,
-                       .headers = {{"Retry-After"_ba, "1"_ba}},
-                       .body = test::json("{'error':'unavailable','message':'the server is "
-                                          "busy'}")});
+        broker.setResponse(lists + '?',
+                           {.status = 503,
+                            .headers = {{"Retry-After"_ba, "1"_ba}},
+                            .body = test::json("{'error':'unavailable','message':'the server is "
+                                               "busy'}")});
         inbox->refresh();
         QVERIFY(ConsoleFixture::waitFor([&] { return notices.count() == 1; }));
-        broker.answer(lists + '?', {.body = "[]"});
+        broker.setResponse(lists + '?', {.body = "[]"});
         QVERIFY(shows(inbox, u"empty"_s));
     }
 
-    void anOverloadedServerIsSaidAndWaitedFor()
+    void anOverloadedServerIsReportedAndWaitedFor()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(shows(inbox, u"empty"_s));
-        broker.answer(lists, {.status = 503});
+        broker.setResponse(lists, {.status = 503});
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
         QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
         QVERIFY2(banner->text().contains(u"503"_s), qPrintable(banner->text()));
         // The console reconnects without user input.
-        broker.answer(lists, {.body = "[]"});
+        broker.setResponse(lists, {.body = "[]"});
         QVERIFY(ConsoleFixture::waitFor([&] { return !banner->isVisible(); }));
     }
 
     void aServerInTroubleOfItsOwnSaysSoInItsOwnWords()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(shows(inbox, u"empty"_s));
         const ScriptedResponse trouble{
             .status = 503, .body = test::json("{'error':'unavailable','message':'no database'}")};
-        broker.answer(lists, trouble);
-        broker.answer("GET /api/v1/users/me", trouble);
+        broker.setResponse(lists, trouble);
+        broker.setResponse("GET /api/v1/users/me", trouble);
         inbox->refresh();
         auto *banner = console.app.window().findChild<console::OfflineBanner *>();
         QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
@@ -341,12 +342,12 @@ private Q_SLOTS:
         QVERIFY(!console.app.session().offlineSince());
     }
 
-    void aFaultThatComesBackIsToldAgain()
+    void aRecurringFaultIsReportedAgain()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.silent = true});
+        broker.setResponse("GET /api/v1/events", {.silent = true});
         const QByteArray row = test::waitingRequests(1);
-        broker.answer(lists, {.body = row});
+        broker.setResponse(lists, {.body = row});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         console::InboxPage *inbox = inboxOf(console);
@@ -355,7 +356,7 @@ private Q_SLOTS:
         console::TableModel &table = inbox->panel().filter().table();
         const auto refreshWith = [&](int status, const QByteArray &body) {
             using State = console::TableModel::State;
-            broker.answer(lists + '?', {.status = status, .body = body});
+            broker.setResponse(lists + '?', {.status = status, .body = body});
             // Otherwise, a repeated fault would change nothing that the test can wait for.
             table.beginLoading();
             inbox->refresh();
@@ -376,13 +377,13 @@ private Q_SLOTS:
         const QDateTime yesterday = QDateTime::currentDateTimeUtc().addDays(-1);
         const QByteArray date =
             QLocale::c().toString(yesterday, u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s).toLatin1();
-        broker.answer(""_ba, {.headers = {{"Date", date}}, .body = "[]"});
+        broker.setResponse(""_ba, {.headers = {{"Date", date}}, .body = "[]"});
         ScriptedConsole console(broker.server.url());
         QVERIFY(isSignedIn(console));
         QVERIFY(shows(inboxOf(console), u"empty"_s));
         const auto shown = console::currentTime().seconds();
         QVERIFY(std::abs(shown - yesterday.toSecsSinceEpoch()) < 600);
-        broker.answer(200, "[]");
+        broker.setResponse(200, "[]");
         inboxOf(console)->refresh();
         QVERIFY(ConsoleFixture::waitFor([] {
             return console::currentTime().seconds() + 600 > QDateTime::currentSecsSinceEpoch();

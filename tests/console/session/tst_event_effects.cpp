@@ -35,7 +35,7 @@ public:
                 network, &QNetworkAccessManager::finished, this,
                 [this](const QNetworkReply *reply) { m_calls.append(reply->url().toString()); });
         connect(&session, &console::Session::refreshDue, this,
-                [this](const console::HeardEvents &events) {
+                [this](const console::ReceivedEvents &events) {
                     for (const client::ChangeNotice &event : events)
                         m_types << event.type << event.id;
                 });
@@ -104,7 +104,7 @@ public:
         bool loads = false;
         const QObject listener;
         QObject::connect(&fixture.session(), &console::Session::refreshDue, &listener,
-                         [&](const console::HeardEvents &events) { loads = events.empty(); });
+                         [&](const console::ReceivedEvents &events) { loads = events.empty(); });
         if (!QMetaObject::invokeMethod(fixture.session().findChild<QTimer *>(u"poll"_s), "timeout"))
             qFatal("the session has no timer");
         return loads;
@@ -201,7 +201,7 @@ private Q_SLOTS:
         const client::ChangeNotice event{
             .type = type,
             .content = QJsonDocument::fromJson(test::json('{' + members + '}')).object()};
-        const console::HeardEvents events(1, event);
+        const console::ReceivedEvents events(1, event);
         QStringList changed;
         if (console::mayChangeRequest(events, shown))
             changed.append(u"request"_s);
@@ -366,7 +366,7 @@ private Q_SLOTS:
         console::WaitingList truncated(session);
         const QObject listener;
         connect(&session, &console::Session::refreshDue, &listener,
-                [&](const console::HeardEvents &events) { truncated.noteEvents(events); });
+                [&](const console::ReceivedEvents &events) { truncated.noteEvents(events); });
         test::RandomRequests activity(watched.fixture.broker, m_random);
         qsizetype partialLoads = 0;
         for (int round = 1; round <= 30; ++round) {
@@ -398,7 +398,7 @@ private Q_SLOTS:
         const QString secretId = core::toText(fetchFrom(list, {}).items.at(0).secretId.value());
         const auto note = [&](const QString &type, const QString &secret) {
             return list.noteEvents(
-                console::HeardEvents(1, {.type = type, .content = {{u"secret_id"_s, secret}}}));
+                console::ReceivedEvents(1, {.type = type, .content = {{u"secret_id"_s, secret}}}));
         };
         const auto reloadsAll = [&] {
             watched.recorder->calls();
@@ -431,14 +431,14 @@ private Q_SLOTS:
         QTRY_VERIFY(!counts.isEmpty() && counts.last().first() == 2);
     }
 
-    void whatTheDetailsHaveToldIsNotFetchedAgain_data()
+    void whatTheDetailsContainIsNotFetchedAgain_data()
     {
         QTest::addColumn<bool>("hasGroups");
         QTest::newRow("one group") << false;
         QTest::newRow("two groups") << true;
     }
 
-    void whatTheDetailsHaveToldIsNotFetchedAgain()
+    void whatTheDetailsContainIsNotFetchedAgain()
     {
         QFETCH(const bool, hasGroups);
         ConsoleFixture fixture;

@@ -21,7 +21,9 @@ int useKeychain()
     console::CredentialStore store;
     QObject here;
     std::optional<console::KeychainResponse> came;
-    const auto take = [&](console::KeychainResponse answer) { came.emplace(std::move(answer)); };
+    const auto take = [&](console::KeychainResponse response) {
+        came.emplace(std::move(response));
+    };
     const auto wait = [&] { return ConsoleFixture::waitFor([&] { return came.has_value(); }); };
     const QString key = u"profile \u05d0"_s;
     const auto secret = core::SecretBytes::copyOf(std::string_view("tok\0en", 6));
@@ -78,11 +80,11 @@ int signInWithoutKeychain()
     if (!lockKeychain())
         return 2;
     test::clickOn(login, u"send"_s);
-    const auto isTold = [&] {
+    const auto showsNotice = [&] {
         console::Page *page = console.window().currentPage();
         return page && page->notice().contains(u"keychain"_s);
     };
-    if (!ConsoleFixture::waitFor(isTold))
+    if (!ConsoleFixture::waitFor(showsNotice))
         return 3;
     if (!console.session().isSignedIn())
         return 4;
@@ -92,7 +94,7 @@ int signInWithoutKeychain()
 
 /// The desktop may start before the network. Returns 0 on success, otherwise the number of the
 /// failed step.
-int resumeOnceTheServerAnswers()
+int resumeOnceTheServerResponds()
 {
     test::ScriptedBroker broker;
     const QTemporaryDir settings;
@@ -148,7 +150,7 @@ int main(int argc, char *argv[])
     if (task == u"--sign-in-without"_s)
         return signInWithoutKeychain();
     if (task == u"--resume-later"_s)
-        return resumeOnceTheServerAnswers();
+        return resumeOnceTheServerResponds();
     TestKeychain test;
     return QTest::qExec(&test, argc, argv);
 }

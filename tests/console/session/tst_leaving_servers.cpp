@@ -33,8 +33,8 @@ private Q_SLOTS:
             peers.waitForFinished(test::deadlineMs);
         });
         QTRY_VERIFY(peers.canReadLine());
-        const QJsonObject told = QJsonDocument::fromJson(peers.readLine()).object();
-        const QJsonObject urls = told.value("urls"_L1).toObject();
+        const QJsonObject endpoints = QJsonDocument::fromJson(peers.readLine()).object();
+        const QJsonObject urls = endpoints.value("urls"_L1).toObject();
         QCOMPARE(urls.size(), 40);
 
         std::map<QString, client::ApiError> errors;
@@ -43,7 +43,7 @@ private Q_SLOTS:
             connect(&sessions[name], &console::Session::signInFailed, this,
                     [&errors, name](const client::ApiError &error) { errors[name] = error; });
             sessions[name].signIn({.server = QUrl(urls.value(name).toString()),
-                                   .caFile = told.value("certificate"_L1).toString()},
+                                   .caFile = endpoints.value("certificate"_L1).toString()},
                                   u"ada@example.org"_s,
                                   core::SecretBytes::copyOf(std::string_view("password")));
         }

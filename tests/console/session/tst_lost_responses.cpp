@@ -11,10 +11,10 @@
 #include "console/requests/inbox_page.h"
 #include "console/requests/submit/submit_request_dialog.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/shown_once.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QClipboard>
 #include <QElapsedTimer>
@@ -66,7 +66,7 @@ console::RevealDialog *openReveal(Fixture &fixture, const std::map<QString, QByt
     const QString id = fixture.broker.submitRead();
     const test::BrokerFixture::BenchAgent agent = fixture.broker.mintAgent();
     fixture.broker.approve(id);
-    test::answerRead(fixture.broker, agent, id, values);
+    test::completeRead(fixture.broker, agent, id, values);
     auto *page = fixture.allRequests();
     page->open(id);
     auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
@@ -175,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.proxy.submissions().size(), std::size_t{2});
     }
 
-    void askingAgainForSomethingElseIsSaid()
+    void retryingWithADifferentRequestShowsAWarning()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -196,7 +196,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.count("access_requests"), 2);
     }
 
-    void aVoteWhoseAnswerIsLostCountsOnce()
+    void aVoteWhoseResponseIsLostCountsOnce()
     {
         Fixture fixture;
         const QString id = fixture.broker.submitPatch();
@@ -329,7 +329,7 @@ private Q_SLOTS:
         QVERIFY(waitForValue(dialog, u"A"_s, "a"));
     }
 
-    void aLostValueComesWithTheSecondAnswer()
+    void aLostValueComesWithTheSecondResponse()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);
@@ -370,7 +370,7 @@ private Q_SLOTS:
         QVERIFY(valueIn(dialog, u"B"_s).isEmpty());
     }
 
-    void aPasswordWhoseAnswerIsLostMayBeTheNewOne()
+    void aPasswordWhoseResponseIsLostMayBeTheNewOne()
     {
         Fixture fixture;
         fixture.signIn(u"approver"_s);
@@ -387,7 +387,7 @@ private Q_SLOTS:
                  qPrintable(reasonIn(fixture)));
     }
 
-    void aRequiredPasswordWhoseSignInFailsIsTold()
+    void aFailedSignInAfterARequiredPasswordChangeIsReported()
     {
         Fixture fixture;
         fixture.broker.sql(
@@ -502,7 +502,7 @@ private Q_SLOTS:
         QCOMPARE(QGuiApplication::clipboard()->text(), QString());
     }
 
-    void aLateAnswerIsWaitedFor()
+    void aLateResponseIsWaitedFor()
     {
         Fixture fixture;
         fixture.signIn(u"developer"_s);

@@ -58,8 +58,8 @@ QImage pictureInText(const QString &name)
     console::TextBlock block(u"Secret"_s);
     block.setIsName(true);
     block.resize(500, 40);
-    block.QWidget::show();
-    block.show(name);
+    block.show();
+    block.setSentence(name);
     return block.grab().toImage();
 }
 
@@ -84,20 +84,20 @@ private Q_SLOTS:
         for (const QString &name : names) {
             auto *list = fixture.page<console::TablePage>(u"secrets"_s);
             test::chooseRow(list, name);
-            const QByteArray said = name.left(40).toUtf8();
+            const QByteArray shortName = name.left(40).toUtf8();
             list->panel().view().copyAsText();
             QVERIFY2(QGuiApplication::clipboard()->text().split(u'\t').contains(name),
-                     said.constData());
+                     shortName.constData());
             QTRY_COMPARE(shownName(list)->text(), name);
             console::TextBlock *block = shownName(list);
             const auto isWhole = [&] {
                 return block->horizontalScrollBar()->maximum() == 0 &&
                        block->document()->size().height() <= block->viewport()->height();
             };
-            QVERIFY2(ConsoleFixture::waitFor(isWhole), said.constData());
+            QVERIFY2(ConsoleFixture::waitFor(isWhole), shortName.constData());
             QVERIFY2(fixture.window().rect().contains(
                          QRect(list->mapTo(&fixture.window(), QPoint()), list->size())),
-                     said.constData());
+                     shortName.constData());
             QCOMPARE(fixture.window().size(), size);
             block->selectAll();
             block->copy();
@@ -108,7 +108,7 @@ private Q_SLOTS:
     void partOfATextIsCopiedAsItCame()
     {
         console::TextBlock block(u"Reason"_s);
-        block.show(u"one\r\ntwo \u202Ethree\nfour"_s);
+        block.setSentence(u"one\r\ntwo \u202Ethree\nfour"_s);
         QTextCursor cursor = block.textCursor();
         cursor.movePosition(QTextCursor::End);
         cursor.movePosition(QTextCursor::PreviousBlock, QTextCursor::KeepAnchor);
@@ -172,7 +172,7 @@ private Q_SLOTS:
     void nothingHidesInATimeLine()
     {
         console::Timeline timeline;
-        timeline.show({{.icon = u"info"_s, .title = u"a\u202Eb"_s, .detail = u"c\u202Ed"_s}});
+        timeline.setEntries({{.icon = u"info"_s, .title = u"a\u202Eb"_s, .detail = u"c\u202Ed"_s}});
         QStringList texts;
         for (const console::TextBlock *text : timeline.findChildren<console::TextBlock *>())
             texts.append(text->toPlainText());

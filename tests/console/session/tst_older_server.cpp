@@ -4,8 +4,8 @@
 #include "console/pages/object_page.h"
 #include "console/requests/inbox_page.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/proxied_fixture.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -211,9 +211,9 @@ private:
     }
 
     QString problemAfter(console::FormDialog *form, const QByteArray &call,
-                         const test::ScriptedResponse &answer)
+                         const test::ScriptedResponse &response)
     {
-        m_fixture->proxy.spoil(call, answer);
+        m_fixture->proxy.spoil(call, response);
         clickOn(form, u"send"_s);
         ConsoleFixture::waitFor([form] { return !form->problem().isEmpty(); });
         return form->problem();

@@ -106,7 +106,7 @@ private Q_SLOTS:
     void aServerWithoutAStreamIsAsked()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
         ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
@@ -121,25 +121,25 @@ private Q_SLOTS:
     void aStreamThatIsRefusedForTheTokenEndsTheSession()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events",
-                      {.status = 401, .body = R"({"error":"unauthenticated"})"});
+        broker.setResponse("GET /api/v1/events",
+                           {.status = 401, .body = R"({"error":"unauthenticated"})"});
         ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return console.app.session().state() == Session::State::Expired; }));
     }
 
-    /// A password change ends all sessions before its answer arrives.
+    /// A password change ends all sessions before its response arrives.
     void aCallThatEndsTheSessionIsAwaited()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.silent = true});
+        broker.setResponse("GET /api/v1/events", {.silent = true});
         ScriptedConsole console(broker.server.url());
         Session &session = console.app.session();
         QVERIFY(ConsoleFixture::waitFor([&] { return session.isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
-        broker.answer("GET /api/v1/requests",
-                      {.status = 401, .body = R"({"error":"unauthenticated"})"});
+        broker.setResponse("GET /api/v1/requests",
+                           {.status = 401, .body = R"({"error":"unauthenticated"})"});
         auto change = std::make_unique<QObject>();
         session.expectEnd(change.get());
         inbox->refresh();
@@ -153,15 +153,15 @@ private Q_SLOTS:
     }
 
     /// Forms rebuild their lists with new names, and the user may be choosing from one.
-    void namesThatComeAgainAreNoNews()
+    void unchangedNamesSignalNoChange()
     {
         using console::NameDirectory;
         const QByteArray roles = "GET /api/v1/roles";
         ScriptedBroker broker;
         const auto callRole = [&](const QByteArray &name) {
-            broker.answer(roles, {.body = json("[{'id':'7d444840-9dc0-11d1-b245-5ffdce74fad2',"
-                                               "'name':'" +
-                                               name + "'}]")});
+            broker.setResponse(roles, {.body = json("[{'id':'7d444840-9dc0-11d1-b245-5ffdce74fad2',"
+                                                    "'name':'" +
+                                                    name + "'}]")});
         };
         callRole("first");
         ScriptedConsole console(broker.server.url());
@@ -264,7 +264,7 @@ private Q_SLOTS:
         QVERIFY(fixture.window().page(u"audit"_s));
     }
 
-    void aServerThatIsAwayIsSaidAndComesBack()
+    void anUnreachableServerIsReportedAndComesBack()
     {
         ScriptedBroker broker;
         ScriptedConsole console(broker.server.url());
@@ -301,17 +301,17 @@ private Q_SLOTS:
         // Calls run in order, so this reply is the last one.
         console::CredentialStore other;
         QObject here;
-        bool isAnswered = false;
-        other.read(key, &here, [&](const console::KeychainResponse &) { isAnswered = true; });
-        QVERIFY(ConsoleFixture::waitFor([&] { return isAnswered; }));
+        bool hasResponded = false;
+        other.read(key, &here, [&](const console::KeychainResponse &) { hasResponded = true; });
+        QVERIFY(ConsoleFixture::waitFor([&] { return hasResponded; }));
         QVERIFY(!isCalled);
     }
 
-    void everyFaultIsSaid_data()
+    void everyFaultIsReported_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("body");
-        QTest::addColumn<QString>("said");
+        QTest::addColumn<QString>("expectedError");
         const auto problem = [](const QByteArray &code) {
             return json("{'error':'" + code + "','message':'what the server says'}");
         };
@@ -332,22 +332,22 @@ private Q_SLOTS:
         QTest::newRow("broken element") << 200 << "[{\"id\":3}]"_ba << u"[0].id"_s;
     }
 
-    void everyFaultIsSaid()
+    void everyFaultIsReported()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, body);
-        QFETCH(QString, said);
+        QFETCH(QString, expectedError);
         ScriptedBroker broker;
-        broker.answer(status, body);
+        broker.setResponse(status, body);
         ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console::InboxPage *inbox = inboxOf(console);
         QVERIFY(
             ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"failed"_s; }));
         const auto &model = inbox->panel().filter().table();
-        QVERIFY2(model.problem().contains(said), qPrintable(model.problem()));
+        QVERIFY2(model.problem().contains(expectedError), qPrintable(model.problem()));
         QVERIFY(console.app.session().isSignedIn());
-        broker.answer(200, "[]");
+        broker.setResponse(200, "[]");
         inbox->refresh();
         QVERIFY(ConsoleFixture::waitFor([&] { return inbox->panel().shownState() == u"empty"_s; }));
     }

@@ -20,7 +20,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString complaint(const QString &text, const QSize &has, const QSize &needs)
+QString errorMessage(const QString &text, const QSize &has, const QSize &needs)
 {
     return u"“%1” has %2×%3, needs %4×%5"_s.arg(text.left(60))
         .arg(has.width())
@@ -65,7 +65,7 @@ QStringList cutLabels(const QWidget &window)
         const QSize needed =
             label->wordWrap() ? QSize(0, label->heightForWidth(label->width())) : label->sizeHint();
         if (needed.width() > label->width() || needed.height() > label->height())
-            cut.append(complaint(label->text(), label->size(), needed));
+            cut.append(errorMessage(label->text(), label->size(), needed));
     }
     return cut;
 }
@@ -78,7 +78,7 @@ QStringList cutButtons(const QWidget &window)
         const bool hasText = !button->text().isEmpty() &&
                              !(tool && tool->toolButtonStyle() == Qt::ToolButtonIconOnly);
         if (hasText && button->sizeHint().width() > button->width())
-            cut.append(complaint(button->text(), button->size(), button->sizeHint()));
+            cut.append(errorMessage(button->text(), button->size(), button->sizeHint()));
     }
     for (const QTabBar *tabs : visibleIn<QTabBar>(window)) {
         const int last = tabs->count() - 1;
@@ -102,7 +102,7 @@ QStringList cutFields(const QWidget &window)
                 .width();
         const int needed = list->fontMetrics().horizontalAdvance(list->currentText());
         if (!list->isEditable() && needed > room)
-            cut.append(complaint(list->currentText(), {room, 0}, {needed, 0}));
+            cut.append(errorMessage(list->currentText(), {room, 0}, {needed, 0}));
     }
     for (const QLineEdit *field : visibleIn<QLineEdit>(window)) {
         QStyleOptionFrame option;
@@ -116,7 +116,7 @@ QStringList cutFields(const QWidget &window)
             room -= icon->width();
         const int needed = field->fontMetrics().horizontalAdvance(field->placeholderText());
         if (field->text().isEmpty() && needed > room)
-            cut.append(complaint(field->placeholderText(), {room, 0}, {needed, 0}));
+            cut.append(errorMessage(field->placeholderText(), {room, 0}, {needed, 0}));
     }
     return cut;
 }
@@ -132,7 +132,7 @@ QStringList cutInTable(const console::TableView &table)
         const QString title = table.model()->headerData(column, Qt::Horizontal).toString();
         const int has = header.sectionSize(column);
         if (header.sectionSizeHint(column) > has)
-            cut.append(complaint(title, {has, 0}, {header.sectionSizeHint(column), 0}));
+            cut.append(errorMessage(title, {has, 0}, {header.sectionSizeHint(column), 0}));
         const int needed = std::max(table.widthOfTexts(column), header.sectionSizeHint(column));
         if (needed > has)
             cells.append(u"column “%1” has %2, needs %3"_s.arg(title).arg(has).arg(needed));

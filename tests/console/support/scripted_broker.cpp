@@ -44,18 +44,18 @@ QByteArray waitingRequests(int count)
 }
 
 ScriptedBroker::ScriptedBroker(const QSslConfiguration &tls)
-    : m_answers{{"POST /api/v1/auth/login",
-                 {.body = json("{'token':'t','expires_at':'2030-01-01T00:00:00Z','user':{'id':"
-                               "'7d444840-9dc0-11d1-b245-5ffdce74fad2','email':'a@b',"
-                               "'display_name':''}}")}},
-                {"GET /api/v1/users/me",
-                 {.body = json("{'id':'7d444840-9dc0-11d1-b245-5ffdce74fad2','email':'a@b',"
-                               "'permissions':['secret.approve'],'grants':[]}")}},
-                {"", {.body = "[]"}}},
+    : m_responses{{"POST /api/v1/auth/login",
+                   {.body = json("{'token':'t','expires_at':'2030-01-01T00:00:00Z','user':{'id':"
+                                 "'7d444840-9dc0-11d1-b245-5ffdce74fad2','email':'a@b',"
+                                 "'display_name':''}}")}},
+                  {"GET /api/v1/users/me",
+                   {.body = json("{'id':'7d444840-9dc0-11d1-b245-5ffdce74fad2','email':'a@b',"
+                                 "'permissions':['secret.approve'],'grants':[]}")}},
+                  {"", {.body = "[]"}}},
       server(
           [this](const ScriptedRequest &request) {
               const std::scoped_lock lock(m_mutex);
-              for (const auto &[start, given] : m_answers) {
+              for (const auto &[start, given] : m_responses) {
                   if (startOf(request).startsWith(start))
                       return given;
               }
@@ -64,15 +64,15 @@ ScriptedBroker::ScriptedBroker(const QSslConfiguration &tls)
           tls)
 {}
 
-void ScriptedBroker::answer(int status, const QByteArray &body)
+void ScriptedBroker::setResponse(int status, const QByteArray &body)
 {
-    answer(""_ba, {.status = status, .body = body});
+    setResponse(""_ba, {.status = status, .body = body});
 }
 
-void ScriptedBroker::answer(const QByteArray &start, const ScriptedResponse &given)
+void ScriptedBroker::setResponse(const QByteArray &start, const ScriptedResponse &given)
 {
     const std::scoped_lock lock(m_mutex);
-    m_answers[start] = given;
+    m_responses[start] = given;
 }
 
 int ScriptedBroker::count(const QByteArray &start) const
@@ -84,7 +84,7 @@ int ScriptedBroker::count(const QByteArray &start) const
 }
 
 SpoilingProxy::SpoilingProxy(const QUrl &to)
-    : m_server(to), server([this](const ScriptedRequest &request) { return answerTo(request); })
+    : m_server(to), server([this](const ScriptedRequest &request) { return responseTo(request); })
 {}
 
 void SpoilingProxy::spoil(const QByteArray &start, const ScriptedResponse &instead)
@@ -125,26 +125,26 @@ std::vector<ScriptedRequest> SpoilingProxy::submissions() const
     return found;
 }
 
-ScriptedResponse SpoilingProxy::answerTo(const ScriptedRequest &request)
+ScriptedResponse SpoilingProxy::responseTo(const ScriptedRequest &request)
 {
     if (request.target.startsWith("/api/v1/events"))
         return {.status = 404};
-    ScriptedResponse answer = pass(request);
+    ScriptedResponse response = pass(request);
     // A form asks for a preview before it submits, so the path of submissions does not mean that.
-    const auto isMeant = [call = startOf(request)](const QByteArray &start) {
+    const auto matches = [call = startOf(request)](const QByteArray &start) {
         return call.startsWith(start) &&
                !(start == "POST /api/v1/requests" && call.startsWith(start + "/preview"));
     };
     const std::scoped_lock lock(m_mutex);
     for (const auto &[start, instead] : m_spoiled) {
-        if (isMeant(start))
+        if (matches(start))
             return instead;
     }
     for (const auto &[start, by] : m_delays) {
-        if (isMeant(start))
-            answer.delay = by;
+        if (matches(start))
+            response.delay = by;
     }
-    return answer;
+    return response;
 }
 
 ScriptedResponse SpoilingProxy::pass(const ScriptedRequest &request) const
@@ -164,15 +164,15 @@ ScriptedResponse SpoilingProxy::pass(const ScriptedRequest &request) const
     if (headEnd < 0)
         return {.status = 502};
     const QList<QByteArray> lines = all.first(headEnd).split('\n');
-    ScriptedResponse answer{.status = lines.first().split(' ').value(1).toInt(),
-                            .body = all.mid(headEnd + 4)};
+    ScriptedResponse response{.status = lines.first().split(' ').value(1).toInt(),
+                              .body = all.mid(headEnd + 4)};
     for (const QByteArray &line : lines.mid(1)) {
         const qsizetype colon = line.indexOf(':');
         const QByteArray name = line.first(colon).toLower();
         if (name != "content-length" && name != "connection")
-            answer.headers.emplace_back(name, line.mid(colon + 1).trimmed());
+            response.headers.emplace_back(name, line.mid(colon + 1).trimmed());
     }
-    return answer;
+    return response;
 }
 
 ScriptedConsole::ScriptedConsole(const console::ConnectionProfile &profile, const QString &email,

@@ -16,15 +16,15 @@ class ScriptedBroker
 {
     // Declared before the server, whose thread uses them.
     std::mutex m_mutex;
-    std::map<QByteArray, ScriptedResponse, std::greater<>> m_answers;
+    std::map<QByteArray, ScriptedResponse, std::greater<>> m_responses;
 
 public:
     explicit ScriptedBroker(const QSslConfiguration &tls = {});
 
     /// Sets the reply for all calls without a reply of their own.
-    void answer(int status, const QByteArray &body);
+    void setResponse(int status, const QByteArray &body);
     /// Sets the reply for calls that start with `start`, e.g. `GET /api/v1/events`.
-    void answer(const QByteArray &start, const ScriptedResponse &given);
+    void setResponse(const QByteArray &start, const ScriptedResponse &given);
     /// Returns the number of received calls that start with `start`.
     [[nodiscard]] int count(const QByteArray &start) const;
 
@@ -62,7 +62,7 @@ public:
     ScriptedHttpServer server;
 
 private:
-    [[nodiscard]] ScriptedResponse answerTo(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse responseTo(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse pass(const ScriptedRequest &request) const;
 };
 

@@ -54,8 +54,8 @@ void voteAsAbe(BrokerFixture &broker, const QString &id, const QString &how, con
 
 } // namespace
 
-void answerRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
-                const QString &request, const std::map<QString, QByteArray> &values)
+void completeRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
+                  const QString &request, const std::map<QString, QByteArray> &values)
 {
     const Reply claim = broker.asAgent(agent, "POST", u"/jobs/claim"_s);
     if (claim.status != 200)
@@ -103,8 +103,8 @@ SeededData seed(BrokerFixture &broker)
         read(broker, u"dora"_s, u"file"_s, u"shop/payment"_s, {u"API_KEY"_s, u"WEBHOOK_SECRET"_s},
              u"The payment sandbox refuses our key; I need to compare."_s);
     voteAsAbe(broker, data.readableRequest, u"approve"_s, R"({"comment":"see ticket 4711"})");
-    answerRead(broker, agent, data.readableRequest,
-               {{u"API_KEY"_s, "sk_test_51HbZ2xQ9Lk3"}, {u"WEBHOOK_SECRET"_s, "whsec_9fK2mPq7"}});
+    completeRead(broker, agent, data.readableRequest,
+                 {{u"API_KEY"_s, "sk_test_51HbZ2xQ9Lk3"}, {u"WEBHOOK_SECRET"_s, "whsec_9fK2mPq7"}});
     data.secret = broker.value("SELECT secret_id FROM access_requests WHERE id = '" +
                                data.readableRequest.toLatin1() + '\'');
     const QString rejected =

@@ -33,7 +33,7 @@ void withGitops(config::ServerConfig &config);
 void seedIntegration(BrokerFixture &broker, const ArgocdServer &argocd);
 
 /// Executes the single queued read job as that agent: claims it, posts the values and completes it.
-void answerRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
-                const QString &request, const std::map<QString, QByteArray> &values);
+void completeRead(BrokerFixture &broker, const BrokerFixture::BenchAgent &agent,
+                  const QString &request, const std::map<QString, QByteArray> &values);
 
 } // namespace sb::test

@@ -43,7 +43,7 @@ class TestLongTables : public QObject
 
 private Q_SLOTS:
 
-    void aFilterLooksBehindWhatIsLoaded()
+    void aFilterSearchesBeyondTheLoadedRows()
     {
         ConsoleFixture fixture;
         seedSecrets(fixture, 2500);
@@ -176,10 +176,10 @@ private Q_SLOTS:
     void whatIsChosenIsFreshBeforeItsLongListIs()
     {
         ScriptedBroker broker;
-        broker.answer("GET /api/v1/events", {.status = 404});
-        broker.answer(lists + '?', {.body = test::waitingRequests(1001)});
+        broker.setResponse("GET /api/v1/events", {.status = 404});
+        broker.setResponse(lists + '?', {.body = test::waitingRequests(1001)});
         const QByteArray chosen = lists + '/' + test::requestId(0);
-        broker.answer(chosen, {.body = test::requestOf(0, "approved")});
+        broker.setResponse(chosen, {.body = test::requestOf(0, "approved")});
         ScriptedConsole console(broker.server.url());
         QVERIFY(ConsoleFixture::waitFor([&] { return console.app.session().isSignedIn(); }));
         console.app.window().showPage(u"inbox"_s);
@@ -189,8 +189,8 @@ private Q_SLOTS:
                 [&] { return inbox->detail().request().status.text() == status; });
         };
         QVERIFY(isShownAs(u"approved"_s));
-        broker.answer(lists + '?', {.silent = true});
-        broker.answer(chosen, {.body = test::requestOf(0, "executed")});
+        broker.setResponse(lists + '?', {.silent = true});
+        broker.setResponse(chosen, {.body = test::requestOf(0, "executed")});
         inbox->refreshAll();
         inbox->refresh();
         QVERIFY(isShownAs(u"executed"_s));
@@ -240,7 +240,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] { return notice.contains(u"failed"_s); }));
     }
 
-    void aColumnIsFilteredInSightAndForGood()
+    void aColumnFilterIsVisibleAndSurvivesARestart()
     {
         ConsoleFixture fixture;
         fixture.broker.sql("INSERT INTO sync_jobs (job_type, correlation_id, status) SELECT "

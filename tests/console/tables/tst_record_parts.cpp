@@ -4,9 +4,9 @@
 #include "console/tables/columns.h"
 #include "shared/api/role.h"
 #include "tests/console/support/admin_clicks.h"
+#include "tests/console/support/detail_reader.h"
 #include "tests/console/support/painted_texts.h"
 #include "tests/console/support/settle.h"
-#include "tests/console/support/story_reader.h"
 
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -42,19 +42,19 @@ public:
             .row = [](const Role &role) -> ListRow {
                 return {.kind = RowKind::Name,
                         .group = role.name.left(7),
-                        .title = Sentence().add(role.name, Stress::Bold).add(u" <i>"_s),
+                        .title = Sentence().add(role.name, Emphasis::Bold).add(u" <i>"_s),
                         .chips = {{u"<u>"_s}}};
             },
-            .sections = [this](const Role &role, ObjectPage &) { return storyOf(role); },
+            .sections = [this](const Role &role, ObjectPage &) { return contentOf(role); },
             .list =
                 [this](const client::PageRequest &page, QObject *context,
-                       const client::PeopleCallback<client::Page<Role>> &take) {
+                       const client::ResponseCallback<client::Page<Role>> &take) {
                     const int from = page.cursor.toInt();
                     const int end = std::min(from + page.limit, int(things.size()));
-                    const client::Page<Role> answer{
+                    const client::Page<Role> response{
                         .items = {things.begin() + from, things.begin() + end},
                         .nextCursor = end < std::ssize(things) ? QString::number(end) : QString()};
-                    QTimer::singleShot(0, context, [=] { take(answer); });
+                    QTimer::singleShot(0, context, [=] { take(response); });
                 }};
         for (int number = 0; number < 9; ++number)
             record.actions.push_back({.name = u"do%1"_s.arg(number),
@@ -73,10 +73,10 @@ public:
     QStringList done;
 
 private:
-    Story storyOf(const Role &role)
+    DetailContent contentOf(const Role &role)
     {
-        const auto more = load<QString>(u"more"_s, [&](QObject *, const auto &answer) {
-            waiting.push_back([=] { answer(u"More of "_s + role.name); });
+        const auto more = load<QString>(u"more"_s, [&](QObject *, const auto &deliver) {
+            waiting.push_back([=] { deliver(u"More of "_s + role.name); });
         });
         const Sentence links = Sentence()
                                    .addLink(u"first"_s, linkTo(u"a"_s, role.name))
@@ -119,7 +119,7 @@ private Q_SLOTS:
         // “thing 10” begins a group, and “thing 11” is in it.
         QCOMPARE(view.rowHeight(10), view.rowHeight(11) + heightOfGroupHeading());
         page.panel().quickFilter().setText(u"thing 42"_s);
-        QTRY_VERIFY(test::storyIn(&page).startsWith(u"thing 42\n"_s));
+        QTRY_VERIFY(test::detailTextIn(&page).startsWith(u"thing 42\n"_s));
     }
 
     void aHeldKeyLoadsOneDetailAtATime()
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QTRY_COMPARE(page.panel().view().currentSourceRow(), 140);
         page.open(core::toText(QUuid::createUuid()));
         QTRY_VERIFY(page.notice().contains(u"not in this list"_s));
-        QTRY_COMPARE(test::storyIn(&page), QString());
+        QTRY_COMPARE(test::detailTextIn(&page), QString());
     }
 
     void linksWithoutRoomAreInTheMenu()
@@ -210,20 +210,20 @@ private Q_SLOTS:
         page.things = {thing(name)};
         page.refresh();
         QTRY_COMPARE(
-            test::storyIn(&page),
+            test::detailTextIn(&page),
             u"%1\n%1\nLoading…\n%1\nfirst and second, Act\n%1, yes: %1, no: b"_s.arg(name));
         const auto painted = test::textsPaintedBy(*page.panel().view().viewport());
         QCOMPARE(std::ranges::count(painted, name, &test::PaintedText::text), 1);
         QCOMPARE(test::detailIn(&page, u"ID"_s), core::toText(thing(name).id));
     }
 
-    void aBarTellsItsNumbersAndOpensASegment()
+    void aBarReportsItsNumbersAndOpensASegment()
     {
         Bar bar(u"Coverage"_s, Qt::Horizontal);
         QString opened;
-        bar.show({{.count = 3, .text = u"own"_s, .open = [&] { opened = u"own"_s; }},
-                  {.count = 0, .text = u"none"_s},
-                  {.count = 1, .text = u"other"_s, .open = [&] { opened = u"other"_s; }}});
+        bar.setSegments({{.count = 3, .text = u"own"_s, .open = [&] { opened = u"own"_s; }},
+                         {.count = 0, .text = u"none"_s},
+                         {.count = 1, .text = u"other"_s, .open = [&] { opened = u"other"_s; }}});
         bar.resize(400, 60);
         bar.setVisible(true);
         QCOMPARE(bar.accessibleDescription(), u"3 own, 1 other"_s);

@@ -1,12 +1,12 @@
 // Table models with filtering, sorting and export.
 #include "console/agents/agents.h"
+#include "console/audit/audit_content.h"
 #include "console/audit/audit_export.h"
-#include "console/audit/audit_story.h"
 #include "console/audit/reports.h"
 #include "console/identity/known_values.h"
 #include "console/identity/people.h"
 #include "console/identity/trusts.h"
-#include "console/inventory/secret_story.h"
+#include "console/inventory/secret_content.h"
 #include "console/inventory/stores.h"
 #include "console/pages/records.h"
 #include "console/policies/coverage_columns.h"
@@ -39,7 +39,7 @@ api::AccessRequest aRequest(const QString &ref, const QString &status = u"pendin
 {
     return {.id = QUuid::createUuidV5(QUuid(), ref),
             .requesterName = u"dora"_s,
-            .status = api::Word<api::RequestStatus>::fromText(status),
+            .status = api::OpenEnum<api::RequestStatus>::fromText(status),
             .targetProviderType = u"vault"_s,
             .targetKeys = {u"K"_s},
             .effectiveRef = ref,
@@ -93,14 +93,14 @@ void live(const std::vector<Column<Row>> &columns, const std::vector<Row> &rows,
     QCOMPARE(model.rowCount(), static_cast<int>(rows.size()));
     int names = 0;
     for (int column = 0; column < model.columnCount(); ++column) {
-        names += model.lookOf(column).isName && !model.lookOf(column).isHidden ? 1 : 0;
+        names += model.styleOf(column).isName && !model.styleOf(column).isHidden ? 1 : 0;
         filter.sort(column, Qt::DescendingOrder);
         for (int row = 0; row < model.rowCount(); ++row) {
             for (const int role : {int(Qt::DisplayRole), int(Qt::DecorationRole),
                                    int(Qt::ToolTipRole), int(TableModel::ExactRole)})
                 Q_UNUSED(model.index(row, column).data(role))
         }
-        QVERIFY(!model.lookOf(column).id.isEmpty());
+        QVERIFY(!model.styleOf(column).id.isEmpty());
         QVERIFY(!model.headerData(column, Qt::Horizontal).toString().isEmpty());
     }
     QVERIFY2(names == 1, qPrintable(lived.last() + u" needs one column that names the row"_s));
@@ -399,7 +399,7 @@ private Q_SLOTS:
         QVERIFY(isMapped(other, mapping, {other}));
     }
 
-    void aPathKeepsItsTellingEnd()
+    void aPathKeepsItsDistinctiveEnd()
     {
         const QString start = u"a/very/long/beginning/"_s.repeated(4);
         for (const Qt::TextElideMode cut : {Qt::ElideLeft, Qt::ElideRight}) {

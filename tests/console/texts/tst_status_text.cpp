@@ -144,9 +144,9 @@ private Q_SLOTS:
 
     void aNoticeHasTheNoteOfTheAgent()
     {
-        const ProgressText news = progressText(
+        const ProgressText progress = progressText(
             {.status = api::RequestStatus::Executed, .note = u"Added DB_PASWORD."_s}, true);
-        QVERIFY2(news.text.endsWith(u". Added DB_PASWORD."_s), qPrintable(news.text));
+        QVERIFY2(progress.text.endsWith(u". Added DB_PASWORD."_s), qPrintable(progress.text));
     }
 
     void readValuesWaitForALimitedTime()
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QVERIFY(!readValuesIn({}));
     }
 
-    void anAgentThatIsOfflineTellsSinceWhen()
+    void anOfflineAgentShowsSinceWhen()
     {
         api::Agent agent{.status = api::AgentStatus::Active};
         QCOMPARE(agentStatusText(agent), u"never connected"_s);
@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(agentStatusText(agent), u"revoked"_s);
     }
 
-    void whatAnAgentServesIsToldInWords()
+    void whatAnAgentServesIsDescribed()
     {
         api::Agent agent;
         QCOMPARE(agentScopeText(agent), u"all providers"_s);

@@ -63,12 +63,12 @@ WireReply PublicAgent::read()
 {
     const QDeadlineTimer deadline(deadlineMs);
     const auto readMore = [&] {
-        const auto hasNews = [&] {
+        const auto hasDataOrClosed = [&] {
             return m_socket.bytesAvailable() > 0 ||
                    m_socket.state() != QAbstractSocket::ConnectedState;
         };
         // The result is ignored because the loops below check the deadline.
-        std::ignore = QTest::qWaitFor(hasNews, static_cast<int>(deadline.remainingTime()));
+        std::ignore = QTest::qWaitFor(hasDataOrClosed, static_cast<int>(deadline.remainingTime()));
         m_read += m_socket.readAll();
     };
     while (!m_read.contains("\r\n\r\n") && !deadline.hasExpired())

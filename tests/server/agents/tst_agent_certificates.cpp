@@ -144,7 +144,7 @@ void TestAgentCertificates::certificates()
     QFETCH(QString, error);
     BrokerFixture &server = shared(mode);
     BrokerFixture::BenchAgent agent = server.mintAgent();
-    const std::map<QString, CertificateWish> wishes{
+    const std::map<QString, CertificateOptions> optionsByCase{
         {u"good"_s, {.commonName = agent.id}},
         {u"wrong secret"_s, {.commonName = agent.id}},
         {u"name as alternative"_s, {.commonName = u"vault agent"_s, .dnsNames = {agent.id}}},
@@ -160,7 +160,7 @@ void TestAgentCertificates::certificates()
         agent.secret = QByteArray(43, 'x');
     Issued issued;
     if (shown != u"none")
-        issued = (shown == u"wrong CA" ? m_stranger : m_agentIssuer).issue(wishes.at(shown));
+        issued = (shown == u"wrong CA" ? m_stranger : m_agentIssuer).issue(optionsByCase.at(shown));
     const Reply reply = beat(server, agent, issued);
     QCOMPARE(reply.status, status);
     QCOMPARE(reply.error(), error);

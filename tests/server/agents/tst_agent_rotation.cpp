@@ -20,7 +20,7 @@ private Q_SLOTS:
     void theOldOneChangesNoKeyOfTheNew();
     void refusals();
     void secretIsNotKept();
-    void lostAnswerIsNotRepeated();
+    void lostResponseIsNotRepeated();
 
 private:
     [[nodiscard]] static Reply rotate(BrokerFixture &fixture, const QString &id,
@@ -146,7 +146,7 @@ void TestAgentRotation::secretIsNotKept()
     QCOMPARE(fixture.count("audit_events WHERE audit_events::text LIKE '%" + secret + "%'"), 0);
 }
 
-void TestAgentRotation::lostAnswerIsNotRepeated()
+void TestAgentRotation::lostResponseIsNotRepeated()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();

@@ -105,7 +105,7 @@ private Q_SLOTS:
         QTest::addColumn<QUuid>("agent");
         QTest::addColumn<QUuid>("sent");
         QTest::addColumn<int>("outcome");
-        QTest::addColumn<QString>("answer");
+        QTest::addColumn<QString>("expected");
         const int claimed = int(api::JobStatus::Claimed);
         const int succeeded = int(api::JobStatus::Succeeded);
         const int failed = int(api::JobStatus::Failed);
@@ -136,15 +136,15 @@ private Q_SLOTS:
         QFETCH(QUuid, agent);
         QFETCH(QUuid, sent);
         QFETCH(int, outcome);
-        const auto answer = checkMayComplete(job(api::JobStatus(status)), agent,
-                                             sent.isNull() ? std::nullopt : std::optional(sent),
-                                             api::JobStatus(outcome));
-        const QString told = !answer                       ? u"lost"_s
-                             : *answer == Completion::Ends ? u"ends"_s
-                                                           : u"repeated"_s;
-        QTEST(told, "answer");
-        if (!answer)
-            QCOMPARE(answer.error().code, core::ErrorCode::ClaimLost);
+        const auto completion = checkMayComplete(job(api::JobStatus(status)), agent,
+                                                 sent.isNull() ? std::nullopt : std::optional(sent),
+                                                 api::JobStatus(outcome));
+        const QString actual = !completion                       ? u"lost"_s
+                               : *completion == Completion::Ends ? u"ends"_s
+                                                                 : u"repeated"_s;
+        QTEST(actual, "expected");
+        if (!completion)
+            QCOMPARE(completion.error().code, core::ErrorCode::ClaimLost);
     }
 
     void completesAfterALapseWhileNobodyReclaimed()

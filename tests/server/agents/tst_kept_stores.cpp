@@ -183,8 +183,9 @@ private Q_SLOTS:
         }
         QTEST(storesWithJobsFor(agent, steps.section(u' ', -1)), "served");
         QTEST(storeNames(), "stores");
-        const QString told = noteOf(agent);
-        QVERIFY2(note.isEmpty() ? told.isEmpty() : told.contains(note), qPrintable(told));
+        const QString actualNote = noteOf(agent);
+        QVERIFY2(note.isEmpty() ? actualNote.isEmpty() : actualNote.contains(note),
+                 qPrintable(actualNote));
     }
 
     void ofTwoReplicasOnlyTheRightOneGetsJobs_data()

@@ -105,10 +105,10 @@ void TestAuthorizationMatrix::everyRouteIsKnown()
     std::set<QByteArray> served;
     for (const http::Route &route : fixture.application->routes()) {
         QVERIFY2(!gateOf(route).isEmpty(), titleOf(route).constData());
-        // A rule is one of these words or the permission in the route table.
-        const QStringList words{u"public"_s, u"agent"_s, u"scim"_s, u"session"_s, u"bearer"_s};
-        const bool isWord = words.contains(gateOf(route));
-        QCOMPARE(isWord ? QString() : gateOf(route), route.permission);
+        // A rule is one of these keywords or the permission in the route table.
+        const QStringList keywords{u"public"_s, u"agent"_s, u"scim"_s, u"session"_s, u"bearer"_s};
+        const bool isKeyword = keywords.contains(gateOf(route));
+        QCOMPARE(isKeyword ? QString() : gateOf(route), route.permission);
         served.insert(titleOf(route));
     }
     for (const auto &[title, gate] : gates())

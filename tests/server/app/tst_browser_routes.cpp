@@ -149,13 +149,14 @@ private Q_SLOTS:
     void browserGetsAPageForAnUnknownPath()
     {
         const HttpHeaders browser{{"Accept"_ba, "text/html,application/xhtml+xml,*/*;q=0.8"_ba}};
-        for (const auto &[path, said] : {std::pair(u"/enter%23canary"_s, "for a new link"),
-                                         std::pair(u"/invitation%23canary"_s, "for a new link"),
-                                         std::pair(u"/requests/a/canary"_s, "href=\"./../../\"")}) {
+        for (const auto &[path, expectedText] :
+             {std::pair(u"/enter%23canary"_s, "for a new link"),
+              std::pair(u"/invitation%23canary"_s, "for a new link"),
+              std::pair(u"/requests/a/canary"_s, "href=\"./../../\"")}) {
             const Reply reply = page(path, browser);
             QCOMPARE(reply.status, 404);
             QCOMPARE(reply.header("content-type"), "text/html; charset=utf-8"_ba);
-            QVERIFY2(reply.body.contains(said) && !reply.body.contains("canary"),
+            QVERIFY2(reply.body.contains(expectedText) && !reply.body.contains("canary"),
                      reply.body.constData());
             QCOMPARE(page(path).error(), u"not_found"_s);
         }

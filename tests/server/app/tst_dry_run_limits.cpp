@@ -38,7 +38,7 @@ private Q_SLOTS:
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
                                     .call = fixture.as(fixture.addUser(u"Ada"_s, {u"admin"_s}))};
-        const auto answerWithin = [&](std::chrono::milliseconds timeout) {
+        const auto responseWithin = [&](std::chrono::milliseconds timeout) {
             return dryRunBody(
                 {.dryRun = dryRun,
                  .policies = policies,
@@ -49,11 +49,11 @@ private Q_SLOTS:
                 request);
         };
         QCOMPARE(
-            answerWithin(std::chrono::minutes(1)),
+            responseWithin(std::chrono::minutes(1)),
             R"({"answers":[{"status":204}],"findings":[],"effect":{"is_weaker":false,)"
             R"("takes_from_environment":false,"weaker_secrets":0,"changed_secrets":0,"rows":[],)"
             R"("gains":[],"lines":[],"paths":[],"is_partial":false}})"_ba);
-        QCOMPARE(answerWithin(std::chrono::milliseconds(0)), R"({"answers":[]})"_ba);
+        QCOMPARE(responseWithin(std::chrono::milliseconds(0)), R"({"answers":[]})"_ba);
     }
 
     /// A dry run that can change nothing waits for no other, and no other waits for it.
@@ -72,9 +72,9 @@ private Q_SLOTS:
         const http::Request request{.body =
                                         R"({"calls":[{"method":"POST","path":"/api/v1/roles"}]})",
                                     .call = fixture.as(fixture.addUser(u"Ada"_s))};
-        QByteArray answer;
-        QVERIFY(dryRun.perform(request.call, [&] { answer = dryRunBody(parts, request); }));
-        QCOMPARE(answer, R"({"answers":[{"status":403}]})"_ba);
+        QByteArray response;
+        QVERIFY(dryRun.perform(request.call, [&] { response = dryRunBody(parts, request); }));
+        QCOMPARE(response, R"({"answers":[{"status":403}]})"_ba);
     }
 
     void oneForEachCaller()

@@ -28,8 +28,8 @@ QJsonObject post(const QString &path, const QJsonObject &body, const QString &ne
 QList<int> statusesOf(const Reply &reply)
 {
     QList<int> statuses;
-    for (const QJsonValue answer : reply.object().value("answers"_L1).toArray())
-        statuses.append(answer["status"_L1].toInt());
+    for (const QJsonValue response : reply.object().value("answers"_L1).toArray())
+        statuses.append(response["status"_L1].toInt());
     return statuses;
 }
 

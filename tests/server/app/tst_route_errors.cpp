@@ -126,17 +126,18 @@ Reply TestRouteErrors::send(const http::Route &route, const QByteArray &body, co
 /// Checks the fields of an error response (RFC 9457).
 void TestRouteErrors::checkProblem(const Reply &reply, int status, const QByteArray &what)
 {
-    const QByteArray told = what + ": " + QByteArray::number(reply.status) + " " + reply.body;
-    QVERIFY2(reply.status == status, told.constData());
-    QVERIFY2(reply.header("content-type") == "application/problem+json", told.constData());
+    const QByteArray failureText =
+        what + ": " + QByteArray::number(reply.status) + " " + reply.body;
+    QVERIFY2(reply.status == status, failureText.constData());
+    QVERIFY2(reply.header("content-type") == "application/problem+json", failureText.constData());
     const QJsonObject object = reply.object();
     const QString code = object.value("error"_L1).toString();
     const QString id = u"error-"_s + QString::number(m_tried);
-    QVERIFY2(!code.isEmpty(), told.constData());
+    QVERIFY2(!code.isEmpty(), failureText.constData());
     QCOMPARE(object.value("type"_L1).toString(), u"urn:sb:error:"_s + code);
-    QVERIFY2(!object.value("title"_L1).toString().isEmpty(), told.constData());
+    QVERIFY2(!object.value("title"_L1).toString().isEmpty(), failureText.constData());
     QCOMPARE(object.value("status"_L1).toInt(), status);
-    QVERIFY2(!object.value("detail"_L1).toString().isEmpty(), told.constData());
+    QVERIFY2(!object.value("detail"_L1).toString().isEmpty(), failureText.constData());
     QCOMPARE(object.value("message"_L1), object.value("detail"_L1));
     QCOMPARE(object.value("instance"_L1).toString(), u"urn:sb:request-id:"_s + id);
     QCOMPARE(object.value("correlation_id"_L1).toString(), id);
@@ -383,9 +384,9 @@ void TestRouteErrors::requestIdIsEchoed()
 /// Clients retry a call after a 503, but not after a 500.
 void TestRouteErrors::shortMemoryMayPass()
 {
-    const core::Error told = app::faultResponse(std::bad_alloc(), {});
-    QCOMPARE(told.code, core::ErrorCode::Unavailable);
-    QVERIFY(told.retryAfterSeconds >= 1);
+    const core::Error error = app::faultResponse(std::bad_alloc(), {});
+    QCOMPARE(error.code, core::ErrorCode::Unavailable);
+    QVERIFY(error.retryAfterSeconds >= 1);
     QCOMPARE(app::faultResponse(std::runtime_error("x"), {}).code, core::ErrorCode::Internal);
 }
 
@@ -393,17 +394,17 @@ void TestRouteErrors::aSlowStatementIsNoOutage()
 {
     const test::TestDatabase db;
     const storage::Database database({.url = db.url});
-    core::Error told;
+    core::Error error;
     try {
         storage::Transaction tx(database.connection(), storage::Access::ReadOnly);
         (void)tx.query(u"SELECT set_config('statement_timeout', '1', true)"_s);
         (void)tx.query(u"SELECT FROM pg_sleep(60)"_s);
     } catch (const storage::StorageError &fault) {
-        told = app::faultResponse(fault, {});
+        error = app::faultResponse(fault, {});
     }
-    QCOMPARE(told.code, core::ErrorCode::Unavailable);
-    QCOMPARE(told.retryAfterSeconds, 2);
-    QVERIFY2(told.message.contains(u"took too long"), qPrintable(told.message));
+    QCOMPARE(error.code, core::ErrorCode::Unavailable);
+    QCOMPARE(error.retryAfterSeconds, 2);
+    QVERIFY2(error.message.contains(u"took too long"), qPrintable(error.message));
 }
 
 void TestRouteErrors::cleanupTestCase()

@@ -77,7 +77,7 @@ QStringList headersOf(const http::Route &route)
     return names;
 }
 
-QByteArray toldBy(const http::Route &route, const Reply &reply)
+QByteArray describeReply(const http::Route &route, const Reply &reply)
 {
     return titleOf(route) + ": " + QByteArray::number(reply.status) + " " + reply.body;
 }
@@ -90,12 +90,12 @@ QByteArray bytesOf(const test::Call &call)
     return text + "\r\n" + call.body;
 }
 
-Reply replyFrom(const QByteArray &answer)
+Reply replyFrom(const QByteArray &response)
 {
-    const qsizetype headEnd = answer.indexOf("\r\n\r\n");
-    Reply reply{.status = answer.mid(9, 3).toInt(), .body = answer.mid(headEnd + 4)};
+    const qsizetype headEnd = response.indexOf("\r\n\r\n");
+    Reply reply{.status = response.mid(9, 3).toInt(), .body = response.mid(headEnd + 4)};
     for (const QByteArray &line :
-         answer.first(std::max(headEnd, qsizetype(0))).split('\n').sliced(1)) {
+         response.first(std::max(headEnd, qsizetype(0))).split('\n').sliced(1)) {
         const qsizetype colon = line.indexOf(':');
         reply.headers.emplace_back(line.first(colon).toLower(), line.mid(colon + 1).trimmed());
     }
@@ -162,7 +162,7 @@ void TestRouteRefusals::tooLargeBodies()
         test::Call call = callOf(fixture, route, {.id = u"00000000-0000-4000-8000-00000000000a"_s});
         call.headers = {{"Content-Length"_ba, QByteArray::number(route.bodyLimit + 1)}};
         const Reply reply = sendRaw({fixture.application.get()}, {call}).front();
-        QVERIFY2(reply.status == 413, toldBy(route, reply).constData());
+        QVERIFY2(reply.status == 413, describeReply(route, reply).constData());
         QCOMPARE(reply.error(), u"payload_too_large"_s);
     }
 }
@@ -294,7 +294,7 @@ void TestRouteRefusals::tooManyCalls()
         (void)fixture.get(u"/api/v1/users/me"_s, u"admin"_s);
         (void)fixture.asScim("GET", u"/Schemas"_s);
         const Reply reply = fixture.http->send(callOf(fixture, route, {}));
-        QVERIFY2(reply.status == 429, toldBy(route, reply).constData());
+        QVERIFY2(reply.status == 429, describeReply(route, reply).constData());
         QVERIFY2(reply.header("retry-after").toInt() >= 1, titleOf(route).constData());
         ++refused;
     }
@@ -321,7 +321,7 @@ void TestRouteRefusals::anotherBodyUnderAUsedKey()
                     "', key, fingerprint, status, answer, resource_id, expires_at FROM "
                     "idempotency_keys WHERE path = '/api/v1/projects' ON CONFLICT DO NOTHING");
         const Reply reply = fixture.http->send(call);
-        QVERIFY2(reply.status == 422, toldBy(route, reply).constData());
+        QVERIFY2(reply.status == 422, describeReply(route, reply).constData());
         QCOMPARE(reply.error(), u"idempotency_mismatch"_s);
         ++refused;
     }
@@ -389,7 +389,7 @@ void TestRouteRefusals::malformedHeaders()
             if (body != test::bodies().end())
                 call.body = QJsonDocument(body->second.valid).toJson();
             const Reply reply = fixture.http->send(call);
-            QVERIFY2(reply.status == 400, toldBy(route, reply).constData());
+            QVERIFY2(reply.status == 400, describeReply(route, reply).constData());
             QCOMPARE(reply.error(), u"invalid_header"_s);
             ++refused;
         }
@@ -423,7 +423,7 @@ void TestRouteRefusals::withoutADatabase()
     for (const auto &[route, call] : calls) {
         const Reply reply = fixture.http->send(call);
         if (reply.status != 503 || reply.header("retry-after").toInt() < 1)
-            others.append(QString::fromUtf8(toldBy(*route, reply)));
+            others.append(QString::fromUtf8(describeReply(*route, reply)));
     }
     PostgresFixture::instance().start();
     QCOMPARE(others, QStringList());
@@ -455,7 +455,7 @@ void TestRouteRefusals::withABrokenDatabase()
         if (takesLink(route))
             call.body = linkBodyFor(route);
         const Reply reply = fixture.http->send(call);
-        QVERIFY2(reply.status == 500, toldBy(route, reply).constData());
+        QVERIFY2(reply.status == 500, describeReply(route, reply).constData());
         QCOMPARE(reply.error(), u"internal_error"_s);
         QCOMPARE(reply.object().value("detail"_L1).toString(),
                  u"The server failed. Its log has the cause under this correlation ID."_s);

@@ -23,7 +23,7 @@ private Q_SLOTS:
 
     void scopesOpenTheirSecrets();
     void onlyListersFindAKey();
-    void aRequestShowsKeysBySight();
+    void aRequestShowsKeysByVisibility();
     void aSecretLeadsOnlyToVisibleRequests();
     void anUndoIsNamedToThoseWhoMaySeeIt();
 
@@ -112,7 +112,7 @@ void TestSecretMatrix::onlyListersFindAKey()
         QCOMPARE(foundBy(who)[u"total"], QJsonValue(0));
 }
 
-void TestSecretMatrix::aRequestShowsKeysBySight()
+void TestSecretMatrix::aRequestShowsKeysByVisibility()
 {
     const Reply made = m_fixture->post(
         u"/api/v1/requests"_s, u"namer"_s,

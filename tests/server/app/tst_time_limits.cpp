@@ -30,7 +30,7 @@ using core::SecretBytes;
 namespace {
 
 /// Listeners also poll every 2 s. Notifications between servers take milliseconds.
-constexpr qint64 muchSoonerThanALook = 1000;
+constexpr qint64 muchSoonerThanAPoll = 1000;
 
 /// Connections over which servers notify each other of changes.
 const QByteArray channels = "pg_stat_activity WHERE application_name = 'sb-server' AND datname = "
@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE_LT(timer.elapsed(), services::IdleAgents::soon.count());
     }
 
-    void otherServersTellAtOnce()
+    void otherServersNotifyImmediately()
     {
         BrokerFixture fixture;
         const auto another = fixture.startAnother();
@@ -104,7 +104,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.count(channels), 2);
         qint64 delay = usualDelay(fixture, reader);
         QVERIFY(delay >= 0);
-        QCOMPARE_LT(delay, muchSoonerThanALook);
+        QCOMPARE_LT(delay, muchSoonerThanAPoll);
 
         // The servers reopen a closed notification connection.
         const QByteArray closedAt = fixture.value("SELECT now()").toLatin1();
@@ -112,7 +112,7 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.count(channels + " AND backend_start > '" + closedAt + "'"), 2);
         delay = usualDelay(fixture, reader);
         QVERIFY(delay >= 0);
-        QCOMPARE_LT(delay, muchSoonerThanALook);
+        QCOMPARE_LT(delay, muchSoonerThanAPoll);
     }
 
     void silenceIsBrokenInTime()
@@ -135,7 +135,7 @@ private Q_SLOTS:
 
     void manyForOneWhoIsAwayHoldUpNobody()
     {
-        ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+        ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
         ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
         BrokerFixture fixture(allowReceivers);
         setChannels(fixture, hookAt(silent));

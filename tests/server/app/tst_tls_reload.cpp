@@ -166,9 +166,9 @@ void TestTlsReload::openConnectionsGoOn()
         put(m_authority.issueLocal());
         socket.write("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
         m_fixture->application->reloadTls();
-        QByteArray answer;
-        QTRY_VERIFY((answer += socket.readAll()).contains("\"ready\""));
-        QVERIFY(answer.startsWith("HTTP/1.1 200"));
+        QByteArray response;
+        QTRY_VERIFY((response += socket.readAll()).contains("\"ready\""));
+        QVERIFY(response.startsWith("HTTP/1.1 200"));
     }
 }
 

@@ -42,7 +42,7 @@ api::AuditEvent worded(const QString &head, const QString &metadata = {},
         .actor = parts.at(0),
         .action = parts.at(1),
         .resource = parts.at(2),
-        .status = api::fromWord<AuditStatus>(parts.value(3)).value_or(AuditStatus::Success),
+        .status = api::fromName<AuditStatus>(parts.value(3)).value_or(AuditStatus::Success),
         .metadata = QJsonDocument::fromJson(withIds(metadata).toUtf8()).object()};
     domain::addWords(event, {{ada, {.kind = u"user"_s, .name = adaName, .address = u"ada@x.org"_s}},
                              {agent, {.kind = u"agent"_s, .name = u"eu-1"_s}},

@@ -467,11 +467,11 @@ private Q_SLOTS:
             TruePast truth;
             for (int step = 0; step < 10; ++step)
                 truth.takeStep(dice);
-            std::map<QString, QString> told{{keyA, u"replaced"_s}, {keyB, u"replaced"_s}};
+            std::map<QString, QString> reported{{keyA, u"replaced"_s}, {keyB, u"replaced"_s}};
             for (const api::KnownValue &row :
                  domain::knownValuesIn(truth.past.discover().secret, {ada}))
-                states.insert(told[row.key] = row.state.text());
-            for (const auto &[key, state] : told) {
+                states.insert(reported[row.key] = row.state.text());
+            for (const auto &[key, state] : reported) {
                 const QString wrong =
                     truth.known.contains(truth.now[key]) ? u"replaced"_s : u"current"_s;
                 QVERIFY2(state != wrong, qPrintable(u"seed %1: %2"_s.arg(seed).arg(key)));
@@ -495,14 +495,14 @@ private Q_SLOTS:
 
     void theSentenceHasBothCounts()
     {
-        const auto said = [](int current, int unclear) {
+        const auto sentence = [](int current, int unclear) {
             return domain::knownValuesSentence({.current = current, .unclear = unclear}, u"a@b"_s,
                                                false);
         };
-        QCOMPARE(said(0, 0), u"a@b knows no value that is in use."_s);
-        QCOMPARE(said(1, 0), u"a@b knows 1 value that is in use."_s);
-        QCOMPARE(said(0, 2), u"a@b knows 2 values that may be in use."_s);
-        QCOMPARE(said(3, 1), u"a@b knows 3 values that are in use, and 1 that may be."_s);
+        QCOMPARE(sentence(0, 0), u"a@b knows no value that is in use."_s);
+        QCOMPARE(sentence(1, 0), u"a@b knows 1 value that is in use."_s);
+        QCOMPARE(sentence(0, 2), u"a@b knows 2 values that may be in use."_s);
+        QCOMPARE(sentence(3, 1), u"a@b knows 3 values that are in use, and 1 that may be."_s);
         QCOMPARE(domain::knownValuesSentence({}, {}, true),
                  u"Disabled users know no value that is in use. That count may be too low, because "
                  "requests were archived or lost."_s);

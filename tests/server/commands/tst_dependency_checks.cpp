@@ -54,7 +54,7 @@ private Q_SLOTS:
     void aFailingKeyServiceIsExplained();
     void aTakenPortHasAName();
     void portsBelow1024AreExplained();
-    void tooFewFilesAreToldAtOnce();
+    void aLowFileLimitIsReportedImmediately();
     void systemdsWordsAreRead_data();
     void systemdsWordsAreRead();
 };
@@ -62,7 +62,7 @@ private Q_SLOTS:
 void TestDependencyChecks::databaseFaultsNameTheSetting_data()
 {
     QTest::addColumn<QString>("url");
-    QTest::addColumn<QByteArray>("told");
+    QTest::addColumn<QByteArray>("expectedText");
     QTest::newRow("nobody there") << u"postgresql://u:pass@127.0.0.1:1/db"_s << "refused"_ba;
     QTest::newRow("@ as it is") << u"postgresql://u:my@pass@127.0.0.1:1/db"_s << "%40"_ba;
     QTest::newRow("/ as it is") << u"postgresql://u:my/pass@127.0.0.1:1/db"_s << "%2F"_ba;
@@ -73,14 +73,15 @@ void TestDependencyChecks::databaseFaultsNameTheSetting_data()
 void TestDependencyChecks::databaseFaultsNameTheSetting()
 {
     QFETCH(QString, url);
-    QFETCH(QByteArray, told);
+    QFETCH(QByteArray, expectedText);
     for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s, u"doctor"_s}) {
         const Ended ended = runServer({command}, complete(url));
-        const QByteArray said = ended.out + ended.error;
+        const QByteArray output = ended.out + ended.error;
         QVERIFY(ended.exitCode == 1 || ended.exitCode == 2);
-        QVERIFY2(said.contains("DATABASE_URL") && said.contains(told), said.constData());
-        QVERIFY2(!said.contains("pass@") && !said.contains("my") && !said.contains("\n\n"),
-                 said.constData());
+        QVERIFY2(output.contains("DATABASE_URL") && output.contains(expectedText),
+                 output.constData());
+        QVERIFY2(!output.contains("pass@") && !output.contains("my") && !output.contains("\n\n"),
+                 output.constData());
     }
 }
 
@@ -100,11 +101,11 @@ void TestDependencyChecks::noCommandPrintsAPartOfThePassword()
             u"postgresql://u:"_s + password + u"@127.0.0.1:1/db?hostaddr=127.0.0.1"_s;
         for (const QStringList &command : commands) {
             const Ended ended = runServer(command, complete(url));
-            const QByteArray said = command.first().toUtf8() + ": " + ended.out + ended.error;
+            const QByteArray output = command.first().toUtf8() + ": " + ended.out + ended.error;
             QVERIFY(ended.exitCode == 1 || ended.exitCode == 2);
-            QVERIFY2(said.contains("DATABASE_URL") && said.contains("percent-encoded"),
-                     said.constData());
-            QVERIFY2(!said.contains("qzx") && !said.contains("xzq"), said.constData());
+            QVERIFY2(output.contains("DATABASE_URL") && output.contains("percent-encoded"),
+                     output.constData());
+            QVERIFY2(!output.contains("qzx") && !output.contains("xzq"), output.constData());
         }
     }
 }
@@ -177,10 +178,12 @@ void TestDependencyChecks::doctorComparesSettingsAndRules()
 {
     const QString url = PostgresFixture::instance().freshDatabase();
     Settings settings = complete(url);
-    const auto said = [&] { return QString::fromUtf8(runServer({u"doctor"_s}, settings).out); };
+    const auto doctorOutput = [&] {
+        return QString::fromUtf8(runServer({u"doctor"_s}, settings).out);
+    };
     const QString silent = u"warn  workflows    : The workflow “standard” tells nobody"_s;
     const QString stale = u"warn  fresh login"_s;
-    const QString before = said();
+    const QString before = doctorOutput();
     QVERIFY2(before.contains(u"ok    schema") && !before.contains(silent) &&
                  !before.contains(stale),
              qPrintable(before));
@@ -191,12 +194,12 @@ void TestDependencyChecks::doctorComparesSettingsAndRules()
     settings[u"SB_SMTP_URL"_s] = u"smtp://127.0.0.1:%1"_s.arg(mail.port());
     settings[u"SB_SMTP_FROM"_s] = u"sb@example.org"_s;
     settings[u"SB_SMTP_REQUIRE_TLS"_s] = u"false"_s;
-    const QString worried = said();
+    const QString worried = doctorOutput();
     QVERIFY2(worried.contains(silent) && worried.contains(stale), qPrintable(worried));
 
     runSql(url, R"(UPDATE workflow_definitions SET notification_channels = '["email:approvers"]')");
     settings[u"SB_ADMIN_FRESH_LOGIN"_s] = u"15m"_s;
-    const QString after = said();
+    const QString after = doctorOutput();
     QVERIFY2(after.contains(u"ok    schema") && !after.contains(silent) && !after.contains(stale),
              qPrintable(after));
 }
@@ -302,7 +305,7 @@ void TestDependencyChecks::portsBelow1024AreExplained()
     QVERIFY2(ended.out.contains("below 1024"), ended.out.constData());
 }
 
-void TestDependencyChecks::tooFewFilesAreToldAtOnce()
+void TestDependencyChecks::aLowFileLimitIsReportedImmediately()
 {
     const QTemporaryDir folder;
     QProcess process;
@@ -317,11 +320,11 @@ void TestDependencyChecks::systemdsWordsAreRead_data()
 {
     QTest::addColumn<QByteArray>("shown");
     QTest::addColumn<ServiceState::Kind>("kind");
-    QTest::addColumn<QString>("told");
+    QTest::addColumn<QString>("expectedText");
     const auto row = [](const char *name, const QByteArray &shown, ServiceState::Kind kind,
-                        const QString &told) {
+                        const QString &expectedText) {
         QTest::newRow(name) << "LoadState=loaded\nStateChangeTimestamp=Mon 09:00\n" + shown << kind
-                            << told;
+                            << expectedText;
     };
     using Kind = ServiceState::Kind;
     row("runs", "ActiveState=active\nSubState=running\nMainPID=7\nNRestarts=3", Kind::Running,
@@ -343,11 +346,11 @@ void TestDependencyChecks::systemdsWordsAreRead()
 {
     QFETCH(QByteArray, shown);
     QFETCH(ServiceState::Kind, kind);
-    QFETCH(QString, told);
+    QFETCH(QString, expectedText);
     const auto state = app::serviceStateFrom(shown, u"no port"_s);
     QVERIFY(state);
     QCOMPARE(state->kind, kind);
-    QVERIFY2(state->text.contains(told), qPrintable(state->text));
+    QVERIFY2(state->text.contains(expectedText), qPrintable(state->text));
     QVERIFY(!app::serviceStateFrom("LoadState=not-found\nActiveState=inactive\n", {}));
 }
 

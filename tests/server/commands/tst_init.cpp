@@ -28,11 +28,11 @@ class TestInit : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void missingThingsAreTold();
+    void missingInputsAreReported();
     void firstRun();
     void secondRunIsRefused();
     void otherServersKeepTheirPassword();
-    void nothingIsToldThatIsNotKept();
+    void noPasswordIsPrintedIfSavingFails();
     void settingsOfTheFileCount();
     void givenSettingsAreKept_data();
     void givenSettingsAreKept();
@@ -42,11 +42,11 @@ private Q_SLOTS:
     void serveRejectsAnUnusableFile();
     void doctorFindsFaults_data();
     void doctorFindsFaults();
-    void doctorLooksAtWhoReadsTheSettings();
+    void doctorChecksWhoCanReadTheSettings();
     void doctorMissesAgents();
     void doctorMissesTheSweepers();
     void doctorNamesEventsThatAreHeldBack();
-    void doctorLooksAtEveryDisk();
+    void doctorChecksEveryDisk();
 
 private:
     [[nodiscard]] QStringList arguments() const;
@@ -84,7 +84,7 @@ QStringList TestInit::arguments() const
             u"init app"_s};
 }
 
-void TestInit::missingThingsAreTold()
+void TestInit::missingInputsAreReported()
 {
     QCOMPARE(runServer({u"init"_s, u"--env-file"_s, m_envFile}, m_given).exitCode, 2);
     const Ended nobody =
@@ -123,9 +123,9 @@ void TestInit::firstRun()
     QFile file(m_envFile);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().startsWith("# Settings of sb-server\n#API_ADDR=:8080\n"));
-    for (const char *told : {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE",
-                             "sb-server serve --env-file", "Add an agent"})
-        QVERIFY2(ended.out.contains(told), ended.out.constData());
+    for (const char *expectedText : {"shown once", "1. Set API_ADDR, SB_TLS_CERT_FILE",
+                                     "sb-server serve --env-file", "Add an agent"})
+        QVERIFY2(ended.out.contains(expectedText), ended.out.constData());
     struct stat facts = {};
     QCOMPARE(::stat(QFile::encodeName(m_envFile).constData(), &facts), 0);
     QCOMPARE(int(facts.st_mode & 0777), 0600);
@@ -166,8 +166,8 @@ void TestInit::otherServersKeepTheirPassword()
     QFile::rename(m_envFile, m_envFile + u".old"_s);
     const Ended refused = runServer(arguments(), m_given);
     QCOMPARE(refused.exitCode, 1);
-    for (const char *told : {"init app", "--take-over", "new password"})
-        QVERIFY2(refused.error.contains(told), refused.error.constData());
+    for (const char *expectedText : {"init app", "--take-over", "new password"})
+        QVERIFY2(refused.error.contains(expectedText), refused.error.constData());
     QVERIFY(!QFile::exists(m_envFile));
     QCOMPARE(sqlValue(url, "SELECT current_user"), u"init app"_s);
     // The accounts of an interrupted trial must not get into production.
@@ -183,16 +183,16 @@ void TestInit::otherServersKeepTheirPassword()
     const Ended taken = runServer(arguments() << u"--take-over"_s, published);
     QVERIFY2(taken.exitCode == 0, taken.error.constData());
     // The next steps leave out what the settings already have.
-    for (const char *told :
+    for (const char *expectedText :
          {"already exists", "1. sb-server doctor", "export SB_SERVER=https://broker.example.org\n"})
-        QVERIFY2(taken.out.contains(told), taken.out.constData());
+        QVERIFY2(taken.out.contains(expectedText), taken.out.constData());
     QVERIFY(settingsFrom(m_envFile).at(u"DATABASE_URL"_s) != url);
     QCOMPARE(sqlValue(settingsFrom(m_envFile).at(u"DATABASE_URL"_s), "SELECT current_user"),
              u"init app"_s);
 }
 
 /// If the settings file cannot be written, init prints no password and creates nothing.
-void TestInit::nothingIsToldThatIsNotKept()
+void TestInit::noPasswordIsPrintedIfSavingFails()
 {
     const Ended ended = runServer(
         {u"init"_s, u"--database-url"_s, m_clusterUrl, u"--admin-email"_s, u"eve@example.org"_s,
@@ -383,7 +383,7 @@ void TestInit::doctorFindsFaults()
 }
 
 /// The settings file contains the signing secret and the password of the database.
-void TestInit::doctorLooksAtWhoReadsTheSettings()
+void TestInit::doctorChecksWhoCanReadTheSettings()
 {
     const Settings settings = settingsFrom(m_envFile);
     const QStringList command{u"doctor"_s, u"--env-file"_s, m_envFile};
@@ -502,7 +502,7 @@ void TestInit::doctorNamesEventsThatAreHeldBack()
     QVERIFY(!warns());
 }
 
-void TestInit::doctorLooksAtEveryDisk()
+void TestInit::doctorChecksEveryDisk()
 {
     // Some containers do not allow mounts, even for root.
     if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
@@ -516,9 +516,9 @@ void TestInit::doctorLooksAtEveryDisk()
     process.start(u"unshare"_s,
                   {u"--mount"_s, u"sh"_s, u"-c"_s, full, programPath(u"sb-server"_s)});
     QVERIFY(process.waitForFinished(deadlineMs));
-    const QByteArray said = process.readAll();
-    QVERIFY2(said.contains("warn  disk"), said.constData());
-    QVERIFY2(said.contains("/var/log: 0 % of the space"), said.constData());
+    const QByteArray output = process.readAll();
+    QVERIFY2(output.contains("warn  disk"), output.constData());
+    QVERIFY2(output.contains("/var/log: 0 % of the space"), output.constData());
     QCOMPARE(process.exitCode(), 0);
 }
 

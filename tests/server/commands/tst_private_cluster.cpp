@@ -66,12 +66,12 @@ private Q_SLOTS:
     void recoversFromAKill();
     void recoversFromAKillOfItsOwner();
     void comesBackWhenItHasEnded();
-    void fewOpenFilesAreSaidAtOnce();
+    void aLowFileLimitIsReportedImmediately();
     void stalePidFileIsNoHindrance();
     void emptyLockFilesAreNoHindrance();
     void killedInitdbIsNoCluster();
     void longPathsGetAShortSocket();
-    void missingParentIsSaid();
+    void missingParentIsReported();
 
 private:
     QTemporaryDir m_parent;
@@ -207,20 +207,20 @@ void TestPrivateCluster::comesBackWhenItHasEnded()
     QVERIFY(!cluster.isRunning());
 }
 
-void TestPrivateCluster::fewOpenFilesAreSaidAtOnce()
+void TestPrivateCluster::aLowFileLimitIsReportedImmediately()
 {
     rlimit before = {};
     QCOMPARE(::getrlimit(RLIMIT_NOFILE, &before), 0);
     const rlimit few{.rlim_cur = 64, .rlim_max = before.rlim_max};
     QCOMPARE(::setrlimit(RLIMIT_NOFILE, &few), 0);
-    QString said;
+    QString message;
     try {
         PrivateCluster(m_directory).start();
     } catch (const ClusterError &error) {
-        said = QString::fromUtf8(error.what());
+        message = QString::fromUtf8(error.what());
     }
     QCOMPARE(::setrlimit(RLIMIT_NOFILE, &before), 0);
-    QVERIFY2(said.contains(u"open files"_s), qPrintable(said));
+    QVERIFY2(message.contains(u"open files"_s), qPrintable(message));
 }
 
 void TestPrivateCluster::stalePidFileIsNoHindrance()
@@ -271,7 +271,7 @@ void TestPrivateCluster::longPathsGetAShortSocket()
     QCOMPARE(valueIn(cluster, "SELECT 1"), u"1"_s);
 }
 
-void TestPrivateCluster::missingParentIsSaid()
+void TestPrivateCluster::missingParentIsReported()
 {
     PrivateCluster cluster(m_parent.filePath(u"no/such/parent"_s));
     try {

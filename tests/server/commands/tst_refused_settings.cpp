@@ -60,10 +60,10 @@ void TestRefusedSettings::anotherStartIsWorthIt_data()
 {
     QTest::addColumn<Settings>("changed");
     QTest::addColumn<int>("exitCode");
-    QTest::addColumn<QByteArray>("told");
+    QTest::addColumn<QByteArray>("expectedError");
     const auto row = [](const char *name, const Settings &changed, int exitCode,
-                        const QByteArray &told) {
-        QTest::newRow(name) << changed << exitCode << told;
+                        const QByteArray &expectedError) {
+        QTest::newRow(name) << changed << exitCode << expectedError;
     };
     row("PIN", {{u"SB_KMS_PKCS11_PIN"_s, u"canary-pin"_s}}, 78, "SB_KMS_PKCS11_PIN");
     row("first admin",
@@ -97,10 +97,10 @@ void TestRefusedSettings::anotherStartIsWorthIt()
 {
     QFETCH(Settings, changed);
     QFETCH(int, exitCode);
-    QFETCH(QByteArray, told);
+    QFETCH(QByteArray, expectedError);
     const Ended ended = runServer({u"serve"_s}, with(changed));
     QVERIFY2(ended.exitCode == exitCode, ended.error.constData());
-    QVERIFY2(ended.error.contains(told), ended.error.constData());
+    QVERIFY2(ended.error.contains(expectedError), ended.error.constData());
     QVERIFY2(!ended.error.contains("canary-pin"), ended.error.constData());
 }
 

@@ -33,7 +33,7 @@ namespace {
 struct Ended
 {
     int exitCode = -1;
-    QByteArray said = {};
+    QByteArray output = {};
 };
 
 Ended runOn(const QString &program, const QStringList &arguments, const QString &databaseUrl)
@@ -47,7 +47,7 @@ Ended runOn(const QString &program, const QStringList &arguments, const QString 
     if (!process.waitForFinished(test::deadlineMs))
         process.kill();
     return {.exitCode = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1,
-            .said = process.readAll()};
+            .output = process.readAll()};
 }
 
 Ended script(const QString &name, const QString &file, const QString &databaseUrl)
@@ -167,7 +167,7 @@ void TestRestore::initTestCase()
     m_pending = ask(people, u""_s, R"("target_secret_ref":"b","key_values":{"K":"two"}})");
 
     const Ended made = script(u"backup"_s, m_file, PostgresFixture::ownerUrl(m_url));
-    QVERIFY2(made.exitCode == 0, made.said.constData());
+    QVERIFY2(made.exitCode == 0, made.output.constData());
     m_agent.reset();
     m_server->terminate();
     QCOMPARE(m_server->exitCode(), 0);
@@ -222,14 +222,14 @@ void TestRestore::aBackupIsWholeAndPrivate()
              QFile::Permissions());
     const Ended again = script(u"backup"_s, m_file, PostgresFixture::ownerUrl(m_url));
     QCOMPARE(again.exitCode, 1);
-    QVERIFY2(again.said.contains("already exists"), again.said.constData());
+    QVERIFY2(again.output.contains("already exists"), again.output.constData());
     // A failed backup must not leave a file with the given name.
     const QString other = m_dir.filePath(u"other.dump"_s);
     QString maintenance = PostgresFixture::ownerUrl(m_url);
     maintenance.replace(QRegularExpression(u"/t\\d+\\?"_s), u"/postgres?"_s);
     const Ended wrong = script(u"backup"_s, other, maintenance);
     QVERIFY(wrong.exitCode != 0);
-    QVERIFY2(wrong.said.contains("is the database of Secret Broker"), wrong.said.constData());
+    QVERIFY2(wrong.output.contains("is the database of Secret Broker"), wrong.output.constData());
     QCOMPARE(QDir(m_dir.path()).entryList({u"other*"_s}), QStringList());
 }
 
@@ -247,7 +247,7 @@ void TestRestore::whatIsNoBackupIsRefused()
     test::runSql(database, "CREATE TABLE somebodys (id integer)");
     const Ended full = script(u"restore"_s, m_file, database);
     QCOMPARE(full.exitCode, 1);
-    QVERIFY2(full.said.contains("not empty"), full.said.constData());
+    QVERIFY2(full.output.contains("not empty"), full.output.constData());
     QCOMPARE(test::sqlValue(database, "SELECT count(*) FROM pg_class WHERE relname = 'users'"),
              u"0"_s);
 }
@@ -269,7 +269,7 @@ void TestRestore::aDamagedBackupRestoresNothing()
     file.close();
     const QString database = emptyDatabase();
     const Ended ended = script(u"restore"_s, damaged, database);
-    QVERIFY2(ended.exitCode != 0, ended.said.constData());
+    QVERIFY2(ended.exitCode != 0, ended.output.constData());
     QCOMPARE(test::sqlValue(database,
                             "SELECT count(*) FROM pg_class c JOIN pg_namespace n ON n.oid = "
                             "relnamespace WHERE nspname = 'public'"),
@@ -292,7 +292,7 @@ void TestRestore::clientsMayBeNewerThanTheServer()
               {u"PATH=%1:%2"_s.arg(folder, qEnvironmentVariable("PATH")),
                qEnvironmentVariable("SB_SOURCE_DIR") + u"/scripts/restore"_s, m_file},
               emptyDatabase());
-    QVERIFY2(restored.exitCode == 0, restored.said.constData());
+    QVERIFY2(restored.exitCode == 0, restored.output.constData());
 }
 
 void TestRestore::passwordsAreNoArguments_data()
@@ -322,7 +322,7 @@ void TestRestore::passwordsAreNoArguments()
               {u"-euc"_s, u". \"$0\"; printf '%s|%s' \"$DATABASE_URL\" \"${PGPASSWORD-unset}\""_s,
                qEnvironmentVariable("SB_SOURCE_DIR") + u"/scripts/database-login"_s},
               given);
-    QCOMPARE(ended.said, expected);
+    QCOMPARE(ended.output, expected);
     QCOMPARE(ended.exitCode, 0);
 }
 
@@ -333,16 +333,16 @@ void TestRestore::noServerStartsBeforeTheRestoreIsFinished()
     QCOMPARE(script(u"restore"_s, m_file, owner).exitCode, 0);
     for (const QString &command : {u"serve"_s, u"check-config"_s, u"doctor"_s}) {
         const Ended refused = serverCommand({command}, owner);
-        QVERIFY2(refused.said.contains("is not finished. Run: sb-server migrate"),
-                 refused.said.constData());
+        QVERIFY2(refused.output.contains("is not finished. Run: sb-server migrate"),
+                 refused.output.constData());
         QCOMPARE(refused.exitCode, 1);
     }
     QCOMPARE(serverCommand({u"migrate"_s, u"--app-role"_s, u"nobody"_s}, owner).exitCode, 1);
-    QVERIFY(serverCommand({u"serve"_s}, owner).said.contains("is not finished"));
+    QVERIFY(serverCommand({u"serve"_s}, owner).output.contains("is not finished"));
 
     QVERIFY(
-        serverCommand({u"migrate"_s}, owner).said.contains("Ended all that was open: 1 request"));
-    QVERIFY(!serverCommand({u"migrate"_s}, owner).said.contains("Ended"));
+        serverCommand({u"migrate"_s}, owner).output.contains("Ended all that was open: 1 request"));
+    QVERIFY(!serverCommand({u"migrate"_s}, owner).output.contains("Ended"));
     QCOMPARE(serverCommand({u"check-config"_s}, owner).exitCode, 0);
     QCOMPARE(test::sqlValue(owner,
                             "SELECT count(*) FROM audit_events WHERE action = 'database.restore'"),
@@ -358,7 +358,7 @@ void TestRestore::aServerThatStillRunsGetsNoBackup()
     test::runSql(owner, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
 
     const Ended refused = script(u"restore"_s, m_file, owner);
-    QVERIFY2(refused.said.contains("Stop all servers"), refused.said.constData());
+    QVERIFY2(refused.output.contains("Stop all servers"), refused.output.constData());
     QCOMPARE(refused.exitCode, 1);
     QCOMPARE(test::sqlValue(owner, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"),
              u"0"_s);
@@ -369,14 +369,14 @@ void TestRestore::theLifeCycleGoesOn()
     const QString owner = emptyDatabase();
     const Ended restored = script(u"restore"_s, m_file, owner);
     // The output must contain no irrelevant warnings that distract from real problems.
-    QVERIFY2(!restored.said.contains("WARNING"), restored.said.constData());
-    QVERIFY2(restored.exitCode == 0, restored.said.constData());
-    QVERIFY2(restored.said.contains("3 users, 3 requests"), restored.said.constData());
+    QVERIFY2(!restored.output.contains("WARNING"), restored.output.constData());
+    QVERIFY2(restored.exitCode == 0, restored.output.constData());
+    QVERIFY2(restored.output.contains("3 users, 3 requests"), restored.output.constData());
     const QByteArray lastRestored =
         test::sqlValue(owner, "SELECT max(seq) FROM audit_events").toLatin1();
     const Ended migrated = runOn(test::programPath(u"sb-server"_s),
                                  {u"migrate"_s, u"--app-role"_s, u"sb_app"_s}, owner);
-    QVERIFY2(migrated.exitCode == 0, migrated.said.constData());
+    QVERIFY2(migrated.exitCode == 0, migrated.output.constData());
     const QString app = asAppRole(owner);
 
     // With a wrong key the server refuses to start and changes nothing.
@@ -459,7 +459,7 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
          u"set -o pipefail; pg_dump \"$0\" | psql --no-psqlrc --single-transaction --set ON_ERROR_STOP=1 \"$DATABASE_URL\""_s,
          source},
         owner);
-    QVERIFY2(moved.exitCode == 0, moved.said.constData());
+    QVERIFY2(moved.exitCode == 0, moved.output.constData());
     const QString oldIds = test::sqlValue(
         source, "SELECT string_agg(id::text, ' ' ORDER BY xid, seq) FROM audit_events");
     const QString cursor = test::sqlValue(
@@ -472,16 +472,16 @@ void TestRestore::aMovedDatabaseLosesNoEvent()
     if (isLower) {
         for (const QString &command : {u"doctor"_s, u"check-config"_s, u"serve"_s}) {
             const Ended refused = serverCommand({command}, asAppRole(owner));
-            QVERIFY2(refused.said.contains("was moved") &&
-                         refused.said.contains("sb-server migrate"),
-                     refused.said.constData());
+            QVERIFY2(refused.output.contains("was moved") &&
+                         refused.output.contains("sb-server migrate"),
+                     refused.output.constData());
             QCOMPARE(refused.exitCode, 1);
         }
     }
     const Ended migrated = serverCommand({u"migrate"_s}, owner);
-    QVERIFY2(migrated.exitCode == 0, migrated.said.constData());
-    QCOMPARE(migrated.said.contains("was moved"), isLower);
-    QVERIFY(!serverCommand({u"migrate"_s}, owner).said.contains("was moved"));
+    QVERIFY2(migrated.exitCode == 0, migrated.output.constData());
+    QCOMPARE(migrated.output.contains("was moved"), isLower);
+    QVERIFY(!serverCommand({u"migrate"_s}, owner).output.contains("was moved"));
 
     ServeProcess server(asAppRole(owner), test::freePort());
     server.start();
@@ -524,17 +524,17 @@ void TestRestore::backupsOfTheFirstVersionRestore()
          "\"$DATABASE_URL\"; pg_dump --format custom --no-owner --no-acl --file \"$0\" \"$DATABASE_URL\""_s,
          file},
         old);
-    QVERIFY2(dumped.exitCode == 0, dumped.said.constData());
+    QVERIFY2(dumped.exitCode == 0, dumped.output.constData());
     const QString owner = emptyDatabase();
     const Ended restored =
         serverCommand({u"restore"_s, u"--file"_s, file, u"--app-role"_s, u"sb_app"_s}, owner);
-    QVERIFY2(restored.exitCode == 0, restored.said.constData());
-    for (const char *told :
+    QVERIFY2(restored.exitCode == 0, restored.output.constData());
+    for (const char *expectedText :
          {"schema 25", "was moved", "Ended all that was open", "sb_app has access"})
-        QVERIFY2(restored.said.contains(told), restored.said.constData());
-    QVERIFY2(!restored.said.contains("Next, run"), restored.said.constData());
+        QVERIFY2(restored.output.contains(expectedText), restored.output.constData());
+    QVERIFY2(!restored.output.contains("Next, run"), restored.output.constData());
     const Ended doctor = serverCommand({u"doctor"_s}, asAppRole(owner));
-    QVERIFY2(doctor.said.contains("ok    schema"), doctor.said.constData());
+    QVERIFY2(doctor.output.contains("ok    schema"), doctor.output.constData());
 }
 
 void TestRestore::cleanupTestCase()

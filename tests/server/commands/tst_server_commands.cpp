@@ -85,9 +85,9 @@ void TestServerCommands::doctorHasWhatTheServiceHas()
 void TestServerCommands::settingsAreReadAsSystemdReadsThem_data()
 {
     QTest::addColumn<QByteArray>("written");
-    QTest::addColumn<QString>("meant");
-    const auto row = [](const char *name, const QByteArray &written, const QString &meant) {
-        QTest::newRow(name) << written << meant;
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char *name, const QByteArray &written, const QString &expected) {
+        QTest::newRow(name) << written << expected;
     };
     const QString secret = u"a secret of webhooks, long enough"_s;
     row("plain", "a secret of webhooks, long enough  ", secret);
@@ -108,13 +108,13 @@ void TestServerCommands::settingsAreReadAsSystemdReadsThem_data()
 void TestServerCommands::settingsAreReadAsSystemdReadsThem()
 {
     QFETCH(QByteArray, written);
-    QFETCH(QString, meant);
+    QFETCH(QString, expected);
     const QString file = writeFile(m_dir.path(), u"written.env"_s,
                                    "# SB_WEBHOOK_SECRET=none\nSB_WEBHOOK_SECRET=" + written + '\n');
     const Ended ended = secretFrom(file);
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
     QVERIFY(ended.out.startsWith("whsec_"));
-    QCOMPARE(ended.out, secretFrom(u"/nowhere"_s, {{u"SB_WEBHOOK_SECRET"_s, meant}}).out);
+    QCOMPARE(ended.out, secretFrom(u"/nowhere"_s, {{u"SB_WEBHOOK_SECRET"_s, expected}}).out);
 }
 
 void TestServerCommands::rootSeesWhatTheServiceSees()

@@ -49,7 +49,7 @@ class TestStockPostgres : public QObject
 
 private Q_SLOTS:
     void initTestCase();
-    void whoIsLetInNowhereIsTold();
+    void aRoleThatCannotConnectIsReported();
     void nothingHasToBePrepared();
     void theManualsBackupFollowsItsRestore();
     void aPasswordMayChangeInItsFile();
@@ -126,13 +126,13 @@ void TestStockPostgres::runAsAdministrator(const QString &database, const QByteA
 }
 
 /// Init writes no settings with which the server could not connect.
-void TestStockPostgres::whoIsLetInNowhereIsTold()
+void TestStockPostgres::aRoleThatCannotConnectIsReported()
 {
     m_cluster->start("host all all 127.0.0.1/32 reject");
     const Ended ended = runServer(arguments(), m_given);
     QCOMPARE(ended.exitCode, 1);
-    for (const char *told : {"sb_app", "pg_hba.conf", "--take-over"})
-        QVERIFY2(ended.error.contains(told), ended.error.constData());
+    for (const char *expectedText : {"sb_app", "pg_hba.conf", "--take-over"})
+        QVERIFY2(ended.error.contains(expectedText), ended.error.constData());
     QVERIFY(!ended.error.contains("password="));
     QVERIFY(!QFile::exists(m_envFile));
 }
@@ -330,8 +330,8 @@ void TestStockPostgres::hisKeysAreNotTheServices()
         given.erase(name);
     const Ended refused = runServer(command, given);
     QCOMPARE(refused.exitCode, 1);
-    for (const char *told : {"AWS credentials", "nobody"})
-        QVERIFY2(refused.error.contains(told), refused.error.constData());
+    for (const char *expectedText : {"AWS credentials", "nobody"})
+        QVERIFY2(refused.error.contains(expectedText), refused.error.constData());
     QVERIFY(!QFile::exists(file));
 
     // A credentials file that the service can read.

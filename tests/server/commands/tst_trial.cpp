@@ -273,11 +273,11 @@ void TestTrial::anInterruptedRunIsContinued()
     // The first run is killed. The second one creates the accounts, and cannot write its settings.
     for (const bool isKilled : {true, false}) {
         QProcess init;
-        QByteArray said;
+        QByteArray output;
         const auto says = [&](const char *text) {
-            while (!said.contains(text) && init.waitForReadyRead(deadlineMs))
-                said += init.readAllStandardOutput();
-            return said.contains(text);
+            while (!output.contains(text) && init.waitForReadyRead(deadlineMs))
+                output += init.readAllStandardOutput();
+            return output.contains(text);
         };
         init.setProcessEnvironment(environmentOf(given));
         init.start(programPath(u"sb-server"_s), command);

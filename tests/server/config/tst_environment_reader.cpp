@@ -301,7 +301,7 @@ private Q_SLOTS:
         QCOMPARE(reading.config.notifications.mail.from, u"Broker@xn--bcher-kva.example"_s);
     }
 
-    void everyProblemIsTold()
+    void everyProblemIsReported()
     {
         QProcessEnvironment environment;
         environment.insert(u"API_ADDR"_s, u"x"_s);

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void initTestCase() { test::useOwnCluster(); }
 
     /// All new listeners wait for this read, so it must not load events that no listener needs.
-    void whatNobodyHeardIsNotReadForTheFirstWhoComes()
+    void theFirstListenerDoesNotLoadTheWholeBacklog()
     {
         constexpr int rows = 12'000;
         const test::TestDatabase db;

@@ -19,7 +19,7 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void theInventoryIsToldToThoseWhoListIt()
+    void inventoryEventsReachThoseWhoMayListIt()
     {
         BrokerFixture fixture;
         const auto agent = fixture.mintAgent();

@@ -64,7 +64,7 @@ struct TwoTeamsFixture : BrokerFixture
     }
 };
 
-bool hearsOf(EventReader &reader, const QString &requestId)
+bool receivesEventFor(EventReader &reader, const QString &requestId)
 {
     while (const auto event = reader.next()) {
         if (event->data.value("request_id"_L1).toString() == requestId)
@@ -84,18 +84,18 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void aRequestIsToldToItsRequester();
-    void eachHearsWhatTheyMaySee();
+    void requestEventsReachTheRequester();
+    void usersReceiveOnlyWhatTheyMaySee();
     void secretIdRequiresAccessToTheRequest();
-    void refusalsAreNotTold();
-    void objectsAreToldByPermission();
+    void refusalsProduceNoEvents();
+    void objectEventsAreFilteredByPermission();
     void theMissedIsDeliveredOnce();
     void nothingOvertakesALongTransaction();
     void aLostSessionEndsTheStream();
     void aLostGrantEndsTheHearing();
     void otherTeamsCostNoRoundTrips();
     void aNewGrantCountsAtOnce();
-    void aLogoutEndsAStreamThatHearsNothing();
+    void aLogoutEndsAnIdleStream();
     void tokensMayListen();
     void whatCannotBeContinuedIsReset();
     void strangersAreRefused();
@@ -104,7 +104,7 @@ private Q_SLOTS:
     void othersKeepTheirConnections();
 };
 
-void TestEvents::aRequestIsToldToItsRequester()
+void TestEvents::requestEventsReachTheRequester()
 {
     BrokerFixture fixture;
     EventReader reader = listen(fixture, u"developer"_s);
@@ -137,7 +137,7 @@ void TestEvents::aRequestIsToldToItsRequester()
     QVERIFY(!all.contains("not-for-events"));
 }
 
-void TestEvents::eachHearsWhatTheyMaySee()
+void TestEvents::usersReceiveOnlyWhatTheyMaySee()
 {
     BrokerFixture fixture;
     fixture.addUser(u"neighbour"_s, {u"developer"_s});
@@ -148,17 +148,18 @@ void TestEvents::eachHearsWhatTheyMaySee()
         {u"inside"_s, true},    {u"outside"_s, false},   {u"auditor"_s, true},
         {u"admin"_s, true},     {u"nobody"_s, false}};
     std::vector<EventReader> readers;
-    for (const auto &[name, hears] : people) {
+    for (const auto &[name, shouldReceive] : people) {
         readers.push_back(listen(fixture, name));
         QVERIFY(readers.back().isOpen());
     }
     const QString id = fixture.submitPatch();
     for (std::size_t at = 0; at < people.size(); ++at) {
-        const auto &[name, hears] = people[at];
-        bool heard = false;
-        while (const auto event = readers[at].next(hears && !heard ? test::deadlineMs : quietTime))
-            heard = heard || event->data.value("request_id"_L1).toString() == id;
-        QVERIFY2(heard == hears, qPrintable(name));
+        const auto &[name, shouldReceive] = people[at];
+        bool hasReceived = false;
+        while (const auto event =
+                   readers[at].next(shouldReceive && !hasReceived ? test::deadlineMs : quietTime))
+            hasReceived = hasReceived || event->data.value("request_id"_L1).toString() == id;
+        QVERIFY2(hasReceived == shouldReceive, qPrintable(name));
     }
 }
 
@@ -190,7 +191,7 @@ void TestEvents::secretIdRequiresAccessToTheRequest()
     }
 }
 
-void TestEvents::refusalsAreNotTold()
+void TestEvents::refusalsProduceNoEvents()
 {
     BrokerFixture fixture;
     const QString id = fixture.submitPatch();
@@ -204,7 +205,7 @@ void TestEvents::refusalsAreNotTold()
     QVERIFY(!types.contains(u"request.approve"_s));
 }
 
-void TestEvents::objectsAreToldByPermission()
+void TestEvents::objectEventsAreFilteredByPermission()
 {
     BrokerFixture fixture;
     EventReader admin = listen(fixture, u"admin"_s);
@@ -230,7 +231,7 @@ void TestEvents::theMissedIsDeliveredOnce()
 {
     BrokerFixture fixture;
     QByteArray lastId;
-    QStringList heard;
+    QStringList received;
     {
         EventReader reader = listen(fixture, u"developer"_s);
         QVERIFY(reader.isOpen());
@@ -251,9 +252,9 @@ void TestEvents::theMissedIsDeliveredOnce()
         const auto event = reader.next();
         QVERIFY(event);
         QCOMPARE(event->type, "request.submit"_ba);
-        heard.append(event->data.value("request_id"_L1).toString());
+        received.append(event->data.value("request_id"_L1).toString());
     }
-    QCOMPARE(heard, missed);
+    QCOMPARE(received, missed);
     QVERIFY(!reader.next(quietTime));
     // A server that has just started has no earlier events in memory.
     const auto another = fixture.startAnother();
@@ -337,7 +338,7 @@ void TestEvents::otherTeamsCostNoRoundTrips()
         for (int round = 0; round < 3; ++round) {
             QVERIFY(test::awaitWaitingCalls(fixture, streams));
             const int before = test::roundTripsOf(fixture);
-            QVERIFY(hearsOf(inside, fixture.submitRead()));
+            QVERIFY(receivesEventFor(inside, fixture.submitRead()));
             QVERIFY(test::awaitWaitingCalls(fixture, streams));
             lowest = std::min(lowest, test::roundTripsOf(fixture) - before);
         }
@@ -364,11 +365,11 @@ void TestEvents::aNewGrantCountsAtOnce()
         SELECT jsonb_build_object('user_id', u.id, 'role_id', r.id, 'scope', '{"secret_ref_prefix":"app/"}'::jsonb)
         FROM users u, roles r WHERE u.email = 'outside@example.org' AND r.name = 'approver')");
     QCOMPARE(fixture.post(u"/api/v1/user-roles"_s, u"admin"_s, grant.toUtf8()).status, 201);
-    QVERIFY(hearsOf(reader, fixture.submitRead()));
+    QVERIFY(receivesEventFor(reader, fixture.submitRead()));
     QCOMPARE(fixture.count("access_requests WHERE store_id IS NOT NULL"), 1);
 }
 
-void TestEvents::aLogoutEndsAStreamThatHearsNothing()
+void TestEvents::aLogoutEndsAnIdleStream()
 {
     TwoTeamsFixture fixture;
     EventReader reader = listen(fixture, u"outside"_s);
@@ -413,9 +414,9 @@ void TestEvents::whatCannotBeContinuedIsReset()
     const QByteArray old = fresh.lastId();
     // As after a restore that has lost this event.
     EventReader lost = listen(fixture, u"admin"_s, "1-999");
-    const auto told = lost.next();
-    QVERIFY(told);
-    QCOMPARE(told->type, "reset"_ba);
+    const auto resetEvent = lost.next();
+    QVERIFY(resetEvent);
+    QCOMPARE(resetEvent->type, "reset"_ba);
     fixture.sql("INSERT INTO audit_events (actor, action, resource, status, correlation_id) SELECT "
                 "'system', 'test.flood', 'test:x', 'success', gen_random_uuid() FROM "
                 "generate_series(1, 10001)");

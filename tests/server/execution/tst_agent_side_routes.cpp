@@ -34,7 +34,7 @@ Held claimed(BrokerFixture &fixture, const BrokerFixture::BenchAgent &agent)
 }
 
 /// Returns status and error code, such as `409 claim_lost`.
-QString told(const Reply &reply)
+QString statusAndCode(const Reply &reply)
 {
     return QString::number(reply.status) + u' ' + reply.error();
 }
@@ -73,15 +73,18 @@ void TestAgentSideRoutes::releasing()
     fixture.approve(fixture.submitPatch());
     const Held held = claimed(fixture, agent);
     const QString path = held.path + u"/release"_s;
-    QCOMPARE(told(fixture.asAgent(other, "POST", path, {}, held.claim)), u"409 claim_lost"_s);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", path, {}, claimHeader(unknownId.toLatin1()))),
+    QCOMPARE(statusAndCode(fixture.asAgent(other, "POST", path, {}, held.claim)),
              u"409 claim_lost"_s);
     QCOMPARE(
-        told(fixture.asAgent(agent, "POST", u"/jobs/%1/release"_s.arg(unknownId), {}, held.claim)),
-        u"404 not_found"_s);
+        statusAndCode(fixture.asAgent(agent, "POST", path, {}, claimHeader(unknownId.toLatin1()))),
+        u"409 claim_lost"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", u"/jobs/%1/release"_s.arg(unknownId), {},
+                                           held.claim)),
+             u"404 not_found"_s);
     QCOMPARE(fixture.count("sync_jobs WHERE status = 'claimed'"), 1);
     QCOMPARE(fixture.asAgent(agent, "POST", path, {}, held.claim).status, 204);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", path, {}, held.claim)), u"409 claim_lost"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", path, {}, held.claim)),
+             u"409 claim_lost"_s);
     // Another agent can claim the job at once.
     QCOMPARE(claimed(fixture, other).path, held.path);
 }
@@ -121,18 +124,20 @@ void TestAgentSideRoutes::completing()
     fixture.approve(request);
     const Held held = claimed(fixture, agent);
     const QString path = held.path + u"/complete"_s;
-    QCOMPARE(told(fixture.asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(unknownId), succeeded)),
+    QCOMPARE(statusAndCode(
+                 fixture.asAgent(agent, "POST", u"/jobs/%1/complete"_s.arg(unknownId), succeeded)),
              u"404 not_found"_s);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", path, R"({"status":"done"})")),
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", path, R"({"status":"done"})")),
              u"400 invalid_field"_s);
-    QCOMPARE(told(fixture.asAgent(other, "POST", path, succeeded)), u"409 claim_lost"_s);
-    QCOMPARE(
-        told(fixture.asAgent(agent, "POST", path, succeeded, claimHeader(unknownId.toLatin1()))),
-        u"409 claim_lost"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(other, "POST", path, succeeded)), u"409 claim_lost"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", path, succeeded,
+                                           claimHeader(unknownId.toLatin1()))),
+             u"409 claim_lost"_s);
     QCOMPARE(fixture.statusOf(request), u"approved"_s);
     QCOMPARE(fixture.asAgent(agent, "POST", path, succeeded, held.claim).status, 204);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", path, R"({"status":"failed"})", held.claim)),
-             u"409 claim_lost"_s);
+    QCOMPARE(
+        statusAndCode(fixture.asAgent(agent, "POST", path, R"({"status":"failed"})", held.claim)),
+        u"409 claim_lost"_s);
     QCOMPARE(fixture.statusOf(request), u"executed"_s);
 }
 
@@ -140,8 +145,8 @@ void TestAgentSideRoutes::renewing()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
-    QCOMPARE(told(fixture.asAgent(agent, "POST", u"/jobs/%1/renew"_s.arg(unknownId), {},
-                                  claimHeader(unknownId.toLatin1()))),
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", u"/jobs/%1/renew"_s.arg(unknownId), {},
+                                           claimHeader(unknownId.toLatin1()))),
              u"404 not_found"_s);
 }
 
@@ -154,15 +159,16 @@ void TestAgentSideRoutes::recordingAWrite()
     const QString path = held.path + u"/write"_s;
     const QByteArray version = R"({"version":"5"})";
     const auto unknown = claimHeader(unknownId.toLatin1());
-    QCOMPARE(
-        told(fixture.asAgent(agent, "POST", u"/jobs/%1/write"_s.arg(unknownId), version, unknown)),
-        u"404 not_found"_s);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", path, version, unknown)), u"409 claim_lost"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", u"/jobs/%1/write"_s.arg(unknownId),
+                                           version, unknown)),
+             u"404 not_found"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", path, version, unknown)),
+             u"409 claim_lost"_s);
     QCOMPARE(fixture.asAgent(agent, "POST", path, version, held.claim).status, 204);
     // There is no secret any more.
-    QCOMPARE(
-        told(fixture.asAgent(agent, "POST", path, R"({"version":"5","exists":false})", held.claim)),
-        u"409 wrong_state"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", path, R"({"version":"5","exists":false})",
+                                           held.claim)),
+             u"409 wrong_state"_s);
 }
 
 void TestAgentSideRoutes::handingInValues()
@@ -175,12 +181,15 @@ void TestAgentSideRoutes::handingInValues()
     const Held held = claimed(fixture, agent);
     const QString wraps = u"/wraps"_s;
     const QByteArray value = valueFor(request);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", wraps, valueFor(unknownId))), u"404 not_found"_s);
-    QCOMPARE(told(fixture.asAgent(other, "POST", wraps, value)), u"404 not_found"_s);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", wraps, value, claimHeader(unknownId.toLatin1()))),
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", wraps, valueFor(unknownId))),
+             u"404 not_found"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(other, "POST", wraps, value)), u"404 not_found"_s);
+    QCOMPARE(statusAndCode(
+                 fixture.asAgent(agent, "POST", wraps, value, claimHeader(unknownId.toLatin1()))),
              u"409 claim_lost"_s);
     QCOMPARE(fixture.asAgent(agent, "POST", held.path + u"/complete"_s, succeeded).status, 204);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", wraps, value, held.claim)), u"409 wrong_state"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", wraps, value, held.claim)),
+             u"409 wrong_state"_s);
     QCOMPARE(fixture.count("secret_wraps"), 0);
 }
 
@@ -203,7 +212,7 @@ void TestAgentSideRoutes::dataKeysServeOnce()
                              sealed->nonce.toBase64() + R"(","dek_ciphertext":")" +
                              dek.value("ciphertext"_L1).toString().toLatin1() + R"("}})";
     QCOMPARE(fixture.asAgent(agent, "POST", u"/wraps"_s, value).status, 201);
-    QCOMPARE(told(fixture.asAgent(agent, "POST", u"/wraps"_s, value)), u"409 dek_spent"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "POST", u"/wraps"_s, value)), u"409 dek_spent"_s);
 }
 
 void TestAgentSideRoutes::fetchingAfterTheJob()
@@ -215,7 +224,8 @@ void TestAgentSideRoutes::fetchingAfterTheJob()
     const QString wrap = u"/wraps/"_s + fixture.value("SELECT id FROM secret_wraps");
     QCOMPARE(fixture.asAgent(agent, "GET", wrap, {}, held.claim).status, 200);
     QCOMPARE(fixture.asAgent(agent, "POST", held.path + u"/complete"_s, succeeded).status, 204);
-    QCOMPARE(told(fixture.asAgent(agent, "GET", wrap, {}, held.claim)), u"409 wrong_state"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "GET", wrap, {}, held.claim)),
+             u"409 wrong_state"_s);
 }
 
 void TestAgentSideRoutes::fetchingWhatIsGone()
@@ -225,23 +235,28 @@ void TestAgentSideRoutes::fetchingWhatIsGone()
     fixture.approve(fixture.submitPatch());
     const Held held = claimed(fixture, agent);
     const QString wrap = u"/wraps/"_s + fixture.value("SELECT id FROM secret_wraps");
-    QCOMPARE(told(fixture.asAgent(agent, "GET", wrap, {}, claimHeader(unknownId.toLatin1()))),
-             u"409 claim_lost"_s);
+    QCOMPARE(
+        statusAndCode(fixture.asAgent(agent, "GET", wrap, {}, claimHeader(unknownId.toLatin1()))),
+        u"409 claim_lost"_s);
     fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
-    QCOMPARE(told(fixture.asAgent(agent, "GET", wrap, {}, held.claim)), u"410 wrap_expired"_s);
+    QCOMPARE(statusAndCode(fixture.asAgent(agent, "GET", wrap, {}, held.claim)),
+             u"410 wrap_expired"_s);
 }
 
 void TestAgentSideRoutes::mintingAndRevoking()
 {
     BrokerFixture fixture;
     const QString agents = u"/api/v1/agents"_s;
-    QCOMPARE(told(fixture.post(agents, u"admin"_s, R"({"name":" "})")), u"422 invalid_value"_s);
-    QCOMPARE(told(fixture.post(agents, u"admin"_s, R"({"name":"edge","public_key":"AAAA"})")),
+    QCOMPARE(statusAndCode(fixture.post(agents, u"admin"_s, R"({"name":" "})")),
              u"422 invalid_value"_s);
+    QCOMPARE(
+        statusAndCode(fixture.post(agents, u"admin"_s, R"({"name":"edge","public_key":"AAAA"})")),
+        u"422 invalid_value"_s);
     QCOMPARE(fixture.count("agents"), 0);
     QCOMPARE(fixture.post(agents, u"admin"_s, R"({"name":"edge"})").status, 201);
-    QCOMPARE(told(fixture.post(agents, u"admin"_s, R"({"name":"edge"})")), u"409 conflict"_s);
-    QCOMPARE(told(fixture.post(agents + u"/%1/revoke"_s.arg(unknownId), u"admin"_s)),
+    QCOMPARE(statusAndCode(fixture.post(agents, u"admin"_s, R"({"name":"edge"})")),
+             u"409 conflict"_s);
+    QCOMPARE(statusAndCode(fixture.post(agents + u"/%1/revoke"_s.arg(unknownId), u"admin"_s)),
              u"404 not_found"_s);
 }
 
@@ -255,8 +270,8 @@ void TestAgentSideRoutes::revealingTooEarly()
     QCOMPARE(fixture.asAgent(agent, "POST", u"/wraps"_s, valueFor(request)).status, 201);
     const QString wrap = u"/api/v1/requests/%1/wraps/%2"_s.arg(
         request, fixture.value("SELECT id FROM secret_wraps"));
-    QCOMPARE(told(fixture.get(wrap, u"developer"_s)), u"409 not_ready"_s);
-    QCOMPARE(told(fixture.post(wrap + u"/consume"_s, u"developer"_s)), u"409 not_ready"_s);
+    QCOMPARE(statusAndCode(fixture.get(wrap, u"developer"_s)), u"409 not_ready"_s);
+    QCOMPARE(statusAndCode(fixture.post(wrap + u"/consume"_s, u"developer"_s)), u"409 not_ready"_s);
     QCOMPARE(fixture.count("secret_wraps WHERE consumed_at IS NOT NULL"), 0);
 }
 
@@ -266,11 +281,11 @@ void TestAgentSideRoutes::decidingWithUnfitTexts()
     const QString request = u"/api/v1/requests/"_s + fixture.submitPatch();
     const QByteArray tooLong(4'001, 'x');
     const QByteArray comment = R"({"comment":")" + tooLong + "\"}";
-    QCOMPARE(told(fixture.post(request + u"/approve"_s, u"approver"_s, comment)),
+    QCOMPARE(statusAndCode(fixture.post(request + u"/approve"_s, u"approver"_s, comment)),
              u"422 invalid_value"_s);
     for (const QByteArray &text : {tooLong, " "_ba}) {
         const QByteArray reason = R"({"reason":")" + text + "\"}";
-        QCOMPARE(told(fixture.post(request + u"/reject"_s, u"approver"_s, reason)),
+        QCOMPARE(statusAndCode(fixture.post(request + u"/reject"_s, u"approver"_s, reason)),
                  u"422 invalid_value"_s);
     }
     QCOMPARE(fixture.count("approvals"), 0);

@@ -39,7 +39,7 @@ private Q_SLOTS:
     void queuesADiscovery();
     void refusals_data();
     void refusals();
-    void tellsWhatAJobIsAboutToWhoMaySeeTheRequest();
+    void showsJobDetailsToThoseWhoMaySeeTheRequest();
     void filters();
     void unknownFilters_data();
     void unknownFilters();
@@ -81,11 +81,11 @@ void TestJobRoutes::queuesADiscovery()
     QCOMPARE(m_fixture->get(all + u"/x"_s, u"admin"_s).status, 400);
 }
 
-void TestJobRoutes::tellsWhatAJobIsAboutToWhoMaySeeTheRequest()
+void TestJobRoutes::showsJobDetailsToThoseWhoMaySeeTheRequest()
 {
     m_fixture->addUser(u"dana"_s, {u"developer"_s});
     m_fixture->approve(m_fixture->submitPatch());
-    const auto told = [&](const QString &who) {
+    const auto fieldsSeenBy = [&](const QString &who) {
         const QJsonObject job = m_fixture->get(all, who).json().toArray().at(0).toObject();
         const QJsonObject same =
             m_fixture->get(all + u'/' + job.value("id"_L1).toString(), who).object();
@@ -94,9 +94,9 @@ void TestJobRoutes::tellsWhatAJobIsAboutToWhoMaySeeTheRequest()
                            job == same ? u"same"_s : u"other"_s};
     };
     const QStringList known{u"app/db"_s, u"developer"_s, u"same"_s};
-    QCOMPARE(told(u"developer"_s), known);
-    QCOMPARE(told(u"approver"_s), known);
-    QCOMPARE(told(u"dana"_s), (QStringList{QString(), QString(), u"same"_s}));
+    QCOMPARE(fieldsSeenBy(u"developer"_s), known);
+    QCOMPARE(fieldsSeenBy(u"approver"_s), known);
+    QCOMPARE(fieldsSeenBy(u"dana"_s), (QStringList{QString(), QString(), u"same"_s}));
 }
 
 void TestJobRoutes::refusals_data()

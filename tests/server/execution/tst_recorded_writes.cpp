@@ -28,9 +28,10 @@ class TestRecordedWrites : public QObject
     Q_OBJECT
 
 private:
-    static api::Job claimed(const JobFixture &fixture, const QUuid &agent, const ClaimFilter &wish)
+    static api::Job claimed(const JobFixture &fixture, const QUuid &agent,
+                            const ClaimFilter &filter)
     {
-        const auto job = fixture.queue.claim(JobFixture::asAgent(agent), wish);
+        const auto job = fixture.queue.claim(JobFixture::asAgent(agent), filter);
         return job && *job ? **job : api::Job{};
     }
 
@@ -233,7 +234,7 @@ private Q_SLOTS:
                      qPrintable(ended->whatToCheck));
     }
 
-    void versionsAreTold()
+    void versionsAreRecorded()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();

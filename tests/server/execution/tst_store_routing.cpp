@@ -372,25 +372,25 @@ private Q_SLOTS:
         QCOMPARE(test::codeOf(submit(JobFixture::aRead())), u"cluster_ambiguous"_s);
     }
 
-    void aRefusalTellsNothingOfAnotherStore()
+    void aRefusalRevealsNothingAboutAnotherStore()
     {
         started(u"prod+staging"_s);
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
         m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"staging"})");
-        const auto answer = [&] {
+        const auto errorText = [&] {
             return core::textOf(
                 m_fixture->submission.submit(m_fixture->as(limited), JobFixture::aRead()).error());
         };
-        const QString without = answer();
+        const QString without = errorText();
         found("prod");
-        QCOMPARE(answer(), without);
+        QCOMPARE(errorText(), without);
         found("staging");
         QCOMPARE(
             m_fixture->submission.submit(m_fixture->as(limited), JobFixture::aRead())->clusterName,
             u"staging"_s);
     }
 
-    void anEnvironmentTellsNothingOfAStoreOutsideItsTargets_data()
+    void anEnvironmentRevealsNoStoreOutsideItsTargets_data()
     {
         QTest::addColumn<QString>("other");
         QTest::addColumn<QByteArray>("claimed");
@@ -398,7 +398,7 @@ private Q_SLOTS:
         QTest::newRow("the target names no known store") << u"-"_s << QByteArray("dev");
     }
 
-    void anEnvironmentTellsNothingOfAStoreOutsideItsTargets()
+    void anEnvironmentRevealsNoStoreOutsideItsTargets()
     {
         QFETCH(const QString, other);
         QFETCH(const QByteArray, claimed);
@@ -413,12 +413,12 @@ private Q_SLOTS:
                        claimed + "', 'app/' FROM environments");
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
         m_fixture->grant(limited, u"developer"_s, R"({"environment":"dev"})");
-        const auto answer = [&] {
+        const auto errorText = [&] {
             return core::textOf(m_fixture->submission.submit(m_fixture->as(limited), read).error());
         };
-        const QString without = answer();
+        const QString without = errorText();
         found(other == u"-" ? QByteArray("") : other.toUtf8());
-        QCOMPARE(answer(), without);
+        QCOMPARE(errorText(), without);
     }
 
     void leavingOutTheNameAvoidsNoPolicy()
@@ -490,7 +490,7 @@ private Q_SLOTS:
                  qPrintable(failed->progressText));
     }
 
-    void aChangeIsToldToEnterItsValuesAgain()
+    void movingAChangeRequiresReenteringItsValues()
     {
         const QUuid unnamed = submit(JobFixture::aPatch()).value().id;
         started(u"eu"_s);

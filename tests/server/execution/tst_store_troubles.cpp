@@ -118,7 +118,7 @@ private Q_SLOTS:
         QCOMPARE(claimed, jobs);
     }
 
-    void aNoteTellsWhatWasLeftOut()
+    void aNoteExplainsWhatWasLeftOut()
     {
         JobFixture fixture;
         const QUuid agent = fixture.mint();

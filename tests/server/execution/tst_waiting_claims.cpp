@@ -32,15 +32,15 @@ QByteArray vaultCalled(const QByteArray &name)
 
 struct WaitingAgent
 {
-    /// Returns whether the claim is answered with that job. The wait is shorter than the 30 s after
-    /// which the claim would look again by itself.
+    /// Returns whether the claim's response contains that job. The wait is shorter than the 30 s
+    /// after which the claim would poll again on its own.
     [[nodiscard]] bool gets(const QString &jobId) const
     {
-        QByteArray answer;
+        QByteArray response;
         return !jobId.isEmpty() && QTest::qWaitFor(
                                        [&] {
-                                           answer += socket->readAll();
-                                           return answer.contains(jobId.toLatin1());
+                                           response += socket->readAll();
+                                           return response.contains(jobId.toLatin1());
                                        },
                                        20'000);
     }

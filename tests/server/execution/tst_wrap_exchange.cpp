@@ -55,7 +55,7 @@ private Q_SLOTS:
     void onlyNamedKeysArePosted();
     void laterPostTakesThePlace();
     void dekIsGoodForOneWrapOfOneAgent();
-    void agentHasNoSayInTheKmsKey();
+    void agentCannotChooseTheKmsKey();
     void damagedEnvelopesAreRefused();
     void kmsThatLostItsKeyCostsNothing();
     void postNeedsTheClaim();
@@ -271,17 +271,17 @@ void TestWrapExchange::dekIsGoodForOneWrapOfOneAgent()
 }
 
 /// With AWS KMS the key id contains the region that the server calls. An agent must not choose it.
-void TestWrapExchange::agentHasNoSayInTheKmsKey()
+void TestWrapExchange::agentCannotChooseTheKmsKey()
 {
     JobFixture fixture;
     const QUuid agent = fixture.mint();
     const auto call = JobFixture::asAgent(agent);
     const QUuid request = fixture.approvedRead();
     fixture.claimed(agent);
-    for (const QString &said : {u"aws-kms:elsewhere:key"_s, QString()}) {
+    for (const QString &claimedKeyId : {u"aws-kms:elsewhere:key"_s, QString()}) {
         const auto dek = fixture.exchange.issueDek(call);
         PostedWrap posted = underDek(request, *dek, "v");
-        posted.envelope->dekKmsKeyId = said;
+        posted.envelope->dekKmsKeyId = claimedKeyId;
         QVERIFY(fixture.exchange.post(call, posted));
     }
     // Rows in upgraded databases may have no key id.

@@ -47,8 +47,8 @@ private Q_SLOTS:
     void addressesAreJudged();
     void observes();
     void aDryRunIsNoOperation();
-    void oddAnswers();
-    void theProjectIsSaid();
+    void oddResponses();
+    void theProjectIsSent();
     void severalSourcesHaveOneRevision();
     void longTextsAreCutBetweenCharacters();
     void largeTreesAndLists();
@@ -103,8 +103,8 @@ void TestArgocdClient::namespacesAndOddNamesAreSent()
              seen.at(3).target.constData());
 }
 
-/// Without a project ArgoCD also answers 403 for a missing application.
-void TestArgocdClient::theProjectIsSaid()
+/// Without a project, ArgoCD also returns 403 for a missing application.
+void TestArgocdClient::theProjectIsSent()
 {
     ArgocdServer server;
     server.set(u"shop"_s, {});
@@ -180,9 +180,10 @@ void TestArgocdClient::faults_data()
 {
     QTest::addColumn<int>("mood");
     QTest::addColumn<int>("code");
-    QTest::addColumn<QString>("said");
-    const auto row = [](const char *what, ArgocdMood mood, ErrorCode code, const QString &said) {
-        QTest::newRow(what) << int(mood) << int(code) << said;
+    QTest::addColumn<QString>("expectedError");
+    const auto row = [](const char *what, ArgocdMood mood, ErrorCode code,
+                        const QString &expectedError) {
+        QTest::newRow(what) << int(mood) << int(code) << expectedError;
     };
     row("forbidding", ArgocdMood::Forbidding, ErrorCode::Forbidden, u"403"_s);
     row("redirecting", ArgocdMood::Redirecting, ErrorCode::Unavailable, u"redirect"_s);
@@ -194,14 +195,14 @@ void TestArgocdClient::faults_data()
 void TestArgocdClient::faults()
 {
     QFETCH(int, mood);
-    QFETCH(QString, said);
+    QFETCH(QString, expectedError);
     ArgocdServer server;
     server.setMood(ArgocdMood(mood));
     const gitops::ArgocdAccess access = accessTo(server);
     const auto apps = gitops::ArgocdClient(m_transport, access).applications({});
     QVERIFY(!apps);
     QTEST(int(apps.error().code), "code");
-    QVERIFY2(apps.error().message.contains(said), qPrintable(apps.error().message));
+    QVERIFY2(apps.error().message.contains(expectedError), qPrintable(apps.error().message));
     QCOMPARE(server.requests().size(), std::size_t(1));
 
     gitops::ArgocdAccess stranger = accessTo(server);
@@ -300,7 +301,7 @@ void TestArgocdClient::aDryRunIsNoOperation()
     QCOMPARE(phaseWith("false"), u"Succeeded"_s);
 }
 
-void TestArgocdClient::oddAnswers()
+void TestArgocdClient::oddResponses()
 {
     for (const char *json : {"", "[]", "null", "{", "{\"metadata\":{}}", "{\"metadata\":[]}",
                              "{\"metadata\":{\"name\":7}}", "{\"a\":1,\"a\":2}"})

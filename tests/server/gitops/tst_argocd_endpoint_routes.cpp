@@ -297,7 +297,7 @@ void TestArgocdEndpointRoutes::discoveryFails()
             .value("health_error"_L1)
             .toString();
     };
-    for (const auto &[mood, said] :
+    for (const auto &[mood, expectedError] :
          std::vector<std::pair<ArgocdMood, QByteArray>>{{ArgocdMood::Forbidding, "403"},
                                                         {ArgocdMood::Redirecting, "redirect"},
                                                         {ArgocdMood::Broken, "status 502"},
@@ -307,9 +307,9 @@ void TestArgocdEndpointRoutes::discoveryFails()
         m_fixture->argocd.setMood(mood);
         const Reply reply = m_fixture->get(path, u"admin"_s);
         QVERIFY2(reply.status == 503, reply.body.constData());
-        QVERIFY2(reply.body.contains(said), reply.body.constData());
+        QVERIFY2(reply.body.contains(expectedError), reply.body.constData());
         QVERIFY(!reply.header("retry-after").isEmpty());
-        QVERIFY2(health().toUtf8().contains(said), qPrintable(health()));
+        QVERIFY2(health().toUtf8().contains(expectedError), qPrintable(health()));
     }
     QCOMPARE(m_fixture->count("audit_events WHERE action = 'argocd_endpoint.discover' AND "
                               "status = 'failure' AND metadata->>'error_kind' = 'list_failed'"),

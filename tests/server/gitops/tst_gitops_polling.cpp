@@ -105,7 +105,7 @@ private Q_SLOTS:
     void everyEndpointHasItsShare();
     void aSlowServerIsLeftInTime();
     void aServerThatIsAwayIsAskedNoMore();
-    void anAnswerWithoutSenseIsTheServersFault();
+    void aMalformedResponseIsTheServersFault();
     void oneBrokenApplicationIsAloneWithIt();
     void brokenApplicationsHoldUpNoOther();
     void stoppingReleases();
@@ -216,7 +216,7 @@ void TestGitopsPolling::aSlowServerIsLeftInTime()
     QCOMPARE(fixture.count("gitops_observations WHERE last_error <> ''"), 4);
 }
 
-void TestGitopsPolling::anAnswerWithoutSenseIsTheServersFault()
+void TestGitopsPolling::aMalformedResponseIsTheServersFault()
 {
     PollFixture fixture;
     fixture.watched(4);

@@ -202,7 +202,7 @@ void TestGitopsRollout::troubleIsNoVerdict()
 {
     const QString id = watched();
     m_fixture->shiftExecution(id, 3600);
-    for (const auto &[mood, said] :
+    for (const auto &[mood, expectedError] :
          std::vector<std::pair<ArgocdMood, QString>>{{ArgocdMood::Broken, u"status 502"_s},
                                                      {ArgocdMood::Silent, u"timed out"_s},
                                                      {ArgocdMood::Huge, u"too large"_s},
@@ -212,7 +212,7 @@ void TestGitopsRollout::troubleIsNoVerdict()
         m_fixture->argocd.setMood(mood);
         const QJsonObject seen = m_fixture->polled(id, 2);
         QCOMPARE(seen.value("polling_state"_L1).toString(), u"active"_s);
-        QVERIFY2(seen.value("last_error"_L1).toString().contains(said),
+        QVERIFY2(seen.value("last_error"_L1).toString().contains(expectedError),
                  qPrintable(seen.value("last_error"_L1).toString()));
         QCOMPARE(seen.value("observed_state"_L1).toObject(), QJsonObject());
     }

@@ -73,7 +73,7 @@ private Q_SLOTS:
     void judges();
     void withoutASoakStayingSettledProvesNothing();
     void aNewWorkloadMustBeHealthy();
-    void words();
+    void enumNamesRoundTrip();
 };
 
 void TestRolloutVerdict::judges_data()
@@ -180,7 +180,7 @@ void TestRolloutVerdict::judges()
             judgement.progress = afterFailedPoll(judgement.progress);
     }
     QTEST(int(judgement.verdict), "verdict");
-    QCOMPARE(judgement.evidence ? toWord(*judgement.evidence) : QString(), evidence);
+    QCOMPARE(judgement.evidence ? toName(*judgement.evidence) : QString(), evidence);
 }
 
 /// An operator that copies secrets into the cluster usually checks them only once an hour.
@@ -212,16 +212,16 @@ void TestRolloutVerdict::aNewWorkloadMustBeHealthy()
     }
 }
 
-void TestRolloutVerdict::words()
+void TestRolloutVerdict::enumNamesRoundTrip()
 {
-    for (const QString &word :
+    for (const QString &name :
          {u"operation_finished"_s, u"new_revision"_s, u"workload_created"_s, u"stable_polls"_s})
-        QCOMPARE(toWord(api::fromWord<api::RolloutEvidence>(word).value()), word);
-    QVERIFY(!api::fromWord<api::RolloutEvidence>(u""));
-    for (const QString &word :
+        QCOMPARE(toName(api::fromName<api::RolloutEvidence>(name).value()), name);
+    QVERIFY(!api::fromName<api::RolloutEvidence>(u""));
+    for (const QString &name :
          {u"queued"_s, u"active"_s, u"applied"_s, u"failed"_s, u"applied_unverified"_s})
-        QCOMPARE(toWord(api::fromWord<api::PollingState>(word).value()), word);
-    QVERIFY(!api::fromWord<api::PollingState>(u"done"));
+        QCOMPARE(toName(api::fromName<api::PollingState>(name).value()), name);
+    QVERIFY(!api::fromName<api::PollingState>(u"done"));
     QCOMPARE(stateAfter(RolloutVerdict::Waiting), api::PollingState::Active);
     QCOMPARE(stateAfter(RolloutVerdict::Applied), api::PollingState::Applied);
     QCOMPARE(stateAfter(RolloutVerdict::Failed), api::PollingState::Failed);

@@ -40,11 +40,11 @@ private Q_SLOTS:
     /// Events wait for open transactions of the whole cluster.
     void initTestCase() { test::useOwnCluster(); }
 
-    void whoMayLook();
-    void nobodyElseIsToldOfIt();
+    void whoMayViewARollout();
+    void nobodyElseSeesItsEvents();
 };
 
-void TestRolloutVisibility::whoMayLook()
+void TestRolloutVisibility::whoMayViewARollout()
 {
     GitopsFixture fixture;
     const QString id = watched(fixture);
@@ -80,7 +80,7 @@ void TestRolloutVisibility::whoMayLook()
 
 /// The timeline and the event stream follow the same rule. Other users see only the remaining
 /// events.
-void TestRolloutVisibility::nobodyElseIsToldOfIt()
+void TestRolloutVisibility::nobodyElseSeesItsEvents()
 {
     GitopsFixture fixture;
     fixture.grant(fixture.idOf(u"developer"_s), u"approver"_s, "{}");
@@ -97,7 +97,7 @@ void TestRolloutVisibility::nobodyElseIsToldOfIt()
         QVERIFY(events.contains(u"request.transition"_s));
         QVERIFY2(events.filter(u"gitops"_s).isEmpty(), qPrintable(other));
     }
-    const auto heard = [](test::EventReader &reader, int timeout) {
+    const auto receivedTypes = [](test::EventReader &reader, int timeout) {
         QStringList types;
         while (const auto event = reader.next(
                    types.contains(u"request.transition"_s) ? timeout : test::deadlineMs)) {
@@ -107,9 +107,9 @@ void TestRolloutVisibility::nobodyElseIsToldOfIt()
         }
         return types;
     };
-    QVERIFY(heard(own, test::deadlineMs).contains(u"request.gitops_observation_started"_s));
+    QVERIFY(receivedTypes(own, test::deadlineMs).contains(u"request.gitops_observation_started"_s));
     for (test::EventReader *reader : {&narrowed, &approver}) {
-        const QStringList types = heard(*reader, 700);
+        const QStringList types = receivedTypes(*reader, 700);
         QVERIFY(types.contains(u"request.transition"_s));
         QVERIFY2(types.filter(u"gitops"_s).isEmpty(), qPrintable(types.join(u' ')));
     }

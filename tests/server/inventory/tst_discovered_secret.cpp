@@ -12,13 +12,13 @@ class TestDiscoveredSecret : public QObject
 
 private Q_SLOTS:
 
-    void words()
+    void enumNamesRoundTrip()
     {
         using api::SecretStatus;
         for (const SecretStatus status : {SecretStatus::Present, SecretStatus::Missing})
-            QCOMPARE(api::fromWord<SecretStatus>(toWord(status)), std::optional(status));
-        QCOMPARE(toWord(SecretStatus::Missing), u"missing"_s);
-        QVERIFY(!api::fromWord<SecretStatus>(u"Present"));
+            QCOMPARE(api::fromName<SecretStatus>(toName(status)), std::optional(status));
+        QCOMPARE(toName(SecretStatus::Missing), u"missing"_s);
+        QVERIFY(!api::fromName<SecretStatus>(u"Present"));
     }
 
     void placeIsTheLocationAndWhoClaimsIt()

@@ -40,7 +40,7 @@ class TestDiscoverySweepers : public QObject
 
 private Q_SLOTS:
     void secretsGoMissing();
-    void whatIsOutOfSightIsNotMissing();
+    void whatDiscoveryCannotSeeIsNotMissing();
     void targetsAreQueuedOnceWhileOneWaits();
     void anotherServersJobWillDo();
     void twoServersAtOnce();
@@ -74,7 +74,7 @@ void TestDiscoverySweepers::secretsGoMissing()
     QVERIFY(!all.list.front()->sweep().more);
 }
 
-void TestDiscoverySweepers::whatIsOutOfSightIsNotMissing()
+void TestDiscoverySweepers::whatDiscoveryCannotSeeIsNotMissing()
 {
     JobFixture fixture;
     fixture.sql(

@@ -116,7 +116,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void tagsSayHowLateASecretIs()
+    void tagsShowHowLateASecretIs()
     {
         const auto now = core::Timestamp::fromSeconds(1'800'000'000);
         const auto tags = [&](std::int64_t hours, bool mayBeEarlier = false) {

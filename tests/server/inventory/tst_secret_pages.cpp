@@ -44,7 +44,7 @@ private Q_SLOTS:
         m_fixture.reset();
     }
 
-    void detailsTellPlaceKeysAndApprovers();
+    void detailsShowPlaceKeysAndApprovers();
     void theHistoryHasChangeReadAndUndo();
     void theHistoryHasOnlyRequestsThatTheCallerMaySee();
     void requestsAndAuditEventsAreFilteredBySecret();
@@ -56,13 +56,13 @@ private Q_SLOTS:
     void aSecretOfAServiceOfAwsCanOnlyBeRead();
     void aSearchWithVeryManyLettersHasASmallTable();
     void aSearchAlsoTakesItsWordsLiterally();
-    void detailsSayThatNoRequestCanHaveTheName();
+    void detailsShowThatNoRequestCanHaveTheName();
     void theOwnDateComesBeforeTheStoresAndTheAge();
     void anExpiryInGoogleMakesASecretDueOnlyEarlier();
     void onlyNewValuesRenewASecret();
     void anUndoRestoresTheOwnDate();
     void anUndoOverwritesOnlyTheChangeByHandOfWhichItHasWarned();
-    void aLowerBoundOfTheAgeIsToldAsSuch();
+    void aMinimumAgeIsMarkedAsSuch();
     void theDateOfAPatchCountsOnceItIsExecuted();
     void aTeamSetsOnlyItsOwnDates();
 
@@ -126,7 +126,7 @@ void TestSecretPages::init()
     m_path = u"/secrets/"_s + m_secret;
 }
 
-void TestSecretPages::detailsTellPlaceKeysAndApprovers()
+void TestSecretPages::detailsShowPlaceKeysAndApprovers()
 {
     change({u"A"_s});
     const QJsonValue strict =
@@ -353,7 +353,7 @@ void TestSecretPages::aSearchAlsoTakesItsWordsLiterally()
     QCOMPARE(found("literal//y"), QStringList{doubled});
 }
 
-void TestSecretPages::detailsSayThatNoRequestCanHaveTheName()
+void TestSecretPages::detailsShowThatNoRequestCanHaveTheName()
 {
     const std::map<QString, QString> rules{{u"shop/a%2Fb"_s, u"hexadecimal digits"_s},
                                            {u"shop/..\\hr"_s, u"backslashes"_s},
@@ -477,7 +477,7 @@ void TestSecretPages::anUndoOverwritesOnlyTheChangeByHandOfWhichItHasWarned()
     }
 }
 
-void TestSecretPages::aLowerBoundOfTheAgeIsToldAsSuch()
+void TestSecretPages::aMinimumAgeIsMarkedAsSuch()
 {
     const auto doubts = [&] {
         int count = 0;

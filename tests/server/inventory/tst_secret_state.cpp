@@ -73,14 +73,14 @@ ReportStep listed(int day, const SecretState &seen)
     return {.day = day, .report = {.seen = seen, .startedAt = onDay(day)}};
 }
 
-ReportStep told(SecretReport::Kind kind, int day, const SecretState &seen)
+ReportStep reportStep(SecretReport::Kind kind, int day, const SecretState &seen)
 {
     return {.day = day, .report = {.kind = kind, .seen = seen, .startedAt = onDay(day)}};
 }
 
 ReportStep wasRead(int day, const SecretState &seen)
 {
-    return told(SecretReport::Kind::Read, day, seen);
+    return reportStep(SecretReport::Kind::Read, day, seen);
 }
 
 ReportStep written(int day, const SecretState &after, const DonePatch &patch)
@@ -171,7 +171,7 @@ void addVersionCases()
     addCase("back again", {old, listed(-5, nothing()), listed(0, created("1", -400))},
             "appeared: 1 since -400");
     addCase("lost during a patch",
-            {old, duringAWrite(told(SecretReport::Kind::Loss, 0, nothing()))},
+            {old, duringAWrite(reportStep(SecretReport::Kind::Loss, 0, nothing()))},
             "gone: 1 since -400");
     addCase("two versions of one second", {old, listed(0, created("", -3))}, "changed: ? since -3");
     addCase("one version after two of one second",
@@ -221,9 +221,9 @@ void addLateCases()
     const ReportStep keys = wasRead(-5, withKeys(named("2")));
     addCase("a listing keeps the keys", {keys, listed(0, created("2", -6))}, "2 since -6, keys");
     addCase("a confirmation keeps the keys",
-            {keys, told(SecretReport::Kind::Confirmation, 0, named("2"))}, "2, keys");
+            {keys, reportStep(SecretReport::Kind::Confirmation, 0, named("2"))}, "2, keys");
     addCase("a confirmation of another version",
-            {keys, told(SecretReport::Kind::Confirmation, 0, named("1"))}, "outdated");
+            {keys, reportStep(SecretReport::Kind::Confirmation, 0, named("1"))}, "outdated");
     addCase("a read without keys drops them", {keys, wasRead(0, named("2"))}, "2");
 }
 
@@ -334,9 +334,9 @@ private Q_SLOTS:
             text = effect ? effectText(*effect) : u"outdated"_s;
             if (!effect)
                 break;
-            // The server leaves out the listed secrets that are no news.
+            // The server skips listed secrets that haven't changed.
             if (step.report.kind == SecretReport::Kind::Listing && step.report.seen.exists)
-                QCOMPARE(domain::isNewsInListing(state, step.report.seen),
+                QCOMPARE(domain::hasChangedInListing(state, step.report.seen),
                          effect->difference || effect->state.version != state.version ||
                              effect->state.dates != state.dates);
             replaced.push_back(effect->replaced);
@@ -346,7 +346,7 @@ private Q_SLOTS:
         QTEST(text, "last");
     }
 
-    void answersMayDifferInTheTimeOfAVersion()
+    void responsesMayDifferInTheTimeOfAVersion()
     {
         const auto isChange = [](const QString &type, std::int64_t laterMicros) {
             const KnownState known{.status = api::SecretState::Present,

@@ -116,12 +116,12 @@ void TestStoreHealth::aNewAgentIsNotOnline()
 {
     BrokerFixture fixture;
     const auto agent = fixture.mintAgent();
-    const auto said = [&] {
+    const auto statusText = [&] {
         return fixture.get(u"/api/v1/agents/"_s + agent.id, u"admin"_s).json()[u"status_text"];
     };
-    QCOMPARE(said(), u"never connected"_s);
+    QCOMPARE(statusText(), u"never connected"_s);
     QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s, "{}").status / 100, 2);
-    QCOMPARE(said(), u"online"_s);
+    QCOMPARE(statusText(), u"online"_s);
 }
 
 QTEST_GUILESS_MAIN(TestStoreHealth)

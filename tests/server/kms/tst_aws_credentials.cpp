@@ -24,8 +24,8 @@ private Q_SLOTS:
     void ofAWebIdentity();
     void ofTheContainer();
     void ofTheMachine();
-    void aRefusalTellsItsReason_data();
-    void aRefusalTellsItsReason();
+    void aRefusalIncludesItsReason_data();
+    void aRefusalIncludesItsReason();
     void none();
     void keptOnesServeToTheirEnd();
     void refusedOnesAreReadAgain();
@@ -68,7 +68,7 @@ void forgetKeys(aws::CredentialSettings &from)
     from.secretAccessKey.clear();
 }
 
-const QByteArray answerOfAService =
+const QByteArray serviceResponse =
     R"({"Code":"Success","AccessKeyId":"AKIDEXAMPLE","SecretAccessKey":"a secret",)"
     R"("Token":"session","Expiration":"2099-01-01T00:00:00Z"})"_ba;
 
@@ -112,7 +112,7 @@ void TestAwsCredentials::aFileWithoutTheProfileEndsNoSearch()
     file.close();
     file.setPermissions(QFile::ReadOwner);
     ScriptedHttpServer container(
-        [](const ScriptedRequest &) { return ScriptedResponse{.body = answerOfAService}; });
+        [](const ScriptedRequest &) { return ScriptedResponse{.body = serviceResponse}; });
     const auto use = [&](aws::CredentialSettings &from) {
         forgetKeys(from);
         from.sharedFile = file.fileName();
@@ -164,7 +164,7 @@ void TestAwsCredentials::ofTheContainer()
     ScriptedHttpServer container([](const ScriptedRequest &request) -> ScriptedResponse {
         if (request.target != "/v2/credentials/1" || request.header("authorization") != "proof")
             return {.status = 401};
-        return {.body = answerOfAService};
+        return {.body = serviceResponse};
     });
     const Seen seen = seenWith(
         [&](aws::CredentialSettings &from) {
@@ -188,7 +188,7 @@ void TestAwsCredentials::ofTheMachine()
         if (request.target == "/latest/meta-data/iam/security-credentials/")
             return {.body = "broker-role\n"};
         if (request.target == "/latest/meta-data/iam/security-credentials/broker-role")
-            return {.body = answerOfAService};
+            return {.body = serviceResponse};
         return {.status = 404};
     });
     const Seen seen = seenWith(
@@ -201,12 +201,12 @@ void TestAwsCredentials::ofTheMachine()
     QCOMPARE(machine.requests().size(), 3U);
 }
 
-void TestAwsCredentials::aRefusalTellsItsReason_data()
+void TestAwsCredentials::aRefusalIncludesItsReason_data()
 {
     QTest::addColumn<QString>("source");
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("body");
-    QTest::addColumn<QString>("told");
+    QTest::addColumn<QString>("expectedError");
     QTest::newRow("Pod Identity")
         << u"container"_s << 400 << "Unauthorized Exception! EKS may not assume the role\n"_ba
         << u"EKS Pod Identity): status 400: Unauthorized Exception! EKS may not assume the role"_s;
@@ -224,12 +224,12 @@ void TestAwsCredentials::aRefusalTellsItsReason_data()
                          << u"status 403: AccessDenied: Not for (token)"_s;
 }
 
-void TestAwsCredentials::aRefusalTellsItsReason()
+void TestAwsCredentials::aRefusalIncludesItsReason()
 {
     QFETCH(QString, source);
     QFETCH(int, status);
     QFETCH(QByteArray, body);
-    QFETCH(QString, told);
+    QFETCH(QString, expectedError);
     ScriptedHttpServer refusing(
         [&](const ScriptedRequest &) { return ScriptedResponse{.status = status, .body = body}; });
     const QTemporaryDir dir;
@@ -252,7 +252,7 @@ void TestAwsCredentials::aRefusalTellsItsReason()
     const auto found =
         aws::CredentialSource(settings, client).get(aws::CredentialSource::Clock::now() + 20s);
     QVERIFY(!found);
-    QVERIFY2(found.error().message.endsWith(told), qPrintable(found.error().message));
+    QVERIFY2(found.error().message.endsWith(expectedError), qPrintable(found.error().message));
 }
 
 void TestAwsCredentials::none()
@@ -267,7 +267,7 @@ void TestAwsCredentials::none()
 
 namespace {
 
-QByteArray answerUntil(const QDateTime &end)
+QByteArray responseValidUntil(const QDateTime &end)
 {
     return R"({"AccessKeyId":"AKIDEXAMPLE","SecretAccessKey":"a secret","Token":"session",)"
            R"("Expiration":")" +
@@ -299,7 +299,7 @@ void TestAwsCredentials::keptOnesServeToTheirEnd()
     ScriptedHttpServer container([&](const ScriptedRequest &) -> ScriptedResponse {
         if (++asked > 1)
             return {.silent = true};
-        return {.body = answerUntil(QDateTime::currentDateTimeUtc().addSecs(120))};
+        return {.body = responseValidUntil(QDateTime::currentDateTimeUtc().addSecs(120))};
     });
     ScriptedHttpServer aws(openKey);
     kms::AwsKms kms(settingsFor(aws, container), {.oneTry = 10s, .deadline = 30s}, clock_);
@@ -356,7 +356,7 @@ void TestAwsCredentials::refusedOnesAreReadAgain()
 void TestAwsCredentials::theyComeInTimeOrNotAtAll()
 {
     ScriptedHttpServer container([](const ScriptedRequest &) -> ScriptedResponse {
-        return {.body = answerOfAService, .delay = 1500ms};
+        return {.body = serviceResponse, .delay = 1500ms};
     });
     ScriptedHttpServer aws(openKey);
     kms::AwsKms kms(settingsFor(aws, container), quick, clock_);

@@ -15,8 +15,8 @@ private Q_SLOTS:
     void wrapsAndUnwraps();
     void rowsNameTheirKey_data();
     void rowsNameTheirKey();
-    void answers_data();
-    void answers();
+    void errorResponses_data();
+    void errorResponses();
     void throttlingIsOutlasted();
 };
 
@@ -71,7 +71,7 @@ void TestAwsKms::rowsNameTheirKey()
     QVERIFY(aws.requests().empty());
 }
 
-void TestAwsKms::answers_data()
+void TestAwsKms::errorResponses_data()
 {
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("body");
@@ -90,7 +90,7 @@ void TestAwsKms::answers_data()
     QTest::newRow("moved") << 307 << ""_ba << false;
 }
 
-void TestAwsKms::answers()
+void TestAwsKms::errorResponses()
 {
     QFETCH(int, status);
     QFETCH(QByteArray, body);

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void onlyAWrongPinIsAWrongPin();
     void aSlowFirstLogInIsWaitedFor_data();
     void aSlowFirstLogInIsWaitedFor();
-    void nonsenseEndsNothing();
+    void recoversFromAMalformedResponse();
     void aHangingModuleIsGivenUp();
     void callsThatAreLostKeepNobodyOut();
     void aHangingModuleKeepsNobodyFromEnding();
@@ -327,10 +327,10 @@ void TestPkcs11Kms::aSlowFirstLogInIsWaitedFor()
         QVERIFY(!kms.generateDataKey());
 }
 
-void TestPkcs11Kms::nonsenseEndsNothing()
+void TestPkcs11Kms::recoversFromAMalformedResponse()
 {
     kms::Pkcs11Kms kms(m_hsm.settings(), m_random, patient);
-    m_hsm.become(SoftHsm::Mood::Nonsense);
+    m_hsm.become(SoftHsm::Mood::Malformed);
     const auto refused = kms.generateDataKey();
     m_hsm.become(SoftHsm::Mood::Well);
     QVERIFY(!refused);
@@ -402,11 +402,11 @@ void TestPkcs11Kms::aHangingModuleKeepsNobodyFromEnding()
         QTRY_VERIFY(kms.generateDataKey());
         m_hsm.become(SoftHsm::Mood::Hangs);
         QVERIFY(!kms.generateDataKey());
-        // Without an answer from the module, the PIN does not count as correct.
+        // If the module doesn't respond, the PIN does not count as correct.
         kms::Pkcs11Kms silent(m_hsm.settings(), m_random, {.deadline = 1s});
-        const auto unsaid = silent.checkPin(100ms);
-        QVERIFY(!unsaid);
-        QCOMPARE(unsaid.error().code, ErrorCode::Unavailable);
+        const auto timedOut = silent.checkPin(100ms);
+        QVERIFY(!timedOut);
+        QCOMPARE(timedOut.error().code, ErrorCode::Unavailable);
     }
     // The module still hangs. Both destructors have returned, or this line would not be reached.
 }

@@ -306,12 +306,12 @@ void TestVaultTransitKms::aShortLastAttemptHidesNoCause()
     kms::KmsChannel channel({.oneTry = 1s, .deadline = 1s, .firstPause = 10ms},
                             [](const outbound::HttpsResponse &) { return u"a response"_s; });
     int attempts = 0;
-    const auto answer =
+    const auto result =
         channel.call([&](std::chrono::milliseconds) -> core::Result<outbound::HttpsResponse> {
             return core::failure(ErrorCode::Unavailable,
                                  ++attempts == 1 ? u"the cause"_s : u"timed out"_s);
         });
-    QCOMPARE(answer.error().internal, u"the cause"_s);
+    QCOMPARE(result.error().internal, u"the cause"_s);
 }
 
 void TestVaultTransitKms::overTls()

@@ -59,8 +59,8 @@ private Q_SLOTS:
         lock::Order order = test::orderBy(carl);
         order.secret.effectiveRef += u"#1"_s;
         QCOMPARE(broker.claim(order), QJsonObject());
-        const auto claim = [&](const QByteArray &told) {
-            return broker.asAgent(broker.agent, "POST", u"/jobs/claim"_s, told).status;
+        const auto claim = [&](const QByteArray &claimBody) {
+            return broker.asAgent(broker.agent, "POST", u"/jobs/claim"_s, claimBody).status;
         };
         QCOMPARE(claim(QByteArray(abilities).replace("orders", "any_names")), 204);
         QCOMPARE(claim(QByteArray(abilities).replace("orders", R"(orders","any_names)")), 200);
@@ -322,8 +322,8 @@ private Q_SLOTS:
                 .object()[u"status"]
                 .toString();
         };
-        const auto warningsIn = [](const QJsonObject &told) {
-            return told[u"warnings"].toVariant().toStringList();
+        const auto warningsIn = [](const QJsonObject &requestJson) {
+            return requestJson[u"warnings"].toVariant().toStringList();
         };
         const QStringList tooFew{u"quorum_unreachable"_s};
         QCOMPARE(approve(ana), u"pending"_s);

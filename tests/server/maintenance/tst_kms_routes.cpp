@@ -43,7 +43,7 @@ int countIn(const Reply &status, const QString &what, const QString &which)
 struct SbctlEnd
 {
     int exitCode = -1;
-    QByteArray said = {};
+    QByteArray output = {};
 };
 
 SbctlEnd sbctl(const BrokerFixture &fixture, const QString &runtimeDirectory,
@@ -61,7 +61,7 @@ SbctlEnd sbctl(const BrokerFixture &fixture, const QString &runtimeDirectory,
     process.closeWriteChannel();
     if (!finished.wait(deadlineMs))
         return {};
-    return {.exitCode = process.exitCode(), .said = process.readAll()};
+    return {.exitCode = process.exitCode(), .output = process.readAll()};
 }
 
 } // namespace
@@ -75,7 +75,7 @@ private Q_SLOTS:
     void inBatches();
     void holdsNothingWhileTheKeyServiceThinks();
     void leavesWhatOthersChanged();
-    void tellsWhatRemains();
+    void reportsWhatRemains();
     void sbctlGoesOnUntilNothingRemains();
     void movesTokensOfEndpoints();
     void olderKeyCanBeTakenAway();
@@ -193,7 +193,7 @@ void TestKmsRoutes::leavesWhatOthersChanged()
     QCOMPARE(fixture->count("secret_wraps WHERE key_name = 'A' AND encrypted_value IS NULL"), 1);
 }
 
-void TestKmsRoutes::tellsWhatRemains()
+void TestKmsRoutes::reportsWhatRemains()
 {
     FakeVault vault;
     const auto fixture = benchWith(vault);
@@ -241,13 +241,14 @@ void TestKmsRoutes::sbctlGoesOnUntilNothingRemains()
     auto held = lockOne();
     const SbctlEnd busy = sbctl(*fixture, directory.path(), {u"kms"_s, u"rewrap"_s});
     QCOMPARE(busy.exitCode, 1);
-    QVERIFY2(busy.said.contains("moved 1 values") && busy.said.contains("Run the command again"),
-             busy.said.constData());
+    QVERIFY2(busy.output.contains("moved 1 values") &&
+                 busy.output.contains("Run the command again"),
+             busy.output.constData());
     // Releases the lock while sbctl retries.
     QTimer::singleShot(1500, this, [&] { held.reset(); });
     const SbctlEnd done = sbctl(*fixture, directory.path(), {u"kms"_s, u"rewrap"_s});
-    QVERIFY2(done.exitCode == 0, done.said.constData());
-    QVERIFY(done.said.contains("moved 1 values"));
+    QVERIFY2(done.exitCode == 0, done.output.constData());
+    QVERIFY(done.output.contains("moved 1 values"));
     QCOMPARE(fixture->count("secret_wraps WHERE data_key_ciphertext LIKE 'vault:v2:%'"), 2);
 }
 

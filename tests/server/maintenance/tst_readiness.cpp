@@ -16,18 +16,18 @@ using services::Readiness;
 
 namespace {
 
-/// Blocks the first call until `mayAnswer`.
+/// Blocks the first call until `mayRespond`.
 class HeldKms final : public crypto::Kms
 {
 public:
     std::latch isAsked{1};
-    std::latch mayAnswer{1};
+    std::latch mayRespond{1};
 
     [[nodiscard]] core::Result<crypto::DataKey> generateDataKey() override
     {
         if (!std::exchange(m_wasAsked, true))
             isAsked.count_down();
-        mayAnswer.wait();
+        mayRespond.wait();
         return m_kms.generateDataKey();
     }
 
@@ -52,7 +52,7 @@ class TestReadiness : public QObject
 
 private Q_SLOTS:
 
-    void whoAsksDuringTheFirstLookHearsItsOutcome()
+    void aProbeDuringTheFirstCheckGetsItsResult()
     {
         test::TestDatabase db;
         const storage::Migrator migrator(db.database, storage::embeddedMigrations());
@@ -61,13 +61,13 @@ private Q_SLOTS:
         Readiness::Failures first{{u"not"_s, u"asked"_s}};
         Readiness::Failures second = first;
         {
-            const std::jthread looks([&] { first = readiness.check(); });
+            const std::jthread firstProbe([&] { first = readiness.check(); });
             kms.isAsked.wait();
-            const std::jthread asks([&] { second = readiness.check(); });
+            const std::jthread secondProbe([&] { second = readiness.check(); });
             // Gives the second probe time to start. If it starts later, the test still passes but
             // proves less.
             std::this_thread::sleep_for(200ms);
-            kms.mayAnswer.count_down();
+            kms.mayRespond.count_down();
         }
         QCOMPARE(first, Readiness::Failures());
         QCOMPARE(second, Readiness::Failures());

@@ -65,7 +65,7 @@ private Q_SLOTS:
     void agentsBecomeStale();
     void unusedEnrolmentTokensEndTheirAgents();
     void housekeepingForgetsOnlyTheOld();
-    void housekeepingTellsOfFailedAttempts();
+    void housekeepingAuditsFailedAttempts();
     void aFullBatchAsksForMore();
     void runnerSurvivesFailuresAndStopsQuickly();
     void oneServerAtATime();
@@ -220,7 +220,7 @@ void TestSweepers::housekeepingForgetsOnlyTheOld()
 
 /// Attempts are counted per minute and audited with the next attempt. After an attack there is no
 /// next one, so housekeeping writes the last count.
-void TestSweepers::housekeepingTellsOfFailedAttempts()
+void TestSweepers::housekeepingAuditsFailedAttempts()
 {
     RequestFixture fixture;
     fixture.sql(

@@ -29,7 +29,7 @@ class TestRateLimit : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void headersTellWhatIsLeft();
+    void headersShowTheRemainingQuota();
     void beyondItIs429();
     void oneBudgetPerIdentity();
     void oneBudgetOverAllServers_data();
@@ -38,13 +38,13 @@ private Q_SLOTS:
     void endedSessionsBurnNothing();
     void unknownRequestsCountLikeHiddenOnes();
     void refusalsOfLargeBodiesCount();
-    void agentsHearNothing();
+    void limitedAgentsGetEmptyResponses();
     void workInFlightIsServed();
     void aWaitingClaimCountsOnce();
     void offIsOff();
 };
 
-void TestRateLimit::headersTellWhatIsLeft()
+void TestRateLimit::headersShowTheRemainingQuota()
 {
     BrokerFixture fixture(limitOf(3));
     const Reply first = fixture.get(mePath, u"nobody"_s);
@@ -102,7 +102,7 @@ void TestRateLimit::oneBudgetOverAllServers_data()
 {
     QTest::addColumn<int>("perMinute");
     // Calls that the servers have not reported to each other yet.
-    QTest::addColumn<int>("untold");
+    QTest::addColumn<int>("unreported");
     QTest::newRow("few") << 4 << 0;
     QTest::newRow("many") << 240 << 8;
 }
@@ -110,7 +110,7 @@ void TestRateLimit::oneBudgetOverAllServers_data()
 void TestRateLimit::oneBudgetOverAllServers()
 {
     QFETCH(int, perMinute);
-    QFETCH(int, untold);
+    QFETCH(int, unreported);
     BrokerFixture fixture(limitOf(perMinute));
     const auto other = fixture.startAnother();
     test::HttpCaller elsewhere{QUrl(other->url())};
@@ -122,7 +122,7 @@ void TestRateLimit::oneBudgetOverAllServers()
     // Some of the quota returns while the test runs.
     const std::chrono::duration<double, std::ratio<60>> took =
         std::chrono::steady_clock::now() - since;
-    const int most = perMinute + untold + static_cast<int>(took.count() * perMinute) + 1;
+    const int most = perMinute + unreported + static_cast<int>(took.count() * perMinute) + 1;
     QVERIFY2(admitted >= perMinute - 1 && admitted <= most,
              qPrintable(u"%1 of %2"_s.arg(admitted).arg(most)));
 }
@@ -177,7 +177,7 @@ void TestRateLimit::refusalsOfLargeBodiesCount()
     QCOMPARE(fixture.get(mePath, u"nobody"_s).status, 429);
 }
 
-void TestRateLimit::agentsHearNothing()
+void TestRateLimit::limitedAgentsGetEmptyResponses()
 {
     BrokerFixture fixture(limitOf(4));
     const auto agent = fixture.mintAgent();

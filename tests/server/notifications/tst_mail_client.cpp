@@ -107,17 +107,17 @@ private Q_SLOTS:
         QTEST(server.mails()[0].method, "method");
     }
 
-    void aRefusedLoginTellsOnlyItsCodes_data()
+    void aRefusedLoginReportsOnlyItsCodes_data()
     {
         QTest::addColumn<QByteArray>("reply");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedError");
         QTest::newRow("Microsoft")
             << "535 5.7.139 Basic authentication is disabled"_ba << u"Login denied (535 5.7.139)"_s;
         QTest::newRow("a quoted password")
             << "535 pass word is wrong"_ba << u"Login denied (535)"_s;
     }
 
-    void aRefusedLoginTellsOnlyItsCodes()
+    void aRefusedLoginReportsOnlyItsCodes()
     {
         QFETCH(QByteArray, reply);
         SmtpServer server;
@@ -127,7 +127,7 @@ private Q_SLOTS:
         settings.password = core::SecretBytes::copyOf(std::string_view("pass word"));
         const auto checked = MailClient(std::move(settings)).check();
         QVERIFY(!checked);
-        QTEST(checked.error().message, "told");
+        QTEST(checked.error().message, "expectedError");
     }
 
     void theServerHasAFullName_data()
@@ -154,7 +154,7 @@ private Q_SLOTS:
         settings.url.setPath(path);
         const Notifier notifier({.addresses = {.server = publicUrl}, .mail = std::move(settings)});
         QVERIFY(notifier.deliver(
-            {.channel = u"email:ops@example.net"_s, .requests = {domain::ToldRequest()}}, {}));
+            {.channel = u"email:ops@example.net"_s, .requests = {domain::NotifiedRequest()}}, {}));
         QCOMPARE(server.mails().at(0).client, name);
         QVERIFY(server.mails().at(0).content.contains("0000@" + name + ">\r\n"));
     }

@@ -41,12 +41,12 @@ struct MessageFixture : RequestFixture
     }
 
     /// The same as `channel event`, sorted.
-    QStringList told()
+    QStringList deliveries()
     {
         QStringList lines;
         for (const domain::Notification &one : deliver())
             lines.append(one.channel.section(u'@', 0, 0).section(u":https"_s, 0, 0) + u' ' +
-                         domain::toWord(one.event));
+                         domain::toName(one.event));
         lines.sort();
         return lines;
     }
@@ -86,11 +86,11 @@ struct MessageFixture : RequestFixture
 };
 
 /// Returns the mail in both forms, and the messages for both chats.
-QStringList textsForPeople(const domain::Notification &told)
+QStringList textsForPeople(const domain::Notification &notification)
 {
-    return {notify::mailTextOf(told), notify::mailHtmlOf(told),
-            QString::fromUtf8(notify::slackBodyOf(told)),
-            QString::fromUtf8(notify::teamsBodyOf(told))};
+    return {notify::mailTextOf(notification), notify::mailHtmlOf(notification),
+            QString::fromUtf8(notify::slackBodyOf(notification)),
+            QString::fromUtf8(notify::teamsBodyOf(notification))};
 }
 
 } // namespace
@@ -105,20 +105,20 @@ private Q_SLOTS:
     void othersServeWhatThisServerCannot();
     void mailsAreClaimedForLonger();
     void whatWasCutShortIsDueAtOnce();
-    void whatNeedsNoDecisionIsToldOnce();
+    void whatNeedsNoDecisionIsAnnouncedOnce();
     void requestersTakeTurns();
     void aBurstIsOneMessage();
     void aBurstWaitsForItsEnd();
     void aBurstSurvivesItsServer();
-    void serversAtOnceTellABurstOnce();
+    void concurrentServersAnnounceABurstOnce();
     void nobodyIsAskedForWhatIsOver();
     void aClosedReviewIsNotAskedFor();
-    void theColleagueHearsOfTheEnd();
+    void theColleagueIsNotifiedOfTheEnd();
     void aStandInIsRemindedOnce();
     void messagesNameThePlaceAndTheTime();
     void approversAreWarnedOfAnUndoOverNewerValues();
     void theRequesterLearnsThatNoAgentTakesTheApprovedRequest();
-    void aRestoreTellsPeopleOnlyOfTheEnd();
+    void aRestoreNotifiesPeopleOnlyOfTheEnd();
     void anExpiryWarnsOnlyOfAChangeThatMayBeWritten();
 };
 
@@ -234,15 +234,15 @@ void TestNotificationOutbox::requestersTakeTurns()
     for (int i = 0; i < 2; ++i)
         requests.push_back(fixture.submitted(eli, RequestFixture::aRead({u"K"_s})));
     const services::NotificationOutbox outbox(fixture.unitOfWork, 24h);
-    std::vector<QUuid> told;
+    std::vector<QUuid> claimedIds;
     for (std::size_t i = 0; i < requests.size(); ++i) {
         const auto claimed = outbox.claimDue(RequestFixture::asSystem(), {.overall = 9, .each = 9});
         QCOMPARE(claimed.notifications.size(), std::size_t(1));
-        told.push_back(claimed.notifications[0].requests.at(0).id);
+        claimedIds.push_back(claimed.notifications[0].requests.at(0).id);
         outbox.markDelivered(RequestFixture::asSystem(), claimed.claimId, claimed.notifications[0]);
     }
-    QCOMPARE(told, (std::vector<QUuid>{requests[0], requests[4], requests[1], requests[5],
-                                       requests[2], requests[3]}));
+    QCOMPARE(claimedIds, (std::vector<QUuid>{requests[0], requests[4], requests[1], requests[5],
+                                             requests[2], requests[3]}));
 }
 
 void TestNotificationOutbox::whatWasCutShortIsDueAtOnce()
@@ -263,7 +263,7 @@ void TestNotificationOutbox::whatWasCutShortIsDueAtOnce()
              std::size_t(1));
 }
 
-void TestNotificationOutbox::whatNeedsNoDecisionIsToldOnce()
+void TestNotificationOutbox::whatNeedsNoDecisionIsAnnouncedOnce()
 {
     RequestFixture fixture;
     const QUuid dora = fixture.addUser(u"dora"_s, {u"developer"_s});
@@ -296,14 +296,14 @@ void TestNotificationOutbox::aBurstIsOneMessage()
                                     u"slack dora asks to change 9 secrets"_s,
                                     u"slack eli asks to read all keys of app/db"_s}));
 
-    // Who hears that it is done need not hear that it was approved.
+    // Anyone notified that it was executed doesn't also need to know that it was approved.
     for (const QByteArray &status : {"approved"_ba, "executed"_ba})
         fixture.sql("UPDATE access_requests SET status = '" + status + "' WHERE id <> " +
                     test::quoted(other));
-    const QStringList told = fixture.told();
-    QCOMPARE(told.mid(0, 2), (QStringList{u"email:dora executed"_s, u"slack executed"_s}));
-    QCOMPARE(told.filter(u"webhook"_s).size(), 20);
-    QCOMPARE(told.size(), 22);
+    const QStringList deliveries = fixture.deliveries();
+    QCOMPARE(deliveries.mid(0, 2), (QStringList{u"email:dora executed"_s, u"slack executed"_s}));
+    QCOMPARE(deliveries.filter(u"webhook"_s).size(), 20);
+    QCOMPARE(deliveries.size(), 22);
 }
 
 void TestNotificationOutbox::aBurstWaitsForItsEnd()
@@ -345,7 +345,7 @@ void TestNotificationOutbox::aBurstSurvivesItsServer()
     QCOMPARE(notify::mailTextOf(again[0]), notify::mailTextOf(lost.notifications.at(0)));
 }
 
-void TestNotificationOutbox::serversAtOnceTellABurstOnce()
+void TestNotificationOutbox::concurrentServersAnnounceABurstOnce()
 {
     MessageFixture fixture;
     for (int number = 0; number < 7; ++number)
@@ -379,7 +379,7 @@ void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
         fixture.end(fixture.submitted(fixture.dora, RequestFixture::aRead()), "rejected");
     fixture.sql("DELETE FROM notification_outbox WHERE event = 'rejected'");
     (void)fixture.submitted(fixture.dora, RequestFixture::aRead());
-    QCOMPARE(fixture.told(), (QStringList{u"email:abe submitted"_s, u"slack submitted"_s}));
+    QCOMPARE(fixture.deliveries(), (QStringList{u"email:abe submitted"_s, u"slack submitted"_s}));
 
     fixture.setWorkflow(
         R"(notification_channels = '["teams:https://a.example/a", "webhook:https://a.example/a"]')");
@@ -388,7 +388,7 @@ void TestNotificationOutbox::nobodyIsAskedForWhatIsOver()
     // The request has no values to reveal.
     fixture.sql("INSERT INTO notification_outbox (request_id, event, channel) VALUES (" +
                 test::quoted(id) + ", 'expiring', 'email:dora@example.org')");
-    QCOMPARE(fixture.told(),
+    QCOMPARE(fixture.deliveries(),
              (QStringList{u"teams rejected"_s, u"webhook rejected"_s, u"webhook submitted"_s}));
     QCOMPARE(fixture.count("notification_outbox WHERE finished_at IS NULL OR fault IS NOT NULL"),
              0);
@@ -418,15 +418,15 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
              qPrintable(late));
 }
 
-void TestNotificationOutbox::theColleagueHearsOfTheEnd()
+void TestNotificationOutbox::theColleagueIsNotifiedOfTheEnd()
 {
     MessageFixture fixture;
     const QString cleo = u"cleo@example.org"_s;
     fixture.addUser(u"cleo"_s);
     const QUuid first = fixture.ask(cleo);
-    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_asked"_s});
+    QCOMPARE(fixture.deliveries(), QStringList{u"email:cleo value_asked"_s});
     const QUuid second = fixture.ask(cleo, first);
-    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_asked"_s});
+    QCOMPARE(fixture.deliveries(), QStringList{u"email:cleo value_asked"_s});
     QVERIFY(fixture.decision.cancel(fixture.as(fixture.dora), second));
     const auto mails = fixture.deliver();
     QCOMPARE(mails.size(), 1U);
@@ -439,7 +439,7 @@ void TestNotificationOutbox::theColleagueHearsOfTheEnd()
 
     // The question has not left yet.
     fixture.end(fixture.ask(cleo), "expired");
-    QCOMPARE(fixture.told(), QStringList{u"email:cleo value_unneeded"_s});
+    QCOMPARE(fixture.deliveries(), QStringList{u"email:cleo value_unneeded"_s});
 }
 
 void TestNotificationOutbox::aStandInIsRemindedOnce()
@@ -453,7 +453,7 @@ void TestNotificationOutbox::aStandInIsRemindedOnce()
     other.targetSecretRef = u"other/db"_s;
     (void)fixture.submitted(fixture.dora, other);
     fixture.remind();
-    QCOMPARE(fixture.told(), (QStringList{u"email:abe waiting"_s, u"email:ana waiting"_s}));
+    QCOMPARE(fixture.deliveries(), (QStringList{u"email:abe waiting"_s, u"email:ana waiting"_s}));
     QCOMPARE(fixture.count("request_reminders WHERE due_at <= now() + interval '1 minute'"), 2);
 
     // Her first reminder could not list this request.
@@ -461,10 +461,10 @@ void TestNotificationOutbox::aStandInIsRemindedOnce()
     fixture.addUser(u"sam"_s, {u"approver"_s});
     fixture.remind();
     fixture.remind();
-    QCOMPARE(fixture.told(), (QStringList{u"email:ana waiting"_s, u"email:sam waiting"_s}));
+    QCOMPARE(fixture.deliveries(), (QStringList{u"email:ana waiting"_s, u"email:sam waiting"_s}));
     fixture.end(id, "rejected");
     fixture.remind();
-    QCOMPARE(fixture.told(), QStringList());
+    QCOMPARE(fixture.deliveries(), QStringList());
     QCOMPARE(fixture.count("request_reminders"), 1);
 }
 
@@ -485,12 +485,13 @@ void TestNotificationOutbox::messagesNameThePlaceAndTheTime()
     fixture.remind();
     const auto all = fixture.deliver();
     QCOMPARE(all.size(), 3U);
-    for (const domain::Notification &told : all) {
-        QStringList texts = textsForPeople(told).first(2);
-        if (told.event == domain::NotificationEvent::Submitted)
-            texts = textsForPeople(told) << QString::fromUtf8(notify::webhookBodyOf(told));
+    for (const domain::Notification &notification : all) {
+        QStringList texts = textsForPeople(notification).first(2);
+        if (notification.event == domain::NotificationEvent::Submitted)
+            texts = textsForPeople(notification)
+                    << QString::fromUtf8(notify::webhookBodyOf(notification));
         QStringList words{u"frankfurt"_s, u"payments"_s, u"shop"_s, u"acceptance"_s};
-        if (told.event != domain::NotificationEvent::ValueAsked)
+        if (notification.event != domain::NotificationEvent::ValueAsked)
             words.append(u"2097-01-10"_s);
         for (const QString &text : texts) {
             for (const QString &word : words)
@@ -524,14 +525,14 @@ void TestNotificationOutbox::theRequesterLearnsThatNoAgentTakesTheApprovedReques
     fixture.setWorkflow(R"(notification_channels = '["email:requester"]')");
     fixture.end(fixture.submitted(fixture.dora, RequestFixture::aPatch()), "approved");
     fixture.sql("UPDATE notification_outbox SET due_at = now()");
-    const domain::Notification told = fixture.deliver().at(0);
-    QCOMPARE(told.event, domain::NotificationEvent::Approved);
-    const QString text = notify::mailTextOf(told);
+    const domain::Notification notification = fixture.deliver().at(0);
+    QCOMPARE(notification.event, domain::NotificationEvent::Approved);
+    const QString text = notify::mailTextOf(notification);
     QVERIFY2(text.contains(model::warningText(u"no_live_agent"_s)), qPrintable(text));
 }
 
 /// The backup has unsent messages that ask for votes and for a value, and that report an approval.
-void TestNotificationOutbox::aRestoreTellsPeopleOnlyOfTheEnd()
+void TestNotificationOutbox::aRestoreNotifiesPeopleOnlyOfTheEnd()
 {
     MessageFixture fixture;
     fixture.addUser(u"cleo"_s, {u"developer"_s});
@@ -546,8 +547,8 @@ void TestNotificationOutbox::aRestoreTellsPeopleOnlyOfTheEnd()
 
     (void)services::Recovery(fixture.db.database).recover(RequestFixture::asSystem());
     fixture.remind();
-    QCOMPARE(fixture.told(), QStringList({u"email:cleo value_unneeded"_s, u"email:dora expired"_s,
-                                          u"slack expired"_s}));
+    QCOMPARE(fixture.deliveries(), QStringList({u"email:cleo value_unneeded"_s,
+                                                u"email:dora expired"_s, u"slack expired"_s}));
 }
 
 void TestNotificationOutbox::anExpiryWarnsOnlyOfAChangeThatMayBeWritten()

@@ -18,7 +18,7 @@ using test::allowReceivers;
 using test::always;
 using test::BrokerFixture;
 using test::hookAt;
-using test::neverAnswers;
+using test::neverResponds;
 using test::receiverIdentity;
 using test::ScriptedHttpServer;
 using test::setChannels;
@@ -123,7 +123,7 @@ void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
 
 void TestNotificationReceivers::aSlowReceiverHoldsUpNobody()
 {
-    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
     setChannels(fixture, {hookAt(silent), hookAt(receiver)});
@@ -162,7 +162,7 @@ void TestNotificationReceivers::aLostOutcomeConcernsItsMessageAlone()
 
 void TestNotificationReceivers::theQuickAreKeptBeforeTheSlowHaveEnded()
 {
-    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture([](config::ServerConfig &config) {
         allowReceivers(config);
@@ -199,7 +199,7 @@ void TestNotificationReceivers::aServerThatEndsLeavesItsMailToTheNext()
 
 void TestNotificationReceivers::anEndBetweenTwoRunsReleasesTheClaims()
 {
-    ScriptedHttpServer silent(neverAnswers(), receiverIdentity().configuration);
+    ScriptedHttpServer silent(neverResponds(), receiverIdentity().configuration);
     BrokerFixture fixture;
     setChannels(fixture, hookAt(silent));
     (void)fixture.submitPatch();

@@ -14,9 +14,9 @@ using domain::NotificationEvent;
 
 namespace {
 
-domain::ToldRequest aRequest()
+domain::NotifiedRequest aRequest()
 {
-    domain::ToldRequest request;
+    domain::NotifiedRequest request;
     request.id = QUuid(u"22222222-2222-4222-8222-222222222222"_s);
     request.requesterName = u"Ada <ada&co>"_s;
     request.requesterEmail = u"eve@example.org"_s;
@@ -94,13 +94,13 @@ private Q_SLOTS:
                  "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="_ba);
     }
 
-    void anAnswerTellsAColleagueNoMoreOfTheRequest()
+    void aReplyShowsAColleagueNoMoreOfTheRequest()
     {
-        Notification told = aNotification();
-        told.event = NotificationEvent::Answered;
-        told.requests[0].targetKeys = {u"OTHER"_s};
-        const QString mail = notify::mailTextOf(told, withPages);
-        QVERIFY(notify::subjectOf(told).contains(u"has answered you about app/db"_s));
+        Notification notification = aNotification();
+        notification.event = NotificationEvent::Answered;
+        notification.requests[0].targetKeys = {u"OTHER"_s};
+        const QString mail = notify::mailTextOf(notification, withPages);
+        QVERIFY(notify::subjectOf(notification).contains(u"has answered you about app/db"_s));
         QVERIFY2(mail.contains(u"Read: sbctl request comments 2222"_s) &&
                      !mail.contains(u"OTHER"_s) && !mail.contains(u"two eyes"_s) &&
                      !mail.contains(pageLink),
@@ -109,67 +109,70 @@ private Q_SLOTS:
 
     void aWholeValueIsNamed()
     {
-        Notification told = aNotification();
-        told.requests[0].targetProviderConfig = {{u"wholeValue"_s, true}};
-        QVERIFY(notify::subjectOf(told).contains(u"request to replace the whole content of"_s));
-        QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("whole_value":true)"));
+        Notification notification = aNotification();
+        notification.requests[0].targetProviderConfig = {{u"wholeValue"_s, true}};
+        QVERIFY(
+            notify::subjectOf(notification).contains(u"request to replace the whole content of"_s));
+        QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("whole_value":true)"));
     }
 
     void deletesAndRestoresAreNamed()
     {
-        Notification told = aNotification(NotificationEvent::Failed);
-        domain::ToldRequest &request = told.requests[0];
+        Notification notification = aNotification(NotificationEvent::Failed);
+        domain::NotifiedRequest &request = notification.requests[0];
         request.targetKeys.clear();
         request.deletesSecret = true;
         request.outcome = u"unknown"_s;
-        QVERIFY(notify::subjectOf(told).endsWith(u"request to delete app/db failed"_s));
-        QVERIFY(notify::mailTextOf(told, {}).contains(u"An agent may have deleted the secret."_s));
+        QVERIFY(notify::subjectOf(notification).endsWith(u"request to delete app/db failed"_s));
+        QVERIFY(notify::mailTextOf(notification, {})
+                    .contains(u"An agent may have deleted the secret."_s));
 
-        told.event = NotificationEvent::Executed;
+        notification.event = NotificationEvent::Executed;
         request.status = api::RequestStatus::Executed;
         request.versionBefore = u"8"_s;
-        QVERIFY(notify::mailTextOf(told, {}).contains(u"has deleted another version"_s));
+        QVERIFY(notify::mailTextOf(notification, {}).contains(u"has deleted another version"_s));
 
-        domain::ToldRequest restore = aRequest();
+        domain::NotifiedRequest restore = aRequest();
         restore.restoresSecret = true;
-        told.event = NotificationEvent::Submitted;
-        told.requests.insert(told.requests.end(), {restore, aRequest()});
-        QVERIFY(notify::subjectOf(told).endsWith(u"asks to change, delete or restore app/db"_s));
-        QVERIFY(
-            notify::mailTextOf(told, {}).contains(u"In total: 1 delete, 1 restore, 1 change."_s));
+        notification.event = NotificationEvent::Submitted;
+        notification.requests.insert(notification.requests.end(), {restore, aRequest()});
+        QVERIFY(notify::subjectOf(notification)
+                    .endsWith(u"asks to change, delete or restore app/db"_s));
+        QVERIFY(notify::mailTextOf(notification, {})
+                    .contains(u"In total: 1 delete, 1 restore, 1 change."_s));
     }
 
     void removalsAndUndosAreNamed()
     {
-        Notification told = aNotification();
-        told.requests[0].targetKeys = {u"NEW"_s, u"OLD"_s};
-        told.requests[0].removedKeys = {u"OLD"_s};
-        QVERIFY(notify::mailTextOf(told, {}).contains(u"Keys: OLD (remove), NEW\n"_s));
+        Notification notification = aNotification();
+        notification.requests[0].targetKeys = {u"NEW"_s, u"OLD"_s};
+        notification.requests[0].removedKeys = {u"OLD"_s};
+        QVERIFY(notify::mailTextOf(notification, {}).contains(u"Keys: OLD (remove), NEW\n"_s));
         for (const QByteArray &chat :
-             {notify::slackBodyOf(told, {}), notify::teamsBodyOf(told, {})})
+             {notify::slackBodyOf(notification, {}), notify::teamsBodyOf(notification, {})})
             QVERIFY(chat.contains("request to change 1 key and remove 1 key of") &&
                     !chat.contains("OLD"));
-        QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("removed_key_count":1)"));
-        told.requests[0].removedKeys = told.requests[0].targetKeys;
-        QVERIFY(notify::subjectOf(told).contains(u"request to remove 2 keys of"_s));
-        told.requests[0].removedKeys.clear();
-        told.requests[0].undoesId = told.id;
-        QVERIFY(notify::subjectOf(told).contains(u"request to undo a change of"_s));
-        QVERIFY(notify::webhookBodyOf(told, {}).contains("undoes_id"));
+        QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("removed_key_count":1)"));
+        notification.requests[0].removedKeys = notification.requests[0].targetKeys;
+        QVERIFY(notify::subjectOf(notification).contains(u"request to remove 2 keys of"_s));
+        notification.requests[0].removedKeys.clear();
+        notification.requests[0].undoesId = notification.id;
+        QVERIFY(notify::subjectOf(notification).contains(u"request to undo a change of"_s));
+        QVERIFY(notify::webhookBodyOf(notification, {}).contains("undoes_id"));
     }
 
     void aListBeginsWithWhatIsUnusual()
     {
-        Notification told = aNotification(NotificationEvent::Submitted);
-        told.requests.resize(30, aRequest());
-        for (std::size_t at = 0; at < told.requests.size(); ++at) {
-            told.requests[at].requesterName = u"Ada"_s;
-            told.requests[at].effectiveRef = u"app/%1"_s.arg(at);
+        Notification notification = aNotification(NotificationEvent::Submitted);
+        notification.requests.resize(30, aRequest());
+        for (std::size_t at = 0; at < notification.requests.size(); ++at) {
+            notification.requests[at].requesterName = u"Ada"_s;
+            notification.requests[at].effectiveRef = u"app/%1"_s.arg(at);
         }
-        told.requests[28].warnings = {u"similar_key"_s};
-        told.requests[29].removedKeys = {u"K"_s};
-        QCOMPARE(notify::subjectOf(told), u"Ada asks to change 30 secrets in prod"_s);
-        const QString mail = notify::mailTextOf(told, withPages);
+        notification.requests[28].warnings = {u"similar_key"_s};
+        notification.requests[29].removedKeys = {u"K"_s};
+        QCOMPARE(notify::subjectOf(notification), u"Ada asks to change 30 secrets in prod"_s);
+        const QString mail = notify::mailTextOf(notification, withPages);
         QVERIFY2(mail.startsWith(
                      u"Ada asks to change 30 secrets in prod. 30 requests wait for your approval. "
                      "In total: 29 changes, 1 removal.\n\n"
@@ -181,90 +184,96 @@ private Q_SLOTS:
                      "Change: app/0, prod\n"_s) &&
                      mail.endsWith(u"Not listed here: 10 more\n"_s),
                  qPrintable(mail));
-        QVERIFY(notify::slackBodyOf(told).contains("Not listed here: 20 more"));
-        told.event = NotificationEvent::Approved;
-        told.channel = u"email:eve@example.org"_s;
-        QVERIFY(notify::mailTextOf(told, withPages).contains(u"example.org/?view=mine\n"_s));
+        QVERIFY(notify::slackBodyOf(notification).contains("Not listed here: 20 more"));
+        notification.event = NotificationEvent::Approved;
+        notification.channel = u"email:eve@example.org"_s;
+        QVERIFY(
+            notify::mailTextOf(notification, withPages).contains(u"example.org/?view=mine\n"_s));
     }
 
     void aBurstLeadsToItsSet()
     {
-        Notification told = aNotification(NotificationEvent::Submitted);
-        domain::ToldRequest request = aRequest();
+        Notification notification = aNotification(NotificationEvent::Submitted);
+        domain::NotifiedRequest request = aRequest();
         request.requesterId = request.id;
-        request.projectId = told.id;
+        request.projectId = notification.id;
         request.environment = u"q&a"_s;
         request.environmentType = api::EnvironmentType::Staging;
-        told.requests = {request, request};
+        notification.requests = {request, request};
         const QString start = u"Open requests: https://sb.example.org/"_s;
         QVERIFY(
-            notify::mailTextOf(told, withPages)
+            notify::mailTextOf(notification, withPages)
                 .contains(
                     start +
                     u"?alike=22222222-2222-4222-8222-222222222222&project=11111111-1111-4111-8111-111111111111&environment=q%26a\n"_s));
-        told.requests[1].environmentType = api::EnvironmentType::Prod;
-        QVERIFY(notify::mailTextOf(told, withPages).contains(start + u'\n'));
+        notification.requests[1].environmentType = api::EnvironmentType::Prod;
+        QVERIFY(notify::mailTextOf(notification, withPages).contains(start + u'\n'));
     }
 
     void warningsStandAboveTheLink()
     {
-        Notification told = aNotification(NotificationEvent::Submitted);
-        told.requests[0].warnings = {u"similar_key"_s, u"no_live_agent"_s};
-        for (const QString &mail :
-             {notify::mailTextOf(told, withPages), notify::mailHtmlOf(told, withPages)}) {
+        Notification notification = aNotification(NotificationEvent::Submitted);
+        notification.requests[0].warnings = {u"similar_key"_s, u"no_live_agent"_s};
+        for (const QString &mail : {notify::mailTextOf(notification, withPages),
+                                    notify::mailHtmlOf(notification, withPages)}) {
             QCOMPARE(mail.count(u"Warning:"_s), 2);
             QVERIFY2(mail.lastIndexOf(u"Warning:"_s) < mail.indexOf(pageLink), qPrintable(mail));
         }
-        QCOMPARE(notify::mailHtmlOf(told, withPages).count(u"#b0221b"_s), 1);
-        QVERIFY(notify::slackBodyOf(told, {}).contains("Warning: A new key"));
+        QCOMPARE(notify::mailHtmlOf(notification, withPages).count(u"#b0221b"_s), 1);
+        QVERIFY(notify::slackBodyOf(notification, {}).contains("Warning: A new key"));
     }
 
     void anOwnEmergencyIsCalledSo()
     {
-        Notification told = aNotification(NotificationEvent::Emergency);
-        told.actorId = told.requests[0].requesterId = told.id;
-        QVERIFY(notify::subjectOf(told).contains(u" approved their own request to change "_s));
+        Notification notification = aNotification(NotificationEvent::Emergency);
+        notification.actorId = notification.requests[0].requesterId = notification.id;
+        QVERIFY(
+            notify::subjectOf(notification).contains(u" approved their own request to change "_s));
     }
 
     void timeCorrectionAndCommentAreNamed()
     {
-        Notification told = aNotification();
-        told.event = domain::NotificationEvent::Commented;
-        told.actorName = u"Bo <b>"_s;
-        told.requests[0].notBefore = core::Timestamp::fromSeconds(1'700'000'000);
-        told.requests[0].correctsId = told.id;
+        Notification notification = aNotification();
+        notification.event = domain::NotificationEvent::Commented;
+        notification.actorName = u"Bo <b>"_s;
+        notification.requests[0].notBefore = core::Timestamp::fromSeconds(1'700'000'000);
+        notification.requests[0].correctsId = notification.id;
         const QString lines = u"Not before: 2023-11-14 22:13 UTC\nComment by: Bo <b>\n"_s;
-        const QString mail = notify::mailTextOf(told, {});
+        const QString mail = notify::mailTextOf(notification, {});
         QVERIFY2(mail.contains(lines), qPrintable(mail));
-        QVERIFY(notify::slackBodyOf(told, {}).contains(R"(22:13 UTC\nComment by: `Bo &lt;b&gt;`)"));
-        const QJsonValue data = QJsonDocument::fromJson(notify::webhookBodyOf(told, {}))[u"data"];
+        QVERIFY(notify::slackBodyOf(notification, {})
+                    .contains(R"(22:13 UTC\nComment by: `Bo &lt;b&gt;`)"));
+        const QJsonValue data =
+            QJsonDocument::fromJson(notify::webhookBodyOf(notification, {}))[u"data"];
         QCOMPARE(data[u"not_before"], u"2023-11-14T22:13:20Z"_s);
-        QCOMPARE(QUuid(data[u"corrects_id"].toString()), told.id);
-        told.event = NotificationEvent::Submitted;
-        QVERIFY(notify::mailTextOf(told).contains(u"Corrects: an earlier request"_s));
+        QCOMPARE(QUuid(data[u"corrects_id"].toString()), notification.id);
+        notification.event = NotificationEvent::Submitted;
+        QVERIFY(notify::mailTextOf(notification).contains(u"Corrects: an earlier request"_s));
     }
 
     void messagesNameTheTimeOfAnAccess()
     {
-        Notification told = aNotification(NotificationEvent::Submitted);
-        told.requests[0].type = domain::RequestType::Read;
-        told.requests[0].accessSeconds = 7200;
-        QVERIFY(notify::subjectOf(told).endsWith(u"asks to read app/db for 2 hours"_s));
-        QVERIFY(
-            notify::mailTextOf(told, {}).contains(u"Access: any number of reveals for 2 hours"_s));
-        QVERIFY(notify::slackBodyOf(told, {}).contains("for 2 hours"));
-        QVERIFY(notify::teamsBodyOf(told, {}).contains("for 2 hours"));
-        QVERIFY(notify::webhookBodyOf(told, {}).contains(R"("access_seconds":7200)"));
+        Notification notification = aNotification(NotificationEvent::Submitted);
+        notification.requests[0].type = domain::RequestType::Read;
+        notification.requests[0].accessSeconds = 7200;
+        QVERIFY(notify::subjectOf(notification).endsWith(u"asks to read app/db for 2 hours"_s));
+        QVERIFY(notify::mailTextOf(notification, {})
+                    .contains(u"Access: any number of reveals for 2 hours"_s));
+        QVERIFY(notify::slackBodyOf(notification, {}).contains("for 2 hours"));
+        QVERIFY(notify::teamsBodyOf(notification, {}).contains("for 2 hours"));
+        QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("access_seconds":7200)"));
     }
 
     void reviewersOfAnEmergencyReadWhoEnteredAValue()
     {
-        Notification told = aNotification(NotificationEvent::Emergency);
-        told.requests[0].askedValues = {{.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
-        QVERIFY(notify::mailTextOf(told, {}).contains(u"K: entered by somebody with a link"_s));
+        Notification notification = aNotification(NotificationEvent::Emergency);
+        notification.requests[0].askedValues = {
+            {.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
+        QVERIFY(
+            notify::mailTextOf(notification, {}).contains(u"K: entered by somebody with a link"_s));
         // It may have had some votes.
-        told.requests[0].emergency.emplace();
-        QVERIFY(notify::mailTextOf(told).contains(u"It did not have all its approvals"_s));
+        notification.requests[0].emergency.emplace();
+        QVERIFY(notify::mailTextOf(notification).contains(u"It did not have all its approvals"_s));
     }
 
     /// Computed with another program. Receivers are configured with these secrets, so they must not
@@ -290,7 +299,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("reader");
         QTest::addColumn<QString>("subject");
         const auto row = [](NotificationEvent event, const char *reader, const char *subject) {
-            QTest::addRow("%s to %s", qPrintable(domain::toWord(event)), reader)
+            QTest::addRow("%s to %s", qPrintable(domain::toName(event)), reader)
                 << event << QString::fromUtf8(reader)
                 << QString::fromUtf8(subject).replace(u'#', u"eu:app/db"_s);
         };
@@ -317,27 +326,28 @@ private Q_SLOTS:
         QFETCH(NotificationEvent, event);
         QFETCH(QString, reader);
         QFETCH(QString, subject);
-        Notification told = aNotification(event);
-        told.channel = u"email:%1@example.org"_s.arg(reader);
-        told.actorName = u"Bo"_s;
-        told.actorEmail = u"bo@example.org"_s;
-        domain::ToldRequest &request = told.requests[0];
+        Notification notification = aNotification(event);
+        notification.channel = u"email:%1@example.org"_s.arg(reader);
+        notification.actorName = u"Bo"_s;
+        notification.actorEmail = u"bo@example.org"_s;
+        domain::NotifiedRequest &request = notification.requests[0];
         request.requesterName = u"Ada"_s;
         request.secretName = u"eu:app/db"_s;
         request.rejectReason = request.failureReason = u"canary"_s;
         if (event == NotificationEvent::Emergency)
             request.emergency = {
-                .userName = u"Bo"_s, .userEmail = told.actorEmail, .reason = u"canary"_s};
+                .userName = u"Bo"_s, .userEmail = notification.actorEmail, .reason = u"canary"_s};
         if (subject.contains(u"values"_s)) {
             request.status = api::RequestStatus::Executed;
-            request.valuesExpireAt = told.at;
+            request.valuesExpireAt = notification.at;
         }
-        QCOMPARE(notify::subjectOf(told), subject);
-        const QString mail = notify::mailTextOf(told, withPages);
+        QCOMPARE(notify::subjectOf(notification), subject);
+        const QString mail = notify::mailTextOf(notification, withPages);
         QVERIFY(mail.startsWith(subject + u'.'));
-        for (const QString &text : {mail, notify::mailHtmlOf(told, withPages),
-                                    QString::fromUtf8(notify::slackBodyOf(told, withPages)),
-                                    QString::fromUtf8(notify::teamsBodyOf(told, withPages))})
+        for (const QString &text :
+             {mail, notify::mailHtmlOf(notification, withPages),
+              QString::fromUtf8(notify::slackBodyOf(notification, withPages)),
+              QString::fromUtf8(notify::teamsBodyOf(notification, withPages))})
             QVERIFY2(text.count(withPages.pages) == 1 && text.count(u"22222222-"_s) <= 1 &&
                          !text.contains(u"canary"_s),
                      qPrintable(text));
@@ -359,7 +369,7 @@ private Q_SLOTS:
         }
     }
 
-    void messagesSayWhereToDecide()
+    void messagesShowWhereToDecide()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Submitted;
@@ -377,7 +387,7 @@ private Q_SLOTS:
         QVERIFY(!notify::mailTextOf(notification, {url}).contains(u"approv"_s));
     }
 
-    void messagesSayUntilWhenValuesCanBeRevealed()
+    void messagesShowTheRevealDeadline()
     {
         Notification notification = aNotification();
         notification.event = NotificationEvent::Executed;
@@ -416,24 +426,24 @@ private Q_SLOTS:
         QVERIFY(body.value("text"_L1).toString().contains(
             u"Requested by: `Ada &lt;ada&amp;co&gt; (eve@example.org)`\n"_s));
 
-        Notification told = aNotification();
-        told.event = NotificationEvent::Commented;
+        Notification notification = aNotification();
+        notification.event = NotificationEvent::Commented;
         const QString name = u"_db_ `*x*` :key: [a](b)"_s;
-        domain::ToldRequest &request = told.requests[0];
+        domain::NotifiedRequest &request = notification.requests[0];
         request.clusterName = request.environment = name;
         request.secretName = name + u':' + name;
-        request.requesterName = request.effectiveRef = told.actorName = name;
+        request.requesterName = request.effectiveRef = notification.actorName = name;
         request.emergency = {.userName = name};
         request.snapshot.furtherGroups = {{.roleName = u"@channel"_s}, {.roleName = name}};
         request.quorum.emplace();
         const auto slack = [&] {
-            return QJsonDocument::fromJson(notify::slackBodyOf(told))[u"text"].toString();
+            return QJsonDocument::fromJson(notify::slackBodyOf(notification))[u"text"].toString();
         };
         QString text = slack();
         QCOMPARE(text.count(u"_db_"_s), 7);
-        told.event = NotificationEvent::Submitted;
+        notification.event = NotificationEvent::Submitted;
         text += slack();
-        told.requests.push_back(told.requests[0]);
+        notification.requests.push_back(notification.requests[0]);
         text += slack();
         const QStringList parts = text.split(u'`');
         for (qsizetype outsideCode = 0; outsideCode < parts.size(); outsideCode += 2)
@@ -443,79 +453,83 @@ private Q_SLOTS:
 
     void everyMessageHasTheLinkIfThereArePages()
     {
-        const Notification told = aNotification();
-        QVERIFY(
-            notify::mailTextOf(told, withPages).contains(u"Open request: "_s + pageLink + u'\n'));
-        QVERIFY(notify::mailHtmlOf(told, withPages).contains(u"<a href=\""_s + pageLink + u'"'));
-        QVERIFY(notify::slackBodyOf(told, withPages)
+        const Notification notification = aNotification();
+        QVERIFY(notify::mailTextOf(notification, withPages)
+                    .contains(u"Open request: "_s + pageLink + u'\n'));
+        QVERIFY(notify::mailHtmlOf(notification, withPages)
+                    .contains(u"<a href=\""_s + pageLink + u'"'));
+        QVERIFY(notify::slackBodyOf(notification, withPages)
                     .contains('<' + pageLink.toUtf8() + "|Open request>"));
-        QCOMPARE(QJsonDocument::fromJson(notify::webhookBodyOf(told, withPages))[u"data"][u"url"]
-                     .toString(),
-                 pageLink);
-        QCOMPARE(cardOf(told, withPages)[u"actions"][0][u"url"].toString(), pageLink);
+        QCOMPARE(
+            QJsonDocument::fromJson(notify::webhookBodyOf(notification, withPages))[u"data"][u"url"]
+                .toString(),
+            pageLink);
+        QCOMPARE(cardOf(notification, withPages)[u"actions"][0][u"url"].toString(), pageLink);
 
         const notify::OwnAddresses without{.server = withPages.server};
         const QByteArray all =
-            (notify::mailTextOf(told, without) + notify::mailHtmlOf(told, without)).toUtf8() +
-            notify::slackBodyOf(told, without) + notify::webhookBodyOf(told, without) +
-            notify::teamsBodyOf(told, without);
+            (notify::mailTextOf(notification, without) + notify::mailHtmlOf(notification, without))
+                .toUtf8() +
+            notify::slackBodyOf(notification, without) +
+            notify::webhookBodyOf(notification, without) +
+            notify::teamsBodyOf(notification, without);
         QVERIFY(!all.contains("/requests/") && !all.contains("Open request"));
     }
 
     void productionIsMarkedByTypeAndNotByName()
     {
-        Notification told = aNotification();
-        told.requests[0].environmentType = api::EnvironmentType::Staging;
-        QVERIFY(!notify::mailTextOf(told).contains(u"production"_s, Qt::CaseInsensitive));
-        told.requests[0].environment = u"live"_s;
-        told.requests[0].environmentType = api::EnvironmentType::Prod;
-        QCOMPARE(notify::subjectOf(told),
+        Notification notification = aNotification();
+        notification.requests[0].environmentType = api::EnvironmentType::Staging;
+        QVERIFY(!notify::mailTextOf(notification).contains(u"production"_s, Qt::CaseInsensitive));
+        notification.requests[0].environment = u"live"_s;
+        notification.requests[0].environmentType = api::EnvironmentType::Prod;
+        QCOMPARE(notify::subjectOf(notification),
                  u"[Production] Ada <ada&co>’s request to change app/db was approved"_s);
-        QVERIFY(notify::mailTextOf(told).contains(u"Environment: live\n"_s));
-        QVERIFY(notify::slackBodyOf(told).contains("[Production]"));
-        QVERIFY(notify::teamsBodyOf(told).contains("[Production]"));
-        QVERIFY(notify::webhookBodyOf(told).contains("\"environment_type\":\"prod\""));
+        QVERIFY(notify::mailTextOf(notification).contains(u"Environment: live\n"_s));
+        QVERIFY(notify::slackBodyOf(notification).contains("[Production]"));
+        QVERIFY(notify::teamsBodyOf(notification).contains("[Production]"));
+        QVERIFY(notify::webhookBodyOf(notification).contains("\"environment_type\":\"prod\""));
     }
 
     void onlyMailsNameKeys()
     {
-        Notification told = aNotification();
-        told.event = NotificationEvent::Executed;
-        told.requests[0].targetKeys.clear();
-        told.requests[0].type = domain::RequestType::Read;
-        QVERIFY(notify::mailTextOf(told).contains(u"to read all keys of app/db"_s));
-        told.requests[0].type = domain::RequestType::Patch;
+        Notification notification = aNotification();
+        notification.event = NotificationEvent::Executed;
+        notification.requests[0].targetKeys.clear();
+        notification.requests[0].type = domain::RequestType::Read;
+        QVERIFY(notify::mailTextOf(notification).contains(u"to read all keys of app/db"_s));
+        notification.requests[0].type = domain::RequestType::Patch;
         for (int number = 1; number <= 22; ++number)
-            told.requests[0].targetKeys.append(u"KEY%1"_s.arg(number));
-        told.requests[0].note = u"KEY1 was new."_s;
-        QVERIFY(notify::mailTextOf(told).contains(u"KEY19, KEY20 and 2 more\n"_s));
-        QVERIFY(notify::mailHtmlOf(told).contains(u">KEY1, KEY2, "_s));
-        QVERIFY(
-            !(notify::slackBodyOf(told) + notify::teamsBodyOf(told) + notify::webhookBodyOf(told))
-                 .contains("KEY"));
+            notification.requests[0].targetKeys.append(u"KEY%1"_s.arg(number));
+        notification.requests[0].note = u"KEY1 was new."_s;
+        QVERIFY(notify::mailTextOf(notification).contains(u"KEY19, KEY20 and 2 more\n"_s));
+        QVERIFY(notify::mailHtmlOf(notification).contains(u">KEY1, KEY2, "_s));
+        QVERIFY(!(notify::slackBodyOf(notification) + notify::teamsBodyOf(notification) +
+                  notify::webhookBodyOf(notification))
+                     .contains("KEY"));
     }
 
     void namesAreNoHtml()
     {
-        Notification told = aNotification();
+        Notification notification = aNotification();
         const QString name = u"<b id=\"x\">%1&"_s;
-        told.event = NotificationEvent::Executed;
-        domain::ToldRequest &request = told.requests[0];
+        notification.event = NotificationEvent::Executed;
+        domain::NotifiedRequest &request = notification.requests[0];
         request.clusterName = request.environment = name;
         request.secretName = name + u':' + name;
         request.requesterName = request.effectiveRef = request.note = name;
-        told.requests[0].targetKeys = {name};
-        const QString html = notify::mailHtmlOf(told, withPages);
+        notification.requests[0].targetKeys = {name};
+        const QString html = notify::mailHtmlOf(notification, withPages);
         QCOMPARE(html.count(u"&lt;b id=&quot;x&quot;&gt;%1&amp;"_s), 7);
         QVERIFY(!html.contains(u"<b "_s));
     }
 
     void teamsGetsNamesOnlyWhereItReadsNoMarkup()
     {
-        Notification told = aNotification();
-        told.requests[0].requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
-        told.requests[0].effectiveRef = u"{{{DATE(2017-02-14T06:00:00Z)}}"_s;
-        const QJsonValue card = cardOf(told, withPages);
+        Notification notification = aNotification();
+        notification.requests[0].requesterName = u"[Ada](https://else.example) **<at>Bo</at>**"_s;
+        notification.requests[0].effectiveRef = u"{{{DATE(2017-02-14T06:00:00Z)}}"_s;
+        const QJsonValue card = cardOf(notification, withPages);
         QCOMPARE(card.toObject().keys(),
                  (QStringList{u"$schema"_s, u"actions"_s, u"body"_s, u"type"_s, u"version"_s}));
         QString text;
@@ -526,9 +540,9 @@ private Q_SLOTS:
                 text += run[u"text"].toString();
             }
         }
-        QVERIFY(text.contains(told.requests[0].requesterName));
+        QVERIFY(text.contains(notification.requests[0].requesterName));
         QVERIFY(!text.contains(u"{{"_s));
-        QVERIFY(text.remove(u'\u2060').contains(told.requests[0].effectiveRef));
+        QVERIFY(text.remove(u'\u2060').contains(notification.requests[0].effectiveRef));
     }
 
     void aMailNamesTheRequest()

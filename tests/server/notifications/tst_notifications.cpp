@@ -45,22 +45,22 @@ class TestNotifications : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void aLifeIsToldByWebhook();
-    void everyEndIsTold();
+    void aWebhookReceivesTheWholeLifecycle();
+    void everyEndIsAnnounced();
     void aFailureIsTriedAgain();
     void whoAsksForAPauseIsLeftAlone();
     void bothSecretsSignWhileOneIsRotatedOut();
-    void eachIsToldOnceBySeveralServers();
+    void severalServersSendEachMessageOnce();
     void whoDiedIsFollowedUp();
     void theOldAndTheGoneAreGivenUp();
     void theGoneAreLeftOutUntilSomebodyMeansThem();
     void privateAddressesAreNotCalled();
     void chatsAndMailAreServed();
-    void nothingIsToldOfWhatDidNotHappen();
-    void aWatchTellsEachChannelOnce();
+    void nothingIsSentForWhatDidNotHappen();
+    void aWatchNotifiesEachChannelOnce();
 };
 
-void TestNotifications::aLifeIsToldByWebhook()
+void TestNotifications::aWebhookReceivesTheWholeLifecycle()
 {
     ScriptedHttpServer receiver(always(204), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -103,7 +103,7 @@ void TestNotifications::aLifeIsToldByWebhook()
              0);
 }
 
-void TestNotifications::everyEndIsTold()
+void TestNotifications::everyEndIsAnnounced()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -222,7 +222,7 @@ void TestNotifications::bothSecretsSignWhileOneIsRotatedOut()
              signatureBy(test::webhookSecret) + ' ' + signatureBy(old));
 }
 
-void TestNotifications::eachIsToldOnceBySeveralServers()
+void TestNotifications::severalServersSendEachMessageOnce()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -361,7 +361,7 @@ void TestNotifications::chatsAndMailAreServed()
         1);
 }
 
-void TestNotifications::nothingIsToldOfWhatDidNotHappen()
+void TestNotifications::nothingIsSentForWhatDidNotHappen()
 {
     ScriptedHttpServer receiver(always(200), receiverIdentity().configuration);
     BrokerFixture fixture(allowReceivers);
@@ -380,7 +380,7 @@ void TestNotifications::nothingIsToldOfWhatDidNotHappen()
     QVERIFY(receiver.requests().empty());
 }
 
-void TestNotifications::aWatchTellsEachChannelOnce()
+void TestNotifications::aWatchNotifiesEachChannelOnce()
 {
     ScriptedHttpServer hook(always(200), receiverIdentity().configuration);
     ScriptedHttpServer slack(always(200), receiverIdentity().configuration);

@@ -71,7 +71,7 @@ private Q_SLOTS:
                  qPrintable(text));
     }
 
-    void eachIsToldWhatConcernsThem()
+    void peopleAreNotifiedOfWhatConcernsThem()
     {
         SmtpServer mail(test::receiverIdentity().configuration);
         BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -124,12 +124,13 @@ private Q_SLOTS:
         const QString path = u"/api/v1/requests/%1/reject"_s.arg(fixture.submitPatch());
         QCOMPARE(fixture.post(path, u"approver"_s, R"({"reason":"No"})").status, 200);
         QTRY_COMPARE(lettersOf(mail), QStringList{letter(u"developer"_s, u"was rejected"_s)});
-        const test::ReceivedMail told = mail.mails().front();
-        QVERIFY(told.part("text/plain").contains("Rejected by: approver (approver@example.org)"));
-        QVERIFY(told.content.contains("From: Secret Broker <sb@example.org>"));
+        const test::ReceivedMail firstMail = mail.mails().front();
+        QVERIFY(
+            firstMail.part("text/plain").contains("Rejected by: approver (approver@example.org)"));
+        QVERIFY(firstMail.content.contains("From: Secret Broker <sb@example.org>"));
     }
 
-    void whoWasAskedHearsOfAWithdrawal()
+    void thoseAskedAreNotifiedOfAWithdrawal()
     {
         BrokerFixture fixture;
         test::setChannels(fixture,
@@ -205,7 +206,7 @@ private Q_SLOTS:
             uR"(["email:requester", "email:approvers"])"_s);
     }
 
-    void withAMailServerNewWorkflowsTellPeople()
+    void withAMailServerNewWorkflowsNotifyPeople()
     {
         bool hasMail = false;
         BrokerFixture fixture([&](config::ServerConfig &config) {
@@ -296,7 +297,7 @@ private Q_SLOTS:
         QCOMPARE(warningsOf(served), QStringList());
     }
 
-    void aCrowdIsNotToldAsAWhole()
+    void onlyPartOfALargeGroupIsNotified()
     {
         BrokerFixture fixture;
         fixture.sql(
@@ -305,19 +306,19 @@ private Q_SLOTS:
             "INSERT INTO user_roles (user_id, role_id) SELECT u.id, r.id FROM users u, roles "
             "r WHERE u.email LIKE 'crowd%' AND r.name = 'approver'");
         test::setChannels(fixture, u"email:approvers"_s);
-        const auto toldOf = [&](const QString &id) {
+        const auto recipientsOf = [&](const QString &id) {
             return fixture.value("SELECT string_agg(channel, ' ' ORDER BY channel) FROM "
                                  "notification_outbox WHERE request_id = '" +
                                  id.toLatin1() + "'");
         };
-        const QString first = toldOf(fixture.submitPatch());
-        const QString second = toldOf(fixture.submitPatch());
+        const QString first = recipientsOf(fixture.submitPatch());
+        const QString second = recipientsOf(fixture.submitPatch());
         QCOMPARE(first.count(u"email:"_s), 50);
         QCOMPARE(second.count(u"email:"_s), 50);
         QVERIFY(first != second);
         // Requests without a required approval notify no approvers.
         fixture.sql("UPDATE workflow_definitions SET min_approvers = 0");
-        QCOMPARE(toldOf(fixture.submitPatch()), QString());
+        QCOMPARE(recipientsOf(fixture.submitPatch()), QString());
     }
 };
 

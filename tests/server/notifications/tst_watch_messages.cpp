@@ -78,8 +78,8 @@ struct WatchFixture : test::RequestFixture
 
     std::vector<Notification> deliver()
     {
-        outbox.tellDueSecrets(asSystem());
-        while (outbox.tellOutsideChanges(asSystem())) {
+        outbox.notifyAboutDueSecrets(asSystem());
+        while (outbox.notifyAboutOutsideChanges(asSystem())) {
         }
         std::vector<Notification> all;
         while (true) {
@@ -94,7 +94,7 @@ struct WatchFixture : test::RequestFixture
     }
 
     /// Returns one line for each message, with the name and state of its secrets and gaps.
-    QString told()
+    QString deliveries()
     {
         QStringList lines;
         for (const Notification &one : deliver()) {
@@ -124,64 +124,64 @@ class TestWatchMessages : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void eachStepIsToldOnceAndOverdueWeekly();
-    void newsWaitsForTheNextDay();
-    void aChangedSecretIsToldWhenItComesDueAgain();
-    void onlyWhatTheWatchOwnsIsTold();
-    void aFirstChannelIsToldWhatIsDue();
-    void gapsAreTold_data();
-    void gapsAreTold();
-    void aLongListKeepsTheNews();
+    void eachStepIsReportedOnceAndOverdueWeekly();
+    void updatesWaitForTheNextDay();
+    void aChangedSecretIsReportedWhenItComesDueAgain();
+    void onlyWhatTheWatchOwnsIsReported();
+    void aFirstChannelIsNotifiedOfWhatIsDue();
+    void gapsAreReported_data();
+    void gapsAreReported();
+    void aLongListKeepsTheNewEntries();
     void aDiscoveryGivesOneMessageAtItsEnd();
-    void aDiscoveryWithoutAnEndIsToldAfterAnHour();
-    void nothingIsToldAfterTheWatchIsOff();
+    void anUnfinishedDiscoveryIsReportedAfterAnHour();
+    void nothingIsSentAfterTheWatchIsOff();
     void racersQueueEachMessageOnce();
     void aCrashLosesNothing();
-    void mailsSayWhatToDo();
-    void aLowerBoundOfTheAgeIsToldAsSuch();
+    void mailsExplainWhatToDo();
+    void aMinimumAgeIsMarkedAsSuch();
     void namesStayText();
 };
 
-void TestWatchMessages::eachStepIsToldOnceAndOverdueWeekly()
+void TestWatchMessages::eachStepIsReportedOnceAndOverdueWeekly()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 32);
-    QStringList told;
+    QStringList byDay;
     for (int day = 0; day < 50; ++day, fixture.passDays(1)) {
-        if (const QString line = fixture.told(); !line.isEmpty())
-            told.append(u"%1 %2"_s.arg(day).arg(line));
+        if (const QString line = fixture.deliveries(); !line.isEmpty())
+            byDay.append(u"%1 %2"_s.arg(day).arg(line));
     }
-    QCOMPARE(told, (QStringList{u"2 shop/pay within_30_days"_s, u"25 shop/pay within_7_days"_s,
-                                u"32 shop/pay overdue"_s, u"39 shop/pay overdue"_s,
-                                u"46 shop/pay overdue"_s}));
+    QCOMPARE(byDay, (QStringList{u"2 shop/pay within_30_days"_s, u"25 shop/pay within_7_days"_s,
+                                 u"32 shop/pay overdue"_s, u"39 shop/pay overdue"_s,
+                                 u"46 shop/pay overdue"_s}));
 }
 
-void TestWatchMessages::newsWaitsForTheNextDay()
+void TestWatchMessages::updatesWaitForTheNextDay()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/a'", 20);
-    QCOMPARE(fixture.told(), u"shop/a within_30_days"_s);
+    QCOMPARE(fixture.deliveries(), u"shop/a within_30_days"_s);
     fixture.addSecrets("'shop/b'", -100);
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.passDays(1);
-    QCOMPARE(fixture.told(), u"shop/b overdue, shop/a within_30_days"_s);
+    QCOMPARE(fixture.deliveries(), u"shop/b overdue, shop/a within_30_days"_s);
 }
 
-void TestWatchMessages::aChangedSecretIsToldWhenItComesDueAgain()
+void TestWatchMessages::aChangedSecretIsReportedWhenItComesDueAgain()
 {
     WatchFixture fixture;
     fixture.sql("UPDATE environment_watches SET max_age_seconds = 14 * 86400");
     fixture.addSecrets("'shop/pay'", 0);
-    QCOMPARE(fixture.told(), u"shop/pay overdue"_s);
-    // With this age, a secret is always due within 30 days. That is no news.
+    QCOMPARE(fixture.deliveries(), u"shop/pay overdue"_s);
+    // With this age, a secret is always due within 30 days, so that isn't reported.
     fixture.sql("UPDATE secrets SET changed_at = now()");
     fixture.passDays(1);
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.passDays(6);
-    QCOMPARE(fixture.told(), u"shop/pay within_7_days"_s);
+    QCOMPARE(fixture.deliveries(), u"shop/pay within_7_days"_s);
 }
 
-void TestWatchMessages::onlyWhatTheWatchOwnsIsTold()
+void TestWatchMessages::onlyWhatTheWatchOwnsIsReported()
 {
     WatchFixture fixture;
     fixture.addSecrets(
@@ -190,30 +190,30 @@ void TestWatchMessages::onlyWhatTheWatchOwnsIsTold()
                 "UPDATE secrets SET never_due = true WHERE secret_ref = 'shop/never';"
                 "UPDATE secrets SET status = substr(secret_ref, 6) WHERE secret_ref IN "
                 "('shop/unknown', 'shop/missing')");
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.addSecrets("'shop/pay'", -1);
     fixture.sql("UPDATE projects SET status = 'archived'");
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.sql("UPDATE projects SET status = 'active'");
-    QCOMPARE(fixture.told(), u"shop/pay overdue"_s);
+    QCOMPARE(fixture.deliveries(), u"shop/pay overdue"_s);
 }
 
-void TestWatchMessages::aFirstChannelIsToldWhatIsDue()
+void TestWatchMessages::aFirstChannelIsNotifiedOfWhatIsDue()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 3);
     fixture.sql("UPDATE environment_watches SET notification_channels = '[]'");
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.sql(R"(UPDATE environment_watches SET notification_channels = '["email:a@b.org"]')");
-    QCOMPARE(fixture.told(), u"shop/pay within_7_days"_s);
+    QCOMPARE(fixture.deliveries(), u"shop/pay within_7_days"_s);
 }
 
-void TestWatchMessages::gapsAreTold_data()
+void TestWatchMessages::gapsAreReported_data()
 {
     QTest::addColumn<QByteArray>("change");
-    QTest::addColumn<QString>("told");
-    const auto row = [](const char *name, const QByteArray &change, const char *told) {
-        QTest::newRow(name) << change << QString::fromLatin1(told);
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char *name, const QByteArray &change, const char *expected) {
+        QTest::newRow(name) << change << QString::fromLatin1(expected);
     };
     const QByteArray set = "UPDATE discoveries SET ";
     const auto earlier = [](const QByteArray &values) -> QByteArray {
@@ -259,20 +259,20 @@ void TestWatchMessages::gapsAreTold_data()
     row("no targets", "DELETE FROM environment_targets", "no_targets");
 }
 
-void TestWatchMessages::gapsAreTold()
+void TestWatchMessages::gapsAreReported()
 {
     QFETCH(const QByteArray, change);
-    QFETCH(const QString, told);
+    QFETCH(const QString, expected);
     WatchFixture fixture;
     fixture.sql(change);
-    QCOMPARE(fixture.told(), told);
+    QCOMPARE(fixture.deliveries(), expected);
     fixture.passDays(6);
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.passDays(1);
-    QCOMPARE(fixture.told(), told);
+    QCOMPARE(fixture.deliveries(), expected);
 }
 
-void TestWatchMessages::aLongListKeepsTheNews()
+void TestWatchMessages::aLongListKeepsTheNewEntries()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/' || repeat('x', 400) || generate_series(1, 500)", -10);
@@ -302,16 +302,16 @@ void TestWatchMessages::aDiscoveryGivesOneMessageAtItsEnd()
     const QUuid job = fixture.addJob();
     fixture.notice(job, "shop/a", "changed");
     fixture.notice(job, "shop/dev/d", "changed");
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     fixture.notice(job, "shop/b", "gone");
     fixture.notice(fixture.addJob(), "shop/c", "appeared");
     fixture.endJobs();
-    QCOMPARE(fixture.told(), u"shop/a changed, shop/b gone\nshop/c appeared"_s);
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), u"shop/a changed, shop/b gone\nshop/c appeared"_s);
+    QCOMPARE(fixture.deliveries(), QString());
     QCOMPARE(fixture.count("outside_changes WHERE NOT is_told"), 0);
 }
 
-void TestWatchMessages::aDiscoveryWithoutAnEndIsToldAfterAnHour()
+void TestWatchMessages::anUnfinishedDiscoveryIsReportedAfterAnHour()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/' || generate_series(1, 30)", 90);
@@ -323,14 +323,14 @@ void TestWatchMessages::aDiscoveryWithoutAnEndIsToldAfterAnHour()
              qPrintable(text));
 }
 
-void TestWatchMessages::nothingIsToldAfterTheWatchIsOff()
+void TestWatchMessages::nothingIsSentAfterTheWatchIsOff()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/a'", 90);
     fixture.notice(fixture.addJob(), "%", "changed");
     fixture.endJobs();
     fixture.sql("UPDATE environment_watches SET outside_changes = false");
-    QCOMPARE(fixture.told(), QString());
+    QCOMPARE(fixture.deliveries(), QString());
     QCOMPARE(fixture.count("outside_changes WHERE NOT is_told"), 0);
 }
 
@@ -342,8 +342,8 @@ void TestWatchMessages::racersQueueEachMessageOnce()
         fixture.notice(fixture.addJob(), "%", "changed");
     fixture.endJobs();
     test::race(fixture, [&](int, int) {
-        fixture.outbox.tellDueSecrets(WatchFixture::asSystem());
-        fixture.outbox.tellOutsideChanges(WatchFixture::asSystem());
+        fixture.outbox.notifyAboutDueSecrets(WatchFixture::asSystem());
+        fixture.outbox.notifyAboutOutsideChanges(WatchFixture::asSystem());
     });
     QCOMPARE(fixture.count("notification_outbox WHERE event = 'secrets_due'"), 1);
     QCOMPARE(fixture.count("notification_outbox WHERE event = 'changed_outside'"), 10);
@@ -362,7 +362,7 @@ void TestWatchMessages::aCrashLosesNothing()
         QVERIFY(storage::watch_messages::queueOutsideChanges(neverCommitted));
     }
     // The next server dies during the delivery.
-    QCOMPARE(fixture.outbox.tellDueSecrets(WatchFixture::asSystem()), 1);
+    QCOMPARE(fixture.outbox.notifyAboutDueSecrets(WatchFixture::asSystem()), 1);
     const Notification first =
         fixture.outbox.claimDue(WatchFixture::asSystem(), {.overall = 9, .each = 9})
             .notifications.at(0);
@@ -375,7 +375,7 @@ void TestWatchMessages::aCrashLosesNothing()
     QCOMPARE(notify::webhookBodyOf(*again, own), notify::webhookBodyOf(first, own));
 }
 
-void TestWatchMessages::aLowerBoundOfTheAgeIsToldAsSuch()
+void TestWatchMessages::aMinimumAgeIsMarkedAsSuch()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/bound'", -20);
@@ -392,7 +392,7 @@ void TestWatchMessages::aLowerBoundOfTheAgeIsToldAsSuch()
     QVERIFY(secrets.at(1)["may_be_due_earlier"_L1].isUndefined());
 }
 
-void TestWatchMessages::mailsSayWhatToDo()
+void TestWatchMessages::mailsExplainWhatToDo()
 {
     WatchFixture fixture;
     fixture.addSecrets("'shop/pay'", 90);

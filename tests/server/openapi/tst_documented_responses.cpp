@@ -68,8 +68,8 @@ private:
 /// Fails if a test has not run, because its responses would be reported as missing.
 void TestDocumentedResponses::initTestCase()
 {
-    const QString folder = qEnvironmentVariable("SB_SEEN_ANSWERS_OF_ALL");
-    const QStringList tests = qEnvironmentVariable("SB_ANSWERING_TESTS").split(u',');
+    const QString folder = qEnvironmentVariable("SB_SEEN_RESPONSES_OF_ALL");
+    const QStringList tests = qEnvironmentVariable("SB_RECORDING_TESTS").split(u',');
     QVERIFY(tests.size() > 30);
     QStringList notRun;
     for (const QString &name : tests) {
@@ -77,8 +77,8 @@ void TestDocumentedResponses::initTestCase()
         const QFileInfo seen(folder + u'/' + name);
         if (!seen.exists() || seen.lastModified() < program.lastModified())
             notRun.append(name);
-        for (const QByteArray &answer : linesOf(seen.filePath()))
-            m_seen.insert(answer);
+        for (const QByteArray &response : linesOf(seen.filePath()))
+            m_seen.insert(response);
     }
     QVERIFY2(notRun.isEmpty(), qPrintable(u"run these first: "_s + notRun.join(u' ')));
 }

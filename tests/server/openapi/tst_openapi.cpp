@@ -72,12 +72,12 @@ private Q_SLOTS:
     void everySchemaHasFittingExamples();
     void namesSuitGenerators();
     void noMemberIsNamedLikeAMethod();
-    void answersMayGainMembers();
+    void responsesMayGainMembers();
     void schemasAgreeWithReaders();
     void bodiesAreJudgedWithoutRegularExpressions();
-    void answersAreJudged();
+    void responsesAreValidated();
     void exportedLinesAreJudged();
-    void headersOfAnswersAreThere();
+    void responseHeadersAreDocumented();
     void pageIsMadeOfIt();
 
     void cleanupTestCase() { m_fixture.reset(); }
@@ -115,7 +115,7 @@ void TestOpenApi::everyRouteIsThere()
     for (const auto &[title, operation] : embeddedDescription().operations) {
         described.insert(title);
         QVERIFY2(operation.summary.endsWith(u'.'), title.constData());
-        QVERIFY2(!operation.answers.empty(), title.constData());
+        QVERIFY2(!operation.responses.empty(), title.constData());
     }
     QCOMPARE(described, served);
 }
@@ -242,7 +242,7 @@ void TestOpenApi::noMemberIsNamedLikeAMethod()
 }
 
 /// Some generators forbid additional fields if the schema does not allow them explicitly.
-void TestOpenApi::answersMayGainMembers()
+void TestOpenApi::responsesMayGainMembers()
 {
     int seen = 0;
     const std::function<void(const QJsonValue &)> check = [&](const QJsonValue &value) {
@@ -257,10 +257,10 @@ void TestOpenApi::answersMayGainMembers()
     const QJsonObject published =
         m_document.value("components"_L1).toObject().value("schemas"_L1).toObject();
     for (const auto &[title, operation] : embeddedDescription().operations) {
-        for (const auto &[status, answer] : operation.answers) {
-            if (answer.isEmpty())
+        for (const auto &[status, response] : operation.responses) {
+            if (response.isEmpty())
                 continue;
-            const QString name = answer.endsWith("[]"_L1) ? answer.chopped(2) : answer;
+            const QString name = response.endsWith("[]"_L1) ? response.chopped(2) : response;
             const QJsonObject parts = openapi::schemaDocument(embeddedDescription(), name)
                                           .value("components"_L1)
                                           .toObject()
@@ -332,7 +332,7 @@ void TestOpenApi::bodiesAreJudgedWithoutRegularExpressions()
 
 /// ResponseCheck checks every response in these tests, so it must find deviations from the
 /// description.
-void TestOpenApi::answersAreJudged()
+void TestOpenApi::responsesAreValidated()
 {
     const test::ResponseCheck check(m_fixture->application->routes());
     const test::Call call{.path = u"/api/v1/permissions"_s};
@@ -387,15 +387,15 @@ void TestOpenApi::exportedLinesAreJudged()
     QVERIFY(!errorTextOf(QByteArray(line).replace("\"position\"", "\"place\"")).isEmpty());
 }
 
-void TestOpenApi::headersOfAnswersAreThere()
+void TestOpenApi::responseHeadersAreDocumented()
 {
     const auto responses = [&](const QString &path) {
         const QJsonObject paths = m_document.value("paths"_L1).toObject();
         return paths.value(path).toObject().value("post"_L1).toObject().value("responses"_L1);
     };
     const auto headers = [&](const QString &path, const QString &status) {
-        const QJsonObject answer = responses(path).toObject().value(status).toObject();
-        return answer.value("headers"_L1).toObject().keys();
+        const QJsonObject response = responses(path).toObject().value(status).toObject();
+        return response.value("headers"_L1).toObject().keys();
     };
     const QStringList rate{u"RateLimit"_s, u"RateLimit-Policy"_s};
     QCOMPARE(headers(u"/api/v1/requests"_s, u"201"_s),
@@ -412,16 +412,16 @@ void TestOpenApi::pageIsMadeOfIt()
     const QByteArray page = openapi::apiPage(m_document).trimmed();
     const bool isCurrent = test::sourceText(u"docs/api.md"_s).toUtf8().trimmed() == page;
     QVERIFY2(isCurrent, "run: sb-server openapi --markdown > docs/api.md");
-    const auto said = [](const QStringList &arguments) {
+    const auto outputOf = [](const QStringList &arguments) {
         QProcess program;
         program.start(qEnvironmentVariable("SB_BINARY_DIR") + u"/sb-server"_s, arguments);
         if (!program.waitForFinished(test::deadlineMs) || program.exitCode() != 0)
             return QByteArray();
         return program.readAllStandardOutput().trimmed();
     };
-    QCOMPARE(said({u"openapi"_s, u"--markdown"_s}), page);
+    QCOMPARE(outputOf({u"openapi"_s, u"--markdown"_s}), page);
     // The server inside of a test knows no commit.
-    QJsonObject printed = QJsonDocument::fromJson(said({u"openapi"_s})).object();
+    QJsonObject printed = QJsonDocument::fromJson(outputOf({u"openapi"_s})).object();
     QJsonObject info = printed.value("info"_L1).toObject();
     info.insert(u"x-commit"_s, QString());
     printed.insert(u"info"_s, info);

@@ -15,7 +15,7 @@ inline domain::LintInput withClaims(domain::LintInput rules)
                  .environment = environment.name,
                  .target = target,
                  .environmentType =
-                     api::fromWord<api::EnvironmentType>(environment.type.text()).value()});
+                     api::fromName<api::EnvironmentType>(environment.type.text()).value()});
     }
     return rules;
 }

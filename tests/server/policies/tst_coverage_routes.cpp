@@ -84,8 +84,8 @@ private Q_SLOTS:
     void aTargetWithoutAPathCoversItsMount();
     void theWeakestChoiceIsShown();
     void foldersHaveTheirCounts();
-    void eachWeakeningIsTold_data();
-    void eachWeakeningIsTold();
+    void eachWeakeningIsReported_data();
+    void eachWeakeningIsReported();
     void aStricterRuleIsNoWeakening();
     void anEmptyFolderCanGetWeaker();
     void aNamedEnvironmentCanGetWeaker();
@@ -94,9 +94,9 @@ private Q_SLOTS:
     void aGrantNamesItsSecretsAndChangesNoRules();
     void aPathIsHeldAgainstTheSecrets();
     void theLintFailsOnlyForDeadPaths();
-    void aSimulationTellsOfAnUnseenSecret();
+    void aSimulationReportsAnUnseenSecret();
     void aNarrowGrantLearnsNothingBeyondIt();
-    void aHiddenWeakeningIsStillTold();
+    void aHiddenWeakeningIsStillReported();
 
 private:
     /// Replaces `{table:name}` by the ID of that row.
@@ -251,7 +251,7 @@ void TestCoverageRoutes::foldersHaveTheirCounts()
     QCOMPARE(m_fixture->get(u"/api/v1/coverage/folders?limit=0"_s, u"admin"_s).status, 400);
 }
 
-void TestCoverageRoutes::eachWeakeningIsTold_data()
+void TestCoverageRoutes::eachWeakeningIsReported_data()
 {
     QTest::addColumn<QByteArray>("before");
     QTest::addColumn<QByteArray>("call");
@@ -294,7 +294,7 @@ void TestCoverageRoutes::eachWeakeningIsTold_data()
         "store.default_mount.set", 2);
 }
 
-void TestCoverageRoutes::eachWeakeningIsTold()
+void TestCoverageRoutes::eachWeakeningIsReported()
 {
     QFETCH(const QByteArray, before);
     QFETCH(const QByteArray, call);
@@ -467,7 +467,7 @@ void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
 
 void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
 {
-    const auto said = [&](const QString &query) {
+    const auto lintDetails = [&](const QString &query) {
         return eachOf(m_fixture->read(u"/policies/lint"_s + query), u"detail"_s)
             .filter(u"Covers "_s);
     };
@@ -480,17 +480,17 @@ void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
                            "“shop/prod”. “kv” is the mount, which is no part of a path. Did you "
                            "mean the path “shop/prod/” (2 secrets)?"_s};
     QCOMPARE(eachOf(target("kv/shop/prod/").json()[u"warnings"], u"detail"_s), dead);
-    QCOMPARE(said({}), dead);
+    QCOMPARE(lintDetails({}), dead);
     QCOMPARE(eachOf(m_fixture->read(u"/coverage"_s)[u"paths"], u"text"_s), dead);
-    QCOMPARE(said(u"?notes=true"_s), QStringList());
+    QCOMPARE(lintDetails(u"?notes=true"_s), QStringList());
     for (const QByteArray &prefix : {"shop/prd/"_ba, "bank/"_ba}) {
         QCOMPARE(target(prefix).status, 200);
-        QCOMPARE(said({}), QStringList());
-        QCOMPARE(said(u"?notes=true"_s).size(), 1);
+        QCOMPARE(lintDetails({}), QStringList());
+        QCOMPARE(lintDetails(u"?notes=true"_s).size(), 1);
     }
 }
 
-void TestCoverageRoutes::aSimulationTellsOfAnUnseenSecret()
+void TestCoverageRoutes::aSimulationReportsAnUnseenSecret()
 {
     addEditor(R"({"secret_ref_prefix":"shop/"})");
     const auto isUnseen = [&](const QString &ref, const QString &who) {
@@ -549,7 +549,7 @@ void TestCoverageRoutes::aNarrowGrantLearnsNothingBeyondIt()
     QCOMPARE(learnt(), known);
 }
 
-void TestCoverageRoutes::aHiddenWeakeningIsStillTold()
+void TestCoverageRoutes::aHiddenWeakeningIsStillReported()
 {
     addEditor(R"({"secret_ref_prefix":"crm/"})");
     const QJsonValue effect =

@@ -250,10 +250,11 @@ void TestCoverageSeeded::compareWithRequests(SeededSite &site, const QJsonValue 
             const QJsonValue needed = row[u"rules"][isRead ? u"read"_s : u"change"_s];
             const Reply real =
                 site.request(secret, row, isRead, needed[u"named_environment"].toString());
-            const QByteArray told = test::jsonText(row.toObject()) + real.body;
+            const QByteArray failureText = test::jsonText(row.toObject()) + real.body;
             QVERIFY2(real.status == (needed[u"workflow_id"].isString() ? 201 : 422),
-                     told.constData());
-            QVERIFY2(real.json()[u"workflow_id"] == needed[u"workflow_id"], told.constData());
+                     failureText.constData());
+            QVERIFY2(real.json()[u"workflow_id"] == needed[u"workflow_id"],
+                     failureText.constData());
 
             // No other choice needs less, and the coverage says if one differs.
             const Reply other = site.request(
@@ -265,7 +266,7 @@ void TestCoverageSeeded::compareWithRequests(SeededSite &site, const QJsonValue 
                 needed[u"workflow_id"].isString() &&
                 other.json()[u"required_approvals"].toInt() >= needed[u"approvals"].toInt();
             QVERIFY2(isSame || (isNoWeaker && needed[u"depends_on_environment"].toBool()),
-                     (told + other.body).constData());
+                     (failureText + other.body).constData());
         }
     }
 }
@@ -273,7 +274,7 @@ void TestCoverageSeeded::compareWithRequests(SeededSite &site, const QJsonValue 
 void TestCoverageSeeded::compareWithEffect(const SeededSite &site, const QJsonValue &before,
                                            const QJsonValue &after, const QJsonValue &effect)
 {
-    const QByteArray told = test::jsonText(effect.toObject());
+    const QByteArray failureText = test::jsonText(effect.toObject());
     int changed = 0;
     int weaker = 0;
     int undecided = 0;
@@ -295,14 +296,14 @@ void TestCoverageSeeded::compareWithEffect(const SeededSite &site, const QJsonVa
                                  row[u"is_weaker"].toBool() == isWeaker;
             hasRow = hasRow || (secret.liesIn(row) && (isEqual || !isPlain));
         }
-        QVERIFY2(hasRow, (secret.path.toUtf8() + told).constData());
+        QVERIFY2(hasRow, (secret.path.toUtf8() + failureText).constData());
     }
     const auto fits = [&](const QString &member, int count) {
         return effect[member].toInt() >= count && effect[member].toInt() <= count + undecided;
     };
     QVERIFY2(fits(u"changed_secrets"_s, changed) && fits(u"weaker_secrets"_s, weaker),
-             told.constData());
-    QVERIFY2(weaker == 0 || effect[u"is_weaker"].toBool(), told.constData());
+             failureText.constData());
+    QVERIFY2(weaker == 0 || effect[u"is_weaker"].toBool(), failureText.constData());
     m_weakerSecrets += weaker;
 }
 

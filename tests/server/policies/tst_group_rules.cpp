@@ -72,9 +72,11 @@ private Q_SLOTS:
     void theLintNamesTooFewPeople_data()
     {
         QTest::addColumn<std::vector<PossibleVoter>>("people");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("expectedDetail");
         const auto row = [](const char *what, const std::vector<PossibleVoter> &people,
-                            const QString &told) { QTest::newRow(what) << people << told; };
+                            const QString &expectedDetail) {
+            QTest::newRow(what) << people << expectedDetail;
+        };
         const PossibleVoter tom = memberOf(u"Tom"_s, {team});
         const PossibleVoter all = memberOf(u"Al"_s, {team, security, legal});
         row("two each", {memberOf(u"Bo"_s, {team, security, legal}), tom, all}, {});
@@ -91,14 +93,14 @@ private Q_SLOTS:
     void theLintNamesTooFewPeople()
     {
         QFETCH(std::vector<PossibleVoter>, people);
-        QFETCH(QString, told);
+        QFETCH(QString, expectedDetail);
         const api::Workflow workflow = workflowWith({security, legal});
         const auto findings = lintPolicies(
             {{.policies = {{.name = u"p"_s, .workflowId = workflow.id}}, .workflows = {workflow}},
              people});
-        QCOMPARE(findings.size(), told.isEmpty() ? 0 : 1);
-        QVERIFY2(told.isEmpty() || findings[0].detail.contains(told),
-                 told.isEmpty() ? "" : qPrintable(findings[0].detail));
+        QCOMPARE(findings.size(), expectedDetail.isEmpty() ? 0 : 1);
+        QVERIFY2(expectedDetail.isEmpty() || findings[0].detail.contains(expectedDetail),
+                 expectedDetail.isEmpty() ? "" : qPrintable(findings[0].detail));
     }
 
     void aWorkflowWithoutAGroupIsLaxer()

@@ -17,11 +17,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<bool>("withFolders");
-        QTest::addColumn<QString>("meant");
-        const auto row = [](const char *name, const char *typed, const char *meant,
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *name, const char *typed, const char *expected,
                             bool withFolders = true) {
             QTest::newRow(name) << QString::fromUtf8(typed) << withFolders
-                                << QString::fromUtf8(meant);
+                                << QString::fromUtf8(expected);
         };
         row("a wrong letter", "shop/prud/", "shop/prod/");
         row("a letter too many", "shop/prood/", "shop/prod/");
@@ -54,7 +54,7 @@ private Q_SLOTS:
         std::vector<QString> paths{u"shop/prod/db"_s, u"Sales/list"_s,  u"/rooted/db"_s,
                                    u"team-7/db"_s,    u"old-shop/db"_s, u"live-db"_s};
         domain::sortPaths(paths);
-        QTEST(domain::respelledPrefix(paths, typed, withFolders), "meant");
+        QTEST(domain::respelledPrefix(paths, typed, withFolders), "expected");
     }
 };
 

@@ -42,11 +42,11 @@ ScopeTarget place()
 }
 
 /// Returns `name:outcome` of every considered policy, in order.
-QStringList story(const Resolution &resolution)
+QStringList outcomesOf(const Resolution &resolution)
 {
     QStringList lines;
     for (const ConsideredPolicy &considered : resolution.considered)
-        lines += considered.name + u':' + toWord(considered.outcome);
+        lines += considered.name + u':' + toName(considered.outcome);
     return lines;
 }
 
@@ -65,11 +65,11 @@ private Q_SLOTS:
         QTest::addColumn<std::vector<Policy>>("policies");
         QTest::addColumn<QString>("winner");
         QTest::addColumn<QString>("workflow");
-        QTest::addColumn<QStringList>("told");
+        QTest::addColumn<QStringList>("outcomes");
         const auto row = [](const char *what, const std::vector<Policy> &policies,
                             const QString &winner, const QString &workflow,
-                            const QStringList &told) {
-            QTest::newRow(what) << policies << winner << workflow << told;
+                            const QStringList &outcomes) {
+            QTest::newRow(what) << policies << winner << workflow << outcomes;
         };
         const Selector vault{{u"provider_type"_s, u"vault"_s}};
         const Selector file{{u"provider_type"_s, u"file"_s}};
@@ -126,12 +126,12 @@ private Q_SLOTS:
             QTEST(resolution.policy ? resolution.policy->name : QString(), "winner");
             QVERIFY(resolution.workflow);
             QTEST(resolution.workflow->name, "workflow");
-            QTEST(story(resolution), "told");
+            QTEST(outcomesOf(resolution), "outcomes");
             std::shuffle(policies.begin(), policies.end(), random);
         }
     }
 
-    void tellsWhatDidNotMatch()
+    void reportsWhatDidNotMatch()
     {
         const Selector selector{{u"cluster_name"_s, u"eu"_s},
                                 {u"environment"_s, u"dev"_s},
@@ -245,10 +245,10 @@ private Q_SLOTS:
             return;
         }
         QCOMPARE(read.error().code, core::ErrorCode::InvalidValue);
-        QStringList told;
+        QStringList reported;
         for (const auto &detail : read.error().details)
-            told += detail.pointer;
-        QCOMPARE(told, pointers);
+            reported += detail.pointer;
+        QCOMPARE(reported, pointers);
     }
 
     void knowsItsKeys() { QCOMPARE(selectorKeys(), scopeKeys() + QStringList{u"type"_s}); }

@@ -57,7 +57,7 @@ private Q_SLOTS:
     }
 
     void defaultsOfCreate();
-    void createsAsSaid();
+    void createsAsRequested();
     void refusesSelectors();
     void refusesValues();
     void lists();
@@ -98,7 +98,7 @@ void TestPolicyRoutes::defaultsOfCreate()
     QCOMPARE(m_fixture->get(nowhere, u"nobody"_s).status, 404);
 }
 
-void TestPolicyRoutes::createsAsSaid()
+void TestPolicyRoutes::createsAsRequested()
 {
     const QJsonObject selector{{u"project_id"_s, u"00000000-0000-4000-8000-00000000000b"_s},
                                {u"environment"_s, u"prod"_s},

@@ -51,8 +51,9 @@ void forgetRecords(const Shop &shop)
 
 #define VERIFY_SAYS(call, wanted, text)                                                            \
     do {                                                                                           \
-        const Reply &said = (call);                                                                \
-        QVERIFY2(said.status == (wanted) && said.body.contains(text), said.body.constData());      \
+        const Reply &checkedReply = (call);                                                        \
+        QVERIFY2(checkedReply.status == (wanted) && checkedReply.body.contains(text),              \
+                 checkedReply.body.constData());                                                   \
     } while (false)
 
 class TestProtectionLife : public QObject
@@ -100,7 +101,7 @@ private Q_SLOTS:
         QVERIFY(shop.approves(u"eva"_s, shop.ask(u"shop/prod/db"_s)));
     }
 
-    void aGroupIsToldWithItsKnownMembers()
+    void aGroupIsShownWithItsKnownMembers()
     {
         Shop shop;
         shop.sql(R"(INSERT INTO user_identities (user_id, issuer, subject, groups)

@@ -45,7 +45,7 @@ private Q_SLOTS:
     }
 
     void defaultsOfCreate();
-    void createsAsSaid();
+    void createsAsRequested();
     void refusesValues();
     void namesAndDefaults();
     void lists();
@@ -86,30 +86,30 @@ void TestWorkflowRoutes::defaultsOfCreate()
     QCOMPARE(workflow.value("min_approvers"_L1), QJsonValue(1));
 }
 
-void TestWorkflowRoutes::createsAsSaid()
+void TestWorkflowRoutes::createsAsRequested()
 {
     const QString role = m_fixture->value("SELECT id FROM roles WHERE name = 'approver'");
-    const QJsonObject said{{u"name"_s, u"two eyes"_s},
-                           {u"description"_s, u"for production"_s},
-                           {u"min_approvers"_s, 2},
-                           {u"approver_role_id"_s, role},
-                           {u"wrap_ttl_created_seconds"_s, 11},
-                           {u"wrap_ttl_approved_seconds"_s, 12},
-                           {u"wrap_ttl_claimed_seconds"_s, 13},
-                           {u"request_ttl_seconds"_s, 14},
-                           {u"require_justification"_s, false},
-                           {u"allow_self_approval"_s, true},
-                           {u"notification_channels"_s, QJsonArray{u"email:a@example.org"_s}},
-                           {u"is_default"_s, false},
-                           {u"enabled"_s, false}};
-    QJsonObject sent = said;
+    const QJsonObject fields{{u"name"_s, u"two eyes"_s},
+                             {u"description"_s, u"for production"_s},
+                             {u"min_approvers"_s, 2},
+                             {u"approver_role_id"_s, role},
+                             {u"wrap_ttl_created_seconds"_s, 11},
+                             {u"wrap_ttl_approved_seconds"_s, 12},
+                             {u"wrap_ttl_claimed_seconds"_s, 13},
+                             {u"request_ttl_seconds"_s, 14},
+                             {u"require_justification"_s, false},
+                             {u"allow_self_approval"_s, true},
+                             {u"notification_channels"_s, QJsonArray{u"email:a@example.org"_s}},
+                             {u"is_default"_s, false},
+                             {u"enabled"_s, false}};
+    QJsonObject sent = fields;
     // The server ignores read-only fields.
     sent.insert(u"id"_s, standardId);
     sent.insert(u"is_system"_s, true);
     sent.insert(u"created_at"_s, u"2001-01-01T00:00:00Z"_s);
     sent.insert(u"updated_at"_s, u"2001-01-01T00:00:00Z"_s);
     const QJsonObject made = m_workflows->create(sent);
-    for (auto member = said.begin(); member != said.end(); ++member)
+    for (auto member = fields.begin(); member != fields.end(); ++member)
         QCOMPARE(made.value(member.key()), member.value());
     QVERIFY(made.value("id"_L1).toString() != standardId);
     QCOMPARE(made.value("is_system"_L1), QJsonValue(false));

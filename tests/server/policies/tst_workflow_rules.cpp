@@ -78,7 +78,7 @@ private Q_SLOTS:
         QCOMPARE(checked.error().details.front().pointer, pointer);
     }
 
-    void tellsEveryFault()
+    void reportsEveryFault()
     {
         const auto checked = checkWorkflow({.minApprovers = -1, .requestTtlSeconds = 0});
         QVERIFY(!checked);

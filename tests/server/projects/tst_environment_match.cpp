@@ -87,7 +87,7 @@ private Q_SLOTS:
         }
     }
 
-    void looksAtTheProviderType()
+    void checksTheProviderType()
     {
         QVERIFY(!winningClaim(claims, {.providerType = u"file"_s, .effectiveRef = u"pay/x"_s}));
         QVERIFY(!winningClaim({}, location(u"pay/x"_s)));
@@ -128,10 +128,10 @@ private Q_SLOTS:
             return;
         }
         QCOMPARE(completed.error().code, sb::core::ErrorCode::EnvironmentMismatch);
-        QStringList told;
+        QStringList reported;
         for (const auto &detail : completed.error().details)
-            told += detail.pointer;
-        QCOMPARE(told, pointers);
+            reported += detail.pointer;
+        QCOMPARE(reported, pointers);
     }
 
     void leavesUnclaimedPlacesAlone()
@@ -187,28 +187,28 @@ private Q_SLOTS:
                 continue;
             }
             QCOMPARE(completed.error().code, sb::core::ErrorCode::ClusterAmbiguous);
-            QStringList told;
+            QStringList reported;
             for (const auto &detail : completed.error().details)
-                told += detail.pointer;
-            QCOMPARE(told, pointers);
+                reported += detail.pointer;
+            QCOMPARE(reported, pointers);
         }
     }
 
-    void tellsEveryPlaceThatMayBeMeant()
+    void listsEveryCandidatePlace()
     {
         using enum sb::api::EnvironmentType;
         const std::vector<EnvironmentClaim> all{
             {shop, u"dev"_s, target(u"shop/"_s), Dev},
             {shop, u"prod"_s, target(u"shop/"_s, u"eu"_s), Prod}};
         const Location open = location(u"shop/new"_s);
-        QCOMPARE(placesMeant({pay, u"x"_s}, open, all),
+        QCOMPARE(candidatePlaces({pay, u"x"_s}, open, all),
                  (std::vector<ScopeTarget>{
                      {shop, u"dev"_s, open, true, Dev},
                      {shop, u"prod"_s, location(u"shop/new"_s, u"eu"_s), true, Prod}}));
         const Location named = location(u"shop/new"_s, u"eu"_s);
-        QCOMPARE(placesMeant({}, named, all),
+        QCOMPARE(candidatePlaces({}, named, all),
                  (std::vector<ScopeTarget>{{shop, u"prod"_s, named, true, Prod}}));
-        QCOMPARE(placesMeant({pay, u"x"_s, Uat}, open, {}),
+        QCOMPARE(candidatePlaces({pay, u"x"_s, Uat}, open, {}),
                  (std::vector<ScopeTarget>{{pay, u"x"_s, open, false, Uat}}));
     }
 

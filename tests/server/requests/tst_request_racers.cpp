@@ -84,9 +84,9 @@ void TestRequestRacers::oneRevealWins()
              rounds);
     // The audit trail gets 120 rows a minute for refused calls of one caller.
     const int refused = rounds * (racers - 1);
-    const int told =
+    const int audited =
         fixture.count("audit_events WHERE action = 'wrap.retrieve' AND status = 'denied'");
-    QVERIFY(told >= std::min(120, refused) && told <= refused);
+    QVERIFY(audited >= std::min(120, refused) && audited <= refused);
     QCOMPARE(fixture.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
 }
 

@@ -18,7 +18,7 @@ const QString unknownId = u"00000000-0000-4000-8000-00000000000a"_s;
 const QString requests = u"/api/v1/requests"_s;
 
 /// Returns status and error code, such as `409 claim_lost`.
-QString told(const Reply &reply)
+QString statusAndCode(const Reply &reply)
 {
     return QString::number(reply.status) + u' ' + reply.error();
 }
@@ -39,19 +39,20 @@ QByteArray bodyOf(const QJsonObject &more, const QString &keys)
 /// Submits a patch and a read as `developer` and returns both results.
 QStringList submitted(BrokerFixture &fixture, const QJsonObject &more)
 {
-    return {told(fixture.post(requests, u"developer"_s, bodyOf(more, u"key_values"_s))),
-            told(fixture.post(requests + u"/read"_s, u"developer"_s, bodyOf(more, {})))};
+    return {statusAndCode(fixture.post(requests, u"developer"_s, bodyOf(more, u"key_values"_s))),
+            statusAndCode(fixture.post(requests + u"/read"_s, u"developer"_s, bodyOf(more, {})))};
 }
 
 QString checked(BrokerFixture &fixture, const QJsonObject &more)
 {
-    return told(
+    return statusAndCode(
         fixture.post(requests + u"/check"_s, u"developer"_s, bodyOf(more, u"key_values"_s)));
 }
 
 QString simulated(BrokerFixture &fixture, const QJsonObject &more)
 {
-    return told(fixture.post(u"/api/v1/policies/simulate"_s, u"admin"_s, bodyOf(more, {})));
+    return statusAndCode(
+        fixture.post(u"/api/v1/policies/simulate"_s, u"admin"_s, bodyOf(more, {})));
 }
 
 QStringList twice(const QString &text)
@@ -87,11 +88,14 @@ void TestRequestRefusals::inSomebodyElsesName()
     const QString request = requests + u'/' + fixture.submitPatch();
     const QByteArray other = unknownId.toLatin1();
     const QByteArray rejection = R"({"reason":"no","approver_id":")" + other + "\"}";
-    QCOMPARE(told(fixture.post(request + u"/reject"_s, u"approver"_s, rejection)), refused);
+    QCOMPARE(statusAndCode(fixture.post(request + u"/reject"_s, u"approver"_s, rejection)),
+             refused);
     const QByteArray cancellation = R"({"actor_id":")" + other + "\"}";
-    QCOMPARE(told(fixture.post(request + u"/cancel"_s, u"developer"_s, cancellation)), refused);
+    QCOMPARE(statusAndCode(fixture.post(request + u"/cancel"_s, u"developer"_s, cancellation)),
+             refused);
     const QString wrap = request + u"/wraps/"_s + fixture.value("SELECT id FROM secret_wraps");
-    QCOMPARE(told(fixture.get(wrap + u"?user_id="_s + unknownId, u"developer"_s)), refused);
+    QCOMPARE(statusAndCode(fixture.get(wrap + u"?user_id="_s + unknownId, u"developer"_s)),
+             refused);
     QCOMPARE(fixture.count("access_requests WHERE status = 'pending'"), 1);
 }
 
@@ -105,8 +109,9 @@ void TestRequestRefusals::aCheckStoresNothing()
     QCOMPARE(checked(fixture, {{u"deletes_secret"_s, true}, {u"key_values"_s, QJsonObject()}}),
              u"409 wrong_state"_s);
     fixture.grant(fixture.addUser(u"pia"_s), u"developer"_s, R"({"secret_ref_prefix":"shop/"})");
-    QCOMPARE(told(fixture.post(requests + u"/check"_s, u"pia"_s, bodyOf({}, u"key_values"_s))),
-             u"403 missing_permission"_s);
+    QCOMPARE(
+        statusAndCode(fixture.post(requests + u"/check"_s, u"pia"_s, bodyOf({}, u"key_values"_s))),
+        u"403 missing_permission"_s);
     for (const char *table : {"access_requests", "secrets", "secret_wraps", "sync_jobs"})
         QCOMPARE(fixture.count(table), 0);
 }
@@ -117,9 +122,10 @@ void TestRequestRefusals::unfitPlaces()
     const QJsonObject outside{{u"target_secret_ref"_s, u"../app"_s}};
     QCOMPARE(submitted(fixture, outside), twice(u"422 invalid_target"_s));
     QCOMPARE(checked(fixture, outside), u"422 invalid_target"_s);
-    QCOMPARE(told(fixture.post(requests + u"/read"_s, u"developer"_s,
-                               bodyOf({{u"target_keys"_s, QJsonArray{u"K"_s, u"K"_s}}}, {}))),
-             u"422 invalid_value"_s);
+    QCOMPARE(
+        statusAndCode(fixture.post(requests + u"/read"_s, u"developer"_s,
+                                   bodyOf({{u"target_keys"_s, QJsonArray{u"K"_s, u"K"_s}}}, {}))),
+        u"422 invalid_value"_s);
 
     fixture.sql("INSERT INTO secrets (cluster_name, provider_type, secret_ref) "
                 "VALUES ('eu', 'file', 'app/db'), ('us', 'file', 'app/db')" +
@@ -162,7 +168,7 @@ void TestRequestRefusals::linksWithoutAnAddress()
     BrokerFixture fixture;
     const Reply refused = fixture.post(requests + u'/' + fixture.submitPatch() + u"/links"_s,
                                        u"developer"_s, R"({"key_name":"K"})");
-    QCOMPARE(told(refused), u"422 invalid_value"_s);
+    QCOMPARE(statusAndCode(refused), u"422 invalid_value"_s);
     QVERIFY2(refused.body.contains("SB_PUBLIC_URL"), refused.body.constData());
 }
 
@@ -172,12 +178,15 @@ void TestRequestRefusals::votesThatComeTooLate()
     fixture.sql("UPDATE workflow_definitions SET min_approvers = 2");
     const QString request = requests + u'/' + fixture.submitPatch();
     QCOMPARE(fixture.post(request + u"/approve"_s, u"approver"_s).status, 200);
-    QCOMPARE(told(fixture.post(request + u"/approve"_s, u"approver"_s)), u"409 already_voted"_s);
+    QCOMPARE(statusAndCode(fixture.post(request + u"/approve"_s, u"approver"_s)),
+             u"409 already_voted"_s);
     QCOMPARE(fixture.count("approvals"), 1);
     QCOMPARE(fixture.post(request + u"/cancel"_s, u"developer"_s).status, 200);
-    QCOMPARE(told(fixture.post(request + u"/reject"_s, u"approver"_s, R"({"reason":"no"})")),
+    QCOMPARE(
+        statusAndCode(fixture.post(request + u"/reject"_s, u"approver"_s, R"({"reason":"no"})")),
+        u"409 not_pending"_s);
+    QCOMPARE(statusAndCode(fixture.post(request + u"/cancel"_s, u"developer"_s)),
              u"409 not_pending"_s);
-    QCOMPARE(told(fixture.post(request + u"/cancel"_s, u"developer"_s)), u"409 not_pending"_s);
 }
 
 void TestRequestRefusals::votesOnWhatHasChanged()
@@ -190,7 +199,7 @@ void TestRequestRefusals::votesOnWhatHasChanged()
     QCOMPARE(fixture.post(approve, u"zoe"_s, sawNone).status, 200);
     // This vote would complete the approval, which the voter cannot know.
     const Reply refused = fixture.post(approve, u"approver"_s, sawNone);
-    QCOMPARE(told(refused), u"412 precondition_failed"_s);
+    QCOMPARE(statusAndCode(refused), u"412 precondition_failed"_s);
     QCOMPARE(refused.object()[u"errors"][0][u"pointer"].toString(), u"/approve_count"_s);
     QCOMPARE(fixture.count("approvals"), 1);
     QCOMPARE(fixture.post(approve, u"approver"_s, R"({"approve_count":1})").status, 200);
@@ -213,10 +222,11 @@ void TestRequestRefusals::stoppingThatComesTooLate()
     QCOMPARE(fixture.asAgent(agent, "GET", wrap).status, 200);
     QVERIFY(!can(u"developer"_s, "may_cancel"_L1) && !can(u"approver"_s, "may_reject"_L1));
     const Reply late = fixture.post(request + u"/cancel"_s, u"developer"_s);
-    QCOMPARE(told(late), u"409 not_pending"_s);
+    QCOMPARE(statusAndCode(late), u"409 not_pending"_s);
     QVERIFY2(late.body.contains("may have written"), late.body.constData());
-    QCOMPARE(told(fixture.post(request + u"/reject"_s, u"approver"_s, R"({"reason":"no"})")),
-             u"409 not_pending"_s);
+    QCOMPARE(
+        statusAndCode(fixture.post(request + u"/reject"_s, u"approver"_s, R"({"reason":"no"})")),
+        u"409 not_pending"_s);
 }
 
 void TestRequestRefusals::disablingTheRequester()
@@ -254,8 +264,9 @@ void TestRequestRefusals::valuesThatAreGone()
     fixture.sql("UPDATE secret_wraps SET expires_at = now() - interval '1 second'");
     const QString wrap =
         u"%1/%2/wraps/%3"_s.arg(requests, request, fixture.value("SELECT id FROM secret_wraps"));
-    QCOMPARE(told(fixture.get(wrap, u"developer"_s)), u"410 wrap_expired"_s);
-    QCOMPARE(told(fixture.post(wrap + u"/consume"_s, u"developer"_s)), u"410 wrap_expired"_s);
+    QCOMPARE(statusAndCode(fixture.get(wrap, u"developer"_s)), u"410 wrap_expired"_s);
+    QCOMPARE(statusAndCode(fixture.post(wrap + u"/consume"_s, u"developer"_s)),
+             u"410 wrap_expired"_s);
 }
 
 QTEST_GUILESS_MAIN(TestRequestRefusals)

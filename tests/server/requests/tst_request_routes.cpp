@@ -301,8 +301,8 @@ void TestRequestRoutes::listFiltersAndPages()
                             const std::vector<std::pair<QString, QString>> &query) {
         http::Request request = fixture.request(user);
         request.query = query;
-        const auto answer = fixture.handle(Method::Get, paths::requests, request);
-        return answer ? QJsonDocument::fromJson(answer->body).array().size() : -1;
+        const auto response = fixture.handle(Method::Get, paths::requests, request);
+        return response ? QJsonDocument::fromJson(response->body).array().size() : -1;
     };
     QCOMPARE(listed(fixture.dora, {}), 6);
     QCOMPARE(listed(fixture.dora, {{u"type"_s, u"patch"_s}}), 1);
@@ -406,12 +406,12 @@ void TestRequestRoutes::explainAndTimeline()
                 textOf(id) + "')");
     QVERIFY(
         fixture.handle(Method::Post, paths::requestCancel, fixture.request(fixture.dora, {}, id)));
-    const auto told =
+    const auto timelineResponse =
         fixture.handle(Method::Get, paths::requestTimeline, fixture.request(fixture.dora, {}, id));
-    QVERIFY(told);
-    QVERIFY(!told->body.contains("canary"));
+    QVERIFY(timelineResponse);
+    QVERIFY(!timelineResponse->body.contains("canary"));
     QStringList types;
-    for (const QJsonValue &event : QJsonDocument::fromJson(told->body).array())
+    for (const QJsonValue &event : QJsonDocument::fromJson(timelineResponse->body).array())
         types.append(event.toObject().value(u"type"_s).toString());
     QCOMPARE(types, (QStringList{u"request.submit"_s, u"wrap.create"_s, u"request.cancel"_s}));
     const QUuid sam = fixture.addUser(u"Sam"_s, {u"developer"_s});

@@ -34,7 +34,7 @@ private Q_SLOTS:
         const QSet<QString> ofReads{u"executed>rejected"_s, u"executed>cancelled"_s};
         for (const RequestStatus from : everyStatus) {
             for (const RequestStatus to : everyStatus) {
-                const QString name = toWord(from) + u'>' + toWord(to);
+                const QString name = toName(from) + u'>' + toName(to);
                 QTest::newRow(qPrintable(name))
                     << int(from) << int(to) << allowed.contains(name)
                     << (allowed.contains(name) || ofReads.contains(name));
@@ -101,10 +101,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("kind");
         QTest::addColumn<bool>("requester");
-        QTest::addColumn<QString>("answer");
+        QTest::addColumn<QString>("expected");
         const auto row = [](const char *what, IdentityKind kind, bool requester,
-                            const QString &answer) {
-            QTest::newRow(what) << int(kind) << requester << answer;
+                            const QString &expected) {
+            QTest::newRow(what) << int(kind) << requester << expected;
         };
         const QString forbidden = u"forbidden"_s;
         row("requester", IdentityKind::Person, true, u"ok"_s);
@@ -122,9 +122,9 @@ private Q_SLOTS:
         const AccessRequest request{{.requesterId = id}};
         const Caller actor{.kind = IdentityKind(kind), .id = requester ? id : QUuid::createUuid()};
         const auto checked = checkMayCancel(request, actor);
-        const QString told =
+        const QString actual =
             checked ? u"ok"_s : core::errorCodeName(checked.error().code).toString();
-        QTEST(told, "answer");
+        QTEST(actual, "expected");
     }
 };
 

@@ -90,7 +90,7 @@ private Q_SLOTS:
         }
     }
 
-    void approversAreToldThatTheTimeHasPassed()
+    void approversSeeThatTheTimeHasPassed()
     {
         const api::AccessRequest request{.notBefore = core::Timestamp::fromSeconds(1000)};
         QVERIFY(

@@ -10,7 +10,7 @@ namespace {
 
 enum class Colour { Red, Green };
 
-constexpr api::WordTable<Colour, 2> wordsOf(Colour)
+constexpr api::EnumNames<Colour, 2> enumNames(Colour)
 {
     return {{{Colour::Red, u"red"}, {Colour::Green, u"green"}}};
 }
@@ -35,7 +35,7 @@ struct Bell
     std::optional<QString> ownerName = {};
     std::optional<std::int64_t> pitch = {};
 
-    static constexpr bool refusesAnswerFields = true;
+    static constexpr bool refusesResponseFields = true;
 
     static constexpr auto fields()
     {
@@ -52,7 +52,7 @@ struct Bicycle
     QUuid id = {};
     QString name = {};
     QString note = {};
-    api::Word<Colour> colour = Colour::Red;
+    api::OpenEnum<Colour> colour = Colour::Red;
     bool isNew = true;
     std::optional<QUuid> owner = {};
     std::vector<Wheel> wheels = {};
@@ -100,7 +100,7 @@ template <typename Read> auto readFrom(const QByteArray &text, Read read)
     return read(document.value().root());
 }
 
-core::Result<Bicycle> answerFrom(const QByteArray &text)
+core::Result<Bicycle> responseFrom(const QByteArray &text)
 {
     return readFrom(text, api::objectFrom<Bicycle>);
 }
@@ -128,7 +128,7 @@ class TestObjectJson : public QObject
 
 private Q_SLOTS:
 
-    void answersHaveReadableFieldsOnly()
+    void responsesHaveReadableFieldsOnly()
     {
         const Bicycle bicycle{.id = someId,
                               .name = u"Ada"_s,
@@ -154,13 +154,13 @@ private Q_SLOTS:
                               .wheels = {{.name = u"front"_s, .inches = 28}},
                               .places = {{u"city"_s, u"Bern"_s}},
                               .photo = "\x00\xff"_ba};
-        const auto read = answerFrom(jsonOf(bicycle));
+        const auto read = responseFrom(jsonOf(bicycle));
         QVERIFY(read);
         QCOMPARE(jsonOf(*read), jsonOf(bicycle));
         QCOMPARE(read->source.value("note"_L1), QJsonValue(u"old"_s));
     }
 
-    void groupsAreObjectsInAnswers()
+    void groupsAreObjectsInResponses()
     {
         const Bell bell{.name = u"loud"_s, .ownerId = someId, .ownerName = u"Ada"_s};
         codec::JsonWriter json;
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(read->ownerId, std::nullopt);
     }
 
-    void emptyTextInAnswersIsAbsent()
+    void emptyTextInResponsesIsAbsent()
     {
         const auto read =
             readFrom(R"({"name":"","owner":{"id":"","name":""}})", api::objectFrom<Bell>);
@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(read.error().details.front().pointer, u"/owner/id"_s);
     }
 
-    void creationMayRefuseAllFieldsOfAnswers()
+    void creationMayRefuseAllResponseFields()
     {
         QVERIFY(readFrom(R"({"owner_name":"Ada"})", api::newObjectFrom<Bell>));
         QVERIFY(!readFrom(R"({"owner_name":"Ada","name":"loud"})", api::newObjectFrom<Bell>));
@@ -225,24 +225,24 @@ private Q_SLOTS:
     void clientAcceptsOtherVersions()
     {
         const auto read =
-            answerFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","bell":true})");
+            responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","bell":true})");
         QVERIFY(read);
         QCOMPARE(read->isNew, true);
-        QVERIFY(!answerFrom(R"({"name":"Ada"})"));
+        QVERIFY(!responseFrom(R"({"name":"Ada"})"));
     }
 
     void secretIsNotKeptForDisplay()
     {
         const auto read =
-            answerFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","key":"k","bell":true})");
+            responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","key":"k","bell":true})");
         QVERIFY(read);
         QCOMPARE(read->source.keys(), (QStringList{u"bell"_s, u"id"_s}));
     }
 
-    void clientKeepsWordsOfNewerServers()
+    void clientKeepsEnumNamesFromNewerServers()
     {
         const auto read =
-            answerFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","colour":"blue"})");
+            responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","colour":"blue"})");
         QVERIFY(read);
         QVERIFY(!(read->colour == Colour::Red));
         QCOMPARE(read->colour.text(), u"blue"_s);
@@ -267,7 +267,7 @@ private Q_SLOTS:
         QCOMPARE(bell->ownerName, std::nullopt);
     }
 
-    void creationIgnoresWhatOnlyAnswersHave()
+    void creationIgnoresResponseOnlyFields()
     {
         const auto read = newFrom(R"({"id":"x","name":"Ada","made_at":null,"wheels":[]})");
         QVERIFY(read);
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(!newFrom(R"({"name":"Ada","lock_code":"1234"})"));
     }
 
-    void creationRefusesSomeFieldsOfAnswers()
+    void creationRefusesSomeResponseFields()
     {
         const auto read = newFrom(R"({"name":"Ada","is_stolen":false})");
         QVERIFY(!read);
@@ -346,7 +346,7 @@ private Q_SLOTS:
     void scopeRefusesValuesThatAreNotText()
     {
         const auto read =
-            answerFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","places":{"city":5}})");
+            responseFrom(R"({"id":"5b000000-0000-4000-8000-00000000000a","places":{"city":5}})");
         QVERIFY(!read);
         QCOMPARE(read.error().details.front().pointer, u"/places/city"_s);
     }

@@ -27,8 +27,8 @@ const client::JobClaim claim{jobId, claimId};
 /// Server with a single reply, and an agent client for it.
 struct Fixture
 {
-    explicit Fixture(const ScriptedResponse &answer)
-        : server([answer](const ScriptedRequest &) { return answer; })
+    explicit Fixture(const ScriptedResponse &response)
+        : server([response](const ScriptedRequest &) { return response; })
     {}
 
     ScriptedHttpServer server;
@@ -120,7 +120,7 @@ private Q_SLOTS:
         QVERIFY(!job->has_value());
     }
 
-    void aBrokenAnswerIsNone_data()
+    void aMalformedResponseIsAnError_data()
     {
         QTest::addColumn<QByteArray>("body");
         QTest::newRow("empty") << ""_ba;
@@ -129,7 +129,7 @@ private Q_SLOTS:
                                         R"("job_type":"patch","payload":{}})"_ba;
     }
 
-    void aBrokenAnswerIsNone()
+    void aMalformedResponseIsAnError()
     {
         QFETCH(QByteArray, body);
         Fixture fixture({.body = body});
@@ -138,28 +138,28 @@ private Q_SLOTS:
         QCOMPARE(job.error().kind, ApiError::Kind::Malformed);
     }
 
-    void aRefusalIsToldInTheServersWords()
+    void aRefusalKeepsTheServersError()
     {
         Fixture fixture({.status = 409, .body = R"({"error":"claim_lost","message":"gone"})"});
-        const auto answer = client::await<void>([&](QObject *context, auto callback) {
+        const auto response = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.complete(claim, {.succeeded = false, .error = u"why"_s}, context, callback);
         });
-        QVERIFY(!answer.has_value());
-        QCOMPARE(answer.error().error.code, core::ErrorCode::ClaimLost);
-        QCOMPARE(answer.error().status, 409);
+        QVERIFY(!response.has_value());
+        QCOMPARE(response.error().error.code, core::ErrorCode::ClaimLost);
+        QCOMPARE(response.error().status, 409);
         const ScriptedRequest seen = fixture.server.requests().at(0);
-        QCOMPARE(answer.error().correlationId, QString::fromLatin1(seen.header("x-request-id")));
+        QCOMPARE(response.error().correlationId, QString::fromLatin1(seen.header("x-request-id")));
         QCOMPARE(seen.header("x-claim-id"), "33333333-3333-4333-8333-333333333333"_ba);
         QCOMPARE(seen.body, R"({"status":"failed","error":"why"})"_ba);
     }
 
-    void aRedirectIsNoAnswer()
+    void aRedirectIsAnError()
     {
         Fixture fixture({.status = 307, .headers = {{"Location", "http://127.0.0.1:1/"}}});
-        const auto answer = client::await<void>([&](QObject *context, auto callback) {
+        const auto response = client::await<void>([&](QObject *context, auto callback) {
             fixture.api.release(claim, {}, context, callback);
         });
-        QCOMPARE(answer.error().kind, ApiError::Kind::Foreign);
+        QCOMPARE(response.error().kind, ApiError::Kind::Foreign);
         QCOMPARE(fixture.server.requests().size(), 1U);
         QCOMPARE(fixture.server.requests().at(0).body, ""_ba);
     }

@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!error.error.message.isEmpty());
     }
 
-    void onlyTheServersAnswerHasAStatus_data()
+    void onlyTheServersResponseHasAStatus_data()
     {
         QTest::addColumn<int>("status");
         QTest::addColumn<QByteArray>("type");
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QTest::newRow("another problem") << 401 << problem << R"({"title":"No"})"_ba << true;
     }
 
-    void onlyTheServersAnswerHasAStatus()
+    void onlyTheServersResponseHasAStatus()
     {
         QFETCH(int, status);
         QFETCH(QByteArray, type);

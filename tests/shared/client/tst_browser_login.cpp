@@ -20,16 +20,17 @@ private Q_SLOTS:
     void beginsAtTheAddressForPeople()
     {
         const QUrl server(u"http://127.0.0.1:8080"_s);
-        const auto told = [&](const QString &address) {
+        const auto serverFor = [&](const QString &address) {
             return browserServer(QJsonObject{{u"public_url"_s, address}}, server);
         };
-        QCOMPARE(told(u"https://broker.example/base"_s), QUrl(u"https://broker.example/base"_s));
-        // Older servers do not tell it.
+        QCOMPARE(serverFor(u"https://broker.example/base"_s),
+                 QUrl(u"https://broker.example/base"_s));
+        // Older servers don't send it.
         QCOMPARE(browserServer(QJsonObject(), server), server);
         // The system opens the address, so it must not name a program or a file.
         for (const QString &other : {u"file:///etc/passwd"_s, u"mailto:a@b.cd"_s, u"https:///x"_s,
                                      u"broker.example"_s, QString()})
-            QCOMPARE(told(other), server);
+            QCOMPARE(serverFor(other), server);
     }
 
     void aLineWithoutEndBringsNoCode()
@@ -40,7 +41,7 @@ private Q_SLOTS:
         const QUrlQuery query(login.address());
         const QByteArray start =
             "GET /?state=" + query.queryItemValue(u"state"_s).toLatin1() + "&code=";
-        const auto answerTo = [&](const QByteArray &sent) {
+        const auto responseTo = [&](const QByteArray &sent) {
             QTcpSocket browser;
             QSignalSpy closed(&browser, &QTcpSocket::disconnected);
             browser.connectToHost(QHostAddress::LocalHost,
@@ -48,8 +49,8 @@ private Q_SLOTS:
             browser.write(sent);
             return closed.wait(sb::test::deadlineMs) ? browser.readLine() : QByteArray();
         };
-        QCOMPARE(answerTo(start.leftJustified(16 * 1024, 'x')), "HTTP/1.1 404 Not Found\r\n");
-        QCOMPARE(answerTo(start + "right HTTP/1.1\r\n\r\n"), "HTTP/1.1 303 See Other\r\n");
+        QCOMPARE(responseTo(start.leftJustified(16 * 1024, 'x')), "HTTP/1.1 404 Not Found\r\n");
+        QCOMPARE(responseTo(start + "right HTTP/1.1\r\n\r\n"), "HTTP/1.1 303 See Other\r\n");
         QTRY_COMPARE(arrived.size(), 1);
         QCOMPARE(arrived.first().first().toString(), u"right"_s);
     }

@@ -98,7 +98,7 @@ private Q_SLOTS:
         QCOMPARE(follower.stream.lastEventId(), u"9-0"_s);
     }
 
-    void anEventThatWasCutInTwoIsToldAgain()
+    void aTruncatedEventIsReceivedAgain()
     {
         ScriptedHttpServer server([](const ScriptedRequest &request) {
             if (request.header("last-event-id") == "2-1")
@@ -113,7 +113,7 @@ private Q_SLOTS:
         QCOMPARE(follower.notices[1].requestId(), u"r3"_s);
     }
 
-    void aResetIsTold()
+    void aResetIsReported()
     {
         ScriptedHttpServer server([](const ScriptedRequest &request) {
             return request.header("last-event-id") == "1-1"

@@ -87,11 +87,11 @@ private Q_SLOTS:
         request.method = "POST";
         request.headers = {{"X-Claim-Id", "abc"}};
         request.body = R"({"a":1})";
-        const auto answer = exchange(client, request);
-        QVERIFY(answer.has_value());
-        QCOMPARE(answer->status, 201);
-        QCOMPARE(answer->header("x-made"), "yes"_ba);
-        QCOMPARE(answer->body.view(), "{}");
+        const auto response = exchange(client, request);
+        QVERIFY(response.has_value());
+        QCOMPARE(response->status, 201);
+        QCOMPARE(response->header("x-made"), "yes"_ba);
+        QCOMPARE(response->body.view(), "{}");
 
         const ScriptedRequest seen = server.requests().at(0);
         QCOMPARE(seen.method, "POST"_ba);
@@ -103,14 +103,14 @@ private Q_SLOTS:
         QCOMPARE(seen.header("accept-encoding"), "identity"_ba);
     }
 
-    void everyStatusIsAnAnswer_data()
+    void everyStatusIsAResponse_data()
     {
         QTest::addColumn<int>("status");
         for (const int status : {200, 204, 302, 400, 401, 403, 404, 409, 410, 422, 429, 500, 503})
             QTest::addRow("%d", status) << status;
     }
 
-    void everyStatusIsAnAnswer()
+    void everyStatusIsAResponse()
     {
         QFETCH(int, status);
         ScriptedHttpServer server([status](const ScriptedRequest &) {
@@ -122,12 +122,12 @@ private Q_SLOTS:
         HttpClient client({});
         HttpRequest request = requestTo(server);
         request.method = "POST";
-        const auto answer = exchange(client, request);
-        QVERIFY2(answer.has_value(), answer ? "" : qPrintable(answer.error().error.message));
-        QCOMPARE(answer->status, status);
+        const auto response = exchange(client, request);
+        QVERIFY2(response.has_value(), response ? "" : qPrintable(response.error().error.message));
+        QCOMPARE(response->status, status);
         QCOMPARE(server.requests().size(), 1U);
         if (status != 204)
-            QCOMPARE(answer->body.view(), "text");
+            QCOMPARE(response->body.view(), "text");
     }
 
     void cookiesAreNotKept()
@@ -149,20 +149,20 @@ private Q_SLOTS:
         HttpClient client({});
         HttpRequest request = requestTo(server);
         request.timeout = 200ms;
-        const auto answer = exchange(client, request);
-        QVERIFY(!answer.has_value());
-        QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
+        const auto response = exchange(client, request);
+        QVERIFY(!response.has_value());
+        QCOMPARE(response.error().kind, ApiError::Kind::Unreachable);
     }
 
-    void aCutConnectionIsNoAnswer()
+    void aDroppedConnectionIsAnError()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.cut = true}; });
         HttpClient client({});
-        const auto answer = exchange(client, requestTo(server));
-        QVERIFY(!answer.has_value());
-        QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
-        QVERIFY(answer.error().isTransient());
+        const auto response = exchange(client, requestTo(server));
+        QVERIFY(!response.has_value());
+        QCOMPARE(response.error().kind, ApiError::Kind::Unreachable);
+        QVERIFY(response.error().isTransient());
     }
 
     void whatChangesSomethingIsSentOnce_data()
@@ -185,28 +185,29 @@ private Q_SLOTS:
         HttpRequest request = requestTo(server);
         request.method = "POST";
         request.body = body;
-        const auto answer = exchange(client, request);
-        QVERIFY(!answer.has_value());
-        QCOMPARE(answer.error().kind, ApiError::Kind::Unreachable);
+        const auto response = exchange(client, request);
+        QVERIFY(!response.has_value());
+        QCOMPARE(response.error().kind, ApiError::Kind::Unreachable);
         QTest::qWait(200);
         QCOMPARE(server.requests().size(), 2U);
     }
 
-    void whoWaitsIsToldWhenAllIsGivenUp()
+    void givingUpCancelsPendingCalls()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; });
         QObject context;
-        std::optional<ApiError> told;
+        std::optional<ApiError> receivedError;
         {
             HttpClient client({});
-            client.send(requestTo(server), &context,
-                        [&](const ApiResult<HttpResponse> &answer) { told = answer.error(); });
+            client.send(requestTo(server), &context, [&](const ApiResult<HttpResponse> &response) {
+                receivedError = response.error();
+            });
             client.giveUpAll();
-            QVERIFY(!told);
+            QVERIFY(!receivedError);
         }
-        QVERIFY(test::waitUntil([&] { return told.has_value(); }));
-        QCOMPARE(told->kind, ApiError::Kind::Cancelled);
+        QVERIFY(test::waitUntil([&] { return receivedError.has_value(); }));
+        QCOMPARE(receivedError->kind, ApiError::Kind::Cancelled);
     }
 
     void theProxyOfTheSystemIsUsed()
@@ -239,10 +240,11 @@ private Q_SLOTS:
                 return ScriptedResponse{.status = 407, .headers = {{"Proxy-Authenticate", scheme}}};
             });
             const QString host = proxy.url().host();
-            const client::Way way{
+            const client::ProxyRoute route{
                 .proxy = {QNetworkProxy::HttpProxy, host, quint16(proxy.url().port())},
                 .target = host};
-            HttpClient client({.wayTo = [&](const QString &) { return std::optional(way); }});
+            HttpClient client(
+                {.proxyRouteTo = [&](const QString &) { return std::optional(route); }});
             const auto failed =
                 exchange(client, {.url = QUrl(u"https://"_s + proxy.url().authority()),
                                   .timeout = test::deadlineTime});
@@ -280,7 +282,7 @@ private Q_SLOTS:
         QTEST(proxies.first().type() == QNetworkProxy::NoProxy, "isDirect");
     }
 
-    void aTooLongAnswerIsNotTaken()
+    void anOversizedResponseIsRejected()
     {
         ScriptedHttpServer server([](const ScriptedRequest &) {
             return ScriptedResponse{.body = QByteArray(100'000, 'x')};
@@ -305,8 +307,8 @@ private Q_SLOTS:
             (void)test::waitUntil([&] { return !server.requests().empty(); });
             source.request_stop();
         });
-        const auto answer = exchange(client, requestTo(server), source.get_token());
-        QCOMPARE(answer.error().kind, ApiError::Kind::Cancelled);
+        const auto response = exchange(client, requestTo(server), source.get_token());
+        QCOMPARE(response.error().kind, ApiError::Kind::Cancelled);
         QVERIFY(!client::pauseFor(1h, source.get_token()));
     }
 
@@ -355,16 +357,16 @@ private Q_SLOTS:
         const auto ourRoots = client::caCertificatesFrom(ours.filePath(u"certificate.pem"_s));
         const auto theirRoots = client::caCertificatesFrom(theirs.filePath(u"certificate.pem"_s));
         QVERIFY(ourRoots && theirRoots);
-        const auto answered = [&](const client::TransportSettings &settings) {
+        const auto connects = [&](const client::TransportSettings &settings) {
             HttpClient client(settings);
             return exchange(client, requestTo(server)).has_value();
         };
-        QVERIFY(answered({.caCertificates = *ourRoots, .tlsServerName = u"server.test"_s}));
-        QVERIFY2(!answered({.tlsServerName = u"server.test"_s}), "the system does not know it");
-        QVERIFY2(!answered({.caCertificates = *theirRoots, .tlsServerName = u"server.test"_s}),
+        QVERIFY(connects({.caCertificates = *ourRoots, .tlsServerName = u"server.test"_s}));
+        QVERIFY2(!connects({.tlsServerName = u"server.test"_s}), "the system does not know it");
+        QVERIFY2(!connects({.caCertificates = *theirRoots, .tlsServerName = u"server.test"_s}),
                  "another's root");
-        QVERIFY2(!answered({.caCertificates = *ourRoots}), "it is not for 127.0.0.1");
-        QVERIFY2(!answered({.caCertificates = *ourRoots, .tlsServerName = u"other.test"_s}),
+        QVERIFY2(!connects({.caCertificates = *ourRoots}), "it is not for 127.0.0.1");
+        QVERIFY2(!connects({.caCertificates = *ourRoots, .tlsServerName = u"other.test"_s}),
                  "another name");
     }
 
@@ -380,16 +382,16 @@ private Q_SLOTS:
         const auto ourRoots = client::caCertificatesFrom(ours.filePath(u"certificate.pem"_s));
         const auto theirRoots = client::caCertificatesFrom(theirs.filePath(u"certificate.pem"_s));
         QVERIFY(ourRoots && theirRoots);
-        const auto told = [&](client::TransportSettings settings) {
+        const auto errorWith = [&](client::TransportSettings settings) {
             settings.settingNames = {.authorities = u"A_CA"_s, .serverName = u"A_NAME"_s};
             HttpClient client(settings);
             return exchange(client, requestTo(server)).error().error.message;
         };
         const QString stranger =
-            told({.caCertificates = *theirRoots, .tlsServerName = u"server.test"_s});
+            errorWith({.caCertificates = *theirRoots, .tlsServerName = u"server.test"_s});
         QVERIFY2(stranger.contains(u"A_CA"_s) && !stranger.contains(u"A_NAME"_s),
                  qPrintable(stranger));
-        const QString misnamed = told({.caCertificates = *ourRoots});
+        const QString misnamed = errorWith({.caCertificates = *ourRoots});
         QVERIFY2(misnamed.contains(u"is for server.test"_s) && misnamed.contains(u"A_NAME"_s) &&
                      !misnamed.contains(u"A_CA"_s),
                  qPrintable(misnamed));
@@ -402,16 +404,17 @@ private Q_SLOTS:
         const QTemporaryDir other;
         const QSslCertificate shown = newIdentity(folder).localCertificate();
         const QSslCertificate issuer = newIdentity(other).localCertificate();
-        const auto told = [&](const QSslCertificate &ended) {
+        const auto faultFor = [&](const QSslCertificate &ended) {
             return client::certificateFault(shown,
                                             {QSslError(QSslError::CertificateExpired, ended)}, {});
         };
-        QVERIFY2(told(shown).startsWith(u"expired at "_s), qPrintable(told(shown)));
-        QVERIFY2(told(issuer).startsWith(u"depends on that of “server.test”, which expired at "_s),
-                 qPrintable(told(issuer)));
+        QVERIFY2(faultFor(shown).startsWith(u"expired at "_s), qPrintable(faultFor(shown)));
+        QVERIFY2(
+            faultFor(issuer).startsWith(u"depends on that of “server.test”, which expired at "_s),
+            qPrintable(faultFor(issuer)));
     }
 
-    void httpAndTlsAreToldApart()
+    void httpAndTlsAreDistinguished()
     {
         const QTemporaryDir folder;
         ScriptedHttpServer sealed([](const ScriptedRequest &) { return ScriptedResponse{}; },
@@ -423,16 +426,16 @@ private Q_SLOTS:
             plain.nextPendingConnection()->write("HTTP/1.1 400 Bad Request\r\n\r\n");
         });
         for (const QByteArray &method : {"GET"_ba, "POST"_ba}) {
-            const auto told = [&](const QString &url) {
+            const auto errorFor = [&](const QString &url) {
                 HttpClient client({});
                 return exchange(client,
                                 {.method = method, .url = QUrl(url), .timeout = test::deadlineTime})
                     .error()
                     .error.message;
             };
-            const QString toPlain = told(u"https://127.0.0.1:%1"_s.arg(plain.serverPort()));
+            const QString toPlain = errorFor(u"https://127.0.0.1:%1"_s.arg(plain.serverPort()));
             QVERIFY2(toPlain.contains(u"Try http://"_s), qPrintable(toPlain));
-            const QString toSealed = told(u"http://127.0.0.1:%1"_s.arg(sealed.url().port()));
+            const QString toSealed = errorFor(u"http://127.0.0.1:%1"_s.arg(sealed.url().port()));
             QVERIFY2(toSealed.contains(u"Try https://"_s), qPrintable(toSealed));
             QVERIFY2(!toSealed.contains(u"Unknown"_s), qPrintable(toSealed));
         }
@@ -450,11 +453,11 @@ private Q_SLOTS:
                             {.method = "POST", .url = server.url(), .timeout = test::deadlineTime});
         };
         QVERIFY(call());
-        const QString told = call().error().error.message;
-        QVERIFY2(!told.contains(u"Try https"_s), qPrintable(told));
+        const QString message = call().error().error.message;
+        QVERIFY2(!message.contains(u"Try https"_s), qPrintable(message));
     }
 
-    void anAnswerThatIsCutOffWasHttp()
+    void aTruncatedResponseStillCountsAsHttp()
     {
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost));
@@ -466,11 +469,11 @@ private Q_SLOTS:
             });
         });
         HttpClient client({});
-        const auto answer =
+        const auto response =
             exchange(client, {.url = QUrl(u"http://127.0.0.1:%1"_s.arg(server.serverPort())),
                               .timeout = test::deadlineTime});
-        QVERIFY(!answer.has_value());
-        const QString message = answer.error().error.message;
+        QVERIFY(!response.has_value());
+        const QString message = response.error().error.message;
         QVERIFY2(message.contains("closed"_L1) && !message.contains("TLS"_L1), qPrintable(message));
     }
 

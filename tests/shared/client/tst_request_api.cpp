@@ -61,8 +61,8 @@ struct Fixture
 
     ScriptedHttpServer server;
     client::HttpClient http{client::TransportSettings{}};
-    client::PeopleApi people{http, server.url()};
-    client::RequestApi requests{people};
+    client::BrokerClient broker{http, server.url()};
+    client::RequestApi requests{broker};
 };
 
 } // namespace
@@ -95,7 +95,7 @@ void TestRequestApi::readsTheLongestPage()
     QCOMPARE(typed->items.size(), std::size_t(1000));
     // The untyped call that sbctl uses.
     const auto plain = client::await<client::JsonResponse>([&](QObject *context, auto callback) {
-        fixture.people.get(u"/api/v1/requests"_s, {{u"limit"_s, u"1000"_s}}, context, callback);
+        fixture.broker.get(u"/api/v1/requests"_s, {{u"limit"_s, u"1000"_s}}, context, callback);
     });
     QVERIFY2(plain, qPrintable(plain ? QString() : plain.error().toText()));
     QCOMPARE(plain->value.toArray().size(), 1000);
@@ -105,14 +105,14 @@ void TestRequestApi::readsAllOfATimeline()
 {
     Fixture fixture([](const ScriptedRequest &request) {
         const bool isFirst = !request.target.contains("cursor=");
-        ScriptedResponse answer{
+        ScriptedResponse response{
             .body = textOf(
                 {QJsonObject{{u"type"_s, isFirst ? u"request.submit"_s : u"wrap.reveal"_s}}})};
         if (isFirst)
-            answer.headers = {
+            response.headers = {
                 {"Link"_ba,
                  "</api/v1/requests/x/timeline?limit=1000&cursor=abc>; rel=\"next\""_ba}};
-        return answer;
+        return response;
     });
     const auto events =
         client::await<Page<api::TimelineEvent>>([&](QObject *context, auto callback) {
@@ -177,7 +177,7 @@ void TestRequestApi::aLostValueIsRequestedAgain()
     });
     const auto revealed =
         client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            fixture.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
+            fixture.broker.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
         });
     QVERIFY2(revealed, qPrintable(revealed ? QString() : revealed.error().toText()));
     QVERIFY(revealed->value.view() == "a");
@@ -196,7 +196,7 @@ void TestRequestApi::aRefusedValueIsNotRequestedAgain()
     });
     const auto revealed =
         client::await<client::RevealedValue>([&](QObject *context, auto callback) {
-            fixture.people.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
+            fixture.broker.reveal(QUuid::createUuid(), QUuid::createUuid(), context, callback);
         });
     QCOMPARE(revealed.error().error.code, core::ErrorCode::WrapConsumed);
     QCOMPARE(fixture.server.requests().size(), std::size_t(1));

@@ -21,7 +21,7 @@ private Q_SLOTS:
     void aServerGetsOnlyMembersThatItKnows_data()
     {
         QTest::addColumn<QByteArray>("sent");
-        QTest::addColumn<bool>("isTold");
+        QTest::addColumn<bool>("sendsNewMembers");
         QTest::newRow("older server")
             << R"({"id":"7d444840-9dc0-11d1-b245-5ffdce74fad2"})"_ba << false;
         QTest::newRow("newer server") << R"({"id":"7d444840-9dc0-11d1-b245-5ffdce74fad2",)"
@@ -32,14 +32,14 @@ private Q_SLOTS:
     void aServerGetsOnlyMembersThatItKnows()
     {
         QFETCH(const QByteArray, sent);
-        QFETCH(const bool, isTold);
+        QFETCH(const bool, sendsNewMembers);
         ScriptedHttpServer server([&sent](const ScriptedRequest &request) {
             return request.method == "GET" ? ScriptedResponse{.body = sent}
                                            : ScriptedResponse{.status = 204};
         });
         client::HttpClient http{client::TransportSettings{}};
-        const client::PeopleApi people{http, server.url()};
-        const client::RuleApi rules{people};
+        const client::BrokerClient broker{http, server.url()};
+        const client::RuleApi rules{broker};
         const auto read =
             client::await<client::Versioned<api::Workflow>>([&](QObject *context, auto callback) {
                 rules.workflow(QUuid::createUuid(), context, callback);
@@ -55,8 +55,8 @@ private Q_SLOTS:
         const QByteArray body = server.requests().at(1).body;
         QVERIFY2(body.contains(R"("min_approvers":1)"), body.constData());
         // Without the member, a newer server would keep the old time.
-        QCOMPARE(body.contains(R"("fresh_login_seconds":0)"), isTold);
-        QCOMPARE(body.contains(R"("reveal_ttl_seconds":7200)"), isTold);
+        QCOMPARE(body.contains(R"("fresh_login_seconds":0)"), sendsNewMembers);
+        QCOMPARE(body.contains(R"("reveal_ttl_seconds":7200)"), sendsNewMembers);
     }
 };
 

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void integers_data();
     void integers();
     void typedMembers();
-    void faultsAreToldTogether();
+    void faultsAreReportedTogether();
     void nullMeansAbsent();
     void strictRefusesUnknown();
     void mutationsNeverCrash();
@@ -178,7 +178,7 @@ void TestJsonReader::typedMembers()
     QVERIFY(reader.finish());
 }
 
-void TestJsonReader::faultsAreToldTogether()
+void TestJsonReader::faultsAreReportedTogether()
 {
     const auto document =
         JsonDocument::parseObject(R"({"text":1,"id":"no","list":["a",2],"bytes":"AAE","a~/b":1})");

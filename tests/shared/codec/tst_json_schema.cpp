@@ -81,7 +81,7 @@ private Q_SLOTS:
         QVERIFY2(places.contains(place), qPrintable(places.join(u' ')));
     }
 
-    void neverTellsValues()
+    void errorsNeverIncludeValues()
     {
         const JsonSchema schema(schemaText);
         const auto document = JsonDocument::parse(R"({"name":"x","parts":[{"id":"s3cret"}]})");

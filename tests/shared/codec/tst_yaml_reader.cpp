@@ -292,23 +292,23 @@ private Q_SLOTS:
 
     void everySavedFormMeansTheSame()
     {
-        const QJsonObject meant{{u"a"_s, QJsonArray{1, u"zürich"_s}}, {u"b"_s, u"x"_s}};
+        const QJsonObject expected{{u"a"_s, QJsonArray{1, u"zürich"_s}}, {u"b"_s, u"x"_s}};
         for (const char *text : {"# note\na:\n  - 1\n  - zürich\nb: \"x\"\n",
                                  "{\n\t\"a\": [1, \"zürich\"],\n\t\"b\": \"x\"\n}\n"}) {
             for (const auto &[form, bytes] : sb::test::savedForms(text)) {
                 const auto read = readYaml(bytes, YamlReading::Typed);
-                QVERIFY2(read && read->value == meant, form.constData());
+                QVERIFY2(read && read->value == expected, form.constData());
             }
         }
     }
 
     void textsStayAsTheyAreWritten()
     {
-        const QJsonArray meant{u"a"_s, u"1.10"_s, u"true"_s, u"-0"_s, QJsonValue::Null};
+        const QJsonArray expected{u"a"_s, u"1.10"_s, u"true"_s, u"-0"_s, QJsonValue::Null};
         for (const YamlReading reading : {YamlReading::Lenient, YamlReading::Literal}) {
-            QCOMPARE(readYaml("[\"a\", 1.10, true, -0, null]"_ba, reading).value().value, meant);
+            QCOMPARE(readYaml("[\"a\", 1.10, true, -0, null]"_ba, reading).value().value, expected);
             QCOMPARE(readYaml("- a\n- 1.10\n- !!binary true\n- -0\n- ~"_ba, reading).value().value,
-                     meant);
+                     expected);
         }
         const QByteArray merging = "{<<: {a: 1}}";
         QVERIFY(readYaml(merging, YamlReading::Lenient).value().value.toObject().contains(u"a"));

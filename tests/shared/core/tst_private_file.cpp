@@ -199,7 +199,7 @@ private Q_SLOTS:
         ::close(ends[0]);
     }
 
-    void whatCannotBeReadIsToldApart()
+    void missingAndUnreadableFilesAreDistinguished()
     {
         QCOMPARE(readPrivateFile(m_directory.filePath(u"none"_s)).error().code,
                  ErrorCode::NotFound);

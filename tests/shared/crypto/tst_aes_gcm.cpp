@@ -32,8 +32,8 @@ class TestAesGcm : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void knownAnswers_data();
-    void knownAnswers();
+    void matchesTestVectors_data();
+    void matchesTestVectors();
     void roundTrip();
     void wrongSizes_data();
     void wrongSizes();
@@ -44,7 +44,7 @@ private Q_SLOTS:
     void freshNonces();
 };
 
-void TestAesGcm::knownAnswers_data()
+void TestAesGcm::matchesTestVectors_data()
 {
     // Test cases 13 to 16 of the GCM specification (McGrew and Viega): AES-256 with a 96-bit nonce.
     QTest::addColumn<QByteArray>("key");
@@ -73,7 +73,7 @@ void TestAesGcm::knownAnswers_data()
                                          << cipher + "76fc6ece0f4e1768cddf8853bb2d551b";
 }
 
-void TestAesGcm::knownAnswers()
+void TestAesGcm::matchesTestVectors()
 {
     QFETCH(QByteArray, key);
     QFETCH(QByteArray, nonce);

@@ -25,19 +25,19 @@ api::Location inVault(const QString &name, const std::optional<QString> &store =
 /// Returns the request as an honest server describes it.
 api::AccessRequest honestRequestOf(const lock::Order &order, const QString &signer = u"carl"_s)
 {
-    api::AccessRequest told = lock::requestOf(order);
-    told.requesterEmail = order.by;
-    told.effectiveRef = order.secret.effectiveRef;
-    told.kvMount = order.secret.kvMount;
-    told.signatures = {test::signatureOf(signer, lock::Role::Request, order)};
-    return told;
+    api::AccessRequest request = lock::requestOf(order);
+    request.requesterEmail = order.by;
+    request.effectiveRef = order.secret.effectiveRef;
+    request.kvMount = order.secret.kvMount;
+    request.signatures = {test::signatureOf(signer, lock::Role::Request, order)};
+    return request;
 }
 
 api::AccessRequest unsignedRequest(const QString &target, const QString &shown)
 {
-    api::AccessRequest told{.targetProviderType = u"vault"_s, .targetSecretRef = target};
-    told.effectiveRef = shown;
-    return told;
+    api::AccessRequest request{.targetProviderType = u"vault"_s, .targetSecretRef = target};
+    request.effectiveRef = shown;
+    return request;
 }
 
 /// Returns the message of an error, or else `success`.
@@ -58,11 +58,11 @@ private Q_SLOTS:
     {
         using lock::Secrets;
         QTest::addColumn<Secrets>("secrets");
-        QTest::addColumn<Secrets>("meant");
+        QTest::addColumn<Secrets>("intended");
         QTest::addColumn<QString>("outcome");
-        const auto row = [](const char *name, const Secrets &secrets, const Secrets &meant,
+        const auto row = [](const char *name, const Secrets &secrets, const Secrets &intended,
                             const QString &outcome) {
-            QTest::newRow(name) << secrets << meant << outcome;
+            QTest::newRow(name) << secrets << intended << outcome;
         };
         const auto path = [](const QString &name) { return api::Location{.effectiveRef = name}; };
         const api::Location open = inVault(u"dev/db"_s);
@@ -101,13 +101,13 @@ private Q_SLOTS:
     void plainValueNeedsATypedOrConfirmedSecret()
     {
         QFETCH(lock::Secrets, secrets);
-        QFETCH(lock::Secrets, meant);
+        QFETCH(lock::Secrets, intended);
         QFETCH(QString, outcome);
-        const auto open = lock::secretsToConfirm(locksOfCarl(), secrets, meant);
-        const QString said = outcomeOf(
+        const auto open = lock::secretsToConfirm(locksOfCarl(), secrets, intended);
+        const QString actual = outcomeOf(
             open, !open || open->empty() ? u"goes"_s : lock::notLockedText(open->front()));
-        QVERIFY2(said.startsWith(outcome), qPrintable(said));
-        QVERIFY(lock::secretsToConfirm({}, secrets, meant).value().empty());
+        QVERIFY2(actual.startsWith(outcome), qPrintable(actual));
+        QVERIFY(lock::secretsToConfirm({}, secrets, intended).value().empty());
     }
 
     void onlyAnEnteredValueLeaves()
@@ -124,7 +124,7 @@ private Q_SLOTS:
 
     void requestWithoutAKeptOrder_data()
     {
-        QTest::addColumn<api::AccessRequest>("told");
+        QTest::addColumn<api::AccessRequest>("unverified");
         for (const char *action : {"reveal", "correct", "repeat", "undo"})
             QTest::addColumn<QString>(action);
         const QString plain = u"plain"_s;
@@ -145,40 +145,40 @@ private Q_SLOTS:
                                 << ordered;
         QTest::newRow("signed with a new key") << honestRequestOf(order, u"new"_s) << elsewhere
                                                << elsewhere << u"sbctl lock add FILE"_s << ordered;
-        api::AccessRequest told = honestRequestOf(order);
-        told.targetKeys = {u"NOTE"_s};
+        api::AccessRequest unverified = honestRequestOf(order);
+        unverified.targetKeys = {u"NOTE"_s};
         QTest::newRow("other keys")
-            << told << elsewhere << elsewhere << u"in its keys"_s << u"in its keys"_s;
-        told = honestRequestOf(order);
-        told.requesterEmail = u"renamed@example.org"_s;
+            << unverified << elsewhere << elsewhere << u"in its keys"_s << u"in its keys"_s;
+        unverified = honestRequestOf(order);
+        unverified.requesterEmail = u"renamed@example.org"_s;
         QTest::newRow("new address of the requester")
-            << told << elsewhere << elsewhere << u"in its requester"_s << ordered;
-        told = honestRequestOf(order);
-        told.signatures = honestRequestOf(test::orderBy(u"carl"_s)).signatures;
+            << unverified << elsewhere << elsewhere << u"in its requester"_s << ordered;
+        unverified = honestRequestOf(order);
+        unverified.signatures = honestRequestOf(test::orderBy(u"carl"_s)).signatures;
         QTest::newRow("signature of another order")
-            << told << elsewhere << elsewhere << u"no valid signature"_s << ordered;
+            << unverified << elsewhere << elsewhere << u"no valid signature"_s << ordered;
     }
 
     void requestWithoutAKeptOrder()
     {
-        QFETCH(api::AccessRequest, told);
+        QFETCH(api::AccessRequest, unverified);
         const lock::OwnLocks locks = locksOfCarl();
         const auto again = [&](bool mayCorrect) {
-            told.mayCorrect = mayCorrect;
-            const auto request = lock::requestAsOrdered(locks, {}, told);
+            unverified.mayCorrect = mayCorrect;
+            const auto request = lock::requestAsOrdered(locks, {}, unverified);
             return outcomeOf(request, request && request->isSigned() ? u"ordered"_s : u"plain"_s);
         };
-        const auto undone = lock::orderToUndo(locks, {}, told);
+        const auto undone = lock::orderToUndo(locks, {}, unverified);
         QFETCH(QString, reveal);
         QFETCH(QString, correct);
         QFETCH(QString, repeat);
         QFETCH(QString, undo);
-        for (const auto &[said, wanted] :
-             {std::pair(outcomeOf(lock::checkMayReveal(locks, {}, told), u"plain"_s), reveal),
+        for (const auto &[actual, wanted] :
+             {std::pair(outcomeOf(lock::checkMayReveal(locks, {}, unverified), u"plain"_s), reveal),
               {again(true), correct},
               {again(false), repeat},
               {outcomeOf(undone, undone && *undone ? u"ordered"_s : u"plain"_s), undo}})
-            QVERIFY2(said.contains(wanted), qPrintable(said));
+            QVERIFY2(actual.contains(wanted), qPrintable(actual));
     }
 
     void keptOrderCountsWhateverTheServerSays()
@@ -186,25 +186,26 @@ private Q_SLOTS:
         const lock::OwnLocks locks = locksOfCarl();
         std::optional kept =
             lock::KeptOrder{.order = test::orderBy(u"carl"_s), .down = core::SecretBytes(32)};
-        api::AccessRequest told = unsignedRequest(u"dev/db"_s, u"dev/db"_s);
-        told.targetKeys = {u"NOTE"_s};
-        told.undoesId = QUuid::createUuid();
-        told.environment = u"live"_s;
-        const api::AccessRequest own = lock::requestAsOrdered(locks, kept, told).value();
+        api::AccessRequest unverified = unsignedRequest(u"dev/db"_s, u"dev/db"_s);
+        unverified.targetKeys = {u"NOTE"_s};
+        unverified.undoesId = QUuid::createUuid();
+        unverified.environment = u"live"_s;
+        const api::AccessRequest own = lock::requestAsOrdered(locks, kept, unverified).value();
         QVERIFY(lock::shownLocationOf(own) == kept->order.secret);
         QCOMPARE(own.targetSecretRef, u"prod/db"_s);
         QCOMPARE(own.targetKeys, QStringList{u"K"_s});
-        QVERIFY(!own.undoesId && own.environment == told.environment);
-        QVERIFY(lock::orderToUndo(locks, kept, told).value() == kept->order);
+        QVERIFY(!own.undoesId && own.environment == unverified.environment);
+        QVERIFY(lock::orderToUndo(locks, kept, unverified).value() == kept->order);
 
         QVERIFY(lock::checkNewId({}, {}) && lock::checkNewId(kept, kept->order));
         QVERIFY(!lock::checkNewId(kept, {}) && !lock::checkNewId(kept, test::orderBy(u"carl"_s)));
 
-        QVERIFY(lock::checkMayReveal(locks, kept, told).error().code == core::ErrorCode::NotFound);
+        QVERIFY(lock::checkMayReveal(locks, kept, unverified).error().code ==
+                core::ErrorCode::NotFound);
         kept->order.readsAll = true;
-        QVERIFY(lock::checkMayReveal(locks, kept, told));
+        QVERIFY(lock::checkMayReveal(locks, kept, unverified));
         kept->down = {};
-        QVERIFY(lock::checkMayReveal(locks, kept, told).error().code ==
+        QVERIFY(lock::checkMayReveal(locks, kept, unverified).error().code ==
                 core::ErrorCode::WrapConsumed);
     }
 };

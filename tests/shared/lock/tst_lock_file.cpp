@@ -240,26 +240,28 @@ private Q_SLOTS:
     void aRequestCannotBorrowALockedName()
     {
         const lock::OwnLocks locks{read(usualFile()).value()};
-        api::AccessRequest told{.targetProviderType = u"vault"_s, .targetSecretRef = u"prod/db"_s};
-        told.effectiveRef = told.targetSecretRef;
-        told.clusterName = u"us"_s;
-        told.secretName = u"us:prod/db"_s;
-        QVERIFY(!lock::mayBeLocked(locks, told));
-        told.secretName = u"eu:prod/db"_s;
-        QVERIFY(lock::mayBeLocked(locks, told));
+        api::AccessRequest unverified{.targetProviderType = u"vault"_s,
+                                      .targetSecretRef = u"prod/db"_s};
+        unverified.effectiveRef = unverified.targetSecretRef;
+        unverified.clusterName = u"us"_s;
+        unverified.secretName = u"us:prod/db"_s;
+        QVERIFY(!lock::mayBeLocked(locks, unverified));
+        unverified.secretName = u"eu:prod/db"_s;
+        QVERIFY(lock::mayBeLocked(locks, unverified));
     }
 
     void theServerCannotGiveAnOrderAnotherName()
     {
         lock::Order order = test::orderBy(u"carl"_s);
         order.secret.clusterName = u"eu"_s;
-        api::AccessRequest told = lock::requestOf(order);
-        told.requesterEmail = order.by;
-        told.kvMount = order.secret.kvMount;
-        told.effectiveRef = order.secret.effectiveRef;
+        api::AccessRequest unverified = lock::requestOf(order);
+        unverified.requesterEmail = order.by;
+        unverified.kvMount = order.secret.kvMount;
+        unverified.effectiveRef = order.secret.effectiveRef;
         const auto titleWith = [&](const QString &name) {
-            told.secretName = name;
-            return lock::checkSaysSame(told, order) ? lock::titleNameOf(told) : u"refused"_s;
+            unverified.secretName = name;
+            return lock::checkMatchesOrder(unverified, order) ? lock::titleNameOf(unverified)
+                                                              : u"refused"_s;
         };
         for (const QString &name :
              {u"prod/db"_s, u"kv//prod/db"_s, u"eu:prod/db"_s, u"vault/eu:kv//prod/db"_s})
@@ -270,8 +272,8 @@ private Q_SLOTS:
         QCOMPARE(titleWith(QString()), u"prod/db"_s);
         // An honest server says this after the store was renamed.
         QCOMPARE(titleWith(u"test:prod/db"_s), u"vault/eu:kv//prod/db"_s);
-        told.order.clear();
-        QCOMPARE(lock::titleNameOf(told), u"test:prod/db"_s);
+        unverified.order.clear();
+        QCOMPARE(lock::titleNameOf(unverified), u"test:prod/db"_s);
     }
 
     void aNewFileSaysWhatItTakesAway()

@@ -149,7 +149,7 @@ private Q_SLOTS:
         QVERIFY(accepted > 100);
     }
 
-    void theWordsSayAllAndHideNothing()
+    void theDescriptionHidesNothing()
     {
         const auto linesOf = [](const QByteArray &ending) {
             return lock::linesOf(lock::orderFrom(endingWith(ending)).value());

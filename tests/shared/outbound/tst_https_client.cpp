@@ -38,9 +38,9 @@ HttpsRequest requestTo(const ScriptedHttpServer &server, const QString &path = u
             .timeout = test::deadlineTime};
 }
 
-ScriptedHttpServer::Handler always(const ScriptedResponse &answer)
+ScriptedHttpServer::Handler always(const ScriptedResponse &response)
 {
-    return [answer](const ScriptedRequest &) { return answer; };
+    return [response](const ScriptedRequest &) { return response; };
 }
 
 } // namespace
@@ -58,11 +58,11 @@ private Q_SLOTS:
             identity().configuration);
         HttpsRequest request = requestTo(server);
         request.headers = {{"X-Sent", "1"}};
-        const auto answer = clientForThisMachine().post(request, "{\"a\":1}");
-        QVERIFY2(answer, qPrintable(answer ? QString() : answer.error().message));
-        QCOMPARE(answer->status, 202);
-        QCOMPARE(answer->header("x-made"), std::optional("yes"_ba));
-        QCOMPARE(answer->body, "{}"_ba);
+        const auto response = clientForThisMachine().post(request, "{\"a\":1}");
+        QVERIFY2(response, qPrintable(response ? QString() : response.error().message));
+        QCOMPARE(response->status, 202);
+        QCOMPARE(response->header("x-made"), std::optional("yes"_ba));
+        QCOMPARE(response->body, "{}"_ba);
         const auto seen = server.requests();
         QCOMPARE(seen.size(), std::size_t(1));
         QCOMPARE(seen[0].method, "POST"_ba);
@@ -81,21 +81,21 @@ private Q_SLOTS:
                                     u"[::ffff:127.0.0.1]"_s, u"0.0.0.0"_s}) {
             HttpsRequest request = requestTo(server);
             request.url = QUrl(u"https://%1:%2/"_s.arg(host).arg(server.url().port()));
-            const auto answer = HttpsClient(NetworkRules{}).get(request);
-            QVERIFY2(!answer, qPrintable(host));
-            QCOMPARE(answer.error().code, ErrorCode::InvalidValue);
+            const auto response = HttpsClient(NetworkRules{}).get(request);
+            QVERIFY2(!response, qPrintable(host));
+            QCOMPARE(response.error().code, ErrorCode::InvalidValue);
         }
         QVERIFY(server.requests().empty());
     }
 
-    void aRedirectIsAnAnswer()
+    void aRedirectIsReturnedAsAResponse()
     {
         ScriptedHttpServer server(
             always({.status = 302, .headers = {{"Location", "https://localhost:1/"}}}),
             identity().configuration);
-        const auto answer = clientForThisMachine().get(requestTo(server));
-        QVERIFY(answer);
-        QCOMPARE(answer->status, 302);
+        const auto response = clientForThisMachine().get(requestTo(server));
+        QVERIFY(response);
+        QCOMPARE(response->status, 302);
         QCOMPARE(server.requests().size(), std::size_t(1));
     }
 
@@ -104,9 +104,9 @@ private Q_SLOTS:
         ScriptedHttpServer server(always({}), identity().configuration);
         HttpsRequest request = requestTo(server);
         request.caPem.clear();
-        const auto answer = clientForThisMachine().get(request);
-        QVERIFY(!answer);
-        QCOMPARE(answer.error().code, ErrorCode::Unavailable);
+        const auto response = clientForThisMachine().get(request);
+        QVERIFY(!response);
+        QCOMPARE(response.error().code, ErrorCode::Unavailable);
         QVERIFY(server.requests().empty());
     }
 
@@ -125,8 +125,8 @@ private Q_SLOTS:
         HttpsRequest request = requestTo(server);
         request.url.setHost(u"127.0.0.1"_s);
         request.tlsServerName = u"localhost"_s;
-        const auto answer = clientForThisMachine().get(request);
-        QVERIFY2(answer, qPrintable(answer ? QString() : answer.error().message));
+        const auto response = clientForThisMachine().get(request);
+        QVERIFY2(response, qPrintable(response ? QString() : response.error().message));
         QCOMPARE(server.requests().at(0).header("host"),
                  "127.0.0.1:" + QByteArray::number(server.url().port()));
         // The certificate must be valid for that name. The network rules still check the real
@@ -138,16 +138,16 @@ private Q_SLOTS:
         QCOMPARE(server.requests().size(), std::size_t(1));
     }
 
-    void anAnswerIsBounded()
+    void responseSizeIsLimited()
     {
         ScriptedHttpServer server(
             [](const ScriptedRequest &seen) {
-                ScriptedResponse answer;
+                ScriptedResponse response;
                 if (seen.target == "/body")
-                    answer.body = QByteArray(20'000, 'x');
+                    response.body = QByteArray(20'000, 'x');
                 else
-                    answer.headers = {{"X-Long", QByteArray(70'000, 'x')}};
-                return answer;
+                    response.headers = {{"X-Long", QByteArray(70'000, 'x')}};
+                return response;
             },
             identity().configuration);
         HttpsRequest request = requestTo(server, u"/body"_s);

@@ -86,7 +86,7 @@ private Q_SLOTS:
         QVERIFY(pageOf(u"https://id.example"_s).contains(u"scope=openid offline_access&"_s));
     }
 
-    void answersAreKept()
+    void responsesAreCached()
     {
         ScriptedProvider scripted;
         const oidc::Provider provider(settingsFor(scripted));
@@ -109,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(provider.keys().value(), *newer);
     }
 
-    void onlyFewWaitForTheFirstAnswer()
+    void onlyAFewCallsWaitForTheFirstResponse()
     {
         ScriptedProvider scripted;
         const oidc::Provider provider(settingsFor(scripted));
@@ -118,8 +118,8 @@ private Q_SLOTS:
         std::vector<std::thread> callers;
         for (int caller = 0; caller < 8; ++caller)
             callers.emplace_back([&] {
-                const auto answer = provider.metadata();
-                if (!answer && answer.error().message.contains(u"not answered yet"_s))
+                const auto response = provider.metadata();
+                if (!response && response.error().message.contains(u"not answered yet"_s))
                     ++refusedAtOnce;
             });
         for (std::thread &caller : callers)
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(refusedAtOnce, 5);
     }
 
-    void absentProviderIsToldApart()
+    void anUnreachableProviderIsReportedAsUnavailable()
     {
         ScriptedProvider scripted;
         const oidc::Provider provider(settingsFor(scripted));
@@ -155,7 +155,7 @@ private Q_SLOTS:
         QTRY_VERIFY(hasty.metadata());
     }
 
-    void refusedPeopleAreToldApart_data()
+    void refusedUsersAreDistinguishedFromOtherErrors_data()
     {
         QTest::addColumn<ErrorCode>("code");
         for (const char *refusal :
@@ -167,7 +167,7 @@ private Q_SLOTS:
     }
 
     /// Only a refusal of the person ends a session.
-    void refusedPeopleAreToldApart()
+    void refusedUsersAreDistinguishedFromOtherErrors()
     {
         QFETCH(ErrorCode, code);
         ScriptedProvider scripted;

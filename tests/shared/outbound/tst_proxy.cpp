@@ -83,15 +83,15 @@ private Q_SLOTS:
 
     void cleanup() { useProxy(nullptr); }
 
-    void theRuleChoosesTheWay_data()
+    void theRuleChoosesTheRoute_data()
     {
         QTest::addColumn<QString>("host");
         QTest::addColumn<QString>("addresses");
         QTest::addColumn<QString>("way");
         const auto row = [](const char *name, const char *host, const char *addresses,
-                            const char *way) {
+                            const char *route) {
             QTest::newRow(name) << QString::fromLatin1(host) << QString::fromLatin1(addresses)
-                                << QString::fromLatin1(way);
+                                << QString::fromLatin1(route);
         };
         row("public", "chat.example", "8.8.8.8", "8.8.8.8");
         row("IPv4 first", "chat.example", "2600::1 8.8.8.8", "8.8.8.8");
@@ -120,45 +120,45 @@ private Q_SLOTS:
         row("a name for metadata", "chat.example", "8.8.8.8 169.254.170.2", "direct");
     }
 
-    void theRuleChoosesTheWay()
+    void theRuleChoosesTheRoute()
     {
         QFETCH(QString, host);
         QFETCH(QString, addresses);
         const auto proxy =
             resolvingTo(addresses.split(u' ', Qt::SkipEmptyParts),
                         proxyFrom(u"proxy.example:3128"_s, u".Corp.example, *.svc,10.1.0.0/16"_s));
-        const Way way =
-            wayTo(host, *proxy, {.allowed = {QHostAddress::parseSubnet(u"172.16.0.0/12"_s)}});
-        const QString other = way.kind == Way::Kind::Direct ? u"direct"_s : u"refused"_s;
-        QTEST(way.kind == Way::Kind::Tunnel ? way.target : other, "way");
+        const ProxyRoute route = proxyRouteTo(
+            host, *proxy, {.allowed = {QHostAddress::parseSubnet(u"172.16.0.0/12"_s)}});
+        const QString other = route.kind == ProxyRoute::Kind::Direct ? u"direct"_s : u"refused"_s;
+        QTEST(route.kind == ProxyRoute::Kind::Tunnel ? route.target : other, "way");
     }
 
     void onlyNamesThatTheOperatorChoseGoByName()
     {
-        const auto wayOf = [](const QString &host, const QString &addresses,
-                              const NetworkRules &rules) {
+        const auto routeOf = [](const QString &host, const QString &addresses,
+                                const NetworkRules &rules) {
             const auto proxy = resolvingTo(
                 addresses.split(u' '),
                 proxyFrom(u"proxy.example:3128"_s, u"10.1.0.0/16"_s, u"Listed.example"_s));
-            return wayTo(host, *proxy, rules);
+            return proxyRouteTo(host, *proxy, rules);
         };
         const QString listed = u"a.listed.example"_s;
         const QString other = u"other.example"_s;
         const QString outside = u"8.8.8.8"_s;
         const QString inside = u"192.168.0.1"_s;
         const QString both = inside + u' ' + outside;
-        QCOMPARE(wayOf(other, outside, everyNetwork()).target, outside);
-        QCOMPARE(wayOf(listed, inside, everyNetwork()).target, listed);
-        QCOMPARE(wayOf(listed, u"10.1.2.3"_s, everyNetwork()).target, QString());
-        QCOMPARE(wayOf(other, outside, {}).target, outside);
-        QCOMPARE(wayOf(listed, outside, {}).target, listed);
-        QCOMPARE(wayOf(listed, inside, {}).target, QString());
-        QCOMPARE(wayOf(listed, both, {}).target, outside);
+        QCOMPARE(routeOf(other, outside, everyNetwork()).target, outside);
+        QCOMPARE(routeOf(listed, inside, everyNetwork()).target, listed);
+        QCOMPARE(routeOf(listed, u"10.1.2.3"_s, everyNetwork()).target, QString());
+        QCOMPARE(routeOf(other, outside, {}).target, outside);
+        QCOMPARE(routeOf(listed, outside, {}).target, listed);
+        QCOMPARE(routeOf(listed, inside, {}).target, QString());
+        QCOMPARE(routeOf(listed, both, {}).target, outside);
         // Messages advise the setting only where it would help.
-        QVERIFY(wayOf(other, outside, {}).hidesName);
-        QVERIFY(!wayOf(listed, both, {}).hidesName);
-        QVERIFY(!wayOf(other, both, {}).hidesName);
-        QVERIFY(!wayOf(outside, outside, {}).hidesName);
+        QVERIFY(routeOf(other, outside, {}).hidesName);
+        QVERIFY(!routeOf(listed, both, {}).hidesName);
+        QVERIFY(!routeOf(other, both, {}).hidesName);
+        QVERIFY(!routeOf(outside, outside, {}).hidesName);
         for (const QString &wrong : {u"*"_s, u"10.0.0.0/8"_s, u"a.example:443"_s})
             QVERIFY2(proxyFrom(u"proxy:3128"_s, {}, wrong)
                          .problems.value(0)
@@ -176,8 +176,8 @@ private Q_SLOTS:
                                        "\"\n");
         const auto faultWith = [&](const NetworkRules &rules, const QString &names = {}) {
             useProxy(resolvingTo({u"127.0.0.1"_s}, proxyFrom(proxy.url(), {}, names)));
-            const auto answer = HttpsClient(rules).post(webhook(), "{}");
-            return answer ? QString() : answer.error().message;
+            const auto response = HttpsClient(rules).post(webhook(), "{}");
+            return response ? QString() : response.error().message;
         };
         QVERIFY(faultWith({}, u"localhost"_s).contains(u"SB_OUTBOUND_ALLOW"));
         QCOMPARE(proxy.tunnels(), QStringList());
@@ -185,19 +185,19 @@ private Q_SLOTS:
         QCOMPARE(faultWith(withLoopback, u"localhost"_s), QString());
     }
 
-    void aFailedLookupKeepsTheLastWay()
+    void aFailedLookupKeepsTheLastRoute()
     {
         Proxy proxy{.exceptions = {.networks = {QHostAddress::parseSubnet(u"10.0.0.0/8"_s)}}};
-        const auto wayWith = [&](const QList<QHostAddress> &addresses) {
+        const auto routeWith = [&](const QList<QHostAddress> &addresses) {
             proxy.lookUp = [addresses](const QString &) { return addresses; };
-            return wayTo(u"vault.example"_s, proxy, {});
+            return proxyRouteTo(u"vault.example"_s, proxy, {});
         };
-        QCOMPARE(wayWith({}).target, u"vault.example"_s);
-        QCOMPARE(wayWith({QHostAddress(u"10.1.2.3"_s)}).kind, Way::Kind::Direct);
-        QCOMPARE(wayWith({}).kind, Way::Kind::Direct);
-        QCOMPARE(wayTo(u"chat.example"_s, proxy, {}).target, u"chat.example"_s);
-        QCOMPARE(wayWith({QHostAddress(u"8.8.8.8"_s)}).target, u"8.8.8.8"_s);
-        QCOMPARE(wayWith({}).target, u"8.8.8.8"_s);
+        QCOMPARE(routeWith({}).target, u"vault.example"_s);
+        QCOMPARE(routeWith({QHostAddress(u"10.1.2.3"_s)}).kind, ProxyRoute::Kind::Direct);
+        QCOMPARE(routeWith({}).kind, ProxyRoute::Kind::Direct);
+        QCOMPARE(proxyRouteTo(u"chat.example"_s, proxy, {}).target, u"chat.example"_s);
+        QCOMPARE(routeWith({QHostAddress(u"8.8.8.8"_s)}).target, u"8.8.8.8"_s);
+        QCOMPARE(routeWith({}).target, u"8.8.8.8"_s);
     }
 
     void theSettingIsRead()
@@ -233,9 +233,9 @@ private Q_SLOTS:
             QSKIP(test::ForwardProxy::whyConfined);
         const test::ForwardProxy proxy;
         useProxy(proxyFrom(proxy.url()).proxy);
-        const auto answer = HttpsClient(withLoopback).post(webhook(), "{}");
-        QVERIFY2(answer, qPrintable(answer ? QString() : answer.error().message));
-        QCOMPARE(answer->status, 202);
+        const auto response = HttpsClient(withLoopback).post(webhook(), "{}");
+        QVERIFY2(response, qPrintable(response ? QString() : response.error().message));
+        QCOMPARE(response->status, 202);
         QCOMPARE(proxy.tunnels(), QStringList{at(u"127.0.0.1"_s)});
         const test::ScriptedRequest seen = m_server.requests().back();
         QCOMPARE(seen.header("host"), at(u"localhost"_s).toLatin1());
@@ -263,8 +263,8 @@ private Q_SLOTS:
         const test::ForwardProxy proxy;
         for (const QString &exceptions : {QString(), u"localhost"_s}) {
             useProxy(proxyFrom(proxy.url(), exceptions).proxy);
-            const auto answer = HttpsClient(NetworkRules{}).post(webhook(), "{}");
-            QVERIFY(!answer && answer.error().message.contains(u"SB_OUTBOUND_ALLOW"));
+            const auto response = HttpsClient(NetworkRules{}).post(webhook(), "{}");
+            QVERIFY(!response && response.error().message.contains(u"SB_OUTBOUND_ALLOW"));
         }
         QCOMPARE(proxy.tunnels(), QStringList());
     }
@@ -280,14 +280,14 @@ private Q_SLOTS:
         QCOMPARE(proxy.tunnels(), QStringList{at(u"localhost"_s)});
     }
 
-    void aFaultOfTheProxyIsNoAnswerOfTheTarget()
+    void aProxyErrorIsNotAResponseFromTheTarget()
     {
         if (test::ForwardProxy::isConfined())
             QSKIP(test::ForwardProxy::whyConfined);
         const auto faultWith = [this](const QString &url) {
             useProxy(proxyFrom(url).proxy);
-            const auto answer = HttpsClient(withLoopback).post(webhook(), "{}");
-            return answer ? QString() : answer.error().message;
+            const auto response = HttpsClient(withLoopback).post(webhook(), "{}");
+            return response ? QString() : response.error().message;
         };
         auto proxy = std::make_unique<test::ForwardProxy>("ConnectPort 443\n");
         const QString url = proxy->url();

@@ -33,7 +33,7 @@ class TestTokenLife : public QObject
 
 private Q_SLOTS:
 
-    void theLastDayIsTold_data()
+    void theWarningNamesTheLastDay_data()
     {
         QTest::addColumn<QByteArray>("data");
         QTest::addColumn<QString>("warning");
@@ -60,7 +60,7 @@ private Q_SLOTS:
             << token(R"("ttl":3600,"creation_ttl":3600,"renewable":true)", 40 * day) << QString();
     }
 
-    void theLastDayIsTold()
+    void theWarningNamesTheLastDay()
     {
         QFETCH(QByteArray, data);
         QFETCH(QString, warning);

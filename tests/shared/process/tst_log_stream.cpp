@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(log.dropped(), refused);
     }
 
-    void whatAFullDiskTookIsToldOnceThereIsRoom()
+    void linesLostToAFullDiskAreReportedOnceThereIsRoom()
     {
         const Pipe pipe;
         const int disk = ::open("/dev/full", O_WRONLY | O_CLOEXEC);

@@ -35,13 +35,13 @@ private Q_SLOTS:
         notifier.reloading();
         notifier.ready();
         notifier.stopping();
-        const QByteArrayList said = inbox.all();
-        QCOMPARE(said.size(), 4);
-        QCOMPARE(said[0], "READY=1");
-        QVERIFY(said[1].startsWith("RELOADING=1\nMONOTONIC_USEC="));
-        QVERIFY(said[1].split('=').last().toLongLong() > 0);
-        QCOMPARE(said[2], "READY=1");
-        QCOMPARE(said[3], "STOPPING=1");
+        const QByteArrayList messages = inbox.all();
+        QCOMPARE(messages.size(), 4);
+        QCOMPARE(messages[0], "READY=1");
+        QVERIFY(messages[1].startsWith("RELOADING=1\nMONOTONIC_USEC="));
+        QVERIFY(messages[1].split('=').last().toLongLong() > 0);
+        QCOMPARE(messages[2], "READY=1");
+        QCOMPARE(messages[3], "STOPPING=1");
         QTest::qWait(50);
         QCOMPARE(inbox.all().size(), 4);
     }
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(inbox.all(), QByteArrayList{"READY=1"});
     }
 
-    void withoutAManagerNothingIsSaid()
+    void withoutAManagerNothingIsSent()
     {
         QTest::failOnWarning(QRegularExpression(u"."_s));
         ServiceNotifier notifier;
@@ -113,7 +113,7 @@ private Q_SLOTS:
         notifier.stopping();
     }
 
-    void aManagerThatIsAwayIsToldOfInTheLog()
+    void anUnreachableManagerIsLogged()
     {
         qputenv("NOTIFY_SOCKET", "/nowhere/at/all");
         ServiceNotifier notifier;

@@ -39,7 +39,7 @@ ScriptedHttpServer::Handler always(int status)
     return [status](const ScriptedRequest &) { return ScriptedResponse{.status = status}; };
 }
 
-ScriptedHttpServer::Handler neverAnswers()
+ScriptedHttpServer::Handler neverResponds()
 {
     return [](const ScriptedRequest &) { return ScriptedResponse{.silent = true}; };
 }

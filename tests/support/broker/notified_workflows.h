@@ -29,7 +29,7 @@ inline void setChannels(const BrokerFixture &fixture, const QString &channel)
 }
 
 [[nodiscard]] ScriptedHttpServer::Handler always(int status);
-/// Accepts requests and never answers.
-[[nodiscard]] ScriptedHttpServer::Handler neverAnswers();
+/// Accepts requests and never responds.
+[[nodiscard]] ScriptedHttpServer::Handler neverResponds();
 
 } // namespace sb::test

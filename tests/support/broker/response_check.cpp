@@ -174,10 +174,10 @@ QString ResponseCheck::errorTextOf(const Call &call, const Reply &reply) const
         edge.erase(found);
     const openapi::Operation &operation = openapi::embeddedDescription().operations.at(
         http::nameOf(match.route->method) + ' ' + match.route->path);
-    const auto answer = operation.answers.find(reply.status);
+    const auto response = operation.responses.find(reply.status);
     const bool isScim = match.route->auth == http::AuthClass::Scim;
-    if (answer != operation.answers.end() && !isError(reply))
-        return successFault(operation, answer->second, isHead, reply);
+    if (response != operation.responses.end() && !isError(reply))
+        return successFault(operation, response->second, isHead, reply);
     const QString fault = problemFault(openapi::errorsOf(*match.route, operation), reply, isScim);
     return fault.isEmpty() || problemFault(edge, reply, isScim).isEmpty() ? QString() : fault;
 }
@@ -199,10 +199,10 @@ void ResponseCheck::operator()(const Call &call, const Reply &reply) const
     const QString fault = errorTextOf(call, reply);
     if (fault.isEmpty())
         return note(call, reply);
-    const QString told = u"%1 %2: %3: %4 %5"_s.arg(QString::fromLatin1(call.method), call.path,
-                                                   fault, QString::number(reply.status),
-                                                   QString::fromUtf8(reply.body.left(1000)));
-    QTest::qFail(qPrintable(told), __FILE__, __LINE__);
+    const QString failure = u"%1 %2: %3: %4 %5"_s.arg(QString::fromLatin1(call.method), call.path,
+                                                      fault, QString::number(reply.status),
+                                                      QString::fromUtf8(reply.body.left(1000)));
+    QTest::qFail(qPrintable(failure), __FILE__, __LINE__);
 }
 
 } // namespace sb::test

@@ -32,7 +32,7 @@ public:
     }
 
 private:
-    QByteArray m_path = qgetenv("SB_SEEN_ANSWERS");
+    QByteArray m_path = qgetenv("SB_SEEN_RESPONSES");
     std::set<QByteArray> m_names;
 };
 

@@ -11,7 +11,7 @@ namespace sb::test {
 [[nodiscard]] QByteArray responseName(const QByteArray &method, const QByteArray &path, int status,
                                       const QString &code = {});
 
-/// Records the name. At the end of the program all names are written to the file SB_SEEN_ANSWERS.
+/// Records the name. At the end of the program all names are written to the file SB_SEEN_RESPONSES.
 /// Does nothing without that variable. Use it in one thread only.
 void noteResponse(const QByteArray &name);
 

@@ -63,7 +63,7 @@ ScriptedResponse argoResponse(const QJsonObject &object)
 } // namespace
 
 ArgocdServer::ArgocdServer()
-    : m_server([this](const ScriptedRequest &request) { return answer(request); },
+    : m_server([this](const ScriptedRequest &request) { return respond(request); },
                identity().configuration)
 {}
 
@@ -102,14 +102,14 @@ int ArgocdServer::count(const QByteArray &target) const
     return found;
 }
 
-ScriptedResponse ArgocdServer::answer(const ScriptedRequest &request) const
+ScriptedResponse ArgocdServer::respond(const ScriptedRequest &request) const
 {
     const std::lock_guard lock(m_mutex);
     if (request.header("authorization") != "Bearer " + token)
         return {.status = 401, .body = R"({"error":"no session information"})"};
     switch (m_mood) {
     case ArgocdMood::Well:
-        return answerWell(request);
+        return respondNormally(request);
     case ArgocdMood::Silent:
         return {.silent = true};
     case ArgocdMood::Huge:
@@ -126,7 +126,7 @@ ScriptedResponse ArgocdServer::answer(const ScriptedRequest &request) const
     return {.status = 500};
 }
 
-ScriptedResponse ArgocdServer::answerWell(const ScriptedRequest &request) const
+ScriptedResponse ArgocdServer::respondNormally(const ScriptedRequest &request) const
 {
     if (request.method != "GET")
         return {.status = 405};

@@ -59,8 +59,8 @@ public:
     [[nodiscard]] int count(const QByteArray &target) const;
 
 private:
-    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request) const;
-    [[nodiscard]] ScriptedResponse answerWell(const ScriptedRequest &request) const;
+    [[nodiscard]] ScriptedResponse respond(const ScriptedRequest &request) const;
+    [[nodiscard]] ScriptedResponse respondNormally(const ScriptedRequest &request) const;
 
     mutable std::mutex m_mutex;
     std::map<QString, ArgocdApp> m_apps;

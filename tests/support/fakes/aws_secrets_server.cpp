@@ -37,7 +37,7 @@ QJsonArray tagList(const QJsonObject &tags)
 
 AwsSecretsServer::AwsSecretsServer()
     : m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }))
+          [this](const ScriptedRequest &request) { return respond(request); }))
 {}
 
 void AwsSecretsServer::write(const QString &name, Version version)
@@ -193,7 +193,7 @@ void AwsSecretsServer::label(Secret &secret, const QString &version, const QStri
 }
 
 /// Runs in the server's thread.
-ScriptedResponse AwsSecretsServer::answer(const ScriptedRequest &request)
+ScriptedResponse AwsSecretsServer::respond(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     const QByteArray operation = request.header("x-amz-target").split('.').last();
@@ -291,15 +291,15 @@ ScriptedResponse AwsSecretsServer::get(const QString &name, const Secret &secret
                           u"Secrets Manager can't find the specified secret value for staging "
                           "label: AWSCURRENT"_s);
     const Version &version = secret.versions.at(id);
-    QJsonObject answer{{u"Name"_s, name},
-                       {u"VersionId"_s, id},
-                       {u"CreatedDate"_s, version.created},
-                       {u"VersionStages"_s, QJsonArray::fromStringList(version.labels)}};
+    QJsonObject response{{u"Name"_s, name},
+                         {u"VersionId"_s, id},
+                         {u"CreatedDate"_s, version.created},
+                         {u"VersionStages"_s, QJsonArray::fromStringList(version.labels)}};
     if (version.isBinary)
-        answer[u"SecretBinary"_s] = QString::fromLatin1(version.value.toBase64());
+        response[u"SecretBinary"_s] = QString::fromLatin1(version.value.toBase64());
     else
-        answer[u"SecretString"_s] = QString::fromUtf8(version.value);
-    return awsResponse(answer);
+        response[u"SecretString"_s] = QString::fromUtf8(version.value);
+    return awsResponse(response);
 }
 
 ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &secret) const
@@ -309,40 +309,40 @@ ScriptedResponse AwsSecretsServer::describe(const QString &name, const Secret &s
         if (!version.labels.isEmpty())
             labels[id] = QJsonArray::fromStringList(version.labels);
     }
-    QJsonObject answer{{u"Name"_s, name},
-                       {u"VersionIdsToStages"_s, labels},
-                       {u"SecretVersionsToStages"_s, labels},
-                       {u"Tags"_s, tagList(secret.tags)},
-                       {u"CreatedDate"_s, 1.75e9},
-                       {u"LastChangedDate"_s, 1750000001.25}};
+    QJsonObject response{{u"Name"_s, name},
+                         {u"VersionIdsToStages"_s, labels},
+                         {u"SecretVersionsToStages"_s, labels},
+                         {u"Tags"_s, tagList(secret.tags)},
+                         {u"CreatedDate"_s, 1.75e9},
+                         {u"LastChangedDate"_s, 1750000001.25}};
     if (!secret.owner.isEmpty())
-        answer[u"OwningService"_s] = secret.owner;
+        response[u"OwningService"_s] = secret.owner;
     if (!secret.primaryRegion.isEmpty())
-        answer[u"PrimaryRegion"_s] = secret.primaryRegion;
+        response[u"PrimaryRegion"_s] = secret.primaryRegion;
     if (!secret.replicaRegion.isEmpty())
-        answer[u"ReplicationStatus"_s] =
+        response[u"ReplicationStatus"_s] =
             QJsonArray{QJsonObject{{u"Region"_s, secret.replicaRegion}}};
     if (secret.isDeleted)
-        answer[u"DeletedDate"_s] = 1.76e9;
-    return awsResponse(answer);
+        response[u"DeletedDate"_s] = 1.76e9;
+    return awsResponse(response);
 }
 
 /// Returns pages of one version. They are empty for a version without a label.
 ScriptedResponse AwsSecretsServer::listVersions(const Secret &secret, const QJsonObject &body)
 {
-    QJsonObject answer{{u"Versions"_s, QJsonArray()}};
+    QJsonObject response{{u"Versions"_s, QJsonArray()}};
     auto version = secret.versions.lower_bound(body["NextToken"_L1].toString());
     if (version == secret.versions.end())
-        return awsResponse(answer);
+        return awsResponse(response);
     const QJsonObject entry{
         {u"VersionId"_s, version->first},
         {u"CreatedDate"_s, version->second.created},
         {u"VersionStages"_s, QJsonArray::fromStringList(version->second.labels)}};
     if (!version->second.labels.isEmpty())
-        answer[u"Versions"_s] = QJsonArray{entry};
+        response[u"Versions"_s] = QJsonArray{entry};
     if (++version != secret.versions.end())
-        answer[u"NextToken"_s] = version->first;
-    return awsResponse(answer);
+        response[u"NextToken"_s] = version->first;
+    return awsResponse(response);
 }
 
 /// Returns pages of two secrets. Of the filters, it knows `name` and `tag-key`.
@@ -366,13 +366,13 @@ ScriptedResponse AwsSecretsServer::list(const QJsonObject &body) const
             continue;
         found.append(QJsonDocument::fromJson(describe(name, secret).body).object());
     }
-    QJsonObject answer;
+    QJsonObject response;
     if (found.size() > pageSize) {
         found.removeLast();
-        answer[u"NextToken"_s] = QString::number(from + pageSize);
+        response[u"NextToken"_s] = QString::number(from + pageSize);
     }
-    answer[u"SecretList"_s] = found;
-    return awsResponse(answer);
+    response[u"SecretList"_s] = found;
+    return awsResponse(response);
 }
 
 ScriptedResponse AwsSecretsServer::add(Secret &secret, const QJsonObject &body)

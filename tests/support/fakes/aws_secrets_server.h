@@ -102,7 +102,7 @@ private:
         bool isDeleted = false;
     };
 
-    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse perform(const QByteArray &operation, const QJsonObject &body);
     ScriptedResponse create(const QJsonObject &body);
     [[nodiscard]] ScriptedResponse get(const QString &name, const Secret &secret,

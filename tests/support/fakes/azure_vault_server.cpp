@@ -54,7 +54,7 @@ QByteArray azureOperationOf(const ScriptedRequest &request)
 
 AzureVaultServer::AzureVaultServer(const QSslConfiguration &tls)
     : m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }, tls))
+          [this](const ScriptedRequest &request) { return respond(request); }, tls))
 {}
 
 std::map<QString, QString> AzureVaultServer::settings() const
@@ -146,7 +146,7 @@ int AzureVaultServer::count(const QByteArray &operation) const
     return calls == m_calls.end() ? 0 : calls->second;
 }
 
-ScriptedResponse AzureVaultServer::answer(const ScriptedRequest &request)
+ScriptedResponse AzureVaultServer::respond(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     const QByteArray operation = azureOperationOf(request);

@@ -60,7 +60,7 @@ public:
     [[nodiscard]] ScriptedHttpServer &server() { return *m_server; }
 
 private:
-    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse logIn(const ScriptedRequest &request);
     ScriptedResponse perform(const ScriptedRequest &request, const QByteArray &operation);
     ScriptedResponse performOnDeleted(const QString &name, const QByteArray &operation);

@@ -32,10 +32,10 @@ ScriptedResponse fault(const QByteArray &type, int status = 400)
 } // namespace
 
 FakeAwsKms::FakeAwsKms()
-    : m_server([this](const ScriptedRequest &request) { return answer(request); })
+    : m_server([this](const ScriptedRequest &request) { return respond(request); })
 {}
 
-ScriptedResponse FakeAwsKms::answer(const ScriptedRequest &request)
+ScriptedResponse FakeAwsKms::respond(const ScriptedRequest &request)
 {
     switch (mood.load()) {
     case Mood::Away:

@@ -18,7 +18,7 @@ public:
     std::atomic<Mood> mood = Mood::Well;
 
 private:
-    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse respond(const ScriptedRequest &request);
 
     /// Plaintext keys by wrapped key, both in base64. Used only in the server's thread.
     std::map<QByteArray, QByteArray> m_keys;

@@ -26,7 +26,7 @@ ScriptedResponse vaultJson(const QByteArray &body, int status = 200)
 } // namespace
 
 FakeVault::FakeVault(const QSslConfiguration &tls)
-    : m_server([this](const ScriptedRequest &request) { return answer(request); }, tls)
+    : m_server([this](const ScriptedRequest &request) { return respond(request); }, tls)
 {}
 
 QStringList FakeVault::faults() const
@@ -60,7 +60,7 @@ void FakeVault::beforeDecrypt(std::function<void()> hook)
     m_beforeDecrypt = std::move(hook);
 }
 
-ScriptedResponse FakeVault::answer(const ScriptedRequest &request)
+ScriptedResponse FakeVault::respond(const ScriptedRequest &request)
 {
     if (request.target == "/v1/transit/decrypt/broker") {
         std::unique_lock lock(m_mutex);

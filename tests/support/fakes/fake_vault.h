@@ -69,7 +69,7 @@ public:
     void beforeDecrypt(std::function<void()> hook);
 
 private:
-    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse respond(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse transit(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse logIn(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse token(const ScriptedRequest &request);

@@ -120,7 +120,7 @@ struct GoogleSecretsServer::Key
 GoogleSecretsServer::GoogleSecretsServer(QString location)
     : m_location(std::move(location)),
       m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }))
+          [this](const ScriptedRequest &request) { return respond(request); }))
 {}
 
 GoogleSecretsServer::~GoogleSecretsServer() = default;
@@ -289,7 +289,7 @@ GoogleSecretsServer::Call GoogleSecretsServer::callOf(const ScriptedRequest &req
     return call;
 }
 
-ScriptedResponse GoogleSecretsServer::answer(const ScriptedRequest &request)
+ScriptedResponse GoogleSecretsServer::respond(const ScriptedRequest &request)
 {
     using Kind = GoogleFault::Kind;
     const std::scoped_lock lock(m_mutex);

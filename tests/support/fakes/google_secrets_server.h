@@ -125,7 +125,7 @@ private:
 
     struct Key;
 
-    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse respond(const ScriptedRequest &request);
     [[nodiscard]] Call callOf(const ScriptedRequest &request) const;
     ScriptedResponse logIn(const ScriptedRequest &request);
     ScriptedResponse grant(const QUrlQuery &form);

@@ -102,7 +102,7 @@ QJsonObject merged(QJsonObject object, const QJsonObject &patch)
 
 KubernetesServer::KubernetesServer(const QSslConfiguration &tls)
     : m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }, tls))
+          [this](const ScriptedRequest &request) { return respond(request); }, tls))
 {}
 
 void KubernetesServer::setToken(const QByteArray &token)
@@ -194,7 +194,7 @@ void KubernetesServer::intercept(
 }
 
 /// Runs in the server's thread.
-ScriptedResponse KubernetesServer::answer(const ScriptedRequest &request)
+ScriptedResponse KubernetesServer::respond(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     const std::optional<KubernetesFault> fault = m_fault ? m_fault(request) : std::nullopt;

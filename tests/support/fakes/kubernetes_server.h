@@ -66,7 +66,7 @@ public:
     [[nodiscard]] std::vector<ScriptedRequest> requests() const { return m_server->requests(); }
 
 private:
-    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse perform(const ScriptedRequest &request);
     ScriptedResponse create(const QString &nameSpace, const ScriptedRequest &request);
     ScriptedResponse patch(const QString &ref, const ScriptedRequest &request);

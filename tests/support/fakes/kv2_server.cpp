@@ -72,7 +72,7 @@ QByteArray Kv2Server::Entry::metadataOf(int number, bool isDeleted) const
 
 Kv2Server::Kv2Server()
     : m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }))
+          [this](const ScriptedRequest &request) { return respond(request); }))
 {}
 
 void Kv2Server::put(const QByteArray &path, const QByteArray &json)
@@ -93,7 +93,7 @@ std::vector<QByteArray> Kv2Server::history(const QByteArray &path) const
     return entry == m_entries.end() ? std::vector<QByteArray>() : entry->second.history;
 }
 
-void Kv2Server::loseAnswers(std::function<bool()> isLost)
+void Kv2Server::loseResponses(std::function<bool()> isLost)
 {
     const std::scoped_lock lock(m_mutex);
     m_isLost = std::move(isLost);
@@ -232,12 +232,12 @@ std::vector<ScriptedRequest> Kv2Server::requests(const QByteArray &part) const
 }
 
 /// Runs in the server's thread.
-ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
+ScriptedResponse Kv2Server::respond(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     if (m_before) {
-        if (const auto answered = m_before(request))
-            return *answered;
+        if (const auto intercepted = m_before(request))
+            return *intercepted;
     }
     if (!m_loginPath.isEmpty() && request.target == m_loginPath)
         return logIn(request);
@@ -252,11 +252,12 @@ ScriptedResponse Kv2Server::answer(const ScriptedRequest &request)
     if (path.startsWith(mounts))
         return describeMount(path.mid(mounts.size()) + '/');
     if (isVersion1(path))
-        return answerAsVersion1(request, path);
-    return answerAsVersion2(request, path);
+        return respondAsVersion1(request, path);
+    return respondAsVersion2(request, path);
 }
 
-ScriptedResponse Kv2Server::answerAsVersion2(const ScriptedRequest &request, const QByteArray &path)
+ScriptedResponse Kv2Server::respondAsVersion2(const ScriptedRequest &request,
+                                              const QByteArray &path)
 {
     QByteArrayList parts = path.split('/');
     if (const QByteArray action = parts.value(1);
@@ -319,7 +320,8 @@ bool Kv2Server::isVersion1(const QByteArray &path) const
                        [&](const QByteArray &mount) { return path.startsWith(mount + '/'); });
 }
 
-ScriptedResponse Kv2Server::answerAsVersion1(const ScriptedRequest &request, const QByteArray &path)
+ScriptedResponse Kv2Server::respondAsVersion1(const ScriptedRequest &request,
+                                              const QByteArray &path)
 {
     if (isVaultListing(request))
         return list(path);

@@ -48,8 +48,8 @@ public:
     [[nodiscard]] int version(const QByteArray &path) const;
     /// Returns all versions, oldest first.
     [[nodiscard]] std::vector<QByteArray> history(const QByteArray &path) const;
-    /// Carries out a request, but closes the connection without an answer, if `isLost` says so.
-    void loseAnswers(std::function<bool()> isLost);
+    /// Carries out a request, but closes the connection without responding if `isLost` is true.
+    void loseResponses(std::function<bool()> isLost);
 
     /// Sets the remaining lifetime that the token reports, in seconds. 0 means no limit.
     void limitToken(int seconds);
@@ -88,13 +88,13 @@ private:
         [[nodiscard]] QByteArray metadataOf(int number, bool isDeleted) const;
     };
 
-    ScriptedResponse answer(const ScriptedRequest &request);
+    ScriptedResponse respond(const ScriptedRequest &request);
     ScriptedResponse logIn(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse lifeOfToken(const ScriptedRequest &request) const;
     [[nodiscard]] ScriptedResponse describeMount(const QByteArray &mount) const;
     [[nodiscard]] bool isVersion1(const QByteArray &path) const;
-    ScriptedResponse answerAsVersion1(const ScriptedRequest &request, const QByteArray &path);
-    ScriptedResponse answerAsVersion2(const ScriptedRequest &request, const QByteArray &path);
+    ScriptedResponse respondAsVersion1(const ScriptedRequest &request, const QByteArray &path);
+    ScriptedResponse respondAsVersion2(const ScriptedRequest &request, const QByteArray &path);
     [[nodiscard]] ScriptedResponse read(const QByteArray &path) const;
     [[nodiscard]] ScriptedResponse readVersion(const QByteArray &path, int version) const;
     [[nodiscard]] ScriptedResponse metadata(const QByteArray &path) const;

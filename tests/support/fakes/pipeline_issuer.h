@@ -66,7 +66,7 @@ public:
     }
 
 private:
-    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request) const
+    [[nodiscard]] ScriptedResponse respond(const ScriptedRequest &request) const
     {
         const QUrl target = QUrl::fromEncoded(request.target);
         const QByteArray own = issuer().toLatin1();
@@ -86,7 +86,7 @@ private:
 
 public:
     /// Destroyed first, because its thread uses the other members.
-    ScriptedHttpServer server{[this](const ScriptedRequest &request) { return answer(request); }};
+    ScriptedHttpServer server{[this](const ScriptedRequest &request) { return respond(request); }};
 };
 
 } // namespace sb::test

@@ -47,11 +47,11 @@ QJsonObject envelopeJson(const crypto::SealedEnvelope &sealed)
 }
 
 /// Whether the claim's list of stores has the one for the job.
-bool hasStoreFor(const QJsonObject &wish, const QString &jobType, const QJsonObject &payload)
+bool hasStoreFor(const QJsonObject &filter, const QString &jobType, const QJsonObject &payload)
 {
-    if (!wish.contains(u"stores"_s))
+    if (!filter.contains(u"stores"_s))
         return true;
-    const QJsonArray stores = wish.value(u"stores"_s).toArray();
+    const QJsonArray stores = filter.value(u"stores"_s).toArray();
     const QJsonValue cluster = payload.value(u"cluster_name"_s);
     return std::any_of(stores.begin(), stores.end(), [&](const QJsonValue &store) {
         const QString paused = store[u"paused"_s].toString();
@@ -71,7 +71,7 @@ core::SecretBytes secretFrom(const QByteArray &bytes)
 
 ScriptedControlPlane::ScriptedControlPlane()
     : m_server(std::make_unique<ScriptedHttpServer>(
-          [this](const ScriptedRequest &request) { return answer(request); }))
+          [this](const ScriptedRequest &request) { return respond(request); }))
 {}
 
 QUuid ScriptedControlPlane::addPatch(const QString &provider, const QString &ref,
@@ -213,12 +213,12 @@ void ScriptedControlPlane::intercept(
 }
 
 /// Runs in the server's thread.
-ScriptedResponse ScriptedControlPlane::answer(const ScriptedRequest &request)
+ScriptedResponse ScriptedControlPlane::respond(const ScriptedRequest &request)
 {
     const std::scoped_lock lock(m_mutex);
     if (m_before) {
-        if (const auto answered = m_before(request))
-            return *answered;
+        if (const auto intercepted = m_before(request))
+            return *intercepted;
     }
     const QByteArray base = "/api/v1/agents/" + core::toText(m_agentId).toLatin1();
     if (!request.target.startsWith(base) || request.header("x-agent-secret") != agentSecret())
@@ -246,15 +246,15 @@ ScriptedResponse ScriptedControlPlane::answer(const ScriptedRequest &request)
                                : ofJob(request, job->second, path.value(2));
 }
 
-ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &wish)
+ScriptedResponse ScriptedControlPlane::claim(const QJsonObject &filter)
 {
     const auto isLeftOut = [&](const Job &job, const QString &member) {
-        return !m_isOld &&
-               wish.value(member).toArray().contains(job.payload.value(u"target_provider_type"_s));
+        return !m_isOld && filter.value(member).toArray().contains(
+                               job.payload.value(u"target_provider_type"_s));
     };
     const auto next = std::find_if(m_queue.begin(), m_queue.end(), [&](const QUuid &id) {
         const Job &job = m_jobs.at(id);
-        return (m_isOld || hasStoreFor(wish, job.type, job.payload)) &&
+        return (m_isOld || hasStoreFor(filter, job.type, job.payload)) &&
                !isLeftOut(job, u"except_providers"_s) &&
                !(job.type == "patch"_L1 && isLeftOut(job, u"except_patches_of"_s));
     });

@@ -103,8 +103,8 @@ private:
         std::map<QString, QByteArray> posted = {};
     };
 
-    ScriptedResponse answer(const ScriptedRequest &request);
-    ScriptedResponse claim(const QJsonObject &wish);
+    ScriptedResponse respond(const ScriptedRequest &request);
+    ScriptedResponse claim(const QJsonObject &filter);
     ScriptedResponse ofJob(const ScriptedRequest &request, Job &job, const QByteArray &verb);
     ScriptedResponse wrap(const ScriptedRequest &request, const QUuid &id);
     ScriptedResponse dek();

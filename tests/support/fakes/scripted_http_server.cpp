@@ -36,25 +36,25 @@ std::optional<ScriptedRequest> takeRequest(QByteArray &buffer)
 }
 
 /// Clients know our server by its media types. An error without a code stays that of a proxy.
-ScriptedResponse withUsualType(ScriptedResponse answer, const ScriptedRequest &request)
+ScriptedResponse withUsualType(ScriptedResponse response, const ScriptedRequest &request)
 {
-    for (const auto &[name, value] : answer.headers) {
+    for (const auto &[name, value] : response.headers) {
         if (name.toLower() == "content-type")
-            return answer;
+            return response;
     }
-    if (answer.status >= 400 && answer.body.contains(R"("error":)"))
-        answer.headers.emplace_back("Content-Type", "application/problem+json");
+    if (response.status >= 400 && response.body.contains(R"("error":)"))
+        response.headers.emplace_back("Content-Type", "application/problem+json");
     else if (const QByteArray type = request.header("accept");
-             answer.status < 204 && !type.isEmpty() && !type.contains('*'))
-        answer.headers.emplace_back("Content-Type", type);
-    return answer;
+             response.status < 204 && !type.isEmpty() && !type.contains('*'))
+        response.headers.emplace_back("Content-Type", type);
+    return response;
 }
 
-QByteArray wireFormOf(const ScriptedResponse &answer)
+QByteArray wireFormOf(const ScriptedResponse &response)
 {
-    QByteArray text = "HTTP/1.1 " + QByteArray::number(answer.status) + " Scripted\r\n";
+    QByteArray text = "HTTP/1.1 " + QByteArray::number(response.status) + " Scripted\r\n";
     bool hasDate = false;
-    for (const auto &[name, value] : answer.headers) {
+    for (const auto &[name, value] : response.headers) {
         hasDate = hasDate || name.toLower() == "date";
         text += name + ": " + value + "\r\n";
     }
@@ -64,9 +64,9 @@ QByteArray wireFormOf(const ScriptedResponse &answer)
                     .toString(QDateTime::currentDateTimeUtc(), u"ddd, dd MMM yyyy hh:mm:ss 'GMT'"_s)
                     .toLatin1() +
                 "\r\n";
-    if (answer.status != 204)
-        text += "Content-Length: " + QByteArray::number(answer.body.size()) + "\r\n";
-    return text + "\r\n" + answer.body;
+    if (response.status != 204)
+        text += "Content-Length: " + QByteArray::number(response.body.size()) + "\r\n";
+    return text + "\r\n" + response.body;
 }
 
 } // namespace
@@ -140,16 +140,16 @@ private:
                 const std::scoped_lock lock(m_owner.m_mutex);
                 m_owner.m_requests.push_back(*request);
             }
-            const ScriptedResponse answer = withUsualType(m_owner.m_handler(*request), *request);
+            const ScriptedResponse response = withUsualType(m_owner.m_handler(*request), *request);
             const QPointer<QTcpSocket> target(socket);
-            QTimer::singleShot(answer.delay, this, [target, answer] {
+            QTimer::singleShot(response.delay, this, [target, response] {
                 // A closed socket exists until the event loop deletes it.
-                if (!target || !target->isOpen() || answer.silent)
+                if (!target || !target->isOpen() || response.silent)
                     return;
-                if (answer.cut)
+                if (response.cut)
                     target->abort();
                 else
-                    target->write(wireFormOf(answer));
+                    target->write(wireFormOf(response));
             });
         }
         socket->setProperty("buffer", buffer);

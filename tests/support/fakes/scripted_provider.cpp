@@ -42,7 +42,7 @@ QByteArray basicLogin()
 } // namespace
 
 ScriptedProvider::ScriptedProvider()
-    : m_server([this](const ScriptedRequest &request) { return answer(request); })
+    : m_server([this](const ScriptedRequest &request) { return respond(request); })
 {}
 
 void ScriptedProvider::behave(const ProviderManners &manners)
@@ -88,23 +88,23 @@ QJsonObject ScriptedProvider::metadata() const
     return document;
 }
 
-ScriptedResponse ScriptedProvider::answer(const ScriptedRequest &request)
+ScriptedResponse ScriptedProvider::respond(const ScriptedRequest &request)
 {
     const std::lock_guard lock(m_mutex);
     const QUrl target = QUrl::fromEncoded(request.target);
-    ScriptedResponse answer{.status = 404};
+    ScriptedResponse response{.status = 404};
     if (target.path() == "/.well-known/openid-configuration"_L1)
-        answer = providerResponse(metadata());
+        response = providerResponse(metadata());
     else if (target.path() == "/keys"_L1)
-        answer = {.headers = {{"Content-Type", "application/json"}}, .body = m_signer->keySet()};
+        response = {.headers = {{"Content-Type", "application/json"}}, .body = m_signer->keySet()};
     else if (target.path() == "/authorize"_L1)
-        answer = authorize(QUrlQuery(target));
+        response = authorize(QUrlQuery(target));
     else if (target.path() == "/token"_L1)
-        answer = exchange(request);
+        response = exchange(request);
     else if (target.path() == "/userinfo"_L1 && request.header("authorization") == "Bearer access")
-        answer = providerResponse(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
-    answer.delay = m_manners.delay;
-    return answer;
+        response = providerResponse(m_manners.userInfo, m_manners.breaksUserInfo ? 500 : 200);
+    response.delay = m_manners.delay;
+    return response;
 }
 
 /// Logs the person in without a question, as after an earlier login.

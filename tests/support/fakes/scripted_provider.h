@@ -78,7 +78,7 @@ private:
         QString redirectUrl = {};
     };
 
-    [[nodiscard]] ScriptedResponse answer(const ScriptedRequest &request);
+    [[nodiscard]] ScriptedResponse respond(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse authorize(const QUrlQuery &query);
     [[nodiscard]] ScriptedResponse exchange(const ScriptedRequest &request);
     [[nodiscard]] ScriptedResponse refresh(const QString &token);

@@ -50,8 +50,9 @@ private:
             const QByteArray line = talk.socket->readLine();
             if (talk.inData)
                 takeData(talk, line);
-            else if (const QByteArray answer = answerTo(talk, line.trimmed()); !answer.isEmpty())
-                talk.socket->write(answer + "\r\n");
+            else if (const QByteArray response = responseTo(talk, line.trimmed());
+                     !response.isEmpty())
+                talk.socket->write(response + "\r\n");
             if (talk.socket->property("upgrade").toBool()) {
                 talk.socket->setProperty("upgrade", false);
                 talk.socket->flush();
@@ -75,8 +76,8 @@ private:
                            [socket = talk.socket] { socket->write("250 kept\r\n"); });
     }
 
-    /// Returns an empty value to send no answer.
-    QByteArray answerTo(Talk &talk, const QByteArray &line)
+    /// Returns an empty value to send no response.
+    QByteArray responseTo(Talk &talk, const QByteArray &line)
     {
         if (std::exchange(talk.inLogin, false)) {
             if (talk.mail.method == "LOGIN" && talk.mail.user.isEmpty()) {

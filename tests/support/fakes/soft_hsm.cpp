@@ -38,8 +38,8 @@ void softhsm(const QStringList &arguments)
         qFatal("%s has failed", words.join(' ').constData());
 }
 
-/// Returns the words that moody_hsm.cpp reads.
-QByteArray wordOf(SoftHsm::Mood mood)
+/// Returns the name that moody_hsm.cpp reads.
+QByteArray toName(SoftHsm::Mood mood)
 {
     switch (mood) {
     case SoftHsm::Mood::Well:
@@ -48,7 +48,7 @@ QByteArray wordOf(SoftHsm::Mood mood)
         return "hangs";
     case SoftHsm::Mood::Forgetful:
         return "forgetful";
-    case SoftHsm::Mood::Nonsense:
+    case SoftHsm::Mood::Malformed:
         return "nonsense";
     case SoftHsm::Mood::Gone:
         return "gone";
@@ -90,7 +90,7 @@ void SoftHsm::importKey(const QString &label, const QString &id, int size) const
 
 void SoftHsm::become(Mood mood) const
 {
-    writeWhole(m_moodDir.filePath(u"mood"_s), wordOf(mood));
+    writeWhole(m_moodDir.filePath(u"mood"_s), toName(mood));
 }
 
 QString SoftHsm::goodModule()

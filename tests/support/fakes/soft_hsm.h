@@ -19,7 +19,7 @@ public:
         /// New calls work, but calls that were blocked stay blocked.
         Forgetful,
         /// Reports an impossible number of slots.
-        Nonsense,
+        Malformed,
         /// Behaves as if the HSM was removed.
         Gone,
         /// Returns data of a wrong size.

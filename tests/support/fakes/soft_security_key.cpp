@@ -94,8 +94,8 @@ QByteArray SoftSecurityKey::added(const QByteArray &challenge) const
 QByteArray SoftSecurityKey::signedFor(const QByteArray &challenge) const
 {
     const QByteArray data = clientData("get", challenge);
-    const QByteArray told = authenticatorData(0);
-    const QByteArray text = told + QCryptographicHash::hash(data, QCryptographicHash::Sha256);
+    const QByteArray authData = authenticatorData(0);
+    const QByteArray text = authData + QCryptographicHash::hash(data, QCryptographicHash::Sha256);
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> context(EVP_MD_CTX_new(),
                                                                           EVP_MD_CTX_free);
     QByteArray signature(EVP_PKEY_get_size(m_key.get()), '\0');
@@ -105,7 +105,7 @@ QByteArray SoftSecurityKey::signedFor(const QByteArray &challenge) const
                        static_cast<std::size_t>(text.size())) != 1)
         qFatal("no signature");
     return '{' + member("key_id", id) + ',' + member("client_data", data) + ',' +
-           member("authenticator_data", told) + ',' +
+           member("authenticator_data", authData) + ',' +
            member("signature", signature.first(static_cast<qsizetype>(size))) + '}';
 }
 

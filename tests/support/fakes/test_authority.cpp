@@ -76,17 +76,17 @@ void addExtension(X509 *certificate, X509 *issuer, int id, const QByteArray &val
     X509_EXTENSION_free(extension);
 }
 
-Owned<X509> makeCertificate(EVP_PKEY *key, const CertificateWish &wish)
+Owned<X509> makeCertificate(EVP_PKEY *key, const CertificateOptions &options)
 {
     Owned<X509> certificate(X509_new());
     X509_set_version(certificate.get(), 2);
     quint32 serial = 0;
     RAND_bytes(reinterpret_cast<unsigned char *>(&serial), sizeof serial);
     ASN1_INTEGER_set_uint64(X509_get_serialNumber(certificate.get()), serial | 1U);
-    X509_gmtime_adj(X509_getm_notBefore(certificate.get()), wish.validFrom);
-    X509_gmtime_adj(X509_getm_notAfter(certificate.get()), wish.validUntil);
+    X509_gmtime_adj(X509_getm_notBefore(certificate.get()), options.validFrom);
+    X509_gmtime_adj(X509_getm_notAfter(certificate.get()), options.validUntil);
     X509_set_pubkey(certificate.get(), key);
-    const QByteArray name = wish.commonName.toUtf8();
+    const QByteArray name = options.commonName.toUtf8();
     X509_NAME_add_entry_by_txt(X509_get_subject_name(certificate.get()), "CN", MBSTRING_UTF8,
                                reinterpret_cast<const unsigned char *>(name.constData()), -1, -1,
                                0);
@@ -115,19 +115,19 @@ TestAuthority::TestAuthority(const QString &name) : m_parts(std::make_unique<Par
 
 TestAuthority::~TestAuthority() = default;
 
-Issued TestAuthority::issue(const CertificateWish &wish) const
+Issued TestAuthority::issue(const CertificateOptions &options) const
 {
-    const auto key = makeKey(wish.key);
-    const auto made = makeCertificate(key.get(), wish);
+    const auto key = makeKey(options.key);
+    const auto made = makeCertificate(key.get(), options);
     X509 *issuer = m_parts->certificate.get();
     X509_set_issuer_name(made.get(), X509_get_subject_name(issuer));
     addExtension(made.get(), issuer, NID_basic_constraints, "critical,CA:FALSE");
-    if (!wish.purposes.isEmpty())
-        addExtension(made.get(), issuer, NID_ext_key_usage, wish.purposes);
+    if (!options.purposes.isEmpty())
+        addExtension(made.get(), issuer, NID_ext_key_usage, options.purposes);
     QByteArrayList names;
-    for (const QString &name : wish.dnsNames)
+    for (const QString &name : options.dnsNames)
         names.append("DNS:" + name.toUtf8());
-    if (wish.isLocal)
+    if (options.isLocal)
         names.append("IP:127.0.0.1");
     if (!names.isEmpty())
         addExtension(made.get(), issuer, NID_subject_alt_name, names.join(','));

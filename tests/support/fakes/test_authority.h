@@ -12,7 +12,7 @@ namespace sb::test {
 
 enum class KeyKind { Ec, Rsa, Ed25519 };
 
-struct CertificateWish
+struct CertificateOptions
 {
     QString commonName = {};
     QStringList dnsNames = {};
@@ -41,7 +41,7 @@ public:
     TestAuthority &operator=(const TestAuthority &) = delete;
     ~TestAuthority();
 
-    [[nodiscard]] Issued issue(const CertificateWish &wish) const;
+    [[nodiscard]] Issued issue(const CertificateOptions &options) const;
     /// Issues a certificate for a server on 127.0.0.1.
     [[nodiscard]] Issued issueLocal() const;
 

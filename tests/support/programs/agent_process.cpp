@@ -39,10 +39,10 @@ AgentProcess::~AgentProcess()
 
 QUrl AgentProcess::probes()
 {
-    static const QRegularExpression said(u"probes are on (http://\\S+)"_s);
+    static const QRegularExpression probesLine(u"probes are on (http://\\S+)"_s);
     const QDeadlineTimer deadline(deadlineMs);
     for (;;) {
-        const auto match = said.match(QString::fromUtf8(output()));
+        const auto match = probesLine.match(QString::fromUtf8(output()));
         if (match.hasMatch())
             return QUrl(match.captured(1));
         if (m_process.state() == QProcess::NotRunning || deadline.hasExpired())
@@ -54,13 +54,13 @@ QUrl AgentProcess::probes()
 std::pair<int, QByteArray> AgentProcess::probe(const QString &path)
 {
     client::HttpClient http(client::TransportSettings{});
-    const auto answer =
+    const auto response =
         client::await<client::HttpResponse>([&, url = QUrl(probes().toString() + path)](
                                                 QObject *context, client::HttpCallback callback) {
             http.send({.url = url}, context, std::move(callback));
         });
-    return answer ? std::pair(answer->status, answer->text().toByteArray())
-                  : std::pair(0, QByteArray());
+    return response ? std::pair(response->status, response->text().toByteArray())
+                    : std::pair(0, QByteArray());
 }
 
 int AgentProcess::exitCode()

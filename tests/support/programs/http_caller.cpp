@@ -14,12 +14,13 @@ using client::HttpResponse;
 
 namespace {
 
-Reply replyOf(const ApiResult<HttpResponse> &answer)
+Reply replyOf(const ApiResult<HttpResponse> &response)
 {
-    if (!answer)
+    if (!response)
         return {};
-    return {
-        .status = answer->status, .headers = answer->headers, .body = answer->text().toByteArray()};
+    return {.status = response->status,
+            .headers = response->headers,
+            .body = response->text().toByteArray()};
 }
 
 } // namespace
@@ -71,8 +72,8 @@ std::vector<Reply> HttpCaller::sendAll(const std::vector<Call> &calls)
     QObject context;
     for (std::size_t at = 0; at < calls.size(); ++at) {
         m_client.send(requestOf(calls[at]), &context,
-                      [&, at](const ApiResult<HttpResponse> &answer) {
-                          replies[at] = replyOf(answer);
+                      [&, at](const ApiResult<HttpResponse> &response) {
+                          replies[at] = replyOf(response);
                           m_observer(calls[at], replies[at]);
                           if (--open == 0)
                               loop.quit();

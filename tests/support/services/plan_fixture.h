@@ -66,12 +66,12 @@ protected:
     }
 
     /// Returns the number of rows of the large tables that one query reads.
-    std::int64_t rowsRead(const std::function<void(storage::Transaction &)> &look) const
+    std::int64_t rowsRead(const std::function<void(storage::Transaction &)> &runQuery) const
     {
         const std::int64_t before = rowsReadSoFar();
         {
             storage::Transaction tx(m_db->database.connection(), m_watched.access);
-            look(tx);
+            runQuery(tx);
             tx.query(QStringLiteral("SELECT pg_stat_force_next_flush()"));
         }
         // PostgreSQL publishes the counters after it has answered, and before its next statement.
@@ -81,20 +81,21 @@ protected:
     }
 
     /// Measures the first and the seventh run. After five runs PostgreSQL may switch to a generic
-    /// plan, which must be as good. `look` returns the number of rows that it shows.
+    /// plan, which must be as good. `runQuery` returns the number of rows that it shows.
     void checkFew(const char *name, std::size_t minRows,
-                  const std::function<std::size_t(storage::Transaction &)> &look) const
+                  const std::function<std::size_t(storage::Transaction &)> &runQuery) const
     {
         for (int time = 0; time < 7; ++time) {
             if (time > 0 && time < 6) {
                 // PostgreSQL would otherwise publish these rows with those of the last run.
-                rowsRead([&](storage::Transaction &tx) { look(tx); });
+                rowsRead([&](storage::Transaction &tx) { runQuery(tx); });
                 continue;
             }
             std::size_t shown = 0;
             const std::int64_t scansBefore = wholeScansSoFar();
             const QString useBefore = indexUseSoFar();
-            const std::int64_t read = rowsRead([&](storage::Transaction &tx) { shown = look(tx); });
+            const std::int64_t read =
+                rowsRead([&](storage::Transaction &tx) { shown = runQuery(tx); });
             const QByteArray run = QByteArray(name) + " (time " + QByteArray::number(time) + ") ";
             QVERIFY2(
                 shown >= minRows,

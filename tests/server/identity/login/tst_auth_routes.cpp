@@ -54,7 +54,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void answerOfALogin();
+    void loginResponse();
     void emailIsTrimmedAndLowered();
     void refusalsAreAlike_data();
     void refusalsAreAlike();
@@ -73,7 +73,7 @@ private Q_SLOTS:
     void budgetBehindAProxy();
 };
 
-void TestAuthRoutes::answerOfALogin()
+void TestAuthRoutes::loginResponse()
 {
     BrokerFixture fixture;
     const Reply reply = login(fixture, "developer@example.org", BrokerFixture::password);
@@ -347,15 +347,16 @@ void TestAuthRoutes::budgetBehindAProxy()
     });
     int verified = 0;
     for (int client = 1; client <= 6; ++client) {
-        const QByteArray told = QByteArray(pattern).replace("%1", QByteArray::number(client));
+        const QByteArray headerValue =
+            QByteArray(pattern).replace("%1", QByteArray::number(client));
         const Reply reply =
             fixture.post(u"/api/v1/auth/login"_s, {},
                          loginBody("guess" + QByteArray::number(client) + "@example.org", "x"),
-                         {{header, told}});
+                         {{header, headerValue}});
         verified += reply.status == 401 ? 1 : 0;
         if (reply.status == 401 && admitted == 6)
             QCOMPARE(fixture.count("audit_events WHERE metadata->>'address' = '" +
-                                   told.split('=').last() + "'"),
+                                   headerValue.split('=').last() + "'"),
                      1);
     }
     QCOMPARE(verified, admitted);

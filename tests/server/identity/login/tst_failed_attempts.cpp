@@ -29,13 +29,13 @@ bool isOneAMinute(int rows)
     return rows == 1 || rows == 2;
 }
 
-/// Adds the attempts that the given audit rows tell to those that no row tells yet. When the minute
+/// Adds the attempts recorded in the given audit rows to those not yet audited. When the minute
 /// changes, the count moves from the table of attempts to the next audit row.
 int attemptsOf(const BrokerFixture &fixture, const QByteArray &auditRows)
 {
-    const QString told = fixture.value(
+    const QString audited = fixture.value(
         "SELECT sum(1 + coalesce((metadata->>'attempts_before')::int, 0)) FROM " + auditRows);
-    return told.toInt() + fixture.value("SELECT sum(attempts - 1) FROM failed_attempts").toInt();
+    return audited.toInt() + fixture.value("SELECT sum(attempts - 1) FROM failed_attempts").toInt();
 }
 
 } // namespace
@@ -45,15 +45,15 @@ class TestFailedAttempts : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void loginsAreToldOncePerMinute();
+    void failedLoginsAreAuditedOncePerMinute();
     void theLockIsAudited_data();
     void theLockIsAudited();
-    void lockedAttemptsAreTold();
+    void lockedAttemptsAreAudited();
     void madeUpAgentsAreOneSubject();
     void knownAgentsAreNamed();
 };
 
-void TestFailedAttempts::loginsAreToldOncePerMinute()
+void TestFailedAttempts::failedLoginsAreAuditedOncePerMinute()
 {
     BrokerFixture fixture;
     for (int attempt = 0; attempt < 4; ++attempt)
@@ -105,25 +105,26 @@ void TestFailedAttempts::theLockIsAudited()
 }
 
 /// Attempts on a locked account are counted and audited, too.
-void TestFailedAttempts::lockedAttemptsAreTold()
+void TestFailedAttempts::lockedAttemptsAreAudited()
 {
     BrokerFixture fixture;
     for (int attempt = 1; attempt <= 5; ++attempt)
         QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 401);
     // Removes the earlier attempts, as if they were minutes old.
     fixture.sql("DELETE FROM failed_attempts");
-    const QByteArray told = "audit_events WHERE action = 'auth.login' AND status = 'denied' AND "
-                            "metadata->>'error_kind' = 'locked_out'";
-    QCOMPARE(fixture.count(told), 0);
+    const QByteArray lockedOutRows =
+        "audit_events WHERE action = 'auth.login' AND status = 'denied' AND "
+        "metadata->>'error_kind' = 'locked_out'";
+    QCOMPARE(fixture.count(lockedOutRows), 0);
     for (int attempt = 1; attempt <= 3; ++attempt)
         QCOMPARE(login(fixture, "developer@example.org", "wrong").status, 429);
-    const int rows = fixture.count(told);
+    const int rows = fixture.count(lockedOutRows);
     QVERIFY2(isOneAMinute(rows), qPrintable(QString::number(rows)));
     // The owner asks an administrator for help, who looks for the account.
-    QCOMPARE(fixture.count(told + " AND metadata->>'user_id' = '" +
+    QCOMPARE(fixture.count(lockedOutRows + " AND metadata->>'user_id' = '" +
                            fixture.idOf(u"developer"_s).toByteArray(QUuid::WithoutBraces) + "'"),
              rows);
-    QCOMPARE(attemptsOf(fixture, told), 3);
+    QCOMPARE(attemptsOf(fixture, lockedOutRows), 3);
 }
 
 /// All unknown agent ids share one subject, because a client can invent any number of them.

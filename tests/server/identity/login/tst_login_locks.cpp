@@ -42,10 +42,10 @@ struct Fixture : BrokerFixture
     /// Sends wrong passwords from `address` and returns the statuses.
     std::vector<int> guess(const QByteArray &address, const QByteArray &email, int times)
     {
-        std::vector<int> answers;
+        std::vector<int> statuses;
         for (int attempt = 0; attempt < times; ++attempt)
-            answers.push_back(login(address, email, "wrong"));
-        return answers;
+            statuses.push_back(login(address, email, "wrong"));
+        return statuses;
     }
 };
 

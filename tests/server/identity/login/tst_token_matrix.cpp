@@ -79,7 +79,7 @@ Reply callWith(BrokerFixture &fixture, const http::Route &route, const QByteArra
                                .headers = test::bearer(token)});
 }
 
-QByteArray told(const http::Route &route, const Reply &reply)
+QByteArray describeReply(const http::Route &route, const Reply &reply)
 {
     return titleOf(route) + ": " + QByteArray::number(reply.status) + " " + reply.body;
 }
@@ -136,8 +136,8 @@ void TestTokenMatrix::deadTokensOpenNothing()
             continue;
         for (const QByteArray &token : tokens) {
             const Reply reply = callWith(fixture, route, token);
-            QVERIFY2(reply.status == 401, told(route, reply).constData());
-            QVERIFY2(reply.error() == u"unauthenticated", told(route, reply).constData());
+            QVERIFY2(reply.status == 401, describeReply(route, reply).constData());
+            QVERIFY2(reply.error() == u"unauthenticated", describeReply(route, reply).constData());
         }
     }
 }
@@ -164,11 +164,12 @@ void TestTokenMatrix::tokensOpenWhatTheyCarry()
             const Reply reply = callWith(fixture, route, token);
             const bool isBehind = reply.status == 200 || reply.status == 400 || reply.status == 404;
             if (isSessionOnly)
-                QVERIFY2(reply.error() == u"forbidden", told(route, reply).constData());
+                QVERIFY2(reply.error() == u"forbidden", describeReply(route, reply).constData());
             else if (!isWhole && isGated)
-                QVERIFY2(reply.error() == u"missing_permission", told(route, reply).constData());
+                QVERIFY2(reply.error() == u"missing_permission",
+                         describeReply(route, reply).constData());
             else
-                QVERIFY2(isBehind, told(route, reply).constData());
+                QVERIFY2(isBehind, describeReply(route, reply).constData());
             ++tried;
         }
     }
@@ -230,7 +231,8 @@ void TestTokenMatrix::scopedGrantsOpenScopableGates()
         const Reply reply = callWith(fixture, route, fixture.tokenOf(u"local"_s));
         const bool isClosed = reply.error() == u"missing_permission" &&
                               reply.body.contains("granted without a scope");
-        QVERIFY2(isClosed != scopable.contains(route.permission), told(route, reply).constData());
+        QVERIFY2(isClosed != scopable.contains(route.permission),
+                 describeReply(route, reply).constData());
     }
 }
 

@@ -344,7 +344,7 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
     const QUuid developer = fixture.idOf(u"developer"_s);
     (void)fixture.tokenOf(u"developer"_s);
     std::atomic<bool> isCreated = false;
-    std::atomic<bool> isAnswered = false;
+    std::atomic<bool> hasResponse = false;
     std::thread creation([&] {
         {
             storage::Transaction tx(fixture.db.database.connection());
@@ -353,7 +353,7 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
             storage::api_tokens::insert(tx, {.id = id, .userId = developer, .name = u"new"_s},
                                         QByteArray(32, 'h'), 3600);
             isCreated = storage::api_tokens::find(tx, id).has_value();
-            while (!isAnswered &&
+            while (!hasResponse &&
                    fixture.count("pg_stat_activity WHERE wait_event_type = 'Lock' AND "
                                  "datname = current_database()") == 0)
                 QTest::qSleep(5);
@@ -364,7 +364,7 @@ void TestTokenRoutes::allIncludesOneThatIsBeingCreated()
     while (!isCreated)
         QTest::qSleep(5);
     const Reply revoked = fixture.call("DELETE", tokensOf(developer), u"developer"_s);
-    isAnswered = true;
+    hasResponse = true;
     creation.join();
     QCOMPARE(revoked.object(), (QJsonObject{{u"revoked"_s, 1}, {u"trusts_deleted"_s, 0}}));
 }

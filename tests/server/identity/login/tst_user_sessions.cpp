@@ -52,7 +52,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void listTellsWhereEachBegan()
+    void listShowsWhereEachSessionBegan()
     {
         const QByteArray first = logIn(u"developer"_s, "sbctl/1.0 (laptop-7)");
         const QByteArray second = logIn(u"developer"_s, "curl/8.5.0");

@@ -106,7 +106,7 @@ private Q_SLOTS:
 
     void loginTime_data()
     {
-        QTest::addColumn<QJsonValue>("told");
+        QTest::addColumn<QJsonValue>("authTime");
         QTest::addColumn<bool>("isProof");
         QTest::newRow("an hour ago") << QJsonValue(now - 3600) << true;
         QTest::newRow("clock a minute ahead") << QJsonValue(now + 60) << true;
@@ -119,20 +119,20 @@ private Q_SLOTS:
 
     void loginTime()
     {
-        QFETCH(QJsonValue, told);
+        QFETCH(QJsonValue, authTime);
         QFETCH(bool, isProof);
         QJsonObject claims = goodClaims();
-        claims.insert(u"auth_time"_s, told);
+        claims.insert(u"auth_time"_s, authTime);
         const auto provenAt = loginTimeIn(claims, now);
         QCOMPARE(provenAt.has_value(), isProof);
         if (provenAt)
-            QCOMPARE(provenAt->seconds(), told.toInteger());
+            QCOMPARE(provenAt->seconds(), authTime.toInteger());
     }
 
     void groups_data()
     {
         QTest::addColumn<QJsonObject>("more");
-        QTest::addColumn<bool>("isTold");
+        QTest::addColumn<bool>("areGroupsKnown");
         QTest::addColumn<QStringList>("groups");
         const QJsonArray two{u"a"_s, u"b"_s};
         QTest::newRow("none told") << QJsonObject() << true << QStringList();
@@ -153,13 +153,13 @@ private Q_SLOTS:
     void groups()
     {
         QFETCH(QJsonObject, more);
-        QFETCH(bool, isTold);
+        QFETCH(bool, areGroupsKnown);
         QFETCH(QStringList, groups);
         QJsonObject claims = goodClaims();
         for (auto each = more.begin(); each != more.end(); ++each)
             claims.insert(each.key(), each.value());
         const ExternalPerson person = personIn(claims, u"groups"_s);
-        QCOMPARE(person.groups.has_value(), isTold);
+        QCOMPARE(person.groups.has_value(), areGroupsKnown);
         QCOMPARE(person.groups.value_or(QStringList()), groups);
     }
 

@@ -543,8 +543,8 @@ private Q_SLOTS:
         QVERIFY(!valueIn(m_fixture->comeBack(first).header("location"), u"code"_s).isEmpty());
     }
 
-    /// RFC 9207: an answer of another provider is not taken for one of this.
-    void answerNamesItsIssuer()
+    /// RFC 9207: a response from another provider is not accepted as coming from this one.
+    void responseNamesItsIssuer()
     {
         const auto endWith = [&](const QString &issuer) {
             const QString callback = m_fixture->passProvider(m_fixture->begin());
@@ -627,10 +627,10 @@ private Q_SLOTS:
         QCOMPARE(valueIn(m_fixture->logIn(), u"error"_s), u"disabled"_s);
     }
 
-    void databaseTroublesAreTold()
+    void databaseFailuresAreReported()
     {
         m_fixture->restart();
-        const auto answers = [&] {
+        const auto callAllRoutes = [&] {
             const auto at = [](const char *route) { return QString::fromLatin1(route); };
             return std::vector<Reply>{
                 broker().get(at(routes::oidcStart) + u"?port=1&challenge="_s + challenge, {}),
@@ -646,7 +646,7 @@ private Q_SLOTS:
         };
         // A browser gets a page, and a program an error that it can read.
         const auto check = [&](int status, const QString &error) {
-            const std::vector<Reply> replies = answers();
+            const std::vector<Reply> replies = callAllRoutes();
             for (std::size_t at = 0; at < replies.size(); ++at) {
                 QCOMPARE(replies[at].status, status);
                 if (at < 2)
@@ -657,7 +657,7 @@ private Q_SLOTS:
                     QCOMPARE(replies[at].error(), error);
             }
         };
-        QCOMPARE(answers().front().status, 303);
+        QCOMPARE(callAllRoutes().front().status, 303);
         broker().sql("ALTER TABLE provider_logins RENAME TO a; ALTER TABLE login_codes RENAME TO b;"
                      "ALTER TABLE user_identities RENAME TO c");
         check(500, u"internal_error"_s);

@@ -138,7 +138,7 @@ private Q_SLOTS:
             m_fixture->provider.behave(manners);
             return m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s));
         };
-        const Reply untold = logIn({.person = owner(u"stays"_s)});
+        const Reply withoutRefreshToken = logIn({.person = owner(u"stays"_s)});
         const test::ProviderManners manners{.person = owner(u"leaves"_s),
                                             .givesRefreshTokens = true};
         const Reply session = logIn(manners);
@@ -159,7 +159,7 @@ private Q_SLOTS:
         QCOMPARE(statusOf(session), 200);
         behaveFor(u"invalid_grant"_s);
         QTRY_COMPARE(statusOf(session), 401);
-        QCOMPARE(statusOf(untold), 200);
+        QCOMPARE(statusOf(withoutRefreshToken), 200);
         QCOMPARE(broker().count("audit_events WHERE action = 'auth.logout' AND metadata ->> "
                                 "'reason' LIKE '%invalid_grant%'"),
                  1);
@@ -186,14 +186,14 @@ private Q_SLOTS:
         // Okta wants the ID token. The browser keeps it.
         const Reply end = m_fixture->comeBack(m_fixture->passProvider(m_fixture->begin()));
         const QByteArray cookie = end.header("set-cookie").split(';').first();
-        const QByteArray told =
+        const QByteArray logoutUrl =
             broker()
                 .http
                 ->send({.path = QString::fromLatin1(routes::oidcEndSession),
                         .headers = {{"Cookie", "sb_login_browser=x; " + cookie}}})
                 .header("location");
         QVERIFY2(cookie.startsWith("sb_login_person=ey"), cookie.constData());
-        QCOMPARE(valueIn(told, u"id_token_hint"_s).toLatin1(), cookie.split('=').last());
+        QCOMPARE(valueIn(logoutUrl, u"id_token_hint"_s).toLatin1(), cookie.split('=').last());
         // Browsers keep no large cookie, and the one of the person before must not stay.
         QJsonObject who = owner(u"large"_s);
         who.insert(u"groups"_s, QString(4000, u'g'));

@@ -209,9 +209,9 @@ private Q_SLOTS:
     {
         logIn();
         protectShop();
-        const QString meant = u"is meant for approvals in folder shop/"_s;
+        const QString folderWarning = u"is meant for approvals in folder shop/"_s;
         const Reply toGroup = give("leads", "shop approvers");
-        QVERIFY2(warningsIn(toGroup).contains(meant), toGroup.body.constData());
+        QVERIFY2(warningsIn(toGroup).contains(folderWarning), toGroup.body.constData());
         QVERIFY(toGroup.json()[u"access"][u"is_beyond_folder"].toBool());
         QJsonObject scope = toGroup.json()[u"access"][u"probable_scope"].toObject();
         const auto warningsFor = [&](const QString &prefix) {
@@ -220,12 +220,12 @@ private Q_SLOTS:
                 grant("shop approvers", R"(,"scope":)" + QJsonDocument(scope).toJson()));
         };
         QCOMPARE(warningsFor(u"shop/"_s), QString());
-        QVERIFY(!warningsFor(u"shop/eu/"_s).contains(meant));
-        QVERIFY(warningsFor(u"shop"_s).contains(meant));
-        QVERIFY(warningsIn(grant("shop approvers")).contains(meant));
+        QVERIFY(!warningsFor(u"shop/eu/"_s).contains(folderWarning));
+        QVERIFY(warningsFor(u"shop"_s).contains(folderWarning));
+        QVERIFY(warningsIn(grant("shop approvers")).contains(folderWarning));
         // As on a server that has got the rules from a file.
         broker().sql("DELETE FROM protections");
-        QVERIFY(warningsIn(grant("shop approvers")).contains(meant));
+        QVERIFY(warningsIn(grant("shop approvers")).contains(folderWarning));
     }
 
     void theScopeOfAGroupIsNotProposed()
@@ -424,7 +424,7 @@ private Q_SLOTS:
         QCOMPARE(linesOf(report()[u"warnings"]), QString());
     }
 
-    void aGroupTellsItsKnownMembers()
+    void aGroupListsItsKnownMembers()
     {
         logInAsLead();
         const auto doubtsIn = [](const Reply &reply) {
@@ -539,9 +539,9 @@ private Q_SLOTS:
                 patch(leads, "replace", "displayName", R"("leads")");
             },
             [&] { QCOMPARE(broker().asScim("DELETE", leads).status, 204); }};
-        for (const auto &sayThatSheHasLeft : reports) {
+        for (const auto &reportThatSheLeft : reports) {
             QCOMPARE(grantsOfKim(), 1);
-            sayThatSheHasLeft();
+            reportThatSheLeft();
             QCOMPARE(grantsOfKim(), 0);
             logInAsLead();
         }

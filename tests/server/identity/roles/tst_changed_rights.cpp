@@ -40,7 +40,7 @@ private Q_SLOTS:
     void aDryRunRemembersNoRevokedGrant();
     void newRightsCountAtOnce();
     void aRoleThatChangesDuringAGrant();
-    void changedGrantsChangeTheAnswer();
+    void changedGrantsChangeTheResponse();
     void grantsAndRolesLeaveTheAccountAsItIs();
     void writesOfEndedSessionsLeaveNothing();
     void tokens();
@@ -150,7 +150,7 @@ void TestChangedRights::aRoleThatChangesDuringAGrant()
     QCOMPARE(fixture.get(path, u"nobody"_s).status, 403);
 }
 
-void TestChangedRights::changedGrantsChangeTheAnswer()
+void TestChangedRights::changedGrantsChangeTheResponse()
 {
     BrokerFixture fixture;
     const QString path = u"/api/v1/requests/"_s + fixture.submitPatch();
@@ -199,17 +199,17 @@ void TestChangedRights::tokens()
     BrokerFixture fixture;
     const test::Call call{.path = u"/api/v1/users"_s,
                           .headers = test::bearer(fixture.makeToken(u"admin"_s))};
-    const auto look = [&] { return fixture.http->send(call).status; };
-    QCOMPARE(look(), 200);
-    QCOMPARE(look(), 200);
+    const auto currentStatus = [&] { return fixture.http->send(call).status; };
+    QCOMPARE(currentStatus(), 200);
+    QCOMPARE(currentStatus(), 200);
     fixture.sql("UPDATE api_tokens SET permissions = '[]'");
-    QCOMPARE(look(), 403);
+    QCOMPARE(currentStatus(), 403);
     fixture.sql("UPDATE api_tokens SET permissions = NULL");
-    QCOMPARE(look(), 200);
+    QCOMPARE(currentStatus(), 200);
     fixture.sql("DELETE FROM user_roles");
-    QCOMPARE(look(), 403);
+    QCOMPARE(currentStatus(), 403);
     fixture.sql("UPDATE api_tokens SET revoked_at = now()");
-    QCOMPARE(look(), 401);
+    QCOMPARE(currentStatus(), 401);
 }
 
 void TestChangedRights::agents()

@@ -115,12 +115,13 @@ private Q_SLOTS:
     void permissionsHaveWordsAndSubjects()
     {
         BrokerFixture fixture;
-        QStringList said;
+        QStringList abilityLines;
         for (const QJsonValue &each :
              fixture.get(u"/api/v1/permissions"_s, u"nobody"_s).json().toArray())
-            said.append(each[u"subject"].toString() + u": "_s + each[u"ability"].toString());
-        QVERIFY(said.contains(u"Secrets: request changes and reads"_s));
-        QVERIFY(said.contains(u"People: grant roles"_s));
+            abilityLines.append(each[u"subject"].toString() + u": "_s +
+                                each[u"ability"].toString());
+        QVERIFY(abilityLines.contains(u"Secrets: request changes and reads"_s));
+        QVERIFY(abilityLines.contains(u"People: grant roles"_s));
     }
 };
 

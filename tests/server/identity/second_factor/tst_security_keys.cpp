@@ -111,7 +111,7 @@ private Q_SLOTS:
     void endWithTheSecondFactor();
     void needAPublicUrl();
     void inABrowser();
-    void databaseTroublesAreTold();
+    void databaseFailuresAreReported();
 };
 
 void TestSecurityKeys::keyGivesACode()
@@ -130,10 +130,10 @@ void TestSecurityKeys::keyGivesACode()
              u"wrong_state"_s);
     QVERIFY(logIn(fixture, {}).body.contains("at https://broker.example.org/security-key\""));
 
-    const QByteArray answer = key.signedFor(challengeOf(fixture));
-    const Reply given = fixture.post(codePath, {}, answer);
+    const QByteArray response = key.signedFor(challengeOf(fixture));
+    const Reply given = fixture.post(codePath, {}, response);
     QCOMPARE(given.status, 200);
-    QCOMPARE(fixture.post(codePath, {}, answer).error(), u"invalid_credentials"_s);
+    QCOMPARE(fixture.post(codePath, {}, response).error(), u"invalid_credentials"_s);
     QCOMPARE(logIn(fixture, codeIn(given)).status, 200);
     QCOMPARE(logIn(fixture, codeIn(given)).error(), u"invalid_credentials"_s);
     QCOMPARE(fixture.count("audit_events WHERE action = 'auth.login' AND "
@@ -319,7 +319,7 @@ void TestSecurityKeys::inABrowser()
     QCOMPARE(logIn(fixture, browser.textOf(u"code"_s)).status, 200);
 }
 
-void TestSecurityKeys::databaseTroublesAreTold()
+void TestSecurityKeys::databaseFailuresAreReported()
 {
     useOwnCluster();
     BrokerFixture fixture(withAPublicUrl);

@@ -139,13 +139,13 @@ private Q_SLOTS:
                      .status,
                  201);
         QCOMPARE(bench.add().status, 201);
-        QSet<QString> answers;
+        QSet<QString> responses;
         const auto refusalOf = [&](const QByteArray &token,
                                    const QByteArray &email = "ci@example.org") {
             bench.broker.sql("DELETE FROM failed_attempts");
             const Reply reply = bench.logInWith(token, email);
-            answers.insert(u"%1 %2 %3"_s.arg(QString::number(reply.status), reply.error(),
-                                             reply.object()[u"detail"].toString()));
+            responses.insert(u"%1 %2 %3"_s.arg(QString::number(reply.status), reply.error(),
+                                               reply.object()[u"detail"].toString()));
             return bench.lastRefusal();
         };
         QCOMPARE(refusalOf(m_issuer.token(audience, {{u"ref"_s, u"refs/heads/x"_s}})),
@@ -170,8 +170,8 @@ private Q_SLOTS:
         QVERIFY(refusalOf(stranger.sign(m_issuer.claims(audience), u"RS256"_s, header))
                     .contains(u"sign"));
         QCOMPARE(elsewhere.callsOf("/"), 0);
-        QCOMPARE(answers.size(), 1);
-        QVERIFY(answers.begin()->startsWith(u"401 invalid_credentials Login failed."));
+        QCOMPARE(responses.size(), 1);
+        QVERIFY(responses.begin()->startsWith(u"401 invalid_credentials Login failed."));
         QCOMPARE(bench.broker.count("api_tokens"), 0);
     }
 

@@ -23,7 +23,7 @@ using test::Reply;
 namespace {
 
 /// Changes that open no account. Everybody with the permission of the route may make them.
-const std::map<QByteArray, const char *> &harmless()
+const std::map<QByteArray, const char *> &exemptRoutes()
 {
     static const std::map<QByteArray, const char *> table{
         {"POST /api/v1/users", "the account is new"},
@@ -229,14 +229,14 @@ void TestAccountMatrix::nobodyGetsIntoStrongerAccounts()
         if (!touchesAccounts(route))
             continue;
         found.insert(titleOf(route));
-        if (harmless().contains(titleOf(route)))
+        if (exemptRoutes().contains(titleOf(route)))
             continue;
         checkRoute(route);
         if (QTest::currentTestFailed())
             return;
         ++checked;
     }
-    for (const auto &[title, why] : harmless())
+    for (const auto &[title, why] : exemptRoutes())
         QVERIFY2(found.contains(title), title.constData());
     QVERIFY(checked >= 10);
     QVERIFY(m_done >= 5);

@@ -54,7 +54,7 @@ private Q_SLOTS:
     void enablingNeedsTheSameRights();
     void disableServiceAccount();
     void lastAdminStays();
-    void toldIsWhatGatesLetThrough();
+    void reportedPermissionsMatchWhatGatesAllow();
     void setPassword();
     void setPasswordIsRefused();
     void unlock();
@@ -293,15 +293,15 @@ void TestUserRoutes::disableServiceAccount()
 }
 
 /// The console offers actions based on these permissions.
-void TestUserRoutes::toldIsWhatGatesLetThrough()
+void TestUserRoutes::reportedPermissionsMatchWhatGatesAllow()
 {
     BrokerFixture fixture;
     const QUuid scoped = fixture.addUser(u"scoped"_s, {});
     fixture.grant(scoped, u"admin"_s, R"({"environment":"prod"})");
-    const QJsonArray told =
+    const QJsonArray reported =
         fixture.get(u"/api/v1/users/me"_s, u"scoped"_s).object().value("permissions"_L1).toArray();
-    QVERIFY(told.contains(u"secret.approve"_s));
-    QVERIFY(!told.contains(u"audit.read"_s));
+    QVERIFY(reported.contains(u"secret.approve"_s));
+    QVERIFY(!reported.contains(u"audit.read"_s));
     QCOMPARE(fixture.get(u"/api/v1/audit-events"_s, u"scoped"_s).status, 403);
     // The audit row names the missing permission.
     QVERIFY(fixture

@@ -46,7 +46,7 @@ private Q_SLOTS:
         QFETCH(const QString, redacted);
         const auto channel = notificationChannelFrom(text, u"/c"_s);
         QVERIFY(channel);
-        QCOMPARE(toWord(channel->kind), kind);
+        QCOMPARE(toName(channel->kind), kind);
         QCOMPARE(channel->address, address);
         QCOMPARE(textOf(*channel), kind + u':' + address);
         QCOMPARE(redactedText(*channel), redacted);

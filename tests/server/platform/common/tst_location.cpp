@@ -241,7 +241,7 @@ private Q_SLOTS:
             QCOMPARE(pointersOf(location.error()), QStringList{u"/cluster_name"_s});
     }
 
-    void tellsAllFaultsAtOnce()
+    void reportsAllFaultsAtOnce()
     {
         const auto location = locationOf({.providerType = u"vault"_s,
                                           .providerConfig = {{u"x"_s, 1}},

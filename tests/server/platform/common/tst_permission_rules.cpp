@@ -108,10 +108,10 @@ private Q_SLOTS:
         QCOMPARE(checked.has_value(), pointers.isEmpty());
         if (checked)
             return;
-        QStringList told;
+        QStringList reported;
         for (const auto &detail : checked.error().details)
-            told += detail.pointer;
-        QCOMPARE(told, pointers);
+            reported += detail.pointer;
+        QCOMPARE(reported, pointers);
     }
 
     void stopsAfterTwentyInvalidPermissions()

@@ -260,10 +260,10 @@ private Q_SLOTS:
             return;
         }
         QCOMPARE(read.error().code, sb::core::ErrorCode::InvalidValue);
-        QStringList told;
+        QStringList reported;
         for (const auto &detail : read.error().details)
-            told += detail.pointer;
-        QCOMPARE(told, pointers);
+            reported += detail.pointer;
+        QCOMPARE(reported, pointers);
     }
 
     void bringsProjectIdsToLowerCase()

@@ -299,7 +299,7 @@ void TestJwt::rotation()
 void TestJwt::secrets_data()
 {
     QTest::addColumn<QByteArray>("configured");
-    QTest::addColumn<QByteArray>("meant");
+    QTest::addColumn<QByteArray>("expected");
     const QByteArray key = QByteArray(31, '\xfb') + '\x00';
     const QByteArray padded = key.toBase64();
     QTest::newRow("padded base64") << padded << key;
@@ -323,11 +323,11 @@ void TestJwt::secrets_data()
 void TestJwt::secrets()
 {
     QFETCH(QByteArray, configured);
-    QFETCH(QByteArray, meant);
+    QFETCH(QByteArray, expected);
     const auto secret = crypto::jwtSecretFrom(test::secretOf(configured));
-    QCOMPARE(secret.has_value(), !meant.isEmpty());
+    QCOMPARE(secret.has_value(), !expected.isEmpty());
     if (secret)
-        QCOMPARE(test::bytesOf(*secret), meant);
+        QCOMPARE(test::bytesOf(*secret), expected);
     else
         QCOMPARE(secret.error().code, core::ErrorCode::InvalidValue);
 }

@@ -69,7 +69,7 @@ private Q_SLOTS:
             !crypto::verifySigned(m_signer.sign(m_claims, algorithm, header), m_signer.keySet()));
     }
 
-    void unknownKeyIsToldApart()
+    void unknownKeyIsDistinguished()
     {
         const test::TokenSigner other(u"new"_s);
         const auto read = crypto::verifySigned(other.sign(m_claims, u"RS256"_s), m_signer.keySet());

@@ -84,10 +84,10 @@ private Q_SLOTS:
               "isUnverified");
     }
 
-    void noPartOfAPasswordIsTold_data()
+    void errorsRevealNoPartOfAPassword_data()
     {
         QTest::addColumn<QString>("url");
-        QTest::addColumn<bool>("isTold");
+        QTest::addColumn<bool>("quotesLibpq");
         QTest::newRow("plain") << u"postgresql://app:pw@db.example/app?sslmode=require"_s << true;
         QTest::newRow("an @ in the query")
             << u"postgresql://db.example/app?user=app@corp"_s << true;
@@ -97,13 +97,13 @@ private Q_SLOTS:
         QTest::newRow("a ? and an @") << u"postgresql://app:p?w@x@db.example/app"_s << false;
     }
 
-    void noPartOfAPasswordIsTold()
+    void errorsRevealNoPartOfAPassword()
     {
         QFETCH(QString, url);
-        QFETCH(bool, isTold);
+        QFETCH(bool, quotesLibpq);
         QCOMPARE(storage::validateConninfo(url), QString());
         const QString fault = storage::connectErrorOf(url, u"what libpq says"_s);
-        QVERIFY2(fault.contains("what libpq says"_L1) == isTold, qPrintable(fault));
+        QVERIFY2(fault.contains("what libpq says"_L1) == quotesLibpq, qPrintable(fault));
     }
 };
 

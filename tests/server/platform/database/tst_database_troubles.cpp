@@ -129,12 +129,12 @@ void TestDatabaseTroubles::hanging()
             socket->connectToHost(url.host(), static_cast<quint16>(url.port()));
             socket->write("GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n");
         }
-        const auto answered = [&] {
+        const auto okResponses = [&] {
             return std::count_if(probes.begin(), probes.end(), [](const auto &socket) {
                 return socket->peek(12) == "HTTP/1.1 200";
             });
         };
-        QVERIFY(test::waitUntil([&] { return answered() == 39; }));
+        QVERIFY(test::waitUntil([&] { return okResponses() == 39; }));
         QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
         // A check that times out counts as failed.
         QVERIFY(says(fixture, u"postgres"_s, u"does not answer"_s));

@@ -416,10 +416,10 @@ private Q_SLOTS:
                 storage::requests::open(tx, order, storage::RequestExtras::ForRequester).value();
             QVERIFY(!opened.warnings.isQuorumReachable);
             QCOMPARE(storage::voters::eligible(tx, order, 50).size(), 2U);
-            const auto told = storage::voters::reminderFacts(tx, opened.request, true,
-                                                             storage::voters::Approvers::All);
-            QCOMPARE(told.approvers.channels.size(), 2);
-            QCOMPARE(told.holders, QStringList{u"staff102@example.org"_s});
+            const auto facts = storage::voters::reminderFacts(tx, opened.request, true,
+                                                              storage::voters::Approvers::All);
+            QCOMPARE(facts.approvers.channels.size(), 2);
+            QCOMPARE(facts.holders, QStringList{u"staff102@example.org"_s});
             QCOMPARE(
                 tx.query(u"SELECT sb_all_voters(r) FROM access_requests r WHERE id = ?"_s, {order})
                     .size(),

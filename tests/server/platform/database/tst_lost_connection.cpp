@@ -27,7 +27,7 @@ qint64 numberOf(const Database &database, const QString &sql, Access access = Ac
     return number;
 }
 
-bool answers(const QString &url)
+bool isResponding(const QString &url)
 {
     const Database fresh({.url = url});
     try {
@@ -64,9 +64,9 @@ private Q_SLOTS:
             const Database victim({.url = db.url});
             QCOMPARE(::kill(static_cast<pid_t>(numberOf(victim, backendPid)), SIGKILL), 0);
         }
-        // PostgreSQL still answers for a moment until it notices the killed process.
+        // PostgreSQL keeps responding for a moment, until it notices the killed process.
         QVERIFY(test::waitUntil([&] { return ::kill(kept, 0) != 0; }));
-        QVERIFY(test::waitUntil([&] { return answers(db.url); }));
+        QVERIFY(test::waitUntil([&] { return isResponding(db.url); }));
         QCOMPARE(numberOf(db.database, u"SELECT 2 AS n"_s,
                           isReadOnly ? Access::ReadOnly : Access::ReadWrite),
                  2);

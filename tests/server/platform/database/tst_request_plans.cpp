@@ -168,7 +168,8 @@ private Q_SLOTS:
         check("its place", [&](Transaction &tx) {
             const auto context =
                 storage::findSecretContext(tx, location, std::nullopt, std::nullopt);
-            return context.meant && context.meant->id == store && context.claims.size() == 1;
+            return context.resolvedStore && context.resolvedStore->id == store &&
+                   context.claims.size() == 1;
         });
         const domain::ScopeTarget place{.projectId = idOf("team7"),
                                         .location = location,

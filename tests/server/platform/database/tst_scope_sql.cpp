@@ -58,7 +58,7 @@ bool coversInCode(const QJsonObject &scope, const QJsonObject &place)
                       .effectiveRef = place[u"effective_ref"_s].toString()},
          .isOwned = place[u"is_owned"_s].toBool(),
          .environmentType =
-             api::fromWord<api::EnvironmentType>(place[u"environment_type"_s].toString()),
+             api::fromName<api::EnvironmentType>(place[u"environment_type"_s].toString()),
          .isDefaultMount = place[u"is_default_mount"_s].toBool()});
 }
 
@@ -237,11 +237,11 @@ private Q_SLOTS:
                 calls.append("CASE WHEN " + coversCall(scope, place) + " THEN '1' ELSE '0' END");
                 expected += coversInCode(scope, place) ? '1' : '0';
             }
-            const QByteArray answered =
+            const QByteArray actual =
                 test::sqlValue(owner, "SELECT " + calls.join(" || ")).toLatin1();
-            QCOMPARE(answered.size(), expected.size());
+            QCOMPARE(actual.size(), expected.size());
             for (qsizetype at = 0; at < expected.size(); ++at)
-                QVERIFY2(answered[at] == expected[at], calls[at].constData());
+                QVERIFY2(actual[at] == expected[at], calls[at].constData());
             covered += static_cast<int>(expected.count('1'));
         }
         QVERIFY2(covered > 400 && covered < 4500, qPrintable(QString::number(covered)));

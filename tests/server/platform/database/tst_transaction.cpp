@@ -255,9 +255,10 @@ void TestTransaction::oneSelectLeavesNothingOpen()
     const storage::Database other({.url = m_db.url});
     Transaction tx(connection(), Access::OneSelect);
     QVERIFY(tx.queryRow(countProjects));
-    Transaction look(other.connection());
+    Transaction observer(other.connection());
     QCOMPARE(
-        look.queryRow(u"SELECT count(*) AS n FROM pg_stat_activity WHERE xact_start IS NOT NULL "
+        observer
+            .queryRow(u"SELECT count(*) AS n FROM pg_stat_activity WHERE xact_start IS NOT NULL "
                       "AND datname = current_database() AND pid <> pg_backend_pid()"_s)
             .value()
             .integer("n"_L1),

@@ -54,7 +54,7 @@ private Q_SLOTS:
     void locksGoOn();
     void openRequestsGetTheTypeOfTheirEnvironment();
     void namesStayAsTheyAre();
-    void theNextOneKeepsItsLook();
+    void theNextLookAlikeKeepsTheNameReserved();
     void grantsCanBeRestoredWithoutASearchPath();
     void grantsThatGainReachAreListed_data();
     void grantsThatGainReachAreListed();
@@ -136,7 +136,7 @@ void TestUpgradedData::namesStayAsTheyAre()
              u"3"_s);
 }
 
-void TestUpgradedData::theNextOneKeepsItsLook()
+void TestUpgradedData::theNextLookAlikeKeepsTheNameReserved()
 {
     const UpgradedDatabase db(25, R"(
         INSERT INTO projects (name) VALUES ('shop'), ('bank');

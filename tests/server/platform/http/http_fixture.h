@@ -336,9 +336,9 @@ inline QByteArray ask(const HttpFixture &fixture, const QByteArray &bytes,
 }
 
 /// From 6.8 on, Qt writes the names of headers in lower case.
-inline bool hasHeader(const QByteArray &answer, const QByteArray &start)
+inline bool hasHeader(const QByteArray &response, const QByteArray &start)
 {
-    return answer.toLower().contains("\r\n" + start.toLower());
+    return response.toLower().contains("\r\n" + start.toLower());
 }
 
 } // namespace sb::test

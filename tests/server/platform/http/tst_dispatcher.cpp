@@ -28,11 +28,11 @@ struct LongPoll
             return Response::json("{}");
         Response idle = Response::noContent();
         idle.wait = {.timeout = 1h, .mayHaveResult = [this] {
-                         const bool answer = mayHaveResult;
+                         const bool result = mayHaveResult;
                          ++checks;
                          while (isHeld)
                              QThread::msleep(1);
-                         return answer;
+                         return result;
                      }};
         return idle;
     }
@@ -60,11 +60,12 @@ struct DispatcherFixture
     void start(LongPoll &call, http::WorkerPool pool = http::WorkerPool::Asking,
                const http::Sender &sender = {})
     {
-        dispatcher.run({.workerPool = pool,
-                        .sender = sender,
-                        .work = [&call] { return call.run(); },
-                        .done = [&call](const Response &answer) { call.status = answer.status; },
-                        .isGone = [] { return false; }});
+        dispatcher.run(
+            {.workerPool = pool,
+             .sender = sender,
+             .work = [&call] { return call.run(); },
+             .done = [&call](const Response &response) { call.status = response.status; },
+             .isGone = [] { return false; }});
     }
 
     LongPoll poll;

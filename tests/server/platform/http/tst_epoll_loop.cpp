@@ -171,12 +171,12 @@ private Q_SLOTS:
             const SocketPair pair;
             QSocketNotifier reader(pair.ends[0], QSocketNotifier::Read);
             QSocketNotifier writer(pair.ends[0], QSocketNotifier::Write);
-            QByteArray heard;
-            connect(&reader, &QSocketNotifier::activated, &reader, [&] { heard += 'r'; });
-            connect(&writer, &QSocketNotifier::activated, &writer, [&] { heard += 'w'; });
+            QByteArray activated;
+            connect(&reader, &QSocketNotifier::activated, &reader, [&] { activated += 'r'; });
+            connect(&writer, &QSocketNotifier::activated, &writer, [&] { activated += 'w'; });
             const auto round = [&] {
                 QCoreApplication::processEvents();
-                return std::exchange(heard, {});
+                return std::exchange(activated, {});
             };
             QCOMPARE(round(), "w");
             pair.send();
@@ -217,15 +217,15 @@ private Q_SLOTS:
             // More than one round takes.
             const std::vector<SocketPair> pairs(300);
             QEventLoop loop;
-            QSet<int> heard;
+            QSet<int> activated;
             std::vector<std::unique_ptr<QSocketNotifier>> readers;
             for (const SocketPair &pair : pairs) {
                 readers.push_back(
                     std::make_unique<QSocketNotifier>(pair.ends[0], QSocketNotifier::Read));
                 connect(readers.back().get(), &QSocketNotifier::activated, &loop,
                         [&, socket = pair.ends[0]] {
-                            heard.insert(socket);
-                            if (heard.size() == std::ssize(pairs))
+                            activated.insert(socket);
+                            if (activated.size() == std::ssize(pairs))
                                 loop.quit();
                         });
                 pair.send();

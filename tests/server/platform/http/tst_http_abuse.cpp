@@ -56,7 +56,7 @@ private Q_SLOTS:
     void muteConnections();
     void halfHeadIsDropped();
     void emptyLinesGainNoTime();
-    void aRefusalDuringTheCheckIsTheOnlyAnswer();
+    void aRefusalDuringTheCheckIsTheOnlyResponse();
     void slowBodyIsDropped();
     void aSlowSenderGetsItsRefusal();
     void aSenderThatHadToWaitIsReadOn();
@@ -152,11 +152,11 @@ void TestHttpAbuse::abuse()
     limits.linger = limits.maxLinger = Milliseconds(100);
     limits.sweep = Milliseconds(50);
     const HttpFixture fixture(limits, {}, tlsWhen(isTls));
-    const QByteArray answer = ask(fixture, bytes, "never");
-    QVERIFY2(answer.startsWith("HTTP/1.1 " + status), answer.constData());
-    // One answer, then the connection closes. The rest of the bytes did not run as a request.
-    QCOMPARE(answer.count("HTTP/1.1 "), 1);
-    QVERIFY(hasHeader(answer, "Connection: close"));
+    const QByteArray response = ask(fixture, bytes, "never");
+    QVERIFY2(response.startsWith("HTTP/1.1 " + status), response.constData());
+    // One response, then the connection closes. The remaining bytes did not run as a request.
+    QCOMPARE(response.count("HTTP/1.1 "), 1);
+    QVERIFY(hasHeader(response, "Connection: close"));
     QVERIFY(ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\n\r\n").contains("\"static\""));
 }
 
@@ -254,7 +254,7 @@ void TestHttpAbuse::emptyLinesGainNoTime()
     QCOMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
-void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyAnswer()
+void TestHttpAbuse::aRefusalDuringTheCheckIsTheOnlyResponse()
 {
     QFETCH_GLOBAL(bool, isTls);
     HttpFixture fixture({}, {}, tlsWhen(isTls));

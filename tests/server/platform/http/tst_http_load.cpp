@@ -73,7 +73,7 @@ private Q_SLOTS:
     void oneWorkerServesCallsInARow();
     void theGoneAreNotServed();
     void drainParksNothing();
-    void busyAnswerNamesTheRequest();
+    void busyResponseNamesTheRequest();
 };
 
 /// An unauthenticated client cannot reserve memory by announcing a large body.
@@ -131,8 +131,9 @@ void TestHttpLoad::nobodyTakesTheRoomOfOthers()
     const auto greedy = sending(fixture, 59, head(line, size, goodAs("greedy")));
     QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
-    const QByteArray answer = ask(fixture, head(line, body.size(), goodAs("other")) + body, "\r\n");
-    QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
+    const QByteArray response =
+        ask(fixture, head(line, body.size(), goodAs("other")) + body, "\r\n");
+    QVERIFY2(response.startsWith("HTTP/1.1 200"), response.constData());
     // Other uploads of the same account wait for their turn and get it.
     QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 4 * mebibyte);
     first.front()->write(QByteArray(size, 'g'));
@@ -147,9 +148,9 @@ void TestHttpLoad::largeReportsKeepOutNoOthers()
     const auto large = sending(fixture, 2, head("POST /report", 32 * mebibyte, goodAs("large")));
     QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 32 * mebibyte);
     const QByteArray body(4 * mebibyte, 'b');
-    const QByteArray answer =
+    const QByteArray response =
         ask(fixture, head("POST /report", body.size(), goodAs("other")) + body, "\r\n");
-    QVERIFY2(answer.startsWith("HTTP/1.1 200"), answer.constData());
+    QVERIFY2(response.startsWith("HTTP/1.1 200"), response.constData());
 }
 
 void TestHttpLoad::whoFindsNoRoomWaits()
@@ -188,9 +189,9 @@ void TestHttpLoad::waitingForRoomEnds()
     second->write(head("POST /reserved", mebibyte, good));
     gone->flush();
     gone->abort();
-    const QByteArray answer = receive(*second, "}");
-    QVERIFY2(answer.startsWith("HTTP/1.1 503"), answer.constData());
-    QVERIFY(hasHeader(answer, "Retry-After: 1"));
+    const QByteArray response = receive(*second, "}");
+    QVERIFY2(response.startsWith("HTTP/1.1 503"), response.constData());
+    QVERIFY(hasHeader(response, "Retry-After: 1"));
     // Neither closed connection stays in the queue.
     first->abort();
     QTRY_COMPARE(fixture.server->figures().bodyBytesInFlight, 0);
@@ -208,9 +209,9 @@ void TestHttpLoad::hangingWorkersHoldNobody()
     HttpFixture fixture({}, workers);
     const auto hanging = occupyWorker(fixture);
     for (const char *path : {"/none", "/reserved"}) {
-        const QByteArray answer =
+        const QByteArray response =
             ask(fixture, QByteArray("GET ") + path + " HTTP/1.1\r\nHost: a\r\n\r\n");
-        QVERIFY2(answer.startsWith("HTTP/1.1 503"), answer.constData());
+        QVERIFY2(response.startsWith("HTTP/1.1 503"), response.constData());
     }
     QCOMPARE(fixture.hanging.load(), 1);
     fixture.released = true;
@@ -289,9 +290,9 @@ void TestHttpLoad::oneWorkerServesCallsInARow()
     QList<QByteArray> workers;
     for (int call = 0; call < 20; ++call) {
         socket->write("GET /worker HTTP/1.1\r\nHost: a\r\n\r\n");
-        const QByteArray answer = receive(*socket, "]");
-        QVERIFY(answer.startsWith("HTTP/1.1 200"));
-        workers.append(answer.sliced(answer.lastIndexOf('[')));
+        const QByteArray response = receive(*socket, "]");
+        QVERIFY(response.startsWith("HTTP/1.1 200"));
+        workers.append(response.sliced(response.lastIndexOf('[')));
     }
     // A worker whose thread starts late takes over, but none gets a second turn.
     workers.erase(std::unique(workers.begin(), workers.end()), workers.end());
@@ -331,18 +332,18 @@ void TestHttpLoad::drainParksNothing()
     QTRY_COMPARE(drained.count(), 1);
 }
 
-void TestHttpLoad::busyAnswerNamesTheRequest()
+void TestHttpLoad::busyResponseNamesTheRequest()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
     workers.normalQueue = 0;
     HttpFixture fixture({}, workers);
-    const QByteArray answer =
+    const QByteArray response =
         ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\nX-Request-Id: find-me\r\n\r\n");
-    QVERIFY(answer.startsWith("HTTP/1.1 503"));
-    QVERIFY(hasHeader(answer, "X-Request-Id: find-me"));
+    QVERIFY(response.startsWith("HTTP/1.1 503"));
+    QVERIFY(hasHeader(response, "X-Request-Id: find-me"));
     const QJsonObject problem =
-        QJsonDocument::fromJson(answer.sliced(answer.indexOf("\r\n\r\n") + 4)).object();
+        QJsonDocument::fromJson(response.sliced(response.indexOf("\r\n\r\n") + 4)).object();
     QCOMPARE(problem[u"correlation_id"].toString(), u"find-me"_s);
     QCOMPARE(problem[u"instance"].toString(), u"urn:sb:request-id:find-me"_s);
 }

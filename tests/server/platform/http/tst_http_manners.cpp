@@ -33,10 +33,10 @@ public:
 private Q_SLOTS:
     void initTestCase();
     void theSchemeMayBeInAnyCase();
-    void aRefusedTokenIsToldToBeInvalid();
+    void aRefusedTokenIsReportedAsInvalid();
     void emptySegmentsAreSentBackThroughProxies();
     void theOperatorsWordOnProxiesCounts();
-    void whatIsKnownIsNotToldAgain();
+    void unchangedResourcesAreNotSentAgain();
     void editsGoThroughProxiesThatCompress();
     void sloppyTypesOfJsonAreTaken();
     void whatIsNoJsonIsNamed();
@@ -82,7 +82,7 @@ void TestHttpManners::theSchemeMayBeInAnyCase()
         QCOMPARE(statusWith(wrong), 401);
 }
 
-void TestHttpManners::aRefusedTokenIsToldToBeInvalid()
+void TestHttpManners::aRefusedTokenIsReportedAsInvalid()
 {
     const auto challenge = [&](const QString &path, const client::HttpHeaders &headers) {
         const Reply reply = m_fixture->call("GET", path, {}, {}, headers);
@@ -128,7 +128,7 @@ void TestHttpManners::theOperatorsWordOnProxiesCounts()
     initTestCase();
 }
 
-void TestHttpManners::whatIsKnownIsNotToldAgain()
+void TestHttpManners::unchangedResourcesAreNotSentAgain()
 {
     const QString project =
         created(u"/api/v1/projects"_s, R"({"name":"known"})").object().value("id"_L1).toString();

@@ -26,7 +26,7 @@ public:
     static void initMain() { test::useServerLoop(); }
 
 private Q_SLOTS:
-    void answers();
+    void responds();
     void escapedNamesAreSentBackThroughProxies();
     void head();
     void notFoundAndNotAllowed();
@@ -39,28 +39,28 @@ private Q_SLOTS:
     void bodies();
     void tooManyChunksAreRefusedWithAReason();
     void onlyTheFirstOfAPipelineRuns();
-    void responsesTellTheTruthAboutTheConnection();
+    void responsesDescribeTheConnectionAccurately();
     void webSocketsAreRefused();
     void noContentHasNoBody();
-    void exceptionTellsNothing();
+    void exceptionRevealsNothing();
     void waitsAndWakes();
-    void fullQueueAnswers503();
+    void fullQueueReturns503();
     void reservedLaneIsServedFirst();
     void anAbandonedCallIsLoggedAfterItsWorker();
     void aCallThatTheShutdownCutsOffIsLogged();
     void drains();
 };
 
-void TestHttpServer::answers()
+void TestHttpServer::responds()
 {
     const HttpFixture fixture;
-    const QByteArray answer =
+    const QByteArray response =
         ask(fixture, "POST //api/v1//echo/x%20y HTTP/1.1\r\nHost: a\r\nX-Request-Id: abc\r\n"
                      "Content-Length: 4\r\n\r\n{12}");
-    QVERIFY2(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer.constData());
-    QVERIFY(answer.endsWith("x y|{12}"));
-    QVERIFY(hasHeader(answer, "X-Request-Id: abc"));
-    QVERIFY(hasHeader(answer, "Cache-Control: no-store"));
+    QVERIFY2(response.startsWith("HTTP/1.1 200 OK\r\n"), response.constData());
+    QVERIFY(response.endsWith("x y|{12}"));
+    QVERIFY(hasHeader(response, "X-Request-Id: abc"));
+    QVERIFY(hasHeader(response, "Cache-Control: no-store"));
 }
 
 /// Access rules of a proxy match the path as written. An escaped path could bypass them, so the
@@ -68,22 +68,22 @@ void TestHttpServer::answers()
 void TestHttpServer::escapedNamesAreSentBackThroughProxies()
 {
     const HttpFixture fixture;
-    const auto answerTo = [&](const QByteArray &path, const QByteArray &header,
-                              const QByteArray &until) {
+    const auto responseTo = [&](const QByteArray &path, const QByteArray &header,
+                                const QByteArray &until) {
         return ask(fixture,
                    "POST " + path + " HTTP/1.1\r\nHost: a\r\n" + header +
                        "Content-Length: 0\r\n\r\n",
                    until);
     };
     const QByteArray proxy = "Via: 1.1 proxy\r\n";
-    const QByteArray direct = answerTo("/%61pi/v1/echo/x%20y", {}, "y|");
+    const QByteArray direct = responseTo("/%61pi/v1/echo/x%20y", {}, "y|");
     QVERIFY2(direct.endsWith("x y|"), direct.constData());
     QVERIFY(hasHeader(direct, "Cache-Control: no-store"));
-    const QByteArray proxied = answerTo("/%61pi/v1/%65cho/x%20y?a=%62", proxy, "=%62\n");
+    const QByteArray proxied = responseTo("/%61pi/v1/%65cho/x%20y?a=%62", proxy, "=%62\n");
     QVERIFY2(proxied.startsWith("HTTP/1.1 308"), proxied.constData());
     QVERIFY(hasHeader(proxied, "Location: /api/v1/echo/x%20y?a=%62"));
     // Escapes in the values of path parameters are allowed.
-    QVERIFY(answerTo("/api/v1/echo/%78%20y", proxy, "y|").endsWith("x y|"));
+    QVERIFY(responseTo("/api/v1/echo/%78%20y", proxy, "y|").endsWith("x y|"));
 }
 
 void TestHttpServer::head()
@@ -108,10 +108,10 @@ void TestHttpServer::notFoundAndNotAllowed()
                 .startsWith("HTTP/1.1 404 Not Found\r\n"));
     QVERIFY(ask(fixture, "GET /static/ HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
     QVERIFY(ask(fixture, "GET /Static HTTP/1.1\r\nHost: a\r\n\r\n").startsWith("HTTP/1.1 404"));
-    const QByteArray answer = ask(fixture, "TRACE /static HTTP/1.1\r\nHost: a\r\n\r\n");
-    QVERIFY(answer.startsWith("HTTP/1.1 405 Method Not Allowed\r\n"));
-    QVERIFY(hasHeader(answer, "Allow: GET, HEAD"));
-    QVERIFY(answer.contains("\"error\":\"method_not_allowed\""));
+    const QByteArray response = ask(fixture, "TRACE /static HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(response.startsWith("HTTP/1.1 405 Method Not Allowed\r\n"));
+    QVERIFY(hasHeader(response, "Allow: GET, HEAD"));
+    QVERIFY(response.contains("\"error\":\"method_not_allowed\""));
 }
 
 void TestHttpServer::refusalsCanBeTraced_data()
@@ -126,15 +126,15 @@ void TestHttpServer::refusalsCanBeTraced()
 {
     QFETCH(QByteArray, bytes);
     const HttpFixture fixture;
-    const QByteArray answer = ask(fixture, bytes);
-    QVERIFY2(answer.startsWith("HTTP/1.1 4"), answer.constData());
+    const QByteArray response = ask(fixture, bytes);
+    QVERIFY2(response.startsWith("HTTP/1.1 4"), response.constData());
     QCOMPARE(fixture.log.size(), std::size_t(1));
     const domain::CallContext &call = fixture.log.front().call;
     QCOMPARE(call.requestId.size(), 32);
     QCOMPARE(call.peerAddress, u"127.0.0.1"_s);
     const QByteArray id = call.requestId.toLatin1();
-    QVERIFY2(hasHeader(answer, "X-Request-Id: " + id), answer.constData());
-    QVERIFY2(answer.contains("\"correlation_id\":\"" + id + "\""), answer.constData());
+    QVERIFY2(hasHeader(response, "X-Request-Id: " + id), response.constData());
+    QVERIFY2(response.contains("\"correlation_id\":\"" + id + "\""), response.constData());
 }
 
 void TestHttpServer::chunkedBody()
@@ -172,11 +172,11 @@ void TestHttpServer::tooLargeIsRefusedAtOnce()
 {
     const HttpFixture fixture;
     // The server rejects a large body without a valid credential before the client sends it.
-    const QByteArray answer = ask(fixture,
-                                  "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
-                                  "Content-Length: 100000\r\n\r\n",
-                                  "never");
-    QVERIFY(answer.startsWith("HTTP/1.1 401"));
+    const QByteArray response = ask(fixture,
+                                    "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\n"
+                                    "Content-Length: 100000\r\n\r\n",
+                                    "never");
+    QVERIFY(response.startsWith("HTTP/1.1 401"));
     QCOMPARE(fixture.handled.load(), 0);
 }
 
@@ -217,10 +217,10 @@ void TestHttpServer::bodies()
                 const qsizetype from = body.size() * piece / pieces;
                 socket->write(body.mid(from, body.size() * (piece + 1) / pieces - from));
             }
-            const QByteArray answer = receive(*socket, "reported");
-            QVERIFY2(answer.endsWith("\r\n\r\n" + QByteArray::number(size) + " reported"),
+            const QByteArray response = receive(*socket, "reported");
+            QVERIFY2(response.endsWith("\r\n\r\n" + QByteArray::number(size) + " reported"),
                      qPrintable(u"%1 bytes in %2 pieces: "_s.arg(size).arg(pieces) +
-                                QString::fromLatin1(answer)));
+                                QString::fromLatin1(response)));
         }
     }
 }
@@ -234,9 +234,9 @@ void TestHttpServer::tooManyChunksAreRefusedWithAReason()
     socket->write("POST /report HTTP/1.1\r\nHost: a\r\nAuthorization: good\r\n"
                   "Transfer-Encoding: chunked\r\n\r\n" +
                   chunk.repeated(33) + "0\r\n\r\n");
-    const QByteArray answer = receive(*socket, "}");
-    QVERIFY2(answer.startsWith("HTTP/1.1 413"), answer.constData());
-    QVERIFY2(answer.contains("accepts up to 32768 KiB"), answer.constData());
+    const QByteArray response = receive(*socket, "}");
+    QVERIFY2(response.startsWith("HTTP/1.1 413"), response.constData());
+    QVERIFY2(response.contains("accepts up to 32768 KiB"), response.constData());
 }
 
 /// The others belong to nobody, and the client repeats them on another connection.
@@ -258,7 +258,7 @@ void TestHttpServer::onlyTheFirstOfAPipelineRuns()
 }
 
 /// Newer versions of Qt add headers about the connection.
-void TestHttpServer::responsesTellTheTruthAboutTheConnection()
+void TestHttpServer::responsesDescribeTheConnectionAccurately()
 {
     const HttpFixture fixture;
     const QByteArray request = "GET /static HTTP/1.1\r\nHost: a\r\n\r\n";
@@ -274,30 +274,30 @@ void TestHttpServer::responsesTellTheTruthAboutTheConnection()
 void TestHttpServer::webSocketsAreRefused()
 {
     const HttpFixture fixture;
-    const QByteArray answer =
+    const QByteArray response =
         ask(fixture, "GET /static HTTP/1.1\r\nHost: a\r\nConnection: Upgrade\r\n"
                      "Upgrade: websocket\r\n\r\n");
-    QVERIFY2(answer.startsWith("HTTP/1.1 501 Not Implemented\r\n"), answer.constData());
+    QVERIFY2(response.startsWith("HTTP/1.1 501 Not Implemented\r\n"), response.constData());
     QCOMPARE(fixture.handled.load(), 0);
 }
 
 void TestHttpServer::noContentHasNoBody()
 {
     const HttpFixture fixture;
-    const QByteArray answer = ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
-    QVERIFY(answer.startsWith("HTTP/1.1 204 "));
-    QVERIFY(!hasHeader(answer, "Content-Length"));
-    QVERIFY(!hasHeader(answer, "Content-Type"));
-    QVERIFY(answer.endsWith("\r\n\r\n"));
+    const QByteArray response = ask(fixture, "GET /none HTTP/1.1\r\nHost: a\r\n\r\n", "\r\n\r\n");
+    QVERIFY(response.startsWith("HTTP/1.1 204 "));
+    QVERIFY(!hasHeader(response, "Content-Length"));
+    QVERIFY(!hasHeader(response, "Content-Type"));
+    QVERIFY(response.endsWith("\r\n\r\n"));
 }
 
-void TestHttpServer::exceptionTellsNothing()
+void TestHttpServer::exceptionRevealsNothing()
 {
     const HttpFixture fixture;
-    const QByteArray answer = ask(fixture, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
-    QVERIFY(answer.startsWith("HTTP/1.1 500"));
-    QVERIFY(!answer.contains("inside text"));
-    QVERIFY(!answer.contains("boom"));
+    const QByteArray response = ask(fixture, "GET /throw HTTP/1.1\r\nHost: a\r\n\r\n");
+    QVERIFY(response.startsWith("HTTP/1.1 500"));
+    QVERIFY(!response.contains("inside text"));
+    QVERIFY(!response.contains("boom"));
 }
 
 void TestHttpServer::waitsAndWakes()
@@ -317,7 +317,7 @@ void TestHttpServer::waitsAndWakes()
     QVERIFY(receive(*socket, "work").contains("\"work\""));
 }
 
-void TestHttpServer::fullQueueAnswers503()
+void TestHttpServer::fullQueueReturns503()
 {
     http::WorkerSettings workers;
     workers.workers = 1;
@@ -331,11 +331,11 @@ void TestHttpServer::fullQueueAnswers503()
     int served = 0;
     int busy = 0;
     for (const auto &socket : sockets) {
-        const QByteArray answer = receive(*socket, "\r\n\r\n");
-        served += answer.startsWith("HTTP/1.1 200") ? 1 : 0;
-        if (answer.startsWith("HTTP/1.1 503")) {
+        const QByteArray response = receive(*socket, "\r\n\r\n");
+        served += response.startsWith("HTTP/1.1 200") ? 1 : 0;
+        if (response.startsWith("HTTP/1.1 503")) {
             ++busy;
-            QVERIFY(hasHeader(answer, "Retry-After: 1"));
+            QVERIFY(hasHeader(response, "Retry-After: 1"));
         }
     }
     QCOMPARE(served + busy, 8);
@@ -408,9 +408,9 @@ void TestHttpServer::drains()
     busy->write("GET /slow HTTP/1.1\r\nHost: a\r\n\r\n");
     QTRY_COMPARE(fixture.slowRunning.load(), 1);
     fixture.server->beginDrain(never);
-    const QByteArray answer = receive(*busy, "slow\"");
-    QVERIFY(answer.contains("\"slow\""));
-    QVERIFY(hasHeader(answer, "Connection: close"));
+    const QByteArray response = receive(*busy, "slow\"");
+    QVERIFY(response.contains("\"slow\""));
+    QVERIFY(hasHeader(response, "Connection: close"));
     QTRY_COMPARE(idle->state(), QAbstractSocket::UnconnectedState);
     busy->abort();
     QTRY_COMPARE(drained.count(), 1);

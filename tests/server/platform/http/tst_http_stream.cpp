@@ -30,19 +30,19 @@ QByteArray expectedBody(int pieces)
     return body;
 }
 
-/// Returns the content of a chunked answer, or null if the end is missing.
-QByteArray dechunked(const QByteArray &answer)
+/// Returns the body of a chunked response, or null if the end is missing.
+QByteArray dechunked(const QByteArray &response)
 {
     QByteArray body;
-    qsizetype at = answer.indexOf("\r\n\r\n") + 4;
+    qsizetype at = response.indexOf("\r\n\r\n") + 4;
     for (;;) {
-        const qsizetype lineEnd = answer.indexOf("\r\n", at);
+        const qsizetype lineEnd = response.indexOf("\r\n", at);
         if (lineEnd < 0)
             return {};
-        const qsizetype size = answer.mid(at, lineEnd - at).toInt(nullptr, 16);
+        const qsizetype size = response.mid(at, lineEnd - at).toInt(nullptr, 16);
         if (size == 0)
-            return answer.mid(lineEnd, 4) == "\r\n\r\n" ? body : QByteArray();
-        body += answer.mid(lineEnd + 2, size);
+            return response.mid(lineEnd, 4) == "\r\n\r\n" ? body : QByteArray();
+        body += response.mid(lineEnd + 2, size);
         at = lineEnd + 2 + size + 2;
     }
 }
@@ -62,7 +62,7 @@ private Q_SLOTS:
     void anOldClientReadsToTheEnd();
     void headHasNoBody();
     void theLogHasOneLine();
-    void aFaultCutsTheAnswer();
+    void aFaultTruncatesTheResponse();
     void aWaitingStreamIsWoken();
     void aSlowReaderHoldsLittle();
     void aStalledReaderIsDropped();
@@ -77,13 +77,13 @@ private Q_SLOTS:
 void TestHttpStream::chunksMakeTheWhole()
 {
     const HttpFixture fixture;
-    const QByteArray answer = ask(fixture, requestFor(50), "\r\n0\r\n\r\n");
-    QVERIFY(answer.startsWith("HTTP/1.1 200 OK\r\n"));
-    QVERIFY(hasHeader(answer, "Transfer-Encoding: chunked"));
-    QVERIFY(hasHeader(answer, "Content-Type: text/plain"));
-    QVERIFY(hasHeader(answer, "X-Request-Id: "));
-    QVERIFY(!answer.toLower().contains("content-length"));
-    QVERIFY(dechunked(answer) == expectedBody(50));
+    const QByteArray response = ask(fixture, requestFor(50), "\r\n0\r\n\r\n");
+    QVERIFY(response.startsWith("HTTP/1.1 200 OK\r\n"));
+    QVERIFY(hasHeader(response, "Transfer-Encoding: chunked"));
+    QVERIFY(hasHeader(response, "Content-Type: text/plain"));
+    QVERIFY(hasHeader(response, "X-Request-Id: "));
+    QVERIFY(!response.toLower().contains("content-length"));
+    QVERIFY(dechunked(response) == expectedBody(50));
 }
 
 void TestHttpStream::theConnectionGoesOnAfterwards()
@@ -101,10 +101,10 @@ void TestHttpStream::anOldClientReadsToTheEnd()
     const HttpFixture fixture;
     const auto socket = connected(fixture);
     socket->write(requestFor(50, "1.0"));
-    const QByteArray answer = receive(*socket, "never");
-    QVERIFY(!answer.contains("chunked"));
-    QVERIFY(hasHeader(answer, "Connection: close"));
-    QVERIFY(answer.mid(answer.indexOf("\r\n\r\n") + 4) == expectedBody(50));
+    const QByteArray response = receive(*socket, "never");
+    QVERIFY(!response.contains("chunked"));
+    QVERIFY(hasHeader(response, "Connection: close"));
+    QVERIFY(response.mid(response.indexOf("\r\n\r\n") + 4) == expectedBody(50));
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
@@ -138,15 +138,15 @@ void TestHttpStream::theLogHasOneLine()
     QTRY_COMPARE(fixture.log.size(), std::size_t(2));
 }
 
-void TestHttpStream::aFaultCutsTheAnswer()
+void TestHttpStream::aFaultTruncatesTheResponse()
 {
     const HttpFixture fixture;
     const auto socket = connected(fixture);
     socket->write(requestFor(-3));
-    const QByteArray answer = receive(*socket, "never");
-    QVERIFY(answer.startsWith("HTTP/1.1 200 OK\r\n"));
-    QVERIFY(dechunked(answer).isNull());
-    QVERIFY(!answer.contains("inside"));
+    const QByteArray response = receive(*socket, "never");
+    QVERIFY(response.startsWith("HTTP/1.1 200 OK\r\n"));
+    QVERIFY(dechunked(response).isNull());
+    QVERIFY(!response.contains("inside"));
     QTRY_COMPARE(socket->state(), QAbstractSocket::UnconnectedState);
 }
 
@@ -272,8 +272,8 @@ void TestHttpStream::drainFinishesTheFinite()
     QTRY_VERIFY(fixture.streams.bytes > 0);
     fixture.server->beginDrain(never);
     socket->setReadBufferSize(0);
-    const QByteArray answer = receive(*socket, "\r\n0\r\n\r\n");
-    QVERIFY(dechunked(answer) == expectedBody(2000));
+    const QByteArray response = receive(*socket, "\r\n0\r\n\r\n");
+    QVERIFY(dechunked(response) == expectedBody(2000));
     QTRY_COMPARE(drained.count(), 1);
 }
 

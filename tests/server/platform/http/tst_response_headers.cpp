@@ -83,7 +83,7 @@ void TestResponseHeaders::headConsumesNoWrap()
     const QString wrap = u"/wraps/"_s + fixture.value("SELECT id FROM secret_wraps");
     QCOMPARE(fixture.asAgent(agent, "HEAD", wrap).status, 404);
     QCOMPARE(fixture.asAgent(agent, "POST", u"/jobs/claim"_s).status, 200);
-    for (int look = 0; look < 2; ++look) {
+    for (int attempt = 0; attempt < 2; ++attempt) {
         const Reply there = fixture.asAgent(agent, "HEAD", wrap);
         QCOMPARE(there.status, 200);
         QVERIFY(there.body.isEmpty());

@@ -51,7 +51,7 @@ private Q_SLOTS:
     void weakCiphersAreRefused();
     void speaksHttp11Only();
     void doesNotRenegotiate();
-    void answersLikeThePlainServer();
+    void respondsLikeThePlainServer();
     void sendsHstsOnlyOverTls();
     void streams();
     void refusalOfAnUnreadBodyArrives();
@@ -67,7 +67,7 @@ private Q_SLOTS:
 void TestTlsServer::versions_data()
 {
     QTest::addColumn<QString>("flag");
-    QTest::addColumn<QByteArray>("said");
+    QTest::addColumn<QByteArray>("expectedVersion");
     QTest::newRow("1.3") << u"-tls1_3"_s << "TLSv1.3"_ba;
     QTest::newRow("1.2") << u"-tls1_2"_s << "TLSv1.2"_ba;
     QTest::newRow("1.1") << u"-tls1_1"_s << ""_ba;
@@ -77,14 +77,14 @@ void TestTlsServer::versions_data()
 void TestTlsServer::versions()
 {
     QFETCH(QString, flag);
-    QFETCH(QByteArray, said);
+    QFETCH(QByteArray, expectedVersion);
     const HttpFixture fixture({}, {}, serverTls());
     const QByteArray output =
         openssl(fixture, {flag, u"-cipher"_s, u"DEFAULT:@SECLEVEL=0"_s, u"-brief"_s});
-    if (said.isEmpty())
+    if (expectedVersion.isEmpty())
         QVERIFY2(!output.contains("CONNECTION ESTABLISHED"), output.constData());
     else
-        QVERIFY2(output.contains("Protocol version: " + said), output.constData());
+        QVERIFY2(output.contains("Protocol version: " + expectedVersion), output.constData());
 }
 
 void TestTlsServer::weakCiphersAreRefused()
@@ -120,19 +120,19 @@ void TestTlsServer::doesNotRenegotiate()
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(u"openssl"_s, {u"s_client"_s, u"-connect"_s,
                                  u"127.0.0.1:%1"_s.arg(fixture.port()), u"-tls1_2"_s});
-    QByteArray said;
-    const auto hears = [&](const char *text) {
-        said += process.readAll();
-        return said.contains(text);
+    QByteArray output;
+    const auto outputContains = [&](const char *text) {
+        output += process.readAll();
+        return output.contains(text);
     };
-    QTRY_VERIFY(hears("Verify return code"));
+    QTRY_VERIFY(outputContains("Verify return code"));
     process.write("R\n");
-    QTRY_VERIFY(hears("no renegotiation"));
+    QTRY_VERIFY(outputContains("no renegotiation"));
     process.kill();
     process.waitForFinished(deadlineMs);
 }
 
-void TestTlsServer::answersLikeThePlainServer()
+void TestTlsServer::respondsLikeThePlainServer()
 {
     const HttpFixture fixture({}, {}, serverTls());
     QVERIFY(fixture.server->url().startsWith(u"https://127.0.0.1:"_s));
@@ -179,14 +179,14 @@ void TestTlsServer::refusalOfAnUnreadBodyArrives()
     limits.linger = limits.maxLinger = Milliseconds(500);
     limits.sweep = Milliseconds(50);
     const HttpFixture fixture(limits, {}, serverTls());
-    const QByteArray answer =
+    const QByteArray response =
         ask(fixture,
             "POST /api/v1/echo/1 HTTP/1.1\r\nHost: a\r\nAuthorization: bad\r\n"
             "Content-Length: 2000000\r\n\r\n" +
                 QByteArray(2'000'000, 'x'),
             "never");
-    QVERIFY2(answer.startsWith("HTTP/1.1 401"), answer.left(100).constData());
-    QVERIFY(answer.contains("\"error\":\"unauthenticated\""));
+    QVERIFY2(response.startsWith("HTTP/1.1 401"), response.left(100).constData());
+    QVERIFY(response.contains("\"error\":\"unauthenticated\""));
 }
 
 void TestTlsServer::endsWithAFarewell()
@@ -204,9 +204,9 @@ void TestTlsServer::endsWithAFarewell()
                    u"-ign_eof"_s, u"-quiet"_s});
     process.write("GET /static HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n");
     QTRY_COMPARE(process.state(), QProcess::NotRunning);
-    const QByteArray said = process.readAll();
-    QVERIFY2(said.contains("{\"static\":1}"), said.constData());
-    QVERIFY2(!said.contains("unexpected eof"), said.constData());
+    const QByteArray output = process.readAll();
+    QVERIFY2(output.contains("{\"static\":1}"), output.constData());
+    QVERIFY2(!output.contains("unexpected eof"), output.constData());
 }
 
 void TestTlsServer::plainHttpIsDropped()
@@ -214,8 +214,8 @@ void TestTlsServer::plainHttpIsDropped()
     const HttpFixture fixture({}, {}, serverTls());
     const auto socket = mutelyConnected(fixture);
     socket->write(getStatic);
-    const QByteArray answer = receive(*socket, "never");
-    QVERIFY(!answer.contains("HTTP/"));
+    const QByteArray response = receive(*socket, "never");
+    QVERIFY(!response.contains("HTTP/"));
     QCOMPARE(fixture.handled.load(), 0);
     QTRY_COMPARE(fixture.server->figures().failedHandshakes, quint64(1));
     QTRY_COMPARE(fixture.server->figures().connections, 0);

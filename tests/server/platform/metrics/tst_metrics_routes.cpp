@@ -55,7 +55,7 @@ private Q_SLOTS:
     void totalsAreNotCountedAtEachRefresh();
     void automaticJobsAreNotCounted();
     void rolledBackIsNotCounted();
-    void readinessIsToldThoughNobodyAsks();
+    void readinessIsReportedWithoutProbes();
     void withoutTheDatabase();
     void promtoolIsContent();
     void onAListenerOfTheirOwn();
@@ -324,7 +324,7 @@ void TestMetricsRoutes::rolledBackIsNotCounted()
 }
 
 /// An alert must last as long as its cause, even if no proxy calls /readyz.
-void TestMetricsRoutes::readinessIsToldThoughNobodyAsks()
+void TestMetricsRoutes::readinessIsReportedWithoutProbes()
 {
     BrokerFixture fixture(quickStats);
     const auto becomes = [&](const QByteArray &check, double value) {
@@ -380,8 +380,8 @@ void TestMetricsRoutes::promtoolIsContent()
     check.write(reply.body);
     check.closeWriteChannel();
     QVERIFY(check.waitForFinished(test::deadlineMs));
-    const QByteArray words = check.readAll();
-    QVERIFY2(check.exitCode() == 0 && words.trimmed().isEmpty(), words.constData());
+    const QByteArray output = check.readAll();
+    QVERIFY2(check.exitCode() == 0 && output.trimmed().isEmpty(), output.constData());
 }
 
 void TestMetricsRoutes::onAListenerOfTheirOwn()

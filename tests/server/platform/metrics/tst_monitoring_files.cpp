@@ -114,14 +114,14 @@ private Q_SLOTS:
 
     void rulesAreWellFormed()
     {
-        const QByteArray said = promtool({u"check"_s, u"rules"_s, u"alerts.yml"_s});
-        QVERIFY2(said.contains("SUCCESS"), said.constData());
+        const QByteArray output = promtool({u"check"_s, u"rules"_s, u"alerts.yml"_s});
+        QVERIFY2(output.contains("SUCCESS"), output.constData());
     }
 
     void rulesDoWhatTheirTestSays()
     {
-        const QByteArray said = promtool({u"test"_s, u"rules"_s, u"alerts_test.yml"_s});
-        QVERIFY2(said.contains("SUCCESS"), said.constData());
+        const QByteArray output = promtool({u"test"_s, u"rules"_s, u"alerts_test.yml"_s});
+        QVERIFY2(output.contains("SUCCESS"), output.constData());
     }
 
     void everyAlertHasATest()
@@ -182,15 +182,15 @@ private Q_SLOTS:
         QVERIFY(servers[u"allValue"].isUndefined());
     }
 
-    void thePageTellsOfEverySeries()
+    void thePageDocumentsEverySeries()
     {
         const QString page = textOf(u"README.md"_s);
-        const QSet<QString> told = seriesIn(page);
+        const QSet<QString> documented = seriesIn(page);
         for (const QString &name : m_served) {
             if (!name.startsWith("process_"_L1))
-                QVERIFY2(told.contains(name), qPrintable(name));
+                QVERIFY2(documented.contains(name), qPrintable(name));
         }
-        for (const QString &name : told)
+        for (const QString &name : documented)
             QVERIFY2(m_served.contains(name), qPrintable(name));
     }
 

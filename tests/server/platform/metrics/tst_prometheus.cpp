@@ -80,7 +80,7 @@ class TestPrometheus : public QObject
 
 private Q_SLOTS:
 
-    void scrapesAndAnswers()
+    void scrapesAndServesQueries()
     {
         QVERIFY2(!QStandardPaths::findExecutable(u"prometheus"_s).isEmpty(),
                  "the package prometheus is needed (scripts/test-packages.txt)");

@@ -12,7 +12,7 @@ class TestChangeRecord : public QObject
 
 private Q_SLOTS:
 
-    void tellsWhatDiffers()
+    void reportsWhatDiffers()
     {
         const QJsonObject before{{u"name"_s, u"a"_s}, {u"enabled"_s, true}, {u"text"_s, u"x"_s}};
         const QJsonObject after{{u"name"_s, u"a"_s}, {u"enabled"_s, false}, {u"role"_s, u"r"_s}};

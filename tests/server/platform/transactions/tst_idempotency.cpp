@@ -38,7 +38,7 @@ class TestIdempotency : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void repeatGetsTheFirstAnswer();
+    void repeatGetsTheFirstResponse();
     void replayFollowsItsOwnPreference();
     void minimalResponseHasTheSameEffect();
     void otherBodyIsRefused();
@@ -58,7 +58,7 @@ private Q_SLOTS:
     void agentsAndReadersIgnoreIt();
 };
 
-void TestIdempotency::repeatGetsTheFirstAnswer()
+void TestIdempotency::repeatGetsTheFirstResponse()
 {
     BrokerFixture fixture;
     const Reply first = fixture.post(requestsPath, u"developer"_s, patchBody, keyed("a-1"));
@@ -237,14 +237,14 @@ void TestIdempotency::racingDuplicatesHaveOneEffect()
         headers.emplace_back("Idempotency-Key", "race-" + QByteArray::number(round));
         const std::vector<test::Call> calls(
             6, {.method = "POST", .path = requestsPath, .body = patchBody, .headers = headers});
-        std::set<QByteArray> answers;
+        std::set<QByteArray> responses;
         int fresh = 0;
         for (const Reply &reply : fixture.http->sendAll(calls)) {
             QCOMPARE(reply.status, 201);
-            answers.insert(reply.body);
+            responses.insert(reply.body);
             fresh += reply.header("idempotency-replayed").isEmpty() ? 1 : 0;
         }
-        QCOMPARE(answers.size(), std::size_t(1));
+        QCOMPARE(responses.size(), std::size_t(1));
         QCOMPARE(fresh, 1);
     }
     QCOMPARE(fixture.count("access_requests"), 20);

@@ -42,14 +42,14 @@ void TestIdempotencyRaces::oneVote()
     BrokerFixture fixture;
     for (int round = 0; round < rounds; ++round) {
         const QString path = u"/api/v1/requests/%1/approve"_s.arg(fixture.submitPatch());
-        std::set<QByteArray> answers;
+        std::set<QByteArray> responses;
         int fresh = 0;
         for (const Reply &reply : race(fixture, u"approver"_s, path, "{}", round)) {
             QVERIFY2(reply.status == 200, reply.body.constData());
-            answers.insert(reply.body);
+            responses.insert(reply.body);
             fresh += reply.header("idempotency-replayed").isEmpty() ? 1 : 0;
         }
-        QCOMPARE(answers.size(), std::size_t(1));
+        QCOMPARE(responses.size(), std::size_t(1));
         QCOMPARE(fresh, 1);
     }
     QCOMPARE(fixture.count("approvals"), rounds);

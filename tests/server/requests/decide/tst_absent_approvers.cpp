@@ -75,7 +75,7 @@ private:
             .toArray();
     }
 
-    [[nodiscard]] QString toldOf(const QByteArray &event) const
+    [[nodiscard]] QString recipientsOf(const QByteArray &event) const
     {
         return m_fixture->value(
             "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), "
@@ -367,7 +367,7 @@ private Q_SLOTS:
         QVERIFY(!m_fixture->get(requestAt(id), m_olli).object().contains(u"may_use_emergency"));
         QCOMPARE(emergency(id, m_olli).status, 409);
         remind();
-        QCOMPARE(toldOf("waiting"), QString());
+        QCOMPARE(recipientsOf("waiting"), QString());
         QCOMPARE(m_fixture->count("request_reminders"), 1);
     }
 
@@ -389,7 +389,7 @@ private Q_SLOTS:
         QCOMPARE(approved[u"emergency"][u"reviewers"],
                  QJsonValue(QJsonArray{m_admin, m_ana, u"approver"_s}));
         QCOMPARE(emergency(id, m_olli).error(), u"not_pending"_s);
-        QCOMPARE(toldOf("emergency"), u"admin ana approver ops"_s);
+        QCOMPARE(recipientsOf("emergency"), u"admin ana approver ops"_s);
         const auto messages = deliver();
         QCOMPARE(messages.size(), 5);
         for (const domain::Notification &one : messages) {
@@ -492,11 +492,11 @@ private Q_SLOTS:
         m_fixture->approve(second);
         // Only the group without people is open.
         remind();
-        QCOMPARE(toldOf("waiting"), QString());
+        QCOMPARE(recipientsOf("waiting"), QString());
         QCOMPARE(grant(m_admin, m_ana, "security", inDays(2)).status, 201);
         QCOMPARE(grant(m_admin, m_olli, "security", inDays(2)).status, 201);
         remind();
-        QCOMPARE(toldOf("waiting"), u"ana olli"_s);
+        QCOMPARE(recipientsOf("waiting"), u"ana olli"_s);
         m_fixture->sql(
             "UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL AND user_id = '" +
             m_fixture->idOf(m_olli).toByteArray() + "'");

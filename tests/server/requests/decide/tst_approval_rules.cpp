@@ -117,9 +117,9 @@ private Q_SLOTS:
                            .id = voter.id,
                            .grants = voter.grants};
         const auto checked = checkMayVote(actor, payRequest(snapshot));
-        const QString told =
+        const QString actual =
             checked ? u"ok"_s : core::errorCodeName(checked.error().code).toString();
-        QTEST(told, "refusal");
+        QTEST(actual, "refusal");
     }
 
     void honoursTheToken()
@@ -206,10 +206,10 @@ private Q_SLOTS:
         const Tally tally = tallyVotes(payRequest({.minApprovers = quorum}), votes, voters);
         QTEST(tally.approve, "approve");
         QTEST(tally.reject, "reject");
-        QTEST(toWord(decide(tally)), "becomes");
+        QTEST(toName(decide(tally)), "becomes");
     }
 
-    void approvesItselfOnlyWhenSaid()
+    void approvesItselfOnlyWhenConfigured()
     {
         QVERIFY(!approvesItself({}));
         QVERIFY(approvesItself({.minApprovers = 0}));

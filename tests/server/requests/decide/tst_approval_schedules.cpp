@@ -197,7 +197,7 @@ private:
             counted >= required)
             m_violation = u"still pending with %1 of %2"_s.arg(counted).arg(required);
         if (status != from && !mayTransition(m_request.type, from, status))
-            m_violation = u"moved from "_s + toWord(from) + u" to "_s + toWord(status);
+            m_violation = u"moved from "_s + toName(from) + u" to "_s + toName(status);
         m_request.status = status;
         m_everApproved = m_everApproved || status == RequestStatus::Approved;
     }

@@ -21,7 +21,7 @@ private:
 
     [[nodiscard]] QString path() const { return u"/api/v1/requests/"_s + m_id; }
 
-    Reply say(const QString &who, const QString &text = u"Why?"_s)
+    Reply postComment(const QString &who, const QString &text = u"Why?"_s)
     {
         return m_fixture->post(path() + u"/comments"_s, who,
                                QJsonDocument(QJsonObject{{u"text"_s, text}}).toJson());
@@ -37,7 +37,7 @@ private:
     }
 
     /// Returns the names of those who get a message with this event, and forgets all messages.
-    QString toldOf(const QByteArray &event)
+    QString recipientsOf(const QByteArray &event)
     {
         return m_fixture->value(
             "WITH gone AS (DELETE FROM notification_outbox RETURNING *) SELECT "
@@ -67,9 +67,9 @@ private Q_SLOTS:
 
     void aCommentIsNoVote()
     {
-        const Reply asked = say(u"approver"_s, u"Why\n<now>?"_s);
+        const Reply asked = postComment(u"approver"_s, u"Why\n<now>?"_s);
         QCOMPARE(asked.status, 201);
-        QCOMPARE(say(u"developer"_s, u"A leak."_s).status, 201);
+        QCOMPARE(postComment(u"developer"_s, u"A leak."_s).status, 201);
         const QJsonArray all =
             m_fixture->get(path() + u"/comments"_s, u"auditor"_s).json().toArray();
         QCOMPARE(all.size(), 2);
@@ -87,36 +87,36 @@ private Q_SLOTS:
 
     void commentsHaveLimits()
     {
-        QCOMPARE(say(u"auditor"_s).error(), u"forbidden"_s);
+        QCOMPARE(postComment(u"auditor"_s).error(), u"forbidden"_s);
         QVERIFY(!m_fixture->get(path(), u"auditor"_s).object()[u"may_comment"].toBool());
-        QCOMPARE(say(u"neighbour"_s).status, 404);
+        QCOMPARE(postComment(u"neighbour"_s).status, 404);
         QCOMPARE(m_fixture->get(path() + u"/comments"_s, u"neighbour"_s).status, 404);
         for (const QString &text : {u" "_s, u"\x1b[2J"_s, QString(4001, u'x')})
-            QCOMPARE(say(u"approver"_s, text).status, 422);
+            QCOMPARE(postComment(u"approver"_s, text).status, 422);
         for (int count = 0; count < 20; ++count)
-            QCOMPARE(say(u"approver"_s, QString(4000, u'x')).status, 201);
-        QCOMPARE(say(u"approver"_s).error(), u"wrong_state"_s);
+            QCOMPARE(postComment(u"approver"_s, QString(4000, u'x')).status, 201);
+        QCOMPARE(postComment(u"approver"_s).error(), u"wrong_state"_s);
         m_fixture->approve(m_id);
-        QCOMPARE(say(u"developer"_s).status, 201);
+        QCOMPARE(postComment(u"developer"_s).status, 201);
         QCOMPARE(m_fixture->post(path() + u"/cancel"_s, u"developer"_s).status, 200);
-        QCOMPARE(say(u"developer"_s).error(), u"not_pending"_s);
+        QCOMPARE(postComment(u"developer"_s).error(), u"not_pending"_s);
     }
 
-    void theOtherSideIsTold()
+    void theOtherSideIsNotified()
     {
-        QCOMPARE(say(u"developer"_s).status, 201);
-        QCOMPARE(toldOf("commented"), u"admin approver ops"_s);
-        QCOMPARE(say(u"approver"_s).status, 201);
-        QCOMPARE(toldOf("commented"), u"developer ops"_s);
-        QCOMPARE(say(u"developer"_s).status, 201);
-        QCOMPARE(toldOf("commented"), u"approver ops"_s);
+        QCOMPARE(postComment(u"developer"_s).status, 201);
+        QCOMPARE(recipientsOf("commented"), u"admin approver ops"_s);
+        QCOMPARE(postComment(u"approver"_s).status, 201);
+        QCOMPARE(recipientsOf("commented"), u"developer ops"_s);
+        QCOMPARE(postComment(u"developer"_s).status, 201);
+        QCOMPARE(recipientsOf("commented"), u"approver ops"_s);
     }
 
-    void theAuthorLearnsThatNobodyIsTold()
+    void theAuthorLearnsThatNobodyIsNotified()
     {
-        QVERIFY(!say(u"approver"_s).object().contains(u"nobody_is_told"));
+        QVERIFY(!postComment(u"approver"_s).object().contains(u"nobody_is_told"));
         m_fixture->sql("UPDATE access_requests SET notification_channels = '[]'");
-        QVERIFY(say(u"approver"_s).object()[u"nobody_is_told"].toBool());
+        QVERIFY(postComment(u"approver"_s).object()[u"nobody_is_told"].toBool());
     }
 
     void aValueInTheJustificationIsWarnedAbout()
@@ -150,8 +150,8 @@ private Q_SLOTS:
                 .count("tulip");
         };
         m_fixture->sql("UPDATE access_requests SET justification = 'tulip'");
-        const QJsonValue comment = say(u"developer"_s, u"tulip"_s).object().value(u"id");
-        QCOMPARE(say(u"developer"_s, u"stays"_s).status, 201);
+        const QJsonValue comment = postComment(u"developer"_s, u"tulip"_s).object().value(u"id");
+        QCOMPARE(postComment(u"developer"_s, u"stays"_s).status, 201);
         QCOMPARE(
             m_fixture->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
             200);
@@ -189,8 +189,8 @@ private Q_SLOTS:
         m_fixture->sql(
             R"(INSERT INTO roles (name, permissions) VALUES ('editor', '["user.edit"]'))");
         m_fixture->grant(m_fixture->idOf(requester), u"editor"_s, "{}");
-        const QJsonValue own = say(requester).object().value(u"id");
-        const QJsonValue objection = say(u"approver"_s, u"tulip"_s).object().value(u"id");
+        const QJsonValue own = postComment(requester).object().value(u"id");
+        const QJsonValue objection = postComment(u"approver"_s, u"tulip"_s).object().value(u"id");
         QCOMPARE(
             m_fixture->post(path() + u"/reject"_s, u"approver"_s, R"({"reason":"tulip"})").status,
             200);
@@ -222,7 +222,7 @@ private Q_SLOTS:
             "DELETE FROM notification_outbox; INSERT INTO notification_outbox (request_id, event, "
             "channel) "
             "SELECT id, 'of a later version', 'email:ops@example.org' FROM access_requests");
-        QCOMPARE(say(u"approver"_s).status, 201);
+        QCOMPARE(postComment(u"approver"_s).status, 201);
         // The second round follows failed attempts.
         for (int attempt = 1; attempt <= 2; ++attempt) {
             storage::Transaction tx(m_fixture->db.database.connection());
@@ -259,7 +259,7 @@ private Q_SLOTS:
         QCOMPARE(made.object()[u"not_before"], QString::fromUtf8(time));
         QCOMPARE(m_fixture->get(path(), u"approver"_s).object()[u"corrected_by_id"],
                  made.object()[u"id"]);
-        QCOMPARE(toldOf("cancelled"), QString());
+        QCOMPARE(recipientsOf("cancelled"), QString());
         for (const auto &[route, more] :
              {std::pair(QString(), keep), std::pair(u"/read"_s, QByteArray())}) {
             QCOMPARE(correct(more, u"developer"_s, route).error(), u"not_pending"_s);

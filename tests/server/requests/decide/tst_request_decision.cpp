@@ -261,11 +261,11 @@ void TestRequestDecision::refusalsAreAudited()
     fixture.grant(people[u"Olga"_s], u"approver"_s, R"({"secret_ref_prefix": "other/"})");
     const QUuid id = fixture.submitted(dora, RequestFixture::aPatch());
     const auto call = fixture.as(people[who]);
-    const auto answer = act == u"approve"  ? fixture.decision.approve(call, id, {})
+    const auto result = act == u"approve"  ? fixture.decision.approve(call, id, {})
                         : act == u"reject" ? fixture.decision.reject(call, id, u"no"_s)
                                            : fixture.decision.cancel(call, id);
-    QVERIFY(!answer);
-    QCOMPARE(answer.error().code, code);
+    QVERIFY(!result);
+    QCOMPARE(result.error().code, code);
     QCOMPARE(fixture.statusOf(id), u"pending"_s);
     QCOMPARE(fixture.count("approvals"), 0);
     QCOMPARE(fixture.count("audit_events WHERE status = 'denied' AND action = 'request." +

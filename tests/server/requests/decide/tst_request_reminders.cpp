@@ -40,7 +40,7 @@ struct ReminderFixture : BrokerFixture
         return get(u"/api/v1/requests/"_s + id, who).object().value(u"reminders");
     }
 
-    [[nodiscard]] QString toldOf(const QByteArray &event) const
+    [[nodiscard]] QString recipientsOf(const QByteArray &event) const
     {
         return value("SELECT string_agg(split_part(channel, '@', 1), ' ' ORDER BY channel) "
                      "FROM notification_outbox WHERE event = '" +
@@ -74,8 +74,8 @@ private Q_SLOTS:
         for (const QString &verb : bothCalls)
             QCOMPARE(fixture.send(verb).error(), u"wrong_state"_s);
         // The approver has voted.
-        QCOMPARE(fixture.toldOf("reminded"), u"email:admin"_s);
-        QCOMPARE(fixture.toldOf("emergency_called"), u"email:olli"_s);
+        QCOMPARE(fixture.recipientsOf("reminded"), u"email:admin"_s);
+        QCOMPARE(fixture.recipientsOf("emergency_called"), u"email:olli"_s);
         const QByteArray thread =
             fixture.get(u"/api/v1/requests/%1/timeline"_s.arg(fixture.id), u"olli"_s).body;
         QCOMPARE(thread.count("developer reminded the approvers."), 1);
@@ -102,7 +102,7 @@ private Q_SLOTS:
             fixture.addUser(name, {u"approver"_s});
         QVERIFY(fixture.reminders()[u"may_remind"].toBool());
         QCOMPARE(fixture.send(u"remind"_s).status, 200);
-        QCOMPARE(fixture.toldOf("reminded"), u"email:ada email:ben"_s);
+        QCOMPARE(fixture.recipientsOf("reminded"), u"email:ada email:ben"_s);
     }
 
     void aCallMarksItsRequestAsUrgent()
@@ -151,7 +151,7 @@ private Q_SLOTS:
             R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a", "email:a@example.org"]')");
         QVERIFY(fixture.reminders()[u"may_remind"].toBool());
         QCOMPARE(fixture.send(u"remind"_s).status, 200);
-        QCOMPARE(fixture.toldOf("reminded"), u"slack:https://localhost/a"_s);
+        QCOMPARE(fixture.recipientsOf("reminded"), u"slack:https://localhost/a"_s);
 
         // The holders of the emergency role are named without any channel, too.
         fixture.sql("UPDATE access_requests SET notification_channels = '[]'");

@@ -64,9 +64,9 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void tellsTheRule();
-    void tellsWhatASubmitDoes_data();
-    void tellsWhatASubmitDoes();
+    void reportsTheRule();
+    void predictsWhatASubmitDoes_data();
+    void predictsWhatASubmitDoes();
     void keepsNothing();
     void voters();
     void withoutAWorkflow();
@@ -88,7 +88,7 @@ QJsonObject TestPolicySimulation::simulate(const QJsonObject &body)
     return reply.object();
 }
 
-void TestPolicySimulation::tellsTheRule()
+void TestPolicySimulation::reportsTheRule()
 {
     m_fixture->sql(world);
     const QJsonObject patch = simulate(target(u"app/db"_s));
@@ -126,7 +126,7 @@ void TestPolicySimulation::tellsTheRule()
     QCOMPARE(claimed.value("policy"_L1).toObject().value("name"_L1).toString(), u"prod"_s);
 }
 
-void TestPolicySimulation::tellsWhatASubmitDoes_data()
+void TestPolicySimulation::predictsWhatASubmitDoes_data()
 {
     QTest::addColumn<QJsonObject>("body");
     QTest::newRow("plain patch") << target(u"app/db"_s);
@@ -140,7 +140,7 @@ void TestPolicySimulation::tellsWhatASubmitDoes_data()
 }
 
 /// The simulation and the explanation of a real request must agree.
-void TestPolicySimulation::tellsWhatASubmitDoes()
+void TestPolicySimulation::predictsWhatASubmitDoes()
 {
     QFETCH(const QJsonObject, body);
     m_fixture->sql(world);

@@ -119,8 +119,8 @@ bool maySee(const RequestViewer &viewer, const api::AccessRequest &request)
 bool isWanted(const RequestFilter &filter, const api::AccessRequest &request)
 {
     return (!filter.requesterId || *filter.requesterId == request.requesterId) &&
-           (!filter.status || *filter.status == domain::toWord(request.status)) &&
-           (!filter.type || *filter.type == domain::toWord(request.type)) &&
+           (!filter.status || *filter.status == domain::toName(request.status)) &&
+           (!filter.type || *filter.type == domain::toName(request.type)) &&
            (!filter.projectId || filter.projectId == request.projectId) &&
            (!filter.environment || filter.environment == request.environment);
 }

@@ -19,7 +19,7 @@ private Q_SLOTS:
 
     void cleanup() { m_fixture.reset(); }
 
-    void tellsItsNewestEvents();
+    void listsItsNewestEvents();
     void pages();
     void refusals();
 
@@ -50,7 +50,7 @@ void TestRequestTimeline::init()
     m_fixture->approve(m_request);
 }
 
-void TestRequestTimeline::tellsItsNewestEvents()
+void TestRequestTimeline::listsItsNewestEvents()
 {
     QStringList types;
     int pages = 0;

@@ -40,13 +40,13 @@ private Q_SLOTS:
 private:
     static QStringList warnings(JobFixture &fixture, const QUuid &request)
     {
-        const QStringList told = fixture.query.get(fixture.as(fixture.admin), request)->warnings;
+        const QStringList codes = fixture.query.get(fixture.as(fixture.admin), request)->warnings;
         const auto explained = fixture.explainer.explain(fixture.as(fixture.admin), request);
-        for (const QString &code : told) {
+        for (const QString &code : codes) {
             if (!explained->warnings.contains(code))
                 return {u"explain lacks "_s + code};
         }
-        return told;
+        return codes;
     }
 };
 
@@ -310,9 +310,9 @@ void TestRequestWarnings::whatTheAgentHasNoted()
     const auto noteAfter = [&](const services::JobOutcome &outcome) {
         const QUuid request = fixture.approvedPatch();
         const auto job = fixture.claimed(agent);
-        services::JobOutcome told = outcome;
-        told.claimId = job.claimId;
-        if (!fixture.queue.complete(JobFixture::asAgent(agent), job.id, told))
+        services::JobOutcome withClaim = outcome;
+        withClaim.claimId = job.claimId;
+        if (!fixture.queue.complete(JobFixture::asAgent(agent), job.id, withClaim))
             qFatal("complete failed");
         return fixture.query.get(fixture.as(fixture.dora), request)->note;
     };

@@ -552,7 +552,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count(observed), 1);
     }
 
-    void chatsAndWebhooksTellOfBoth()
+    void chatsAndWebhooksReportBoth()
     {
         const auto &identity = test::receiverIdentity().configuration;
         test::ScriptedHttpServer hook(test::always(204), identity);

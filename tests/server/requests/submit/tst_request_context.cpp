@@ -20,7 +20,7 @@ private Q_SLOTS:
 
     void cleanupTestCase() { m_fixture.reset(); }
 
-    void everyAnswerHasTypeAndLink();
+    void everyResponseHasTypeAndLink();
     void firstRequestForAProjectIsNamed();
     void nobodyIsNewAfterAThousandRequests();
     void lastChangeIsTheLastThatEnded();
@@ -89,17 +89,17 @@ void TestRequestContext::initTestCase()
     QCOMPARE(environment.status, 201);
 }
 
-void TestRequestContext::everyAnswerHasTypeAndLink()
+void TestRequestContext::everyResponseHasTypeAndLink()
 {
     const QJsonObject submitted = submit(u"developer"_s, "a");
     const QString path = pathOf(submitted);
-    const std::vector<QJsonValue> answers{
+    const std::vector<QJsonValue> responses{
         submitted, m_fixture->get(path, u"developer"_s).json(),
         m_fixture->get(u"/api/v1/requests"_s, u"approver"_s).json()[0],
         m_fixture->post(path + u"/approve"_s, u"approver"_s).json()};
-    for (const QJsonValue &answer : answers) {
-        QCOMPARE(answer[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
-        QCOMPARE(answer[u"url"].toString(),
+    for (const QJsonValue &response : responses) {
+        QCOMPARE(response[u"target_scope"][u"environment_type"].toString(), u"prod"_s);
+        QCOMPARE(response[u"url"].toString(),
                  u"https://sb.example.org/x/requests/"_s + submitted[u"id"].toString());
     }
     const QJsonValue explained = m_fixture->get(path + u"/explain"_s, u"developer"_s).json();

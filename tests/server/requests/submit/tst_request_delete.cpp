@@ -389,7 +389,7 @@ private Q_SLOTS:
                  QJsonValue(QJsonObject{{u"version"_s, u"8"_s}, {u"request_id"_s, id}}));
     }
 
-    void recordsSayDeleteAndRestore()
+    void recordsShowDeleteAndRestore()
     {
         DeletingBroker broker;
         const QString id = broker.executedDelete();

@@ -32,8 +32,8 @@ class TestRequestSubmission : public QObject
 
 private Q_SLOTS:
     void patchIsStoredSealedAndAudited();
-    void theAnswerIsWhatAReadFinds_data();
-    void theAnswerIsWhatAReadFinds();
+    void theResponseMatchesALaterRead_data();
+    void theResponseMatchesALaterRead();
     void readHasNoWraps();
     void emptyAndBinaryValuesAreValues();
     void refusalsWriteNothing_data();
@@ -84,14 +84,14 @@ void TestRequestSubmission::patchIsStoredSealedAndAudited()
     QCOMPARE(fixture.count("sync_jobs"), 0);
 }
 
-void TestRequestSubmission::theAnswerIsWhatAReadFinds_data()
+void TestRequestSubmission::theResponseMatchesALaterRead_data()
 {
     QTest::addColumn<QString>("name");
     QTest::newRow("display name") << u"Zoë \ufeffQuinn"_s;
     QTest::newRow("address only") << QString();
 }
 
-void TestRequestSubmission::theAnswerIsWhatAReadFinds()
+void TestRequestSubmission::theResponseMatchesALaterRead()
 {
     QFETCH(QString, name);
     RequestFixture fixture;

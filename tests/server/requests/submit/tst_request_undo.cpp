@@ -37,9 +37,9 @@ private:
                 '}');
     }
 
-    Reply claim(const QByteArray &wish)
+    Reply claim(const QByteArray &claimBody)
     {
-        return m_fixture->asAgent(m_agent, "POST", u"/jobs/claim"_s, wish);
+        return m_fixture->asAgent(m_agent, "POST", u"/jobs/claim"_s, claimBody);
     }
 
     /// Returns the id of a change that an agent has reported with these versions.
@@ -134,8 +134,8 @@ private Q_SLOTS:
         m_fixture->approve(id);
         // A newer change of the secret does not pass it.
         m_fixture->approve(idOf(submit(R"({"B":"again"})")));
-        for (const QByteArray &wish : {"{}"_ba, m_old, R"({"abilities":["remove"]})"_ba})
-            QCOMPARE(claim(wish).status, 204);
+        for (const QByteArray &claimBody : {"{}"_ba, m_old, R"({"abilities":["remove"]})"_ba})
+            QCOMPARE(claim(claimBody).status, 204);
         const QJsonValue payload = claim(m_removing).object()[u"payload"];
         QCOMPARE(payload[u"remove"], QJsonValue(QJsonArray{u"B"_s}));
         QCOMPARE(payload[u"wraps"].toArray().size(), 1);
@@ -213,14 +213,14 @@ private Q_SLOTS:
     void withoutApproversTheRequesterMustHaveSeenTheWarning()
     {
         const QString id = executed(u"3"_s, u"4"_s);
-        const auto told = [&] {
+        const auto overwritesNewer = [&] {
             return m_fixture->get(pathOf(id) + u"/undo"_s, u"developer"_s)
                 .object()
                 .value(u"overwrite_newer");
         };
-        QCOMPARE(told(), QJsonValue(false));
+        QCOMPARE(overwritesNewer(), QJsonValue(false));
         executed(u"4"_s, u"5"_s);
-        QCOMPARE(told(), QJsonValue(true));
+        QCOMPARE(overwritesNewer(), QJsonValue(true));
         m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 0");
         const auto restore = qScopeGuard(
             [&] { m_fixture->sql("UPDATE workflow_definitions SET min_approvers = 1"); });

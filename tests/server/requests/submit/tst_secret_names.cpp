@@ -180,7 +180,7 @@ private Q_SLOTS:
         QCOMPARE(resolvedName(fixture, name), u"eu:secret/only/eu present"_s);
     }
 
-    void noAnswerDependsOnSecretsThatTheCallerMayNotSee()
+    void noResponseDependsOnSecretsThatTheCallerMayNotSee()
     {
         SecretFixture fixture;
         addThreeStores(fixture);
@@ -188,12 +188,13 @@ private Q_SLOTS:
         fixture.grant(fixture.addUser(u"nina"_s), u"developer"_s, R"({"cluster_name":"us"})");
         fixture.addUser(u"stranger"_s);
         const QString id = u"0a000000-0000-4000-8000-00000000000b"_s;
-        const auto answers = [&] {
+        const auto responses = [&] {
             QStringList all;
             const auto ask = [&](const QString &text, const QString &who) {
-                QJsonObject answer = askName(fixture, text, who).object();
-                all.append(answer.contains("error"_L1) ? answer.value("message"_L1).toString()
-                                                       : QString::fromUtf8(test::jsonText(answer)));
+                QJsonObject response = askName(fixture, text, who).object();
+                all.append(response.contains("error"_L1)
+                               ? response.value("message"_L1).toString()
+                               : QString::fromUtf8(test::jsonText(response)));
             };
             for (const QString &text : {u"eu:hr/new"_s, u"eu:secret/hr/new"_s, id}) {
                 ask(text, u"nina"_s);
@@ -203,11 +204,11 @@ private Q_SLOTS:
                 ask(text, u"nina"_s);
             return all;
         };
-        const QStringList before = answers();
+        const QStringList before = responses();
         QVERIFY(!before.contains(QString()));
         fixture.sql(test::listedSecret("eu", "vault", "hr/new", "secret") +
                     "UPDATE secrets SET id = '" + id.toLatin1() + "' WHERE secret_ref = 'hr/new'");
-        QCOMPARE(answers(), before);
+        QCOMPARE(responses(), before);
         QCOMPARE(resolvedName(fixture, u"eu:hr/new"_s, u"bo"_s), u"eu:hr/new unknown"_s);
         QCOMPARE(resolvedName(fixture, u"eu:secret/hr/new"_s, u"bo"_s), u"cluster_ambiguous"_s);
         QCOMPARE(resolvedName(fixture, u"shop/db"_s, u"nina"_s), u"us:shop/db present"_s);

@@ -20,7 +20,7 @@ private Q_SLOTS:
     void whatDiscoveryHasLostKeepsItsCluster();
     void environmentsAreKnownHoweverTheyAreTyped();
     void noLabelLeadsOutOfAnEnvironment();
-    void refusalsTellNothingOfOthersSecrets();
+    void refusalsRevealNothingAboutOthersSecrets();
 };
 
 /// Without a cluster, an agent of another cluster could claim the job.
@@ -110,7 +110,7 @@ void TestSubmissionPlace::noLabelLeadsOutOfAnEnvironment()
 
 /// Without permission, a caller must not learn whether a secret exists, in which clusters, or in
 /// which project.
-void TestSubmissionPlace::refusalsTellNothingOfOthersSecrets()
+void TestSubmissionPlace::refusalsRevealNothingAboutOthersSecrets()
 {
     RequestFixture fixture;
     const QUuid shop = fixture.addProject(u"shop"_s, {u"prod"_s, u"dev"_s});

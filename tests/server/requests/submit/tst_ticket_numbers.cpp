@@ -158,10 +158,10 @@ private Q_SLOTS:
         QVERIFY(!simulated(u"OPS-1"_s).contains(u"justification_required"_s));
         const QString id = idOf(ask(u"requests/read"_s, u"OPS-1"_s));
         QCOMPARE(put({{u"justification_pattern"_s, u"other"_s}}).status, 204);
-        const QJsonValue told =
+        const QJsonValue explanation =
             m_fixture->get(u"/api/v1/requests/%1/explain"_s.arg(id), u"developer"_s).json();
-        QCOMPARE(told[u"workflow"][u"justification_pattern"], u"[A-Z]+-[0-9]+"_s);
-        QCOMPARE(told[u"workflow"][u"justification_hint"], u"Name it, such as OPS-1"_s);
+        QCOMPARE(explanation[u"workflow"][u"justification_pattern"], u"[A-Z]+-[0-9]+"_s);
+        QCOMPARE(explanation[u"workflow"][u"justification_hint"], u"Name it, such as OPS-1"_s);
     }
 
     void anEmergencyNeedsNone()

@@ -84,7 +84,7 @@ private:
             .contains(code);
     }
 
-    QString toldOf(const QByteArray &what)
+    QString recipientsOf(const QByteArray &what)
     {
         return m_fixture->value(
             "SELECT coalesce(string_agg(split_part(substr(channel, 7), '@', 1), ' ' "
@@ -184,10 +184,10 @@ private Q_SLOTS:
         const Reply early = m_fixture->post(path(u"/approve"_s), u"approver"_s);
         QCOMPARE(early.error(), u"wrong_state"_s);
         QVERIFY(early.body.contains("admin@example.org"));
-        QCOMPARE(toldOf("submitted"), QString());
+        QCOMPARE(recipientsOf("submitted"), QString());
 
         QCOMPARE(enter(u"admin"_s, "L").status, 204);
-        QCOMPARE(toldOf("submitted"), u"approver ops"_s);
+        QCOMPARE(recipientsOf("submitted"), u"approver ops"_s);
         QCOMPARE(m_fixture->get(inbox, u"approver"_s).json().toArray().size(), 1);
         m_fixture->approve(m_id);
         QCOMPARE(m_fixture->value("SELECT jsonb_array_length(payload -> 'wraps') FROM sync_jobs"),
@@ -256,7 +256,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
     }
 
-    void aColleagueAsksBackAndReadsOnlyTheAnswers()
+    void aColleagueAsksBackAndReadsOnlyTheReplies()
     {
         QCOMPARE(submit(R"("K":)" + of("carla")).status, 201);
         const auto comment = [&](const QString &who, const QByteArray &text) {
@@ -296,19 +296,19 @@ private Q_SLOTS:
         QVERIFY(m_fixture->get(path(), u"approver"_s).body.contains("colleague_disabled"));
     }
 
-    void anApprovedAccessToTheKeyIsTold()
+    void anApprovedAccessToTheKeyIsReported()
     {
         const QString read = m_fixture->submitRead();
         m_fixture->sql("UPDATE access_requests SET access_seconds = 3600");
-        const auto isToldNow = [&] {
+        const auto isReportedNow = [&] {
             return submit(R"("K":)" + of("carla")).body.contains(R"("requester_has_access")");
         };
-        QVERIFY(!isToldNow());
+        QVERIFY(!isReportedNow());
         m_fixture->approve(read);
-        QVERIFY(isToldNow());
+        QVERIFY(isReportedNow());
         // Without a value, no reveal can start it.
         m_fixture->sql("UPDATE access_requests SET status = 'executed' WHERE type = 'read'");
-        QVERIFY(!isToldNow());
+        QVERIFY(!isReportedNow());
         m_fixture->sql("INSERT INTO request_accesses VALUES ('" + read.toLatin1() +
                        "', now(), now() + interval '1 hour')");
         m_fixture->sql(
@@ -317,16 +317,16 @@ private Q_SLOTS:
         m_fixture->sql(
             R"(UPDATE access_requests SET target_provider_config = '{"wholeValue":true}' WHERE type = 'patch')");
         QVERIFY(warns(u"requester_has_access"_s));
-        for (const auto &[change, isTold] :
+        for (const auto &[change, isReported] :
              {std::pair(R"(access_requests SET target_keys = '["OTHER"]')", false),
               std::pair(R"(access_requests SET target_keys = '["K"]')", true),
               std::pair("access_requests SET target_keys = '[]'", true),
               std::pair("request_accesses SET is_stopped = true", false)}) {
             m_fixture->sql("DELETE FROM access_requests WHERE type = 'patch'; UPDATE "_ba + change);
             const Reply made = submit(R"("OTHER":"v","K":)" + of("carla"));
-            QCOMPARE(made.body.contains(R"("requester_has_access")"), isTold);
-            QCOMPARE(warns(u"requester_has_access"_s), isTold);
-            QCOMPARE(wantedOf(u"carla"_s).at(0)[u"requester_has_access"].toBool(), isTold);
+            QCOMPARE(made.body.contains(R"("requester_has_access")"), isReported);
+            QCOMPARE(warns(u"requester_has_access"_s), isReported);
+            QCOMPARE(wantedOf(u"carla"_s).at(0)[u"requester_has_access"].toBool(), isReported);
         }
     }
 
@@ -370,13 +370,13 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("access_requests"), 0);
     }
 
-    void aLinkWorksOnceAndTellsLittle()
+    void aLinkWorksOnceAndRevealsLittle()
     {
         QCOMPARE(submit(R"("K":)" + byLink).status, 201);
         QCOMPARE(m_fixture->post(path(u"/links"_s), u"admin"_s, R"({"key_name":"K"})").status, 403);
         const QByteArray token = newLink();
         QCOMPARE(token.size(), 43);
-        for (int look = 0; look < 2; ++look)
+        for (int attempt = 0; attempt < 2; ++attempt)
             QCOMPARE(use(token).object().keys().join(u' '),
                      u"expires_at key_name note requester_email requester_name"_s);
         QCOMPARE(enter(u"developer"_s).status, 404);
@@ -407,7 +407,7 @@ private Q_SLOTS:
         }
     }
 
-    void noLimitTellsTheLengthOfAnEnteredValue_data()
+    void noLimitRevealsTheLengthOfAnEnteredValue_data()
     {
         QTest::addColumn<int>("length");
         QTest::addColumn<int>("counted");
@@ -417,7 +417,7 @@ private Q_SLOTS:
     }
 
     /// Each limit is met exactly, and then missed by the least that counts.
-    void noLimitTellsTheLengthOfAnEnteredValue()
+    void noLimitRevealsTheLengthOfAnEnteredValue()
     {
         QFETCH(const int, length);
         QFETCH(const int, counted);

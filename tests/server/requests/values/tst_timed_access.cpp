@@ -122,22 +122,22 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->count("request_accesses"), 0);
     }
 
-    void aFurtherLookIsARequestOfItsOwn()
+    void aRepeatRevealIsARequestOfItsOwn()
     {
         m_fixture->setWorkflow(
             R"(notification_channels = '["email:approvers", "email:ops@example.org", "webhook:https://localhost/x"]')");
         const QUuid first = running();
         m_fixture->setWorkflow("max_access_seconds = 0");
-        const auto look =
+        const auto repeatReveal =
             m_fixture->submission.submit(m_fixture->as(m_fixture->dora), readFor(3600)).value();
-        QVERIFY(look.accessRequestId == first && !look.accessSeconds &&
-                look.status == api::RequestStatus::Approved);
-        QCOMPARE(reveal(executed(look.id)), u"none"_s);
-        QCOMPARE(reveal(look.id), u"wrap_consumed"_s);
+        QVERIFY(repeatReveal.accessRequestId == first && !repeatReveal.accessSeconds &&
+                repeatReveal.status == api::RequestStatus::Approved);
+        QCOMPARE(reveal(executed(repeatReveal.id)), u"none"_s);
+        QCOMPARE(reveal(repeatReveal.id), u"wrap_consumed"_s);
         QCOMPARE(
             m_fixture->value("SELECT string_agg(DISTINCT channel, ' ') FROM notification_outbox "
                              "WHERE request_id = " +
-                             quoted(look.id)),
+                             quoted(repeatReveal.id)),
             u"webhook:https://localhost/x"_s);
         QCOMPARE(m_fixture->count(
                      "audit_events WHERE action = 'request.reveal_again' AND correlation_id = " +
@@ -171,8 +171,8 @@ private Q_SLOTS:
         elsewhere.targetSecretRef = u"app/other"_s;
         Submission otherCluster = readFor({});
         otherCluster.clusterName = u"west"_s;
-        const auto statusOf = [&](const QUuid &user, const Submission &wish) {
-            return m_fixture->statusOf(m_fixture->submitted(user, wish));
+        const auto statusOf = [&](const QUuid &user, const Submission &submission) {
+            return m_fixture->statusOf(m_fixture->submitted(user, submission));
         };
         const QUuid dora = m_fixture->dora;
         QCOMPARE(statusOf(dora, readFor({}, {u"L"_s})), u"approved"_s);
@@ -200,15 +200,15 @@ private Q_SLOTS:
     void theDatabaseApprovesOnlyWhatTheAccessCovers()
     {
         QFETCH(QByteArray, change);
-        const QUuid look = again(running()).value().id;
-        const QByteArray where = " WHERE id = " + quoted(look);
+        const QUuid repeatReveal = again(running()).value().id;
+        const QByteArray where = " WHERE id = " + quoted(repeatReveal);
         m_fixture->sql("UPDATE access_requests SET status = 'pending', " + change + where +
                        test::linkSecrets);
         m_fixture->sql("UPDATE access_requests SET status = 'approved'" + where);
-        QTEST(m_fixture->statusOf(look), "status");
+        QTEST(m_fixture->statusOf(repeatReveal), "status");
     }
 
-    void aLookNeedsPermissionAndAFreshLogin()
+    void aRepeatRevealNeedsPermissionAndAFreshLogin()
     {
         const QUuid first = running();
         m_fixture->revokeGrants(m_fixture->dora);
@@ -218,7 +218,7 @@ private Q_SLOTS:
         QCOMPARE(codeOf(again(first)), u"fresh_login_required"_s);
     }
 
-    void endingStopsLooksAndShredsValues()
+    void endingStopsRepeatRevealsAndShredsValues()
     {
         const QUuid first = running();
         const QUuid unrevealed = executed(again(first).value().id);
@@ -240,12 +240,12 @@ private Q_SLOTS:
     void noValueOpensAfterItsTime()
     {
         const QUuid first = running();
-        const QUuid look = executed(again(first).value().id);
+        const QUuid repeatReveal = executed(again(first).value().id);
         QCOMPARE(
             m_fixture->count("secret_wraps w, request_accesses a WHERE w.expires_at > a.ends_at"),
             0);
         m_fixture->sql("UPDATE request_accesses SET ends_at = now()");
-        QCOMPARE(reveal(first, "L") + reveal(look), u"wrap_expiredwrap_expired"_s);
+        QCOMPARE(reveal(first, "L") + reveal(repeatReveal), u"wrap_expiredwrap_expired"_s);
         QCOMPARE(codeOf(again(first)), u"wrong_state"_s);
     }
 
@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(old(), 1U);
     }
 
-    void nothingOutlivesAnEndThatRacesWithLooks()
+    void nothingOutlivesAnEndThatRacesWithRepeatReveals()
     {
         std::vector<QUuid> firsts;
         for (int round = 0; round < test::rounds; ++round) {
@@ -289,7 +289,7 @@ private Q_SLOTS:
         const auto dora = m_fixture->as(m_fixture->dora);
         const auto abe = m_fixture->as(m_fixture->abe);
         std::atomic<int> ends = 0;
-        std::atomic<int> looks = 0;
+        std::atomic<int> repeatReveals = 0;
         std::atomic<int> surprises = 0;
         std::mutex connecting;
         std::latch connected(test::racers);
@@ -307,13 +307,13 @@ private Q_SLOTS:
             const QString code = codeOf(isEnder ? m_access->end(racer < 32 ? dora : abe, id)
                                                 : m_access->revealAgain(dora, id));
             if (code == u"none"_s)
-                ++(isEnder ? ends : looks);
+                ++(isEnder ? ends : repeatReveals);
             else if (code != u"wrong_state"_s)
                 ++surprises;
         });
         QCOMPARE(std::pair(ends.load(), surprises.load()), std::pair(test::rounds, 0));
         QCOMPARE(m_fixture->count("access_requests WHERE status IN ('cancelled', 'rejected')"),
-                 looks.load());
+                 repeatReveals.load());
         QCOMPARE(m_fixture->count("access_requests WHERE status IN ('pending', 'approved')"), 0);
         QCOMPARE(m_fixture->count("secret_wraps WHERE shredded_at IS NULL"), 0);
     }

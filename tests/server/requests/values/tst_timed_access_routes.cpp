@@ -96,11 +96,11 @@ private Q_SLOTS:
         }
         QCOMPARE(act(id, again, u"approver"_s).error(), u"forbidden"_s);
         QCOMPARE(act(id, again, u"developer"_s, R"({"target_keys":["L"]})").status, 422);
-        const Reply look = act(id, again, u"developer"_s);
-        QCOMPARE(look.status, 201);
-        QCOMPARE(look.object()[u"access_request_id"], id);
-        QVERIFY(look.object()[u"may_end_access"].toBool());
-        const Reply ended = act(look.object()[u"id"].toString(), end, u"approver"_s);
+        const Reply repeatReveal = act(id, again, u"developer"_s);
+        QCOMPARE(repeatReveal.status, 201);
+        QCOMPARE(repeatReveal.object()[u"access_request_id"], id);
+        QVERIFY(repeatReveal.object()[u"may_end_access"].toBool());
+        const Reply ended = act(repeatReveal.object()[u"id"].toString(), end, u"approver"_s);
         QCOMPARE(ended.object()[u"status"], u"rejected"_s);
         QCOMPARE(ended.object()[u"access_is_running"], false);
         QCOMPARE(runningFor(u"approver"_s), 0);
@@ -120,7 +120,7 @@ private Q_SLOTS:
     }
 
     /// Comes last, because it spoils the rules of the server.
-    void aFurtherLookIsRefusedLikeAnyRead()
+    void aRepeatRevealIsRefusedLikeAnyRead()
     {
         m_fixture->sql(
             "DELETE FROM access_requests;"

@@ -225,12 +225,12 @@ private Q_SLOTS:
     void mailsNameTheSupplier()
     {
         m_fixture->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
-        const QUuid answered = ask(m_email);
+        const QUuid supplied = ask(m_email);
         const QString asked = mail();
         QVERIFY2(asked.contains(u"asks you for a value"_s) && asked.contains(u"Keys: K\n"_s) &&
                      asked.contains(u"sbctl value enter"_s),
                  qPrintable(asked));
-        QCOMPARE(enter(answered), u"none"_s);
+        QCOMPARE(enter(supplied), u"none"_s);
         QVERIFY(mail().contains(u"Value: K: entered by Ann"_s));
 
         const QUuid ignored = ask(m_email);

@@ -49,7 +49,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<SecretWrap>("wrap");
         QTest::addColumn<bool>("claimSent");
-        QTest::addColumn<QString>("answer");
+        QTest::addColumn<QString>("expected");
         using enum Consumer;
         const QString consumed = u"wrap_consumed"_s;
         const QString gone = u"wrap_expired"_s;
@@ -77,11 +77,11 @@ private Q_SLOTS:
         QFETCH(SecretWrap, wrap);
         QFETCH(bool, claimSent);
         const api::Job job{.status = api::JobStatus::Claimed, .claimedBy = agent, .claimId = claim};
-        const auto answer =
+        const auto result =
             checkAgentFetch(wrap, job, claimSent ? std::optional(claim) : std::nullopt);
-        const QString told =
-            answer ? auditAction(*answer) : core::errorCodeName(answer.error().code).toString();
-        QTEST(told, "answer");
+        const QString actual =
+            result ? auditAction(*result) : core::errorCodeName(result.error().code).toString();
+        QTEST(actual, "expected");
     }
 
     void letsTheRequesterReveal_data()
@@ -89,12 +89,12 @@ private Q_SLOTS:
         QTest::addColumn<SecretWrap>("wrap");
         QTest::addColumn<int>("status");
         QTest::addColumn<QUuid>("user");
-        QTest::addColumn<QString>("answer");
+        QTest::addColumn<QString>("expected");
         using enum Consumer;
         using enum RequestStatus;
         const auto row = [](const char *what, const SecretWrap &made, RequestStatus status,
-                            const QUuid &user, const QString &answer) {
-            QTest::newRow(what) << made << int(status) << user << answer;
+                            const QUuid &user, const QString &expected) {
+            QTest::newRow(what) << made << int(status) << user << expected;
         };
         const QString ok = u"ok"_s;
         const QString notReady = u"not_ready"_s;
@@ -142,14 +142,14 @@ private Q_SLOTS:
                                      .requesterId = requester,
                                      .type = RequestType::Read,
                                      .status = RequestStatus(status)}};
-        const auto answer = checkMayReveal(wrap, request, user, sameCall);
-        const QString told = !answer ? core::errorCodeName(answer.error().code).toString()
-                             : *answer == RevealKind::First ? u"ok"_s
-                                                            : u"again"_s;
-        QTEST(told, "answer");
+        const auto result = checkMayReveal(wrap, request, user, sameCall);
+        const QString actual = !result ? core::errorCodeName(result.error().code).toString()
+                               : *result == RevealKind::First ? u"ok"_s
+                                                              : u"again"_s;
+        QTEST(actual, "expected");
         // Without a mark, each call is the first one.
         const auto unmarked = checkMayReveal(wrap, request, user, {});
-        QCOMPARE(unmarked.has_value(), told == u"ok"_s);
+        QCOMPARE(unmarked.has_value(), actual == u"ok"_s);
     }
 
     void neverRevealsAPatch()
@@ -158,8 +158,8 @@ private Q_SLOTS:
                                      .requesterId = requester,
                                      .type = RequestType::Patch,
                                      .status = RequestStatus::Executed}};
-        const auto answer = checkMayReveal(wrap(Consumer::Nobody), request, requester, {});
-        QCOMPARE(answer.error().code, core::ErrorCode::NotFound);
+        const auto result = checkMayReveal(wrap(Consumer::Nobody), request, requester, {});
+        QCOMPARE(result.error().code, core::ErrorCode::NotFound);
     }
 
     void shredsWhenTheirUseIsOver_data()
@@ -169,7 +169,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("read");
         using enum RequestStatus;
         const auto row = [](RequestStatus status, bool patch, bool read) {
-            QTest::newRow(qPrintable(toWord(status))) << int(status) << patch << read;
+            QTest::newRow(qPrintable(toName(status))) << int(status) << patch << read;
         };
         row(Pending, false, false);
         row(Approved, false, false);

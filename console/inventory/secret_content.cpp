@@ -1,0 +1,329 @@
+#include "console/inventory/secret_content.h"
+
+#include "console/locks/known_locks.h"
+#include "console/requests/request_words.h"
+#include "console/style/text_style.h"
+#include "console/tables/columns.h"
+#include "console/texts/permission_text.h"
+#include "console/texts/secret_text.h"
+#include "console/texts/store_type.h"
+#include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
+
+#include <algorithm>
+#include <map>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::HistoryKind;
+using api::SecretDetails;
+using api::SecretHistoryEntry;
+
+namespace {
+
+QString absenceText(const SecretDetails &secret)
+{
+    if (secret.state == api::SecretState::Present)
+        return {};
+    return secret.state == api::SecretState::Missing
+               ? tr("The secret is missing. The agent no longer finds it.")
+               : tr("No agent has seen this secret yet.");
+}
+
+std::vector<Fact> factsOfSecret(const SecretDetails &secret)
+{
+    const auto timeText = [](const std::optional<core::Timestamp> &time) {
+        return time ? exactText(*time) : QString();
+    };
+    const bool hasVersion = api::factsOf(secret.location.providerType).hasReadableVersions;
+    return {{tr("Environment"), secret.environment
+                                    ? tr("%1 of %2").arg(*secret.environment, secret.projectName)
+                                    : QString()},
+            {tr("Store"), storeText(requestAbout(secret, api::RequestType::Read))},
+            {tr("Keys"), api::withLocalTimes(secret.keysText)},
+            {tr("Last changed"), secret.changedText.isEmpty()
+                                     ? timeText(secret.changedAt)
+                                     : api::withLocalTimes(secret.changedText)},
+            {tr("Last seen"), timeText(secret.lastSeenAt)},
+            {tr("Version"), hasVersion ? secret.version : QString()},
+            {tr("ID"), core::toText(secret.id), true}};
+}
+
+/// Returns the environment, or the whole name if another column has the same environment.
+QString titleOfColumn(const SecretDetails &secret, const std::vector<ComparedSecret> &all)
+{
+    const auto isThere = [&](const ComparedSecret &each) {
+        return each.details.environment == secret.environment;
+    };
+    return oneLine(secret.environment && std::ranges::count_if(all, isThere) == 1
+                       ? *secret.environment
+                       : secret.shownName());
+}
+
+CardLine headOfKeys(const std::vector<ComparedSecret> &secrets)
+{
+    CardLine line;
+    for (const auto &[secret, open] : secrets) {
+        Sentence title;
+        title.addLink(titleOfColumn(secret, secrets), open, Emphasis::Bold);
+        if (!open)
+            title.add(tr(" · this secret"), Emphasis::Muted);
+        line.cells.push_back({.text = title,
+                              .tip = u"%1: %2"_s.arg(oneLine(secret.shownName()),
+                                                     api::withLocalTimes(secret.keysText))});
+    }
+    return line;
+}
+
+/// `key` is null if the secret is not known to have it.
+Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QString &column)
+{
+    const auto grey = [](const QString &text) { return Sentence().add(text, Emphasis::Muted); };
+    if (key)
+        return {.check = Cell::Check::Yes,
+                .text = grey(key->lastSetAt ? tr("set %1").arg(relativeText(*key->lastSetAt))
+                                            : tr("present"))};
+    const QString tip = api::withLocalTimes(secret.keysText);
+    if (secret.state == api::SecretState::Missing)
+        return {.text =
+                    grey(knownDeleteOf(secret) ? tr("secret is deleted") : tr("secret is missing")),
+                .tip = tip};
+    if (!secret.keysKnownAt)
+        return {.text = grey(tr("not known")), .tip = tip};
+    // A chip has one line.
+    constexpr qsizetype longestTitle = 14;
+    return {.chip = {column.size() > longestTitle ? tr("not there") : tr("not in %1").arg(column)},
+            .tip = tip};
+}
+
+std::vector<CardLine> linesOfRules(const std::vector<ComparedSecret> &secrets)
+{
+    const auto lineOf = [&](const QString &name, QString SecretDetails::*rule) {
+        CardLine line{.name = name, .lead = name};
+        for (const ComparedSecret &each : secrets)
+            line.cells.push_back(
+                {.text = oneLine(withoutFullStop(api::withLocalTimes(each.details.*rule)))});
+        return line;
+    };
+    if (std::ranges::all_of(secrets, [](const ComparedSecret &each) {
+            return each.details.changeApprovalText == each.details.readApprovalText;
+        }))
+        return {lineOf(tr("A request needs"), &SecretDetails::changeApprovalText)};
+    return {lineOf(tr("A change needs"), &SecretDetails::changeApprovalText),
+            lineOf(tr("A read needs"), &SecretDetails::readApprovalText)};
+}
+
+QString historyIcon(const SecretHistoryEntry &entry)
+{
+    if (entry.kind == HistoryKind::Changed)
+        return u"patch"_s;
+    if (entry.kind == HistoryKind::Read)
+        return u"reveal"_s;
+    return entry.kind == HistoryKind::Undone ? u"undo"_s : u"warning"_s;
+}
+
+Tone historyTone(const SecretHistoryEntry &entry)
+{
+    if (entry.kind == HistoryKind::Changed || entry.kind == HistoryKind::Undone)
+        return Tone::Good;
+    return entry.kind == HistoryKind::Read ? Tone::Info : Tone::Bad;
+}
+
+QString summaryOfEntry(const SecretHistoryEntry &entry)
+{
+    if (entry.undo)
+        return tr("%1 Undone %2.").arg(entry.text, relativeText(entry.undo->at));
+    return u"%1 %2"_s.arg(entry.text, api::withLocalTimes(entry.laterText)).trimmed();
+}
+
+} // namespace
+
+std::optional<KnownDelete> knownDeleteOf(const SecretDetails &secret)
+{
+    if (secret.state != api::SecretState::Missing || secret.deletedText.isEmpty())
+        return std::nullopt;
+    return KnownDelete{.text = oneLine(api::withLocalTimes(secret.deletedText)),
+                       .requestId = secret.deleteRequestId.value_or(QUuid())};
+}
+
+SecretDetails detailsOfRow(const api::DiscoveredSecret &row)
+{
+    const auto ifSet = [](const QString &text) {
+        return text.isEmpty() ? std::nullopt : std::optional(text);
+    };
+    return {.id = row.id,
+            .location = {.providerType = row.providerType,
+                         .clusterName = ifSet(row.clusterName),
+                         .kvMount = ifSet(mountOf(row)),
+                         .effectiveRef = row.secretRef},
+            .secretName = row.secretName,
+            .projectId = row.projectId,
+            .projectName = row.projectName,
+            .environment = row.environment,
+            .environmentType = row.environmentType,
+            .state = row.status == api::SecretStatus::Present ? api::SecretState::Present
+                                                              : api::SecretState::Missing,
+            .labels = row.labels,
+            .version = row.version,
+            .lastSeenAt = row.lastSeenAt,
+            .changedOutsideAt = row.changedOutsideAt,
+            .source = row.source};
+}
+
+api::AccessRequest requestAbout(const SecretDetails &secret, api::RequestType type)
+{
+    api::AccessRequest request{.type = type,
+                               .targetProviderType = secret.location.providerType,
+                               .targetSecretRef = secret.location.effectiveRef,
+                               .kvMount = secret.location.kvMount,
+                               .clusterName = secret.location.clusterName,
+                               .projectId = secret.projectId,
+                               .environment = secret.environment};
+    if (request.kvMount)
+        request.targetProviderConfig.insert(u"kvMount"_s, *request.kvMount);
+    if (!request.clusterName)
+        request.unnamedStore = true;
+    return request;
+}
+
+QStringList keyNamesOf(const SecretDetails &secret)
+{
+    QStringList names;
+    for (const api::SecretKey &key : secret.keys)
+        names.append(key.name);
+    return names;
+}
+
+DetailContent contentOfSecret(const SecretDetails &secret, const Callback &acknowledge)
+{
+    DetailContent content{.title = secret.shownName(), .details = factsOfSecret(secret)};
+    if (secret.environmentType == api::EnvironmentType::Prod)
+        content.chips.push_back({tr("Production"), Tone::Production});
+    const api::Location &place = secret.location;
+    content.line
+        .addItem(tr("Store %1")
+                     .arg(oneLine(place.clusterName.value_or(storeTypeName(place.providerType)))))
+        .addItem(withoutFullStop(api::withLocalTimes(secret.dueText)),
+                 secret.dueAt && *secret.dueAt <= currentTime() ? Emphasis::Alarm : Emphasis::None)
+        .addItem(secret.outsideChanges ? QString() : tr("Changes outside are ignored"))
+        .addItem(oneLine(labelsText(secret.labels)));
+    if (secret.changedOutsideAt)
+        content.notes.push_back(
+            {.tone = Tone::Bad,
+             .text = tr("Changed outside Secret Broker, noticed %1.")
+                         .arg(api::laterText(*secret.changedOutsideAt)),
+             .action = {.name = u"acknowledge"_s,
+                        .text = secret.mayEdit ? tr("That was in order") : QString(),
+                        .run = acknowledge,
+                        .what = tr("Ends this warning, and says so in the audit trail")}});
+    const auto deleted = knownDeleteOf(secret);
+    content.notes.push_back(
+        {.tone = secret.state == api::SecretState::Missing && !deleted ? Tone::Bad : Tone::Info,
+         .text = deleted ? deleted->text : absenceText(secret)});
+    content.notes.push_back({.text = lockFact(place, secret.isLocked).value});
+    return content;
+}
+
+Note noteOfOpenRequest(const api::AccessRequest &request, const Callback &open)
+{
+    const QString action = summaryOf(request).action;
+    const QString who = oneLine(requesterNameText(request));
+    const QString text =
+        request.isPending()
+            ? tr("%1 asks to %2. %3 approvals.").arg(who, oneLine(action), voteCountText(request))
+            : tr("%1 has asked to %2: %3.").arg(who, oneLine(action), statusOf(request).text);
+    return {.text = text,
+            .action = {.name = u"showRequest"_s,
+                       .text = tr("Show request"),
+                       .run = open,
+                       .what = tr("Opens the request in the inbox")}};
+}
+
+Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
+                      const std::function<Tick(const QString &key)> &tickOf)
+{
+    std::map<QString, std::vector<const api::SecretKey *>> columnsByKey;
+    for (std::size_t column = 0; column < secrets.size(); ++column) {
+        for (const api::SecretKey &key : secrets[column].details.keys)
+            columnsByKey.try_emplace(key.name, secrets.size()).first->second[column] = &key;
+    }
+    const SecretDetails &own = secrets.front().details;
+    Section section{.name = u"keys"_s, .title = tr("Keys"), .rest = linesOfRules(secrets)};
+    for (const auto &[name, keys] : columnsByKey) {
+        CardLine line{
+            .name = tr("Key"), .tick = keys.front() ? tickOf(name) : Tick(), .lead = name};
+        for (std::size_t column = 0; column < secrets.size(); ++column) {
+            const SecretDetails &secret = secrets[column].details;
+            line.cells.push_back(cellOfKey(keys[column], secret, titleOfColumn(secret, secrets)));
+        }
+        section.lines.push_back(std::move(line));
+    }
+    // The card folds, and must not hide a difference then.
+    constexpr std::size_t keysAboveFold = 8;
+    if (section.lines.size() > keysAboveFold)
+        std::ranges::stable_partition(section.lines, [](const CardLine &line) {
+            return std::ranges::any_of(line.cells,
+                                       [](const Cell &cell) { return !cell.chip.text.isEmpty(); });
+        });
+    if (secrets.size() > 1) {
+        section.aside = tr("Names only. No value is compared.");
+        section.lines.insert(section.lines.begin(), headOfKeys(secrets));
+    }
+    if (own.keys.empty() || secrets.size() == 1)
+        section.aside = knownDeleteOf(own) ? tr("None") : api::withLocalTimes(own.keysText);
+    // The title has the word already.
+    if (section.aside == counted(static_cast<int>(own.keys.size()), u"key"_s, u"keys"_s) + u'.')
+        section.aside = QString::number(own.keys.size());
+    return section;
+}
+
+TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &open,
+                            const Callback &undo)
+{
+    TimelineEntry step{.icon = historyIcon(entry), .tone = historyTone(entry), .at = entry.at};
+    const QString summary = summaryOfEntry(entry);
+    if (!entry.requestId) {
+        step.title = summary;
+        return step;
+    }
+    const QString name = summary.startsWith(entry.requesterName) ? entry.requesterName : QString();
+    step.title.add(name, Emphasis::Bold);
+    // People can choose their name.
+    if (name != entry.requesterEmail)
+        step.title.add(u' ' + entry.requesterEmail, Emphasis::Muted);
+    step.title.add(summary.mid(name.size()) + u' ').addLink(tr("Show request"), open);
+    step.note =
+        Sentence()
+            .addItem(entry.justification.isEmpty() ? QString()
+                                                   : tr("“%1”").arg(oneLine(entry.justification)))
+            .addItem(withoutFullStop(entry.approvalText))
+            .text;
+    if (entry.mayUndo)
+        step.action = {.name = u"undo"_s,
+                       .text = tr("Undo…"),
+                       .run = undo,
+                       .what = tr("Requests the keys as they were before this change")};
+    return step;
+}
+
+std::vector<Column<SecretHistoryEntry>> historyColumns()
+{
+    using Entry = SecretHistoryEntry;
+    Column<Entry> when = timeColumn(u"at"_s, tr("When"), 184, &Entry::at);
+    // People look for a day, such as last Tuesday.
+    when.text = [](const Entry &row) { return api::laterText(row.at); };
+    return {when,
+            {.id = u"text"_s,
+             .title = tr("What"),
+             .text = summaryOfEntry,
+             .width = 240,
+             .isName = true,
+             .icon = historyIcon},
+            textColumn(u"requester"_s, tr("Requester"), 136, &Entry::requesterEmail),
+            textColumn(u"approval"_s, tr("Approval"), 160, &Entry::approvalText),
+            textColumn(u"justification"_s, tr("Reason"), 160, &Entry::justification)};
+}
+
+} // namespace sb::console

@@ -1,0 +1,42 @@
+#include "console/policies/protection_preview.h"
+
+#include "console/session/error_text.h"
+#include "console/style/text_style.h"
+
+namespace sb::console {
+
+PreviewResult protectionPreview(const client::ApiResult<api::Protection> &response)
+{
+    if (!response)
+        return {.lines = {problemText(response.error())},
+                .tone = Tone::Warning,
+                .isUnknown = true,
+                .isRefused = refusesInput(response.error().status)};
+    const api::Effect &effect = response->effect;
+    PreviewResult result = previewResultOf(effect);
+    QStringList shown{response->summary.isEmpty() ? response->text : response->summary};
+    for (const api::Objection &objection : response->objections) {
+        result.tone = Tone::Warning;
+        // The effect says the same with names.
+        if (objection.code != api::ObjectionCode::Weaker || objection.isAccepted ||
+            effect.lines.isEmpty())
+            shown.append(objection.text);
+    }
+    shown += effect.lines;
+    for (const api::EffectRow &row : effect.rows) {
+        if (!row.isWeaker)
+            shown.removeAll(row.text);
+    }
+    // Without a summary, nothing tells which notes may be folded.
+    shown += response->summary.isEmpty() ? response->notes : response->warnings;
+    result.lines.clear();
+    result.details.clear();
+    QStringList all = shown + QStringList{response->text} + effect.lines + response->notes;
+    all.removeAll(QString());
+    all.removeDuplicates();
+    for (const QString &line : std::as_const(all))
+        (shown.contains(line) ? result.lines : result.details).append(oneLine(line));
+    return result;
+}
+
+} // namespace sb::console

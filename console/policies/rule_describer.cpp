@@ -1,0 +1,399 @@
+#include "console/policies/rule_describer.h"
+
+#include "console/style/time_text.h"
+#include "console/texts/permission_text.h"
+#include "console/texts/rule_words.h"
+#include "console/texts/workflow_text.h"
+#include "shared/core/uuid_text.h"
+#include "shared/model/permission.h"
+
+#include <algorithm>
+#include <map>
+
+#include <QJsonDocument>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using Approvers = client::Page<api::PolicyApprover>;
+
+namespace {
+
+QString ruleSecretsText(int count)
+{
+    return counted(count, tr("secret"), tr("secrets"));
+}
+
+/// Fills the box with those of `all` who have the role. An empty `role` takes all.
+PeopleBox withApprovers(PeopleBox box, const Loaded<Approvers> &all, const QString &role)
+{
+    constexpr qsizetype most = 6;
+    // Older servers do not have the list, or not that for emergencies.
+    if (!all) {
+        box.text = all.status == 404 || all.status == 400 ? QString() : all.text;
+        return box;
+    }
+    QStringList forSome;
+    for (const api::PolicyApprover &person : all->items) {
+        if (role.isEmpty() || person.groupRoles.contains(role))
+            (person.approvesAll ? box.people : forSome).append(oneLine(person.displayName));
+    }
+    QStringList lines;
+    if (box.people.size() > most)
+        lines.append(tr("Also: %1").arg(box.people.mid(most).join(u", "_s)));
+    if (!forSome.isEmpty())
+        lines.append(tr("Only for some requests: %1").arg(forSome.join(u", "_s)));
+    box.people = box.people.mid(0, most);
+    box.text = box.people.isEmpty() && lines.isEmpty() ? tr("Nobody") : lines.join(u'\n');
+    return box;
+}
+
+std::vector<Fact> ruleDetails(const Rule &rule, const NameOf &nameOf)
+{
+    const api::Workflow &workflow = rule.workflow;
+    const bool needsReason =
+        workflow.requireJustification || !workflow.justificationPattern.isEmpty();
+    return {
+        {tr("Applies to"), rule.isPolicy() ? boundsText(rule.selector, nameOf) : QString()},
+        {tr("Priority"), rule.isPolicy() ? QString::number(rule.priority) : QString()},
+        {tr("Workflow"), workflow.name},
+        {tr("Reason"), needsReason ? tr("Required") : tr("Optional")},
+        {tr("Ticket pattern"), workflow.justificationPattern, true},
+        {tr("Hint for requesters"), workflow.justificationHint},
+        {tr("Requests expire after"), durationText(workflow.requestTtlSeconds)},
+        {tr("Values deleted"),
+         tr("%1 after the request, %2 after its approval, and no sooner than %3 after an agent "
+            "has started")
+             .arg(durationText(workflow.wrapTtlCreatedSeconds),
+                  durationText(workflow.wrapTtlApprovedSeconds),
+                  durationText(workflow.wrapTtlClaimedSeconds))},
+        {tr("Reveal within"),
+         tr("%1 after an agent has read the values").arg(durationText(api::revealTtlOf(workflow)))},
+        {tr("Reminds after"),
+         workflow.remindAfterSeconds > 0 ? durationText(workflow.remindAfterSeconds) : QString()},
+        {tr("Changed"), exactText(std::max(rule.updatedAt, workflow.updatedAt))},
+        {tr("JSON of the workflow"),
+         rule.isPolicy() ? QString::fromUtf8(QJsonDocument(workflow.source).toJson()).trimmed()
+                         : QString(),
+         true}};
+}
+
+Section channelsOf(const api::Workflow &workflow)
+{
+    Section section{.name = u"channels"_s, .title = tr("Who is told")};
+    for (const QString &channel : withHostsOnly(workflow.notificationChannels))
+        section.lines.push_back({.lead = labelOfChannelKind(channel.section(u':', 0, 0)),
+                                 .leadRole = TextRole::Body,
+                                 .text = oneLine(channel.section(u':', 1))});
+    if (!section.lines.empty() &&
+        std::ranges::all_of(workflow.notificationChannels,
+                            [](const QString &each) { return each.startsWith("email:"_L1); }))
+        section.text = tr("E-mails arrive only if this server is set up to send them.");
+    return section;
+}
+
+} // namespace
+
+void RuleInsights::take(api::Coverage found)
+{
+    coverage = std::move(found);
+    folders.clear();
+    for (std::size_t at = 0; at < coverage->rows.size(); ++at) {
+        const api::FolderRules &needed = coverage->rows[at].rules;
+        for (const api::Requirement &each : {needed.change, needed.read}) {
+            std::vector<std::size_t> &own = folders[each.policy];
+            if (!each.workflowId.isNull() && (own.empty() || own.back() != at))
+                own.push_back(at);
+        }
+    }
+}
+
+Rules::const_iterator RuleDescriber::find(const QUuid &id) const
+{
+    return std::ranges::find(rules, id, &Rule::id);
+}
+
+std::vector<const api::CoverageRow *> RuleDescriber::foldersOf(const Rule &rule) const
+{
+    std::vector<const api::CoverageRow *> folders;
+    if (!insights.coverage || rule.position == 0)
+        return folders;
+    for (const std::size_t at : insights.folders.value(rule.isPolicy() ? rule.name : QString()))
+        folders.push_back(&insights.coverage->rows[at]);
+    return folders;
+}
+
+std::vector<Chip> RuleDescriber::chipsOf(const Rule &rule) const
+{
+    std::vector<Chip> chips;
+    int others = 0;
+    for (const api::LintFinding &finding : insights.findings) {
+        const auto stricter = finding.isOtherWeaker && finding.otherPolicyId == rule.id
+                                  ? find(finding.policyId)
+                                  : rules.end();
+        if (stricter != rules.end())
+            chips.push_back({tr("weaker than %1").arg(labelOf(*stricter)), Tone::Bad});
+        if (finding.policyId == rule.id && !finding.isOtherWeaker)
+            ++others;
+    }
+    if (others > 0)
+        chips.push_back({counted(others, tr("warning"), tr("warnings")), Tone::Bad});
+    if (!rule.enabled || !rule.workflow.enabled)
+        chips.push_back({tr("disabled")});
+    if (rule.workflow.isDefault && rule.selector.empty())
+        chips.push_back({tr("default")});
+    return chips;
+}
+
+ListRow RuleDescriber::rowOf(const Rule &rule) const
+{
+    const bool isUnused = rule.kind == Rule::Kind::UnusedWorkflow;
+    int secrets = 0;
+    for (const api::CoverageRow *folder : foldersOf(rule))
+        secrets += folder->secrets;
+    return {.kind = RowKind::ChipsBelow,
+            .group = isUnused ? tr("Workflows that no rule uses")
+                              : tr("The first rule that fits decides"),
+            .badge = rule.position > 0
+                         ? Badge{.number = QString::number(rule.position)}
+                         : Badge{.icon = rule.isPolicy() ? u"cancel"_s : u"workflow"_s,
+                                 .tone = Tone::Muted},
+            .title = whereOf(rule, nameOf()),
+            .aside = insights.coverage && rule.position > 0 ? ruleSecretsText(secrets) : QString(),
+            .chips = chipsOf(rule),
+            .note = needsOf(rule, nameOf())};
+}
+
+Action RuleDescriber::moving(const QUuid &id, const QUuid &otherId, bool isAbove) const
+{
+    // The list may have changed when the user presses the button.
+    const auto dialog = [=, describer = *this](QWidget *parent) {
+        const auto indexOf = [&describer](const QUuid &each) {
+            return static_cast<int>(describer.find(each) - describer.rules.begin());
+        };
+        return moveRule(describer.session, describer.page.names(), describer.rules, indexOf(id),
+                        indexOf(otherId) + (isAbove ? 0 : 1), parent);
+    };
+    return {
+        .name = u"moveAsAdvised"_s,
+        .text =
+            (isAbove ? tr("Move above %1…") : tr("Move below %1…")).arg(labelOf(*find(otherId))),
+        .run = page.opening(dialog, tr("Rule moved.")),
+        .what = tr("Shows what the new order changes"),
+        .isButton = true};
+}
+
+Note RuleDescriber::noteOf(const Rule &rule, const api::LintFinding &finding) const
+{
+    const auto other = finding.otherPolicyId ? find(*finding.otherPolicyId) : rules.end();
+    if (finding.code != api::LintCode::Shadowed || other == rules.end() ||
+        finding.summary.isEmpty())
+        return {Tone::Warning, withBoldStart(oneLine(finding.summary.isEmpty() ? finding.detail
+                                                                               : finding.summary))};
+    const QString cause = finding.isOtherWeaker
+                              ? tr(" %1 comes first, and is less strict.")
+                              : tr(" %1 or another earlier rule fits all its requests.");
+    return {Tone::Warning,
+            Sentence()
+                .add(oneLine(finding.summary), Emphasis::Bold)
+                .add(cause.arg(withCapitalStart(labelOf(*other)))),
+            moving(rule.id, other->id, true)};
+}
+
+std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
+{
+    std::vector<Note> notes;
+    if (!rule.enabled)
+        notes.push_back({Tone::Info, withBoldStart(tr("It is disabled. New requests ignore it."))});
+    else if (!rule.workflow.enabled)
+        notes.push_back({Tone::Info, withBoldStart(tr("The workflow is disabled. New requests "
+                                                      "ignore it."))});
+    for (const api::LintFinding &finding : insights.findings) {
+        const auto stricter = finding.isOtherWeaker && finding.otherPolicyId == rule.id
+                                  ? find(finding.policyId)
+                                  : rules.end();
+        if (finding.policyId == rule.id)
+            notes.push_back(noteOf(rule, finding));
+        else if (stricter != rules.end())
+            notes.push_back(
+                {Tone::Warning,
+                 withBoldStart(tr("It is weaker than %1. It comes first, and so decides "
+                                  "in a part of production.")
+                                   .arg(labelOf(*stricter))),
+                 moving(rule.id, stricter->id, false)});
+    }
+    if (rule.position == 0)
+        return notes;
+    if (rule.isPolicy())
+        notes.push_back({Tone::Info, insights.withoutFindings});
+    if (rule.workflow.minApprovers == 0 || !rule.workflow.notificationChannels.isEmpty())
+        return notes;
+    Note silent{Tone::Warning,
+                withBoldStart(tr("Nobody is told of these requests. The rule has no channel."))};
+    const auto dialog = [rule, describer = *this](QWidget *parent) {
+        return addChannel(describer.session, describer.page.names(), rule, parent);
+    };
+    if (session.may(model::permissions::workflowEdit))
+        silent.action = {.name = u"addMail"_s,
+                         .text = tr("Add e-mail…"),
+                         .run = page.opening(dialog, tr("Rule saved. It applies to new requests.")),
+                         .what = tr("Opens the form of the rule"),
+                         .isButton = true};
+    notes.push_back(std::move(silent));
+    return notes;
+}
+
+Sentence RuleDescriber::roleLink(Sentence start, const QUuid &role, const QString &name) const
+{
+    return start.addLink(oneLine(name.isEmpty() ? nameOf()(role) : name),
+                         session.may(model::permissions::roleEdit)
+                             ? page.linkTo(u"roles"_s, core::toText(role))
+                             : Callback());
+}
+
+Section RuleDescriber::approversOf(const Rule &rule) const
+{
+    const api::Workflow &workflow = rule.workflow;
+    Section section{.name = u"approvers"_s,
+                    .title = tr("Who approves"),
+                    .text = termsOf(workflow, rule.selector)};
+    if (workflow.minApprovers == 0)
+        return section;
+    // Only a policy has a place, on which its people depend.
+    const auto load = [&](const QString &key, auto method) {
+        if (!rule.isPolicy())
+            return Loaded<Approvers>();
+        if (!session.may(model::permissions::policyEdit))
+            return Loaded<Approvers>{.text = tr("You may not see these people.")};
+        return page.load<Approvers>(key, callOf(session, &BrokerApis::rules, method, rule.id));
+    };
+    const Loaded<Approvers> people = load(u"approvers"_s, &client::RuleApi::approvers);
+    const api::ApproverGroups groups = api::groupsOf(workflow);
+    for (const api::ApproverGroup &group : groups) {
+        const bool hasRole = !group.roleId.isNull();
+        const QString role = group.roleName.isEmpty() ? nameOf()(group.roleId) : group.roleName;
+        const Sentence count = Sentence().add(tr("%1 of ").arg(group.minApprovers), Emphasis::Bold);
+        section.boxes.push_back(
+            withApprovers({.joint = section.boxes.empty() ? QString() : tr("and"),
+                           .title = hasRole ? roleLink(count, group.roleId, role)
+                                            : Sentence(count).add(tr("all who can approve"))},
+                          people, groups.size() > 1 ? role : QString()));
+    }
+    if (session.may(model::permissions::roleEdit) &&
+        std::ranges::any_of(groups,
+                            [](const api::ApproverGroup &each) { return !each.roleId.isNull(); }))
+        section.aside = tr("Open a role to add people");
+    if (workflow.emergencyRoleId)
+        section.boxes.push_back(
+            withApprovers({.joint = tr("or"),
+                           .title = roleLink(Sentence().add(tr("In an emergency "), Emphasis::Bold),
+                                             *workflow.emergencyRoleId, {})},
+                          load(u"emergency"_s, &client::RuleApi::emergencyApprovers), {}));
+    return section;
+}
+
+Section RuleDescriber::sharersOf(const Rule &rule) const
+{
+    Section section{.name = u"sharers"_s};
+    for (const Rule &other : rules) {
+        if (other.workflowId == rule.workflowId && other.id != rule.id)
+            section.lines.push_back(
+                {.title = Sentence().addLink(whereOf(other, nameOf()),
+                                             page.linkTo(u"policies"_s, core::toText(other.id))),
+                 .aside = withCapitalStart(labelOf(other))});
+    }
+    section.title =
+        tr("Also used by %1")
+            .arg(counted(static_cast<int>(section.lines.size()), tr("rule"), tr("rules")));
+    section.aside = tr("Workflow “%1”").arg(oneLine(rule.workflow.name));
+    return section;
+}
+
+Section RuleDescriber::placesOf(const Rule &rule) const
+{
+    Section section{.name = u"folders"_s, .title = tr("Where it decides")};
+    if (rule.position == 0)
+        return section;
+    const QString policy = rule.isPolicy() ? rule.name : QString();
+    for (const api::CoverageRow *folder : foldersOf(rule)) {
+        const QString only = folder->rules.read.policy != policy     ? tr("only changes")
+                             : folder->rules.change.policy != policy ? tr("only reads")
+                                                                     : QString();
+        section.lines.push_back({.badge = {.icon = u"project"_s},
+                                 .lead = oneLine(folder->folder),
+                                 .leadRole = TextRole::Body,
+                                 .text = Sentence(ruleSecretsText(folder->secrets)).addItem(only)});
+    }
+    if (!insights.coverage)
+        section.text = insights.withoutCoverage;
+    else if (insights.coverage->isPartial)
+        section.text = tr("Secrets that you may not list are left out.");
+    else if (section.lines.empty())
+        section.text = tr("It decides for no known secret.");
+    return section;
+}
+
+DetailContent RuleDescriber::contentOf(const Rule &rule) const
+{
+    const QString needs = needsOf(rule, nameOf());
+    const bool isInUse = rule.isPolicy() || rule.position > 0;
+    const QString kind = rule.position > 0         ? withCapitalStart(labelOf(rule))
+                         : rule.isPolicy()         ? tr("Disabled rule")
+                         : rule.workflow.isDefault ? tr("Default workflow")
+                                                   : tr("Unused workflow");
+    Sentence title = isInUse ? ruleSentence(rule.selector, whereOf(rule, nameOf()), needs)
+                             : workflowSentence(needs);
+    // The approvers, which are the range after the place, begin a line.
+    if (isInUse)
+        title.text[title.marks.at(1).from - 1] = u'\n';
+    std::vector<Note> notes = notesOf(rule);
+    std::erase_if(notes, [](const Note &note) { return note.text.text.isEmpty(); });
+    return {
+        .caption = u"%1 · %2"_s.arg(kind, oneLine(rule.name)),
+        .title = title,
+        .line = oneLine(rule.workflow.description),
+        .notes = std::move(notes),
+        .sections = {approversOf(rule), placesOf(rule), channelsOf(rule.workflow), sharersOf(rule)},
+        .details = ruleDetails(rule, nameOf())};
+}
+
+std::vector<Segment> RuleDescriber::segments() const
+{
+    const QSet<QString> forAll = policiesForAll(rules);
+    std::map<RuleCover, int> counts;
+    QStringList bare;
+    for (const api::CoverageRow &folder : insights.coverage.value().rows) {
+        counts[coverOf(folder, forAll)] += folder.secrets;
+        if (folder.looksLikeProduction)
+            bare.append(folder.folder);
+    }
+    const auto segment = [&](RuleCover cover, Tone tone, const QString &one, const QString &many) {
+        return Segment{.count = counts[cover],
+                       .text = counts[cover] == 1 ? one : many,
+                       .tone = tone,
+                       .open = page.linkTo(u"coverage"_s, u"rule="_s + coverText(cover))};
+    };
+    const QString place =
+        bare.size() == 1 ? oneLine(bare.front()) : tr("%1 folders").arg(bare.size());
+    Segment risk = segment(RuleCover::NeedsRule, Tone::Bad,
+                           tr("in %1 looks like production, but has the default rule").arg(place),
+                           tr("in %1 look like production, but have the default rule").arg(place));
+    const auto dialog = [describer = *this, first = bare.value(0)](QWidget *parent) {
+        return protectFolder(describer.session, first.endsWith(u'/') ? first : QString(), parent);
+    };
+    if (session.may(model::permissions::policyEdit))
+        risk.action = {
+            .name = u"protectBare"_s,
+            .text = tr("Protect…"),
+            .run = page.opening(dialog, tr("Folder protected. That applies to new requests.")),
+            .what = tr("Names who must approve requests in the folder")};
+    return {segment(RuleCover::OwnRule, Tone::Info, tr("secret has a rule of its own"),
+                    tr("secrets have a rule of their own")),
+            segment(RuleCover::DefaultRule, Tone::Muted, tr("has the default rule"),
+                    tr("have the default rule")),
+            segment(RuleCover::Refused, Tone::Neutral, tr("cannot be requested"),
+                    tr("cannot be requested")),
+            risk};
+}
+
+} // namespace sb::console

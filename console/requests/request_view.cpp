@@ -1,0 +1,260 @@
+#include "console/requests/request_view.h"
+
+#include "console/locks/known_locks.h"
+#include "console/requests/batch_text.h"
+#include "console/style/time_text.h"
+#include "console/style/tr.h"
+#include "console/texts/key_text.h"
+#include "shared/api/access_text.h"
+#include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
+#include "shared/api/request_text.h"
+#include "shared/lock/order_request.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+Sentence sentenceOf(const AccessRequest &request)
+{
+    const api::RequestSummary summary = summaryOf(request);
+    const QString place = request.summary ? summary.place : request.effectiveRef;
+    QString text = summary.sentence;
+    if (request.summary && text.endsWith(u'.'))
+        text.chop(1);
+    // The words after the secret of a delete could contain its name, too.
+    const qsizetype at =
+        text.lastIndexOf(request.deletesOrRestores() ? u"%1 with all"_s.arg(place) : place);
+    if (at < 0)
+        return oneLine(text);
+    return Sentence(oneLine(text.left(at)))
+        .add(oneLine(place), Emphasis::Link)
+        .add(oneLine(text.mid(at + place.size())));
+}
+
+Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
+{
+    Sentence line;
+    // Most names have their environment.
+    const QString environment = request.environment.value_or(QString());
+    if (!environment.isEmpty() && !request.effectiveRef.split(u'/').contains(environment))
+        line.addItem(oneLine(environmentOf(request, projectName)));
+    const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
+    if (request.isPending())
+        line.addItem(left.count() > 0 ? tr("Expires in %1").arg(spanText(left)) : tr("Expired"),
+                     left < std::chrono::hours(1) ? Emphasis::Alarm : Emphasis::None);
+    else
+        line.addItem(tr("Requested %1").arg(relativeText(request.createdAt)));
+    QString history = historyText(request);
+    if (history.endsWith(u'.'))
+        history.chop(1);
+    const bool isUnusual = request.history && request.history->isFirstForProject;
+    return line.addItem(history, isUnusual ? Emphasis::Bold : Emphasis::None);
+}
+
+CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::KeyChange *known)
+{
+    const bool isRemoved = request.removedKeys.contains(key);
+    const bool isSuspicious = known && known->isSuspicious;
+    CardLine line{.name = tr("Key"), .lead = oneLine(key)};
+    if (known)
+        line.chip = {labelOfKeyState(known->state), isSuspicious ? Tone::Bad
+                                                    : isRemoved  ? Tone::Info
+                                                                 : Tone::Neutral};
+    if (isRemoved && !known)
+        line.chip = {tr("remove"), Tone::Info};
+    else if (isRemoved && known->state != api::KeyState::Removed)
+        line.text.addItem(tr("remove"));
+    if (api::isOfWholeSecret(request))
+        line.text.addItem(tr("the whole secret"), Emphasis::Bold);
+    if (known && known->lastSetAt)
+        line.aside = tr("last set %1").arg(relativeText(*known->lastSetAt));
+    else if (known)
+        line.text.addItem(oneLine(known->note), isSuspicious ? Emphasis::Alarm : Emphasis::None);
+    if (request.generatedValues.contains(key))
+        line.text.addItem(tr("random, %1")
+                              .arg(oneLine(api::generatedKindText(
+                                  request.generatedValues.value(key).toObject()))));
+    for (const api::AskedValue &value : request.askedValues) {
+        // The shared words begin with the key and a colon.
+        if (value.keyName == key)
+            line.text.addItem(oneLine(
+                api::askedValueLines({value}, request.isPending()).front().mid(key.size() + 2)));
+    }
+    return line;
+}
+
+std::vector<CardLine> linesOfKeys(const AccessRequest &request)
+{
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    QHash<QString, const api::KeyChange *> known;
+    QStringList keys;
+    for (const api::KeyChange &change : changes.keys) {
+        known.insert(change.keyName, &change);
+        keys.append(change.keyName);
+    }
+    keys += request.targetKeys;
+    keys.removeDuplicates();
+    // What needs a closer look comes first, because a long list is folded.
+    const auto rank = [&](const QString &key) {
+        return known.contains(key) && known.value(key)->isSuspicious ? 0
+               : request.removedKeys.contains(key)                   ? 1
+                                                                     : 2;
+    };
+    std::stable_sort(keys.begin(), keys.end(), [&](const QString &left, const QString &right) {
+        return rank(left) < rank(right);
+    });
+    std::vector<CardLine> lines;
+    if (request.targetKeys.isEmpty())
+        lines.push_back({.text = Sentence().add(tr("All keys of the secret"), Emphasis::Bold)});
+    for (const QString &key : std::as_const(keys))
+        lines.push_back(lineOfKey(request, key, known.value(key)));
+    return lines;
+}
+
+CardLine labelledLine(const QString &label, const QString &text)
+{
+    return {.name = label, .lead = label, .text = oneLine(text)};
+}
+
+/// Has the address, because some people can choose their name.
+CardLine lineOfReason(const AccessRequest &request, const QString &reason)
+{
+    return {.name = tr("Reason"),
+            .text =
+                reason.isEmpty() ? Sentence().add(tr("None"), Emphasis::Muted) : Sentence(reason),
+            .caption = tr("Reason of %1").arg(oneLine(requesterText(request)))};
+}
+
+std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
+{
+    const Fact protection = lockFact(lock::shownLocationOf(request), request.isSigned());
+    return {
+        {.name = tr("Key check"),
+         .text = api::withLocalTimes(request.keyChanges.value_or(api::KeyChanges()).summaryText)},
+        labelledLine(tr("Undo"), api::undoText(request)),
+        labelledLine(tr("Access"), api::accessText(request, currentTime())),
+        labelledLine(tr("Not before"), api::notBeforeText(request, currentTime())),
+        labelledLine(tr("Next due"), request.dueAt ? api::laterText(*request.dueAt) : QString()),
+        labelledLine(tr("Version"), versionText(request)),
+        labelledLine(protection.name, protection.value),
+        // An older server sends no name, which would say store and mount.
+        labelledLine(tr("Store"), request.secretName.isEmpty() ? storeText(request) : QString()),
+        labelledLine(tr("Pipeline"), request.pipelineText),
+        labelledLine(tr("Ticket"), request.ticket),
+        lineOfReason(request, request.justification)};
+}
+
+void showLinesIn(Banner &note, Tone tone, const QStringList &lines)
+{
+    if (lines.isEmpty())
+        note.hide();
+    else
+        note.showMessage(tone, lines.join(u'\n'));
+}
+
+} // namespace
+
+void showHeadline(Headline &headline, const AccessRequest &request, const NameOf &projectName,
+                  const std::function<void()> &openSecret)
+{
+    std::vector<Chip> chips;
+    if (request.isProduction())
+        chips.push_back({tr("Production"), Tone::Production});
+    if (const ShownStatus status = checkedStatusOf(request); !request.isPending())
+        chips.push_back({status.text, status.tone});
+    headline.title().setSentence(sentenceOf(request), false, openSecret);
+    headline.showLine(chips, greyLineOf(request, projectName));
+}
+
+void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &projectName)
+{
+    const AccessRequest &first = set.requests.front();
+    headline.title().setSentence(tr("%1 asks to %2 in %3")
+                                     .arg(oneLine(requesterNameText(first)),
+                                          actionOfSet(set.requests),
+                                          oneLine(environmentOf(first, projectName))));
+    Sentence line(counted(static_cast<int>(set.requests.size()), tr("request"), tr("requests")));
+    if (set.different > 0)
+        line.addItem(counted(set.different, tr("different request has its own row"),
+                             tr("different requests have their own rows")));
+    headline.showLine({}, line);
+}
+
+RequestView::RequestView(QWidget *parent)
+    : QWidget(parent), m_warnings(new Banner(this)), m_delays(new Banner(this)),
+      m_card(new Card(this))
+{
+    m_warnings->setObjectName(u"warnings"_s);
+    m_delays->setObjectName(u"delays"_s);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::two);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_warnings, m_delays, m_card})
+        column->addWidget(part);
+}
+
+void RequestView::setRequest(const AccessRequest &request)
+{
+    QStringList warnings;
+    QStringList delays;
+    const QStringList lines = api::warningLines(request);
+    for (qsizetype at = 0; at < lines.size(); ++at)
+        (request.warningLevels.value(at) == "info"_L1 ? delays : warnings)
+            .append(oneLine(lines[at]));
+    showLinesIn(*m_warnings, Tone::Warning, warnings);
+    showLinesIn(*m_delays, Tone::Info, delays);
+    if (request.requesterId.isNull())
+        m_card->setLines({}, {});
+    else
+        m_card->setLines(linesOfKeys(request), linesBelowKeys(request));
+}
+
+void RequestView::showSet(const RequestSet &set)
+{
+    m_warnings->hide();
+    m_delays->hide();
+    std::vector<CardLine> secrets;
+    secrets.reserve(set.requests.size());
+    for (const AccessRequest &request : set.requests)
+        secrets.push_back({.name = tr("Secret"),
+                           .lead = oneLine(summaryOf(request).place),
+                           .text = oneLine(keysText(request)),
+                           .aside = relativeText(request.createdAt)});
+    QStringList reasons = reasonsOf(set.requests);
+    for (QString &reason : reasons)
+        reason = oneLine(reason);
+    m_card->setLines(secrets, {lineOfReason(set.requests.front(), reasons.join(u'\n'))});
+}
+
+RequestBrief::RequestBrief(const NameOf &projectName, QWidget *parent)
+    : LimitedArea(console::tr("Request"), new QWidget, parent), m_projectName(projectName),
+      m_headline(new Headline(console::tr("Request"), TextRole::Strong, widget())),
+      m_view(new RequestView(widget()))
+{
+    setObjectName(u"facts"_s);
+    m_view->card().setUnfolded(true);
+    m_view->layout()->setSpacing(spacing::one);
+    auto *column = new QVBoxLayout(widget());
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(spacing::one);
+    column->addWidget(m_headline);
+    column->addWidget(m_view);
+    column->addStretch(1);
+}
+
+void RequestBrief::setRequest(const AccessRequest &request)
+{
+    showHeadline(*m_headline, request, m_projectName);
+    m_view->setRequest(request);
+}
+
+} // namespace sb::console
+
+#include "moc_request_view.cpp"

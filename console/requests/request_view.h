@@ -1,0 +1,57 @@
+// What a request asks for: its sentence, its warnings and its card. The detail and the dialogs that
+// decide show the same.
+#pragma once
+
+#include "console/parts/card.h"
+#include "console/parts/headline.h"
+#include "console/requests/request_words.h"
+#include "console/widgets/banner.h"
+#include "console/widgets/fact_area.h"
+
+namespace sb::console {
+
+/// Shows the sentence, the chips and the grey line. With `openSecret`, the secret's name is a link.
+void showHeadline(Headline &headline, const api::AccessRequest &request, const NameOf &projectName,
+                  const std::function<void()> &openSecret = {});
+void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &projectName);
+
+class RequestView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit RequestView(QWidget *parent);
+
+    /// A request that has not arrived yet shows nothing.
+    void setRequest(const api::AccessRequest &request);
+    void showSet(const RequestSet &set);
+
+    /// Returns the note with the gravest warnings.
+    [[nodiscard]] Banner &warnings() { return m_warnings->isHidden() ? *m_delays : *m_warnings; }
+
+    [[nodiscard]] Card &card() { return *m_card; }
+
+private:
+    Banner *m_warnings;
+    Banner *m_delays;
+    Card *m_card;
+};
+
+/// Headline and request view for a dialog. No key is collapsed, because the user is about to
+/// decide.
+class RequestBrief final : public LimitedArea
+{
+public:
+    RequestBrief(const NameOf &projectName, QWidget *parent);
+
+    void setRequest(const api::AccessRequest &request);
+
+    [[nodiscard]] Banner &warnings() { return m_view->warnings(); }
+
+private:
+    NameOf m_projectName;
+    Headline *m_headline;
+    RequestView *m_view;
+};
+
+} // namespace sb::console

@@ -1,0 +1,197 @@
+// Client for the routes that users call, for sbctl and the console. Objects without secrets are
+// returned as JSON. Secret values and tokens are returned as SecretBytes.
+#pragma once
+
+#include "shared/api/access_request.h"
+#include "shared/client/api_channel.h"
+#include "shared/client/server_features.h"
+#include "shared/codec/json_reader.h"
+#include "shared/core/secret_bytes.h"
+#include "shared/core/timestamp.h"
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include <QDeadlineTimer>
+#include <QJsonValue>
+#include <QUuid>
+
+namespace sb::client {
+
+struct LoginSession
+{
+    core::SecretBytes token = {};
+    core::Timestamp expiresAt = {};
+    QUuid userId = {};
+    QString email = {};
+};
+
+/// The server rejects an easily guessed password only if a person chose it.
+enum class ChosenBy { Person, Script };
+
+struct JsonResponse
+{
+    QJsonValue value = {};
+    /// Cursor of the next page. Empty on the last page.
+    QString nextCursor = {};
+    /// The server had already executed this call under the same Idempotency-Key.
+    bool isReplayed = false;
+};
+
+/// A parsed answer for the typed clients, such as RequestApi.
+struct DocumentResponse
+{
+    int status = 0;
+    /// Empty for 204.
+    std::optional<codec::JsonDocument> document = {};
+    /// Cursor of the next page. Empty on the last page.
+    QString nextCursor = {};
+    /// The ETag exactly as sent, for use in If-Match. Empty if there is none.
+    QByteArray entityTag = {};
+};
+
+struct RevealedValue
+{
+    QUuid wrapId = {};
+    QString keyName = {};
+    core::SecretBytes value = {};
+};
+
+/// One key of a patch.
+struct PatchValue
+{
+    QString keyName = {};
+    core::SecretBytes value = {};
+    /// Set if the agent makes the value. `value` is not sent then.
+    std::optional<api::GeneratedValue> generate = {};
+    /// In a correction: the server takes the value that the key has in the corrected request.
+    bool isKept = false;
+    /// The key is removed from the secret.
+    bool isRemoved = false;
+    /// Set if somebody else enters the value.
+    std::optional<api::ValueAsk> ask = {};
+};
+
+/// An access request before it is submitted, without values. Only the fields that a requester
+/// writes count.
+struct RequestDraft : api::AccessRequest
+{
+    /// Id of the project as the user wrote it. The server checks it.
+    QString project = {};
+};
+
+using Query = std::vector<std::pair<QString, QString>>;
+
+template <typename T> using ResponseCallback = std::function<void(ApiResult<T>)>;
+
+/// Outcome of one call, for the observer of all calls.
+struct CallReport
+{
+    /// nullptr after a success.
+    const ApiError *error = nullptr;
+    /// Empty without an answer.
+    std::optional<core::Timestamp> serverTime = {};
+};
+
+/// For this time, BrokerClient::reveal repeats a call after a transient error.
+inline constexpr std::chrono::seconds revealTimeout{50};
+
+/// Asks the person to prove their identity again. Calls `done` at most once, with whether they did.
+using ProofRequest = std::function<void(const ApiError &why, std::function<void(bool)> done)>;
+
+class BrokerClient
+{
+public:
+    /// `client` must outlive this object.
+    BrokerClient(HttpClient &client, const QUrl &server) : m_channel(client, server) {}
+
+    [[nodiscard]] const ServerFeatures &features() const { return m_features; }
+
+    /// Sets the bearer token of all later calls. An empty token sends none.
+    void setToken(core::SecretBytes token) { m_token = std::move(token); }
+
+    /// Sets a function that runs after every later call, before the call's own callback. It can
+    /// track whether the server is reachable and the session valid.
+    void setObserver(std::function<void(const CallReport &)> observer)
+    {
+        m_observer = std::make_shared<Observer>(std::move(observer));
+    }
+
+    /// Sets a function that runs when the server refuses a later call with FreshLoginRequired.
+    /// After the proof, the same call is sent again, and its callback gets only that answer.
+    void setProofRequest(ProofRequest request)
+    {
+        m_proofRequest = std::make_shared<ProofRequest>(std::move(request));
+    }
+
+    /// `code` is empty until the server asks for a second factor (see needsCode).
+    void login(const QString &email, const core::SecretBytes &password,
+               const core::SecretBytes &code, QObject *context,
+               ResponseCallback<LoginSession> callback) const;
+    /// Exchanges the code of a login in the browser (BrowserLogin). `password` may be empty.
+    void loginWithCode(const QString &code, const QByteArray &verifier,
+                       const core::SecretBytes &password, QObject *context,
+                       ResponseCallback<LoginSession> callback) const;
+    /// Proves the identity of the logged-in person again, after the error FreshLoginRequired.
+    /// `code` is empty until the server asks for it (see needsCode).
+    void prove(const core::SecretBytes &password, const core::SecretBytes &code, QObject *context,
+               ResponseCallback<void> callback) const;
+    void logout(QObject *context, ResponseCallback<void> callback) const;
+    void changePassword(const core::SecretBytes &current, const core::SecretBytes &wanted,
+                        ChosenBy chosenBy, QObject *context, ResponseCallback<void> callback) const;
+
+    /// Sends a GET that returns JSON. `path` is an output of contract::pathOf.
+    void get(const QString &path, const Query &query, QObject *context,
+             ResponseCallback<JsonResponse> callback) const;
+    /// Sends a POST that returns JSON or nothing. `idempotencyKey` makes a retry safe. It is empty
+    /// for routes that do not support it.
+    void post(const QString &path, const QByteArray &body, const QString &idempotencyKey,
+              QObject *context, ResponseCallback<JsonResponse> callback) const;
+
+    /// Sends any call that returns JSON or nothing. Adds the bearer token.
+    void exchange(ApiCall call, QObject *context,
+                  ResponseCallback<DocumentResponse> callback) const;
+
+    /// Works once per value: the server deletes the value afterwards. After a transient error, the
+    /// call is repeated, because the server gives the same value again for a minute.
+    /// The values of a request with an order need `isSealed`.
+    void reveal(const QUuid &requestId, const QUuid &wrapId, QObject *context,
+                ResponseCallback<RevealedValue> callback, bool isSealed = false) const;
+
+private:
+    using Observer = std::function<void(const CallReport &)>;
+
+    template <typename T, typename Read>
+    void send(ApiCall call, QObject *context, ResponseCallback<T> callback, Read read) const;
+
+    void revealUntil(const QDeadlineTimer &end, std::chrono::milliseconds pause,
+                     const ApiCall &call, QObject *context,
+                     ResponseCallback<RevealedValue> callback) const;
+
+    void callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const;
+
+    ApiChannel m_channel;
+    ServerFeatures m_features{m_channel};
+    core::SecretBytes m_token;
+    /// Shared with pending calls.
+    std::shared_ptr<Observer> m_observer = std::make_shared<Observer>();
+    /// Shared with pending calls. Empty if there is none.
+    std::shared_ptr<ProofRequest> m_proofRequest;
+};
+
+/// Returns whether the server asks for a second factor, or for another code after a wrong one.
+[[nodiscard]] bool needsCode(const ApiError &error);
+
+/// Writes the members that the bodies of all drafts have.
+void writeDraft(codec::JsonWriter &json, const RequestDraft &draft);
+
+/// Returns `?name=value&…` with percent-encoded values, or an empty string without pairs.
+[[nodiscard]] QString queryText(const Query &query);
+
+/// Returns a key for one user action. Every attempt at the action must send the same key.
+[[nodiscard]] QString makeIdempotencyKey();
+
+} // namespace sb::client
