@@ -1,4 +1,4 @@
-// Deletes a secret so that its store can bring it back, and brings it back.
+// Jobs that delete a secret in a recoverable way, and jobs that restore it.
 #pragma once
 
 #include "agent/jobs/job_execution.h"

@@ -5,17 +5,16 @@
 
 namespace sb::agent {
 
-/// Fails for an invalid payload, and if the provider cannot list its
-/// secrets. The server counts unreported secrets as missing. The returned note names the places
-/// that the listing has left out.
+/// Fails if the payload is invalid or the provider can't list its secrets. The server treats
+/// unreported secrets as missing. The returned note names the places that the listing skipped.
 [[nodiscard]] core::Result<JobResult> discover(const JobTools &tools, const ParsedJob &job,
                                                const std::stop_token &stop);
 
-/// True for the discovery of one secret.
+/// True if the job is a discovery of a single secret.
 [[nodiscard]] bool isInspection(const ParsedJob &job);
 
-/// Reads one secret like a read does, but returns only its state. Reads no value if the store shows
-/// that the secret still has the version whose keys the server knows.
+/// Reads one secret as a read job does, but returns only its state. Skips reading the value if the
+/// store shows that the secret is still at the version whose keys the server knows.
 [[nodiscard]] core::Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job,
                                               JobState &state, const std::stop_token &stop);
 

@@ -14,7 +14,7 @@
 
 namespace sb::agent {
 
-/// A claimed job whose payload has been read.
+/// A claimed job with its parsed payload.
 struct ParsedJob
 {
     client::JobClaim claim = {};
@@ -23,10 +23,10 @@ struct ParsedJob
     std::optional<client::EarlierWrite> earlierWrite = {};
 };
 
-/// Returns InvalidValue if a member of the payload has a wrong form.
+/// Returns InvalidValue if a member of the payload is malformed.
 [[nodiscard]] core::Result<ParsedJob> parseJob(const client::ClaimedJob &claimed);
 
-/// Where a job differs if it comes from a signed order (agent/lock/order_job.cpp).
+/// The steps that differ when a job comes from a signed order (agent/lock/order_job.cpp).
 class SignedJob
 {
 public:
@@ -35,13 +35,14 @@ public:
     SignedJob &operator=(const SignedJob &) = delete;
     virtual ~SignedJob() = default;
 
-    /// For Target::jobId. The server could give one order many job IDs, or two orders the same.
+    /// Used as Target::jobId. The server's job ID can't be trusted here: it could give one order
+    /// several IDs, or two orders the same one.
     [[nodiscard]] virtual QUuid jobId() const = 0;
     [[nodiscard]] virtual core::Result<core::SecretBytes>
     openNewValue(const QString &key, const core::SecretBytes &sealed) = 0;
     [[nodiscard]] virtual core::Result<core::SecretBytes>
     sealReadValue(const QString &key, const core::SecretBytes &value) = 0;
-    /// Without its success, nothing is written.
+    /// Nothing is written unless this succeeds.
     [[nodiscard]] virtual core::Result<void> beforeWrite(const client::EarlierWrite &write) = 0;
 };
 
@@ -53,52 +54,54 @@ struct JobTools
     /// 32 bytes. The agent accepts only values that are sealed to this key.
     const core::SecretBytes &privateKey;
     crypto::RandomSource &random;
-    /// Returns whether the claim of the job is still valid, by this machine's clock. Thread-safe.
+    /// Returns whether the job's claim is still valid, according to this machine's clock.
+    /// Thread-safe.
     std::function<bool()> holdsClaim;
-    /// Fails if the lock file, as it is now, does not allow the job. The server or the store can
-    /// keep a job waiting while that file changes. So a job calls this after each read of its
-    /// secret, and right before each attempt to write or to send a value.
+    /// Fails if the current lock file does not allow the job. That file can change while the server
+    /// or the store keeps a job waiting, so a job calls this after each read of its secret, and
+    /// right before each attempt to write or send a value.
     std::function<core::Result<void>()> checkAllowed = [] { return core::Result<void>(); };
     bool reportsKeyNames = false;
     /// Null for a job without an order.
     SignedJob *order = nullptr;
 };
 
-/// What a running job has learnt. Its report needs that after a failure, too.
+/// What a running job has learned so far. Its report needs this even after a failure.
 struct JobState
 {
     /// Set while a write of this job may have taken effect.
     bool isInDoubt = false;
-    /// The secret as the job has read it last. Unset if that read has failed.
+    /// The secret as the job last read it. Unset if that read failed.
     std::optional<client::SecretState> lastRead = {};
 };
 
-/// A job that has succeeded.
+/// The result of a successful job.
 struct JobResult
 {
-    /// Remark for users, which is mostly empty.
+    /// A note for users. Usually empty.
     QString note = {};
     /// Versions of the secret before and after a patch.
     QString versionBefore = {};
     QString versionAfter = {};
-    /// The secret that a patch has replaced, and the secret at the end of the job.
+    /// The secret before a patch replaced it, and the secret at the end of the job.
     std::optional<client::SecretState> secretBefore = {};
     std::optional<client::SecretState> secret = {};
-    /// The keys to which a patch has given the value that they had. Unset if that is not told.
+    /// The keys that a patch set to the value they already had. Unset if this is not reported.
     std::optional<QStringList> unchangedKeys = {};
-    /// For a patch by an order.
+    /// Only for a patch that comes from a signed order.
     QByteArray receipt = {};
 };
 
-/// Runs the job. Returns its result, or an error that the requester may read. Neither contains a
-/// secret value. If isTrouble() is true for the error, the store is at fault, and the job can
-/// continue once the store serves again. If `stop` was requested, the result has no meaning.
+/// Runs the job. Returns its result, or an error that is safe to show to the requester. Neither
+/// contains a secret value. If isTrouble() is true for the error, the store is at fault, and the
+/// job can continue once the store recovers. If `stop` was requested, the result is meaningless.
 [[nodiscard]] core::Result<JobResult> executeJob(const JobTools &tools, const ParsedJob &job,
                                                  JobState &state, const std::stop_token &stop);
 
-/// Returns `what: error`. The fault of a store keeps its own text, which is for the operator.
+/// Prefixes the error message with `what`. An error for which isTrouble() is true stays unchanged,
+/// because its text is for the operator.
 [[nodiscard]] core::Failure explained(const QString &what, const core::Error &error);
-/// Returns `what: one, two` with the first ten parts, or an empty text without parts.
+/// Returns `what: one, two` with the first ten parts, or an empty string if there are none.
 [[nodiscard]] QString noteOf(const QString &what, const QStringList &parts);
 
 } // namespace sb::agent

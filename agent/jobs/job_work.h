@@ -1,4 +1,4 @@
-// Parts that all jobs on one secret share.
+// Code shared by all jobs that work on a single secret.
 #pragma once
 
 #include "agent/jobs/job_execution.h"
@@ -8,7 +8,7 @@
 
 namespace sb::agent {
 
-/// What a patch, a read or an inspection is about.
+/// What a patch, a read or an inspection operates on.
 struct Work
 {
     QUuid requestId = {};
@@ -17,8 +17,7 @@ struct Work
     QStringList keys = {};
 };
 
-/// Returns InvalidValue for a payload that is not valid, or for a store that this agent does not
-/// have.
+/// Returns InvalidValue if the payload is invalid or names a store that this agent does not have.
 [[nodiscard]] core::Result<Work> workFrom(const JobTools &tools, const ParsedJob &job);
 
 /// `fault` is a sentence without its full stop, such as `it has no values`.
@@ -26,31 +25,34 @@ struct Work
 
 [[nodiscard]] core::Failure stopped();
 
-/// Says which store the agent lacks for a job.
+/// Returns the error for a job that needs a store this agent does not have. It names the store.
 [[nodiscard]] core::Failure noStore(const Stores &stores, const QString &type,
                                     const QString &cluster);
 
-/// Returns the names as the server gets them, or nullopt if they are too many. A name that no
-/// request can have is only counted: it becomes empty.
+/// Returns the key names to send to the server, or nullopt if there are too many. A name that no
+/// request could use is replaced with an empty string, so that it is still counted.
 [[nodiscard]] std::optional<QStringList> reportableKeys(QStringList keys);
 
-/// Describes the secret once `content` has replaced that of `before`, and has got this version.
+/// Returns the state of the secret after `content` has replaced the content of `before` and become
+/// `version`.
 [[nodiscard]] client::SecretState stateOf(const JobTools &tools, const Work &work,
                                           const StoredSecret &before,
                                           const core::SecretBytes &content, const QString &version,
                                           const VersionTimes &times);
 
-/// Reads the secret, and sets `state.lastRead`. Retries while the store is unavailable. Fails if
-/// the job is no longer allowed once the store has answered.
+/// Reads the secret and sets `state.lastRead`. Retries while the store is unavailable. Fails if the
+/// job is no longer allowed by the time the store responds.
 [[nodiscard]] core::Result<StoredSecret> readTarget(const JobTools &tools, const Work &work,
                                                     JobState &state, const std::stop_token &stop);
 
-/// Tells the server which version this agent has read. Without its consent nothing is written.
+/// Reports to the server which version this agent read. Nothing may be written unless the server
+/// agrees.
 [[nodiscard]] core::Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
                                              const client::WriteRecord &write,
                                              const std::stop_token &stop);
 
-/// Keeps the code ClaimLost, after which this agent must not report the job's outcome.
+/// Converts an error from the server. Preserves the code ClaimLost, after which this agent must not
+/// report the job's outcome.
 template <typename T>
 core::Failure serverRefusal(const QString &what, const client::ApiResult<T> &failed)
 {

@@ -1,4 +1,4 @@
-// What users learn if a write has replaced another version than the one that the agent had read.
+// What users see when a write replaced a different version from the one that the agent read.
 #pragma once
 
 #include "agent/jobs/job_work.h"

@@ -5,8 +5,8 @@
 
 namespace sb::agent {
 
-/// Writes the values of the job. If an earlier claim may have written them, the store shows what
-/// became of that. Writes nothing if it does not.
+/// Writes the job's values. If an earlier claim may already have written them, first checks the
+/// store for the outcome, and writes nothing if that can't be determined.
 [[nodiscard]] core::Result<JobResult> patch(const JobTools &tools, const ParsedJob &job,
                                             JobState &state, const std::stop_token &stop);
 

@@ -14,21 +14,22 @@ struct Store
 {
     /// Provider type, such as `vault`.
     QString type = {};
-    /// Name by which jobs choose among several stores of one type (`cluster_name`). Empty: the
-    /// store serves every cluster in the agent's scope.
+    /// The name that jobs use to choose among several stores of one type (`cluster_name`). If
+    /// empty, the store serves every cluster in the agent's scope.
     QString cluster = {};
     /// The store also serves every cluster in the agent's scope that has no store of its own.
     bool servesScope = false;
     std::unique_ptr<Provider> provider = {};
 };
 
-/// By the name for logs and /readyz: `vault`, or `vault/eu` for a store of SB_STORES_FILE.
+/// Keyed by the name used in logs and /readyz: `vault`, or `vault/eu` for a store in
+/// SB_STORES_FILE.
 using Stores = std::map<QString, Store>;
 
-/// Returns the store for a job. `cluster` is empty if the job names none. The store with that name
-/// comes first, then the one for all clusters. A job without a cluster is for the store without a
-/// name, or for the only one. Returns end() if there is none. The server gives out only jobs for
-/// which this is the store that they mean.
+/// Returns the store for a job, or end() if there is none. `cluster` is empty if the job names
+/// none. Prefers the store with that name, and falls back to the one that serves all clusters. A
+/// job without a cluster goes to the unnamed store, or to the only store of its type. The server
+/// only hands out jobs for which these rules select the intended store.
 [[nodiscard]] Stores::const_iterator findStore(const Stores &stores, const QString &type,
                                                const QString &cluster);
 

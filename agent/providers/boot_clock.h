@@ -1,5 +1,5 @@
-// A clock for leases. It also counts the time in which the machine is suspended, unlike
-// std::chrono::steady_clock.
+// A clock for leases. Unlike std::chrono::steady_clock, it keeps counting while the machine is
+// suspended.
 #pragma once
 
 #include <chrono>

@@ -18,7 +18,7 @@ namespace sb::agent {
 class Bundle
 {
 public:
-    /// Has no keys.
+    /// Creates an empty bundle.
     explicit Bundle(ValueForm values = ValueForm::Text) : m_values(values), m_layout("{}") {}
 
     /// Returns InvalidValue if the content is not a JSON object. The message has the position and
@@ -29,21 +29,22 @@ public:
     enum class Change {
         None,
         Made,
-        /// The key had another type of JSON value, and has a string now.
+        /// The key had a different JSON type, and is now a string.
         MadeText,
-        /// The key had an object, and the new one lacks some of its fields.
+        /// The key held an object, and the new value lacks some of its fields.
         LostFields,
     };
 
-    /// Sets the value of a key. A number, boolean, object, array or null stays of its type if
-    /// `value` reads as one. Everything else becomes a string. All other keys and the layout stay.
-    /// Returns InvalidValue if the bytes are not UTF-8, which JSON can carry only in base64.
+    /// Sets the value of a key. A number, boolean, object, array or null keeps its type if `value`
+    /// parses as that type. Everything else becomes a string. Other keys and the layout are
+    /// preserved. Returns InvalidValue if the bytes are not UTF-8, since JSON can carry those only
+    /// in base64.
     [[nodiscard]] core::Result<Change> set(const QString &key, const core::SecretBytes &value);
     /// Returns whether the key has this value, so that `set` would change nothing.
     [[nodiscard]] bool holds(const QString &key, const core::SecretBytes &value) const;
 
-    /// Gives the key the value and the JSON type that it has in `other`. Removes it if `other` does
-    /// not have it. Fails like `set` if only one of the two has its values in base64.
+    /// Copies the key's value and JSON type from `other`, or removes the key if `other` does not
+    /// have it. Can fail like `set` if only one of the two bundles stores its values in base64.
     [[nodiscard]] core::Result<Change> setAsIn(const Bundle &other, const QString &key);
     /// Returns whether `setAsIn` would change nothing.
     [[nodiscard]] bool holdsAsIn(const Bundle &other, const QString &key) const;
@@ -74,7 +75,7 @@ private:
 
     ValueForm m_values;
     std::vector<codec::ObjectMember> m_members;
-    /// Has the same members.
+    /// Always has the same members as m_members.
     JsonLayout m_layout;
     codec::TextForm m_form;
 };

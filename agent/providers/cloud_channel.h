@@ -7,14 +7,14 @@
 
 namespace sb::agent {
 
-/// Safe for concurrent use. After a 401 it logs in again and repeats the call once. Responses of
-/// every status are returned. Their bodies can have values, so callers wipe them.
+/// Safe for concurrent use. After a 401 it logs in again and retries the call once. Returns the
+/// response whatever its status. Bodies can contain secret values, so callers must wipe them.
 class CloudChannel
 {
 public:
     struct Settings
     {
-        /// Begins the messages about connections, such as `Azure Key Vault`.
+        /// The service's name at the start of connection errors, such as `Azure Key Vault`.
         QString name = {};
         QByteArray caPem = {};
         QString caSetting = {};
@@ -25,7 +25,7 @@ public:
     struct Change
     {
         core::Result<outbound::HttpsResponse> response;
-        /// False if the change was not sent, or the store has refused it.
+        /// False if the change was not sent, or the store rejected it.
         bool mayBeDone = false;
     };
 
@@ -33,7 +33,7 @@ public:
 
     [[nodiscard]] core::Result<outbound::HttpsResponse> get(const QUrl &url,
                                                             const std::stop_token &stop);
-    /// Sends JSON once, and wipes it. Calls maySend() right before.
+    /// Sends the JSON body once and wipes it. Calls maySend() right before sending.
     [[nodiscard]] Change change(const Target &target, Method method, const QUrl &url,
                                 QByteArray body, const std::stop_token &stop);
 
@@ -46,7 +46,8 @@ private:
     const Settings m_settings;
     TokenCache m_tokens;
     const outbound::HttpsClient m_kept;
-    /// libcurl would send a change again if a kept connection has died.
+    /// Uses a new connection for each change, because libcurl would resend the change if a reused
+    /// connection had died.
     const outbound::HttpsClient m_fresh;
 };
 

@@ -1,6 +1,6 @@
-// What Azure Key Vault and Google Secret Manager have in common. A secret is one value, which may
-// be a JSON object. No write can be bound to a version, so the agent notices a lost race, but
-// cannot prevent it.
+// Code shared by Azure Key Vault and Google Secret Manager. A secret is a single value, which may
+// be a JSON object. Neither store has conditional writes, so the agent can detect a lost race but
+// not prevent it.
 #pragma once
 
 #include "agent/providers/provider.h"
@@ -8,19 +8,19 @@
 
 namespace sb::agent {
 
-/// Returns a version as reads and patches see it. It has the only key `value`, unless it is a JSON
-/// object and the target means its members.
+/// Returns a version as reads and patches see it: with the single key `value`, unless the content
+/// is a JSON object and the target addresses its members.
 [[nodiscard]] StoredSecret cloudSecretOf(const Target &target, const core::SecretBytes &bytes,
                                          const QString &version);
 /// `place` is as in StoredSecret.
 [[nodiscard]] StoredSecret missingInCloud(const Target &target, const QString &place);
-/// For a secret whose newest version is disabled, as after a leak. Only a patch of the whole
-/// content, a delete and a restore can do without that version. `cloud` is `Azure` or `Google`.
+/// For a secret whose newest version is disabled, such as after a leak. Only a patch of the whole
+/// content, a delete and a restore work without that version. `cloud` is `Azure` or `Google`.
 [[nodiscard]] core::Result<StoredSecret>
 disabledInCloud(const Target &target, const QString &version, const QString &cloud);
 
-/// A derived class also implements `settle`. That must not trust `now` alone, because other
-/// versions may have come before and after the job's.
+/// Subclasses must also implement `settle`. It can't rely on `now` alone, because other versions
+/// may have been written before and after the job's.
 class CloudProvider : public Provider
 {
 public:
@@ -31,8 +31,8 @@ public:
                                                          const std::stop_token &stop) final;
     [[nodiscard]] std::optional<Outline> outlineOf(const Target &target, const StoredSecret &before,
                                                    const core::SecretBytes &content) const final;
-    /// Sends at most once. Without an answer, it looks for the write until that cannot arrive any
-    /// more. Only then does it return Unavailable.
+    /// Sends the write at most once. If the response is lost, polls for the write until it can no
+    /// longer arrive, and only then returns Unavailable.
     [[nodiscard]] WriteResult write(const Target &target, const StoredSecret &before,
                                     const core::SecretBytes &content,
                                     const std::stop_token &stop) final;
@@ -47,15 +47,15 @@ protected:
 
     [[nodiscard]] crypto::RandomSource &random() const { return m_random; }
 
-    /// The next three get a valid target.
+    /// The next three methods are only called with a validated target.
     [[nodiscard]] virtual core::Result<StoredSecret> readNewest(const Target &target,
                                                                 const std::stop_token &stop) = 0;
     [[nodiscard]] virtual core::Result<StoredSecret> readVersion(const Target &target,
                                                                  const EarlierVersion &version,
                                                                  const std::stop_token &stop) = 0;
-    /// Reads again, and returns Conflict unless the secret still has the version of `before`. Then
-    /// adds a version by CloudChannel::change(), and finds out which one it has replaced. Once the
-    /// store has confirmed the write, it must succeed.
+    /// Reads the secret again, and returns Conflict unless it is still at the version of `before`.
+    /// Then adds a version with CloudChannel::change(), and finds out which version it replaced.
+    /// Must not fail once the store has confirmed the write.
     [[nodiscard]] virtual WriteStep<Settled> addVersion(const Target &target,
                                                         const StoredSecret &before,
                                                         const core::SecretBytes &bytes,

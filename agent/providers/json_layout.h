@@ -1,5 +1,5 @@
-// The text of a JSON object whose values can be changed one at a time. Its line breaks and
-// indentation stay, because people read and edit such files.
+// The text of a JSON object whose values can be changed one at a time. Line breaks and indentation
+// are preserved, because people read and edit these files.
 #pragma once
 
 #include "shared/core/secret_bytes.h"
@@ -18,11 +18,11 @@ public:
     /// `object` must be a valid JSON object in UTF-8.
     explicit JsonLayout(std::string_view object);
 
-    /// Replaces the value of the member with this place in the object.
+    /// Replaces the value of the member at index `at`.
     void replace(std::size_t at, const core::SecretBytes &json);
     /// Adds a member at the end, spaced like the one before it.
     void append(const QString &name, const core::SecretBytes &json);
-    /// Removes the member with this place. The others keep their spacing.
+    /// Removes the member at index `at`. The others keep their spacing.
     void remove(std::size_t at);
 
     [[nodiscard]] core::SecretBytes text() const;
@@ -30,11 +30,11 @@ public:
 private:
     struct Member
     {
-        /// From the value before it to its name, with the comma.
+        /// The text between the previous value and this name, including the comma.
         QByteArray before = {};
-        /// With its quotes, as in the text.
+        /// Includes the quotes, as in the text.
         QByteArray name = {};
-        /// From the name to the value.
+        /// The text between the name and the value.
         QByteArray between = {};
         core::SecretBytes value = {};
     };

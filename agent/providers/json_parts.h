@@ -1,4 +1,5 @@
-// Parts of the JSON answers of secret stores. Missing parts and parts of another type are empty.
+// Accessors for the JSON responses of secret stores. They return an empty result if a member is
+// missing or has the wrong type.
 #pragma once
 
 #include "shared/codec/json_reader.h"

@@ -14,8 +14,8 @@ class SettingSource;
 
 namespace sb::agent {
 
-/// Returns what the program prints. It gets the agent's environment and `variables`, and writes its
-/// errors to the agent's log. The message of a failure is a clause, such as `it does not end`.
+/// Returns the program's output. The program gets the agent's environment plus `variables`, and its
+/// errors go to the agent's log. A failure's message is a clause, such as `it does not end`.
 [[nodiscard]] core::Result<core::SecretBytes>
 outputOfLoginProgram(const QString &program, const QStringList &arguments,
                      const QProcessEnvironment &variables, const std::stop_token &stop);

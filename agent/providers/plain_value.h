@@ -1,4 +1,4 @@
-// A secret that is one value, as an object with the only key `value`.
+// Represents a single-value secret as an object whose only key is `value`.
 #pragma once
 
 #include "agent/providers/provider.h"
@@ -19,7 +19,8 @@ namespace sb::agent {
 /// The same with the bytes in base64.
 [[nodiscard]] core::SecretBytes objectWithBytes(const core::SecretBytes &bytes);
 
-/// Returns the text of that key. Returns InvalidValue if a patch has removed it or added another.
+/// Returns the text of the key `value`. Returns InvalidValue if a patch removed that key or added
+/// another.
 [[nodiscard]] core::Result<core::SecretBytes> onlyValueIn(const core::SecretBytes &content);
 
 } // namespace sb::agent

@@ -21,18 +21,18 @@ namespace sb::agent {
 /// A race with another writer. A store without conditional writes can only detect one afterwards.
 struct WriteRace
 {
-    /// The `shownVersion` that the write has replaced, if another writer has made it after the
-    /// read.
+    /// The `shownVersion` that the write replaced, if another writer created it after the read.
     std::optional<QString> replaced = {};
-    /// What users must know, such as that the order of two writes is not known.
+    /// A note for users, such as that the order of two writes is unknown.
     QString note = {};
 };
 
-/// What a store tells about a version, if anything.
+/// The timestamps that a store reports for a version, if any.
 struct VersionTimes
 {
-    /// When its value was written. It must be the same in each answer, and in listings: the server
-    /// takes another time for another version. So it is unset where a label makes a version, too.
+    /// When the value was written. Must be identical in every response and in listings, because the
+    /// server treats a different time as a different version. Leave it unset in stores where
+    /// changing a label also creates a version.
     std::optional<core::Timestamp> createdAt = {};
     /// As in ListedSecret.
     std::optional<core::Timestamp> expiresAt = {};
@@ -41,7 +41,7 @@ struct VersionTimes
 /// Target of a job, from its payload.
 struct Target
 {
-    /// The same for each claim of a job. A store that keeps it with a write can tell that an
+    /// The same for every claim of a job. A store that saves it with a write can detect that an
     /// earlier claim has already written.
     QUuid jobId = {};
     QString secretRef = {};
@@ -49,32 +49,33 @@ struct Target
     QJsonObject config = {};
     /// Keys that a patch changes. Empty for a read.
     QStringList patchedKeys = {};
-    /// Each claim of the job makes other values. If a store keeps those of an earlier claim, they
-    /// count.
+    /// Each claim of the job generates different values. If the store already has those of an
+    /// earlier claim, they are accepted.
     bool hasGeneratedValues = false;
     /// Returns whether the agent still holds the job. Unset if nobody else could have it.
     std::function<bool()> holdsClaim = {};
-    /// The only key of the job is `value`, in a store where that means the whole content.
+    /// True if the job's only key is `value`, in a store where that key stands for the whole
+    /// content.
     bool isWhole = false;
-    /// When the secret is due after a patch, if its request says so.
+    /// The secret's due date after a patch, if the request sets one.
     std::optional<core::Timestamp> dueAt = {};
     /// The `shownVersion` whose values an undo restores.
     QString restoredVersion = {};
-    /// Set for a delete and for its restore: the request of the delete.
+    /// For a delete and for its restore: the ID of the delete request.
     QUuid deleteRequestId = {};
 };
 
-/// `write` calls this right before it sends a change that may take effect. After `false` it must
-/// return claimEnded(). A login or a frozen process may have taken longer than the claim. If the
-/// process freezes later still, the version of the secret decides, in stores that can bind a write
-/// to it.
+/// `write` calls this right before it sends a change that may take effect, because a login or a
+/// frozen process may have outlasted the claim. If it returns false, `write` must return
+/// claimEnded(). If the process freezes after this check, the secret's version decides, in stores
+/// that have conditional writes.
 [[nodiscard]] inline bool maySend(const Target &target)
 {
     return !target.holdsClaim || target.holdsClaim();
 }
 
 [[nodiscard]] core::Failure claimEnded();
-/// The Conflict of a write that another writer has overtaken.
+/// The Conflict error for a write when another writer got there first.
 [[nodiscard]] core::Failure changedMeanwhile();
 /// For a store without ProviderType::canDelete.
 [[nodiscard]] core::Failure cannotDelete();
@@ -93,7 +94,7 @@ struct KeptVersion
     /// A `shownVersion`.
     QString version = {};
     VersionTimes times = {};
-    /// In a store of files: its name in the secret's directory.
+    /// In a file store: the name of the version's file in the secret's directory.
     QString fileName = {};
 };
 
@@ -105,28 +106,29 @@ struct StoredSecret
     ValueForm values = ValueForm::Text;
     /// Opaque. `write` compares it with the stored version.
     QString version = {};
-    /// The version as the store's own tools name it, for users and for later claims. It differs
-    /// after each change, and is no digest of the content. Empty if the store has none for a secret
-    /// that does not exist.
+    /// The version as the store's own tools show it, for users and for later claims. It changes
+    /// with every write, and is not a digest of the content. Empty if the secret does not exist and
+    /// the store has no version for that case.
     QString shownVersion = {};
-    /// For a secret that does not exist: where the store looked, such as `in the region eu-west-1`.
-    /// Empty if the name of the secret says it.
+    /// For a secret that does not exist: where the store searched, such as `in the region
+    /// eu-west-1`. Empty if that is clear from the secret's name.
     QString place = {};
     /// Why patches of this secret are rejected, such as a controller that would undo them. Empty if
     /// it can be changed. Reads are always possible.
     QString whyReadOnly = {};
-    /// What users must know after a patch, such as a tool that may restore the old value. Of an
-    /// earlier version: what they must know after an undo.
+    /// A note for users after a patch, such as that a tool may restore the old value. For an
+    /// earlier version, the note to show after an undo.
     QString remark = {};
-    /// It does not exist for reads and patches, but listings have it: it has no value yet.
+    /// The secret has no value yet. It appears in listings, but does not exist for reads and
+    /// patches.
     bool isOnlyName = false;
-    /// Listings leave it out.
+    /// The secret does not appear in listings.
     bool isUnlisted = false;
-    /// The store does not give out this version, so `content` has no keys. Only a patch that
-    /// replaces the whole content, a delete and a restore get such a secret.
+    /// The store won't return this version, so `content` has no keys. Only a patch that replaces
+    /// the whole content, a delete and a restore receive such a secret.
     bool isDisabled = false;
     VersionTimes times = {};
-    /// For a secret that does not exist. Only a read with Target::deleteRequestId must set it.
+    /// For a secret that does not exist. Only required when the read has Target::deleteRequestId.
     std::optional<KeptVersion> kept = {};
     /// Set if the secret is treated as a single value only because its JSON is malformed.
     QString jsonError = {};
@@ -149,9 +151,9 @@ struct EarlierVersion
 {
     /// A `shownVersion`.
     QString name = {};
-    /// The version that the patch has made. Empty if the job does not tell.
+    /// The version that the patch created. Empty if the job does not include it.
     QString next = {};
-    /// That one was made between these times. Unset if the job does not tell.
+    /// `next` was created between these times. Unset if the job does not include them.
     std::optional<core::Timestamp> requestedAt = {};
     std::optional<core::Timestamp> executedAt = {};
 };
@@ -160,7 +162,7 @@ struct EarlierVersion
 enum class Holds {
     Yes,
     No,
-    /// Only another agent could recognise them.
+    /// Only another agent could recognize the values.
     Unclear,
 };
 
@@ -183,9 +185,9 @@ struct ListTarget
     QJsonObject config = {};
     /// Prefix of the refs to list. It replaces a configured prefix. Unset lists everything.
     std::optional<QString> scope = {};
-    /// Call it for every secret and every folder (with a trailing slash) that cannot be listed
-    /// while the rest can. The job still succeeds. Users see `ref` and `why` with the job. The
-    /// server keeps its current entries for these places. `ref` need not be a valid name.
+    /// Call this for every secret and folder (with a trailing slash) that can't be listed while the
+    /// rest can. The job still succeeds. Users see `ref` and `why` with the job, and the server
+    /// keeps its current entries for these places. `ref` does not have to be a valid name.
     std::function<void(const QString &ref, const QString &why)> leaveOut = [](const QString &,
                                                                               const QString &) {};
 };
@@ -196,33 +198,35 @@ inline constexpr QStringView invalidName = u"no request can have this name";
 /// Metadata of a secret, without its content.
 struct ListedSecret
 {
-    /// The name for a request. It includes a `kvPrefix` of the payload, but not the agent's own
+    /// The name to use in a request. It includes the payload's `kvPrefix`, but not the agent's own
     /// prefix.
     QString secretRef = {};
     /// All values are strings.
     QJsonObject labels = {};
-    /// The `shownVersion` of a read. Otherwise each patch would look like a change outside.
+    /// Must equal the `shownVersion` that a read returns. Otherwise every patch would look like an
+    /// outside change.
     QString version = {};
     std::optional<core::Timestamp> createdAt = {};
     /// The value is at least this old.
     std::optional<core::Timestamp> updatedAt = {};
-    /// The store's own date, after which the value is not to be used.
+    /// The expiry date set in the store, after which the value should not be used.
     std::optional<core::Timestamp> expiresAt = {};
     /// As in VersionTimes.
     std::optional<core::Timestamp> versionCreatedAt = {};
 };
 
-/// Returns InvalidValue if the configuration has an option that the type lacks
+/// Returns InvalidValue if the configuration has an option that the provider type does not support
 /// (shared/api/provider_types.h).
 [[nodiscard]] core::Result<void> checkOptionNames(const QString &providerType,
                                                   const QJsonObject &config);
 
-/// A longer listing fails. A partial report would mark the unreported secrets as missing.
+/// A longer listing fails, because a partial report would mark the unreported secrets as missing.
 inline constexpr std::size_t maxListed = 200'000;
 inline constexpr int deepestListed = 32;
 /// The end of the year 9999, in seconds since 1970. RFC 3339 has no later time.
 inline constexpr qint64 lastSecond = 253'402'300'799;
-/// Returns nullopt for a time that cannot be written. The server would reject the whole report.
+/// Returns nullopt for a time outside the supported range, which would make the server reject the
+/// whole report.
 [[nodiscard]] std::optional<core::Timestamp>
 reportableTime(const std::optional<core::Timestamp> &time);
 /// Appends `found` if it is set. Returns InvalidValue beyond `maxListed`.
@@ -230,21 +234,22 @@ reportableTime(const std::optional<core::Timestamp> &time);
                                            std::optional<ListedSecret> found);
 
 /// True if the server accepts this name: 1 to 1,024 bytes without control characters. No request
-/// can name other secrets, and one of them would make the server reject the whole report.
+/// can refer to any other name, and reporting one would make the server reject the whole report.
 [[nodiscard]] bool isListable(const QString &secretRef);
 
-/// Fault of a store that cannot serve this agent at all. It is sealed, unreachable, being upgraded
-/// or full, it rejects the agent's login, or its root is not writable. Operators read `why` in
-/// /readyz and in the log. It must name the cause, the setting and the next step, but no secret.
+/// The error for a store that can't serve this agent at all: it is sealed, unreachable, being
+/// upgraded or full, it rejects the agent's login, or its root is not writable. Operators see `why`
+/// in /readyz and in the log. It must name the cause, the setting and the next step, and must not
+/// include secrets.
 [[nodiscard]] core::Failure storeTrouble(const QString &why);
 /// The same for a store that can be read but not written, perhaps on purpose. Only patch jobs wait.
 [[nodiscard]] core::Failure writeTrouble(const QString &why);
-/// Fault of a single place in a store, such as a webhook that decides about one namespace. Only
-/// this job waits.
+/// The error for a single place in a store, such as a namespace whose webhook is failing. Only this
+/// job waits.
 [[nodiscard]] core::Failure placeTrouble(const QString &why);
 /// True for all three kinds of fault.
 [[nodiscard]] bool isTrouble(const core::Error &error);
-/// True for the first two kinds, which concern the whole store.
+/// True for storeTrouble() and writeTrouble(), which affect the whole store.
 [[nodiscard]] bool isStoreTrouble(const core::Error &error);
 [[nodiscard]] bool isWriteTrouble(const core::Error &error);
 
@@ -263,7 +268,8 @@ struct WriteError : core::Error
     bool mayHaveWritten = true;
 };
 
-/// Takes no plain core::Failure, so each error must say whether the store may have the values.
+/// Does not accept a plain core::Failure, so every error must state whether the values may have
+/// been written.
 template <typename T> using WriteStep = tl::expected<T, WriteError>;
 using WriteResult = WriteStep<Written>;
 using WriteFailure = tl::unexpected<WriteError>;
@@ -271,27 +277,27 @@ using WriteFailure = tl::unexpected<WriteError>;
 [[nodiscard]] WriteFailure writeFailure(core::Error error, bool mayHaveWritten);
 [[nodiscard]] WriteFailure notWritten(const core::Failure &why);
 [[nodiscard]] WriteFailure maybeWritten(const core::Failure &why);
-/// For the error of a call that may take effect. Unavailable is a lost answer, and any other error
-/// is a refusal.
+/// Converts the error of a call that may take effect. Unavailable counts as a lost response, and
+/// any other error as a refusal.
 [[nodiscard]] WriteFailure lostOrRefused(const core::Failure &why);
 
-/// Errors of `read`, `readEarlier`, `write` and `list`, and what happens to the job:
-/// - `storeTrouble(why)`: the fault concerns every secret. Examples are a sealed Vault, an expired
-///   token, a rejected login and a missing root. The job is released at once and its request keeps
+/// Errors from `read`, `readEarlier`, `write` and `list`, and what they mean for the job:
+/// - `storeTrouble(why)`: the fault affects every secret, such as a sealed Vault, an expired token,
+///   a rejected login or a missing root. The job is released immediately and its request keeps
 ///   waiting. The agent claims nothing more for this provider until `probe` succeeds.
 /// - `writeTrouble(why)`, only from `write`: the same, but reads and discoveries continue. For a
 ///   read-only or full root.
-/// - `placeTrouble(why)`: the fault concerns only this secret or its surroundings. The job is
-///   released at once, and the server offers it again after a pause that grows.
-/// - Unavailable: the fault may pass within seconds. Examples are no answer, a rate limit, a 5xx
-///   status without a better explanation, the upgrade of one mount, and a lock of another process.
-///   The call is retried for some seconds. Then it counts as `placeTrouble`, and `probe` finds out
-///   whether the whole store has a fault.
+/// - `placeTrouble(why)`: the fault affects only this secret or its location. The job is released
+///   immediately, and the server offers it again with increasing delays.
+/// - Unavailable: the fault may clear within seconds. Examples are no response, a rate limit, a 5xx
+///   status without a better explanation, a mount being upgraded, and a lock held by another
+///   process. The call is retried for a few seconds. After that it counts as `placeTrouble`, and
+///   `probe` checks whether the whole store is affected.
 /// - Conflict, only from `write`: another writer changed the secret first. The patch starts again.
 /// - `claimEnded()`, only from `write`: see maySend().
 /// - Any other error is final and fails an approved request. Use it only for what a healthy store
 ///   would reject again tomorrow: a secret that a policy denies to a valid login, a value that is
-///   too large, a wrong name, a mount of the wrong kind.
+///   too large, an invalid name, or the wrong kind of mount.
 class Provider
 {
 public:
@@ -300,36 +306,36 @@ public:
     Provider &operator=(const Provider &) = delete;
     virtual ~Provider() = default;
 
-    /// Returns `exists` as false if there is no such secret. Errors name the cause, but no content.
-    /// Returns Unavailable if the provider does not respond.
+    /// Sets `exists` to false if there is no such secret. Errors name the cause, but never include
+    /// content. Returns Unavailable if the provider does not respond.
     [[nodiscard]] virtual core::Result<StoredSecret> read(const Target &target,
                                                           const std::stop_token &stop) = 0;
 
-    /// Returns true if it is certain, without a read of the value, that the secret still has this
-    /// `shownVersion`. This implementation is never certain: a secret that is created again can
-    /// get the same number.
+    /// Returns true if the secret is certainly still at this `shownVersion`, without reading its
+    /// value. The default returns false, because a recreated secret can get the same version
+    /// number.
     [[nodiscard]] virtual core::Result<bool> isAtVersion(const Target &, const QString &,
                                                          const std::stop_token &)
     {
         return false;
     }
 
-    /// Reads an earlier version. Returns `exists` as false only if the version says that there was
-    /// no secret. Returns InvalidValue if the store no longer has it, or if the secret is not the
-    /// one that the patch has changed. This implementation is for stores that keep only the latest
+    /// Reads an earlier version. Sets `exists` to false only if the version indicates that there
+    /// was no secret. Returns InvalidValue if the store no longer has the version, or if the secret
+    /// is not the one that the patch changed. The default is for stores that keep only the latest
     /// content.
     [[nodiscard]] virtual core::Result<StoredSecret>
     readEarlier(const Target &target, const EarlierVersion &version, const std::stop_token &stop);
-    /// For a patch of a single key. Returns InvalidValue if this value would leave in use what its
-    /// requester means to replace. This implementation accepts every value.
+    /// For a patch of a single key. Returns InvalidValue if writing this value would leave the
+    /// content that the requester wants to replace still in use. The default accepts every value.
     [[nodiscard]] virtual core::Result<void> checkOnlyValue(const StoredSecret &before,
                                                             const QString &key,
                                                             const core::SecretBytes &value) const;
-    /// Returns what users must know after this value was set in the secret. Here that is nothing.
+    /// Returns a note for users after this value was set in the secret. The default returns none.
     [[nodiscard]] virtual QString noteOnValue(const StoredSecret &secret, const QString &key,
                                               const core::SecretBytes &value) const;
-    /// Returns what a read finds once `content` has replaced that of `before`. Makes no call.
-    /// Returns nullopt if such a read would fail.
+    /// Returns what a read would find once `content` has replaced the content of `before`, or
+    /// nullopt if that read would fail. Does not call the store.
     [[nodiscard]] virtual std::optional<Outline> outlineOf(const Target &target,
                                                            const StoredSecret &before,
                                                            const core::SecretBytes &content) const;
@@ -340,23 +346,24 @@ public:
                                             const core::SecretBytes &content,
                                             const std::stop_token &stop) = 0;
 
-    /// Deletes the secret so that `restore` can bring it back, or else refuses. Never destroys a
-    /// value. `before` is from a read of this target. No later version is deleted, as far as the
-    /// store can promise that. Errors are those of `write`. This implementation and the next are
-    /// for stores that cannot delete.
+    /// Deletes the secret so that `restore` can bring it back, or refuses if it can't. Never
+    /// destroys a value. `before` comes from a read of this target. No later version is deleted, as
+    /// far as the store can guarantee that. Errors are the same as for `write`. The defaults of
+    /// `remove` and `restore` are for stores that can't delete.
     [[nodiscard]] virtual WriteStep<void> remove(const Target &target, const StoredSecret &before,
                                                  const std::stop_token &stop);
-    /// Brings back the version that `deleted`, from a read of this target, has as `kept`. Never
-    /// replaces a secret.
+    /// Restores the version in `deleted.kept`, where `deleted` comes from a read of this target.
+    /// Never replaces a secret.
     [[nodiscard]] virtual WriteStep<void> restore(const Target &target, const StoredSecret &deleted,
                                                   const std::stop_token &stop);
 
-    /// False if `write` can only notice another writer, and not keep from replacing its version.
+    /// False if `write` can detect another writer, but can't avoid overwriting that writer's
+    /// version.
     [[nodiscard]] virtual bool bindsWrites() const { return true; }
 
-    /// Finds out what became of an earlier write of this job, which began when the secret had the
-    /// `shownVersion` `version`. `now` is the secret as it is. `holds` tells whether a content has
-    /// the values of the job. This implementation is for stores that keep only the latest content.
+    /// Determines the outcome of an earlier write by this job, which started when the secret's
+    /// `shownVersion` was `version`. `now` is the current secret. `holds` checks whether a secret
+    /// has the job's values. The default is for stores that keep only the latest content.
     [[nodiscard]] virtual core::Result<Settled>
     settle(const Target &target, const QString &version, const StoredSecret &now,
            const std::function<Holds(const StoredSecret &)> &holds, const std::stop_token &stop);
@@ -365,17 +372,17 @@ public:
     [[nodiscard]] virtual core::Result<std::vector<ListedSecret>>
     list(const ListTarget &target, const std::stop_token &stop) = 0;
 
-    /// Returns the only folders that `list` looks into, each with a slash at its end. Empty if it
-    /// lists all of the target.
+    /// Returns the folders that `list` is limited to, each with a trailing slash. Empty if it lists
+    /// the whole target.
     [[nodiscard]] virtual QStringList listedOnly(const ListTarget &) const { return {}; }
 
-    /// Returns the mount of targets that name none. Empty for a store without mounts.
+    /// Returns the mount for targets that don't name one. Empty for a store without mounts.
     [[nodiscard]] virtual QString defaultMount() const { return {}; }
 
-    /// Checks whether the store can serve this agent's reads now. Runs in its own thread when the
-    /// agent starts, every few minutes, and more often while the store has a fault. It may
-    /// make one or two cheap calls that change no secret and end within seconds. Every error means
-    /// that the store does not serve yet, including Unavailable. /readyz shows its message.
+    /// Checks whether the store can serve this agent's reads right now. Runs in its own thread when
+    /// the agent starts, every few minutes after that, and more often while the store has a fault.
+    /// It may make one or two cheap calls that change no secret and finish within seconds. Any
+    /// error, including Unavailable, means that the store is not ready. /readyz shows the message.
     [[nodiscard]] virtual core::Result<void> probe(const std::stop_token &stop);
     /// The same for writes. Runs only while patch jobs wait after a `writeTrouble`.
     [[nodiscard]] virtual core::Result<void> probeWriting(const std::stop_token &stop);

@@ -13,7 +13,7 @@
 
 namespace sb::agent {
 
-/// Decides about the retries of one call to the server.
+/// The retry policy for one call to the server.
 class ServerRetry
 {
 public:
@@ -61,17 +61,18 @@ client::ApiResult<T> callWithRetry(crypto::RandomSource &random, const std::stop
     }
 }
 
-/// Longest time for retries of a provider call. After it the job is released, so that its slot is
-/// free for other jobs.
+/// How long a provider call is retried. After that the job is released, to free its slot for other
+/// jobs.
 constexpr std::chrono::seconds maxRetry{5};
-/// The same for a page of a listing. Without it, the whole listing would begin again. Stores count
-/// calls by the minute, so this outlasts two minutes without quota.
+/// How long one page of a listing is retried. This is longer, because giving up restarts the whole
+/// listing. Stores limit calls per minute, so this outlasts two minutes of exhausted quota.
 constexpr std::chrono::seconds maxPageRetry{130};
 /// Longest `Retry-After` from a store that the agent honors.
 constexpr std::chrono::seconds maxRetryAfterPause{30};
 
-/// Calls a provider and retries Unavailable until `stop` is requested. After `longest` the error
-/// becomes placeTrouble(), so that an approved job is released and not failed. T may be void.
+/// Calls a provider and retries on Unavailable until `stop` is requested. After `longest`, the
+/// error becomes placeTrouble(), so that an approved job is released instead of failing. T may be
+/// void.
 template <typename T>
 core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_token &stop,
                               const std::function<core::Result<T>()> &ask,

@@ -18,7 +18,8 @@ namespace sb::agent {
                                 bool isRequired, bool mayBePlain);
 [[nodiscard]] QList<QSslCertificate> certificatesFrom(process::SettingSource &settings,
                                                       const QString &name);
-/// A rule for the file, such as `must have a certificate`, continues the name of the setting.
+/// Returns the text that follows the setting's name in a problem report. A requirement such as
+/// `must have a certificate` is used as is. Other errors get the prefix `cannot be used.`
 [[nodiscard]] QString validateFile(const core::Error &error);
 
 } // namespace sb::agent

@@ -1,4 +1,4 @@
-// Keeps the access token of a cloud, and renews it before it expires.
+// Caches a cloud provider's access token, and renews it before it expires.
 #pragma once
 
 #include "agent/providers/boot_clock.h"
@@ -26,7 +26,7 @@ public:
 
     explicit TokenCache(Login login) : m_login(std::move(login)) {}
 
-    /// Returns the error of the login only if no earlier token is still valid.
+    /// If a login fails, returns its error only when there is no earlier token that is still valid.
     [[nodiscard]] core::Result<core::SecretBytes> token(const std::stop_token &stop);
     /// Forgets a token that the store has rejected, unless it was replaced already.
     void drop(const core::SecretBytes &rejected);

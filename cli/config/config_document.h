@@ -54,8 +54,8 @@ struct ConfigSection
 [[nodiscard]] QJsonObject withoutDefaults(StepObject kind, const QJsonObject &object);
 /// Returns the keys that the object can have in a file.
 [[nodiscard]] QStringList memberNames(StepObject kind);
-/// Returns the members that `response` lacks, because its server is older than they are, with their
-/// defaults. Such a server refuses them.
+/// Returns the members that are missing from `response` because the server predates them, with
+/// their defaults. Such a server rejects them.
 [[nodiscard]] QJsonObject laterMembers(StepObject kind, const QJsonObject &response);
 /// Returns the watch of an environment with every member, and with its channels sorted. An empty
 /// object becomes the watch that is off.

@@ -9,13 +9,13 @@
 namespace sb::cli {
 
 /// Prints the warnings in the response's `access`, except those in `shown`. Returns its
-/// description, or an empty string. If standard output won't include the description, it is also
-/// printed after the warnings.
+/// description, or an empty string. If there are warnings and standard output won't include the
+/// description, it is also printed after them.
 QString printAccessResult(const Session &session, const QJsonObject &response,
                           const QStringList &shown = {});
 
-/// Sends a change, and asks for its result. Returns `message`, followed by the sentences of
-/// printAccessResult if the change was one of access.
+/// Sends a change and asks for its result. Returns `message`, followed by the description from
+/// printAccessResult if the change affects access.
 [[nodiscard]] QString sendChange(Session &session, client::ApiCall call, const QString &message);
 
 /// At a terminal and without `--yes`, tries to POST `grant` in a dry run. Offers the scope that was

@@ -27,7 +27,7 @@ void showOrder(const Session &session, const api::AccessRequest &unverified);
 /// Prints the text of executionOf() in the same way, and returns its exit code.
 [[nodiscard]] int showExecution(const Session &session, const api::AccessRequest &unverified);
 
-/// Returns a terminal-safe sentence, or nothing for a secret that nobody calls locked.
+/// Returns a terminal-safe sentence, or nothing if nobody claims that the secret is locked.
 [[nodiscard]] QString lockTextOf(const api::SecretDetails &secret);
 
 } // namespace sb::cli

@@ -23,7 +23,7 @@ void announceLocks(client::RequestDraft draft, const QStringList &secrets,
 /// file does not allow the request. It would get the value in plain, and then refuse it.
 void checkHasLock(const api::RequestPreview &preview, const client::RequestDraft &draft);
 
-/// Sends a patch or a read. For a locked secret, signs an order and keeps it. A plain value leaves
+/// Sends a patch or a read. For a locked secret, signs an order and keeps it. A plain value is sent
 /// only after confirmPlain() with `intended`.
 [[nodiscard]] client::ApiResult<api::AccessRequest> sendRequest(Session &session,
                                                                 const client::RequestDraft &draft,

@@ -23,8 +23,8 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 [[nodiscard]] api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
                                                   const QDeadlineTimer &end);
 
-/// Returns terminal-safe lines with aligned columns. Nothing is cut, because one letter of a key
-/// counts.
+/// Returns terminal-safe lines with aligned columns. Nothing is truncated, because every character
+/// of a key matters.
 [[nodiscard]] QStringList alignedLines(const std::vector<QStringList> &rows);
 /// Prints terminal-safe lines below a heading. No key can then pass for another line of the output.
 void printIndented(const QStringList &lines);

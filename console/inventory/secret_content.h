@@ -1,4 +1,4 @@
-// What the detail of a secret tells, as data.
+// What the detail of a secret shows, as data.
 #pragma once
 
 #include "console/parts/detail_content.h"

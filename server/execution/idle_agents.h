@@ -1,5 +1,5 @@
-// Paces the answers to agents that ask for work without waiting at the server. A thousand that ask
-// again at once would otherwise take the server's time from people.
+// Paces responses to agents that ask for work without long polling. Otherwise, a thousand agents
+// that ask again immediately would take server time away from users.
 #pragma once
 
 #include <chrono>

@@ -1,4 +1,4 @@
-// An access request with what only the server keeps of it (table access_requests).
+// An access request, including the fields that only the server has (table access_requests).
 #pragma once
 
 #include "server/platform/common/enum_names.h"
@@ -17,12 +17,13 @@ struct AccessRequest : api::AccessRequest
     Snapshot snapshot = {};
     std::optional<core::Timestamp> decidedAt = {};
     std::optional<core::Timestamp> finishedAt = {};
-    /// For a patch that an agent has or may have written: a delete of its secret that was executed
-    /// later, and not restored.
+    /// For a patch that an agent wrote or may have written: a later delete of its secret that was
+    /// executed and has not been undone.
     std::optional<QUuid> laterDeleteId = {};
-    /// For a delete: the version of the secret that has its name now. Empty if none is known.
+    /// For a delete: the version of the secret that now exists under the same name. Empty if
+    /// unknown.
     QString liveVersion = {};
-    /// The caller lacks the keys of the secret for a decision, and an agent may know them.
+    /// The caller needs the secret's key names to decide, and an agent may be able to list them.
     bool mayAskForKeys = false;
 
     bool operator==(const AccessRequest &) const = default;

@@ -20,19 +20,19 @@
 
 namespace sb::storage {
 
-/// User for whom a query runs. The SQL decides which requests they may see: their own, those that a
-/// `secret.approve` grant covers, or all with `request.read_all`.
+/// The user a query runs for. The SQL decides which requests they may see: their own, those covered
+/// by a `secret.approve` grant, or all of them with `request.read_all`.
 struct RequestViewer
 {
     QUuid userId = {};
-    /// Holds `request.read_all` globally.
+    /// Has `request.read_all` globally.
     bool readAll = false;
     /// Scopes of the viewer's `secret.approve` grants, each a JSON object.
     QJsonArray approveScopes = {};
-    /// False for callers who cannot vote whatever their grants, for example a token without
+    /// False for callers who cannot vote regardless of their grants, such as a token without
     /// secret.approve.
     bool canVote = false;
-    /// False for callers who cannot approve in an emergency, whatever their grants.
+    /// False for callers who cannot approve in an emergency, regardless of their grants.
     bool canUseEmergency = false;
 };
 
@@ -57,28 +57,30 @@ struct RequestFilter
     std::optional<core::Timestamp> until = {};
     /// Only requests that the viewer may decide now.
     bool mayDecide = false;
-    /// Only the first requests of accesses that run.
+    /// Only requests that started a timed access that is still active.
     bool runningAccess = false;
-    /// With `mayDecide`: also those whose review the viewer can close.
+    /// With `mayDecide`: also include requests whose review the viewer can close.
     bool withReviews = false;
     /// Only emergencies whose review is open.
     bool toReview = false;
-    /// Also requests whose secret is provisional and may be this one.
+    /// Also matches requests whose secret is provisional and could turn out to be this one.
     std::optional<QUuid> secretId = {};
-    /// Only pending and approved requests, and the first ones of accesses that run.
+    /// Only pending and approved requests, and those that started a timed access that is still
+    /// active.
     bool isOpen = false;
     /// Only requests on which the viewer has voted. They are sorted by the time of that vote.
     bool decidedByMe = false;
-    /// The viewer's own requests with values to reveal, or with a comment to answer.
+    /// The viewer's own requests that have values to reveal or a comment awaiting a reply.
     bool awaitsMe = false;
     /// Only requests that the viewer can approve in an emergency now.
     bool mayUseEmergency = false;
-    /// Each must occur in the place, a key, the justification, or the requester's name or address.
-    /// A page then looks at a limited number of requests, so it can be short and have a next one.
+    /// Every word must appear in the place, a key, the justification, or the requester's name or
+    /// email address. A search scans a limited number of requests per page, so a short page may not
+    /// be the last one.
     QStringList words = {};
-    /// The words as they were typed, if `words` have them decoded. Either list may match.
+    /// The words as typed, if decoding changed them in `words`. Either list may match.
     QStringList typedWords = {};
-    /// What a name among the words has said about the store.
+    /// The store type and store given by a secret name among the words.
     std::optional<QString> typeInName = {};
     std::optional<QUuid> storeInName = {};
 };
@@ -91,11 +93,11 @@ struct OpenedRequest
     bool isOverdue = false;
     bool isRequesterEnabled = false;
     RequestWarnings warnings = {};
-    /// Only `openMany` sets it.
+    /// Set only by `openMany`.
     QString projectName = {};
 };
 
-/// What a request is about, for lists of its jobs.
+/// What a request is about, for display in job lists.
 struct RequestSubject
 {
     QUuid secretId = {};
@@ -107,13 +109,14 @@ struct RequestSubject
 
 namespace requests {
 
-/// Stores a new request with its values. It expires `ttlSeconds` after now, or after its
-/// `notBefore`. With that time, the values expire with it. Locks the roles of its groups against
-/// deletion, and returns false if one is gone. The caller must then roll back.
+/// Stores a new request with its values. The request expires `ttlSeconds` from now. If it has a
+/// `notBefore`, both the request and its values expire `ttlSeconds` after that time. Locks the
+/// roles of its groups against deletion. Returns false if one no longer exists, in which case the
+/// caller must roll back.
 [[nodiscard]] bool insert(Transaction &tx, const domain::AccessRequest &request, qint64 ttlSeconds,
                           std::span<const domain::SecretWrap> values, qint64 valuesTtlSeconds);
 
-// These return a request without its number of approvals.
+// These don't fill in the request's approval count.
 
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
 [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
@@ -121,18 +124,18 @@ namespace requests {
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findMany(Transaction &tx, const QSet<QUuid> &ids);
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findWithVotes(Transaction &tx,
                                                                 const QSet<QUuid> &ids);
-/// Also has the votes, each with the name of its group.
+/// Includes the votes, each with its group name.
 [[nodiscard]] std::optional<domain::AccessRequest> findForTimeline(Transaction &tx,
                                                                    const QUuid &id);
-/// Returns the request with its votes, and all that its warnings need. One SELECT, and a second for
-/// an undo.
+/// Returns the request with its votes and everything needed to compute its warnings. Runs one
+/// SELECT, or two for an undo.
 [[nodiscard]] std::optional<OpenedRequest> open(Transaction &tx, const QUuid &id,
                                                 RequestExtras extras = RequestExtras::None);
-/// The same for several requests, without their votes and the times of their keys.
+/// Like `open` for several requests, but without votes or key timestamps.
 [[nodiscard]] QHash<QUuid, OpenedRequest> openMany(Transaction &tx, const QSet<QUuid> &ids,
                                                    bool withQuorum);
-/// The same for the pending and approved requests of a list. They keep their quorum and their
-/// names.
+/// Like `openMany`, for the pending and approved requests in a list. Reuses the quorum and names
+/// they already have.
 [[nodiscard]] QHash<QUuid, OpenedRequest> openListed(Transaction &tx,
                                                      std::span<const api::AccessRequest> listed);
 
@@ -141,10 +144,10 @@ namespace requests {
 /// Locks a user's requests that are still in progress: pending and approved ones, and reads
 /// whose values are still stored. Returns their ids.
 [[nodiscard]] std::vector<QUuid> lockOpenOf(Transaction &tx, const QUuid &requesterId);
-/// Returns the secret and the requester of those of `ids` that the viewer may see, by id.
+/// Returns the secret and requester of each request in `ids` that the viewer may see, keyed by id.
 [[nodiscard]] QHash<QUuid, RequestSubject> subjectsOf(Transaction &tx, const QSet<QUuid> &ids,
                                                       const RequestViewer &viewer);
-/// Returns those of `ids` that the viewer may see.
+/// Returns the subset of `ids` that the viewer may see.
 [[nodiscard]] QSet<QUuid> visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                        const RequestViewer &viewer);
 /// Lists the requests that the viewer may see, newest first. Keyset (created_at, id).
@@ -152,8 +155,9 @@ namespace requests {
                                                     const RequestFilter &filter,
                                                     const domain::PageRequest &page);
 
-/// Returns whether the user may vote on the request, whether or not they have voted already.
-/// approveAtQuorum counts votes by the same rule, but for an order only of those who can sign.
+/// Returns whether the user may vote on the request, even if they have already voted.
+/// approveAtQuorum counts votes by the same rule, except that for an order it only counts voters
+/// who can sign.
 [[nodiscard]] bool isEligible(Transaction &tx, const QUuid &id, const QUuid &voterId);
 
 } // namespace requests

@@ -7,17 +7,17 @@
 
 namespace sb::domain {
 
-/// A hundred years. Longer lifetimes are cut to this, so that no date overflows.
+/// A hundred years. Longer lifetimes are capped at this to prevent date overflow.
 constexpr qint64 maxTtlSeconds = api::maxTtlSeconds;
 
-/// Time from submit until a pending request expires. A patch expires with its wraps if these expire
-/// earlier.
+/// Time from submission until a pending request expires. A patch expires with its wraps if they
+/// expire first.
 qint64 pendingTtlSeconds(const Snapshot &snapshot, RequestType type);
 
 /// Time from approval until the request and its wraps expire.
 qint64 approvedTtlSeconds(const Snapshot &snapshot);
 
-/// Time in which the requester can reveal a value after an agent has read it.
+/// How long the requester has to reveal a value after an agent has read it.
 qint64 revealTtlSeconds(const Snapshot &snapshot);
 
 } // namespace sb::domain

@@ -22,18 +22,18 @@ constexpr qsizetype maxJustificationCharacters = 4000;
 /// Fails with 422 invalid_value at `pointer`.
 core::Result<void> checkKeyName(const QString &name, const QString &pointer);
 
-/// Checks a key that an agent posts: 1 to 1,024 bytes without U+0000. The provider defines the
-/// name, so blanks and control characters are allowed. One rejected key would fail the whole read.
-/// Fails with 422 invalid_value at `/key_name`. Agent routes return 400 instead.
+/// Checks a key posted by an agent: 1 to 1,024 bytes, no U+0000. Whitespace and control characters
+/// are allowed, because the name comes from the provider and one rejected key would fail the whole
+/// read. Fails with 422 invalid_value at `/key_name`. Agent routes return 400 instead.
 core::Result<void> checkPostedKeyName(const QString &name);
 
-/// Checks the key names of a request: at most 100, all valid, no duplicates. `pointer` refers to
-/// the list. Errors refer to the element.
+/// Checks the key names of a request: at most 100, all valid, no duplicates. `pointer` points to
+/// the list, and errors point to the offending element.
 core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer);
 
-/// Checks what a request asks of a random value: 8 to 1,024 characters, from an alphabet of 10 to
-/// 94 different visible ASCII characters. Returns the wish with its alphabet, which is letters and
-/// digits if the request names none. Fails with 422 invalid_value below `pointer`.
+/// Checks the options for a random value: 8 to 1,024 characters, from an alphabet of 10 to 94
+/// distinct visible ASCII characters. Returns the options with the alphabet filled in, which
+/// defaults to letters and digits. Fails with 422 invalid_value under `pointer`.
 core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &wanted,
                                                  const QString &pointer);
 

@@ -25,7 +25,7 @@ inline Response minimalResponse(const QUuid &id, const QString &requestStatus, i
     return response;
 }
 
-/// Makes a replay follow its own Prefer header, which may differ from that of the original call.
+/// Makes a replay honor its own Prefer header, which may differ from the original call's.
 inline Route withPreferredReplay(Route route, const services::RequestQuery &query,
                                  const QString &pagesUrl)
 {

@@ -1,4 +1,4 @@
-// The kinds of messages.
+// Notification types.
 #pragma once
 
 #include <optional>
@@ -14,29 +14,29 @@ enum class NotificationEvent {
     Executed,
     Failed,
     Expired,
-    /// The requester has withdrawn the request. Webhooks do not get this and later ones.
+    /// The requester withdrew the request. This event and those below are not sent to webhooks.
     Cancelled,
     /// Values that the requester has not revealed are about to be deleted.
     Expiring,
     Commented,
-    /// Somebody has approved the request without votes.
+    /// Someone approved the request without votes.
     Emergency,
-    /// A reminder for one person, with everything that waits for them.
+    /// Reminds one person of everything that is waiting for them.
     Waiting,
-    /// To a colleague, who may see nothing else of the request.
+    /// Asks a colleague for a value. They may have no other access to the request.
     ValueAsked,
-    /// To such a colleague, when the request has ended without their value.
+    /// Sent to that colleague when the request ends without their value.
     ValueUnneeded,
-    /// To such a colleague who has commented, when the requester comments.
+    /// Sent to that colleague when the requester comments, if the colleague has commented before.
     Answered,
-    /// The requester asks the approvers again.
+    /// The requester reminded the approvers.
     Reminded,
-    /// The requester calls those who can approve in an emergency.
+    /// The requester alerted the emergency approvers.
     EmergencyCalled,
-    /// This and the next are about a watched environment, not about a request.
+    /// The next two are about a watched environment rather than a request.
     SecretsDue,
     ChangedOutside,
-    /// To a new colleague. It is about no request either.
+    /// Sent to a new colleague. Not about a request either.
     Invited,
 };
 

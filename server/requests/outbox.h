@@ -1,4 +1,4 @@
-// Puts messages into the table notification_outbox, in the transaction of their cause.
+// Queues notifications in the table notification_outbox, in the transaction that triggers them.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -8,8 +8,8 @@ namespace sb::storage {
 
 namespace outbox {
 
-/// Adds a message that is no change of the request's status, for each channel. It may repeat an
-/// earlier one.
+/// Queues one notification per channel for an event other than a status change. It may duplicate an
+/// earlier notification.
 void add(Transaction &tx, const QUuid &requestId, domain::NotificationEvent event,
          const QStringList &channels, const std::optional<QUuid> &actorId = {});
 

@@ -1,4 +1,4 @@
-// How far the groups of a request are. Requests with one group cost nothing here.
+// Approval progress for each group of a request. Adds no cost for requests with one group.
 #pragma once
 
 #include "server/platform/database/row.h"
@@ -8,13 +8,13 @@
 
 namespace sb::storage {
 
-/// SQL column for a row `r` of access_requests. It asks for one name more than answers have, which
-/// tells whether there are others.
+/// SQL column for a row `r` of access_requests. Fetches one more name than a response includes, to
+/// detect whether there are more.
 inline const QString quorumColumn =
     QStringLiteral("CASE WHEN r.further_groups <> '[]' THEN sb_quorum(r, %1) END AS quorum")
         .arg(domain::maxNamedOfGroup + 1);
 
-/// Reads that column. Returns nothing for a request with one group.
+/// Parses that column. Returns nullopt for a request with one group.
 [[nodiscard]] std::optional<api::Quorum> quorumFrom(const Row &row, bool isPending);
 
 } // namespace sb::storage

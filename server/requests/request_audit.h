@@ -12,14 +12,15 @@ QString wrapResource(const QUuid &wrapId);
 
 AuditEvent requestEvent(const QString &action, const QUuid &requestId, const QJsonObject &metadata);
 
-/// Adds `deletes_secret` or `restores_secret` to the metadata of an event about such a request.
+/// Adds `deletes_secret` or `restores_secret` to the event metadata if the request is a delete or
+/// restore.
 QJsonObject withDeleteFlag(QJsonObject metadata, const api::AccessRequest &request);
 
 /// Adds the store, mount, full path and environment type of the request's secret, so that an
 /// exported event identifies the secret without the database.
 QJsonObject withSecretLocation(QJsonObject metadata, const api::AccessRequest &request);
 
-/// The event names what was decided, so that an auditor need not open the request.
+/// The event records what was decided, so an auditor doesn't have to open the request.
 AuditEvent decisionEvent(const QString &action, const domain::AccessRequest &request,
                          QJsonObject metadata);
 

@@ -1,4 +1,4 @@
-// Bodies that describe an access request. An invalid body ends the call
+// Parses HTTP bodies that describe an access request. An invalid body aborts the call
 // (server/platform/http/refusal.h).
 #pragma once
 
@@ -12,7 +12,7 @@ namespace sb::handlers {
 [[nodiscard]] services::Submission submissionFrom(const http::Request &request,
                                                   domain::RequestType type);
 /// Reads the body of POST /policies/simulate: a submission without values. Its `type` is `patch`
-/// (the default) or `read`. Another type is 422 invalid_value.
+/// (the default) or `read`. Any other type fails with 422 invalid_value.
 [[nodiscard]] services::Submission simulationFrom(const http::Request &request);
 /// Reads the body for SignedSubmission.
 [[nodiscard]] services::Submission signedSubmissionFrom(const http::Request &request);

@@ -15,10 +15,11 @@ public:
     /// an audit event is written. Returns the number of expired requests.
     int expireOverdue(const domain::CallContext &system, int limit) const;
 
-    /// Shreds up to `limit` expired values. Returns their number.
+    /// Shreds up to `limit` expired values. Returns the number shredded.
     int shredExpiredWraps(const domain::CallContext &system, int limit) const;
 
-    /// Reminds requesters of up to `limit` values that are about to expire. Returns their number.
+    /// Reminds requesters about up to `limit` values that will expire soon. Returns the number of
+    /// values.
     int remindOfValues(const domain::CallContext &system, int limit) const;
 
 private:

@@ -11,26 +11,28 @@ namespace sb::domain {
 /// False for an API token whose permissions have nothing to do with requests.
 bool seesOwnRequests(const Caller &user);
 
-/// The part of a request that decides who may see it.
+/// The request fields that determine who may see it.
 struct RequestAudience
 {
     QUuid requesterId = {};
     ScopeTarget place = {};
     std::optional<QUuid> emergencyRoleId = {};
     bool isPending = false;
-    /// Who has approved it in an emergency.
+    /// The user who approved it in an emergency.
     std::optional<QUuid> emergencyUserId = {};
 };
 
 RequestAudience audienceOf(const AccessRequest &request);
 
-/// Returns whether the user may see the request. The requester may. So may a holder of
-/// request.read_all, or of a secret.approve that covers the request. A holder of its emergency role
-/// may while it is pending, or after using it. Routes return 404 for all others.
+/// Returns whether the user may see the request. It is visible to the requester, to anyone with
+/// request.read_all, and to anyone with a secret.approve grant that covers it. Users with its
+/// emergency role can see it while it is pending, or after they have used the role on it. Routes
+/// return 404 for everyone else.
 bool maySee(const Caller &user, const RequestAudience &request);
 bool maySee(const Caller &user, const AccessRequest &request);
 
-/// Fails with 403 missing_permission unless a secret.request grant of the user covers the place.
+/// Fails with 403 missing_permission unless the user has a secret.request grant that covers the
+/// place.
 core::Result<void> checkMayRequest(const Caller &user, const ScopeTarget &place);
 
 /// Checks that an API token includes secret.request. Without it, the token may not use the
@@ -41,7 +43,8 @@ core::Result<void> checkActsAsRequester(const Caller &user);
 /// that returns rollouts uses this rule.
 bool maySeeRollout(const Caller &user, const QUuid &requesterId);
 
-/// Leaves only the time of an undo that the user may not see. It has the place of its request.
+/// If the user may not see the request's undo, clears everything about it except the time. An undo
+/// has the same place as its request.
 void hideUndo(const Caller &user, api::AccessRequest &request);
 
 } // namespace sb::domain

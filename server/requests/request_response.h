@@ -7,7 +7,7 @@
 
 namespace sb::handlers {
 
-/// Only GET of one request returns the approvals.
+/// Approvals are only included in the response to a GET for a single request.
 inline Response respondWithoutApprovals(const QString &pagesUrl, api::AccessRequest request,
                                         int status = 200)
 {

@@ -24,9 +24,8 @@ public:
     [[nodiscard]] core::Result<void> checkInTime(storage::Transaction &tx,
                                                  const domain::AccessRequest &request) const;
 
-    /// Ends the request, which the caller must have locked. The request gets the status `to`, its
-    /// job ends and its values are shredded. An agent that holds the job gets an error on its next
-    /// call.
+    /// Ends the request, which the caller must have locked. Sets its status to `to`, ends its job
+    /// and shreds its values. An agent that has claimed the job gets an error on its next call.
     ///
     /// Returns the metadata for the audit event, or the error of `checkInTime`. The locks on job
     /// and values prevent races with claim, fetch, complete and reveal.
@@ -35,16 +34,16 @@ public:
                                                 domain::RequestStatus to,
                                                 const QString &reason = {}) const;
 
-    /// Ends the access of this first request, stops its repeat reveals and shreds the values of
-    /// all. Returns the audit events, or none if the access does not run.
+    /// Ends the timed access started by `first`, stops its repeat reveals and shreds the values of
+    /// all these requests. Returns the audit events, or none if the access is not active.
     [[nodiscard]] std::vector<AuditEvent>
     endAccess(storage::Transaction &tx, const domain::AccessRequest &first, AccessEnder by) const;
 };
 
-/// Rejects all approved requests of a user or service account, and executed reads without a
-/// revealed value. Call it after disabling the account, in the same transaction. It then finds
-/// approvals that commit at the same time. Later approvals fail because the account is
-/// disabled. Also ends its accesses and links.
+/// Rejects all approved requests of a user or service account, as well as executed reads with no
+/// revealed value. Also ends the account's timed accesses and links. Call this after disabling the
+/// account, in the same transaction, so that it catches approvals that commit concurrently. Later
+/// approvals fail because the account is disabled.
 [[nodiscard]] EndedRequests endRequestsOfDisabled(storage::Transaction &tx, const QUuid &userId);
 
 } // namespace sb::services

@@ -28,8 +28,8 @@ struct TransitionFields
 
 namespace requests {
 
-/// Changes the row only if its status is `from`, so that the database decides races. Sets
-/// decided_at or finished_at to match the new status. Returns false if the status was another.
+/// Updates the row only if its status is `from`, so the database resolves races. Sets decided_at or
+/// finished_at to match the new status. Returns false if the row had a different status.
 [[nodiscard]] bool transition(Transaction &tx, const QUuid &id, domain::RequestStatus from,
                               domain::RequestStatus to, const TransitionFields &fields = {});
 
@@ -38,7 +38,7 @@ void setSignatures(Transaction &tx, const QUuid &id, const QStringList &signatur
 void setReceipt(Transaction &tx, const QUuid &id, const QString &receipt);
 
 void nameCorrection(Transaction &tx, const QUuid &id, const QUuid &correctionId);
-/// Notes an executed undo in the request that it undoes.
+/// Records an executed undo on the request that it undoes.
 void nameUndo(Transaction &tx, const QUuid &undoId);
 
 /// Approves the request of `job` and queues the job, if the request is pending, not overdue and
@@ -49,17 +49,17 @@ void nameUndo(Transaction &tx, const QUuid &undoId);
 [[nodiscard]] bool approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                    qint64 expiresInSeconds);
 
-/// Lists pending requests that have a quorum by the rule of approveAtQuorum. An earlier vote
-/// can count again later: its voter was disabled, or lacked a role, when the last vote was
-/// cast.
+/// Lists pending requests that have a quorum by the rule of approveAtQuorum. This can happen if a
+/// voter was disabled or lacked a role when the last vote was cast, and their earlier vote now
+/// counts again.
 [[nodiscard]] std::vector<QUuid> listAtQuorum(Transaction &tx, int limit);
 /// Lists pending and approved requests past expires_at, longest overdue first. Leaves out
 /// requests whose job has a live lease, because an agent is working on them. The rows are not
 /// locked.
 [[nodiscard]] std::vector<QUuid> listOverdue(Transaction &tx, int limit);
-/// Expires a pending or approved request under the same condition as listOverdue. The caller
-/// must lock request and job first. Returns false if the condition does not hold. The outcome
-/// is unknown if an agent may have written the values of a patch.
+/// Expires a pending or approved request under the same condition as listOverdue. The caller must
+/// lock the request and its job first. Returns false if the condition is not met. The outcome is
+/// unknown if an agent may have written the values of a patch.
 [[nodiscard]] bool expireIfOverdue(Transaction &tx, const QUuid &id);
 
 } // namespace requests

@@ -1,4 +1,4 @@
-// Which requests an identity may see: as a rule for one request, and as filters for queries.
+// Which requests an identity may see, both as checks on a single request and as query filters.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -15,8 +15,8 @@ storage::RequestViewer viewerOf(const domain::Caller &identity);
 core::Result<domain::AccessRequest> ifVisible(std::optional<domain::AccessRequest> request,
                                               const domain::Caller &viewer);
 
-/// Like domain::maySee, for calls that only read. Whoever sees an undo by its emergency role may
-/// also read the change that it undoes.
+/// Like domain::maySee, for read-only calls. Anyone who can see an undo through its emergency role
+/// may also read the change that it undoes.
 bool mayRead(storage::Transaction &tx, const domain::Caller &viewer,
              const domain::AccessRequest &request);
 

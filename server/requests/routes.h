@@ -24,7 +24,7 @@ namespace sb::handlers {
 
 class Routes;
 
-// With an empty `pagesUrl`, requests have no link.
+// If `pagesUrl` is empty, requests are returned without a link.
 void addSubmitRoutes(Routes &routes, const services::RequestSubmission &submission,
                      const services::RequestUndo &undo, const services::RequestQuery &query,
                      const QString &pagesUrl);

@@ -6,14 +6,14 @@
 
 namespace sb::sweepers {
 
-/// Expires requests and values, reminds of values, and approves requests whose quorum is complete
-/// without a further vote.
+/// Expires requests and values, sends reminders about expiring values, and approves requests that
+/// reach their quorum without a new vote.
 void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expiry,
                         const services::RequestDecision &decision,
                         std::chrono::milliseconds requestInterval,
                         std::chrono::milliseconds wrapInterval);
 
-/// Runs as often as the sweeper of stores.
+/// Runs at the same interval as the store sweeper.
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                          std::optional<std::chrono::milliseconds> discoverInterval);
 

@@ -1,5 +1,5 @@
-// Reports the access that results from a change to its caller. Responses are based on what users
-// hold afterwards, not on the row that was written.
+// Tells the caller what access results from their change. Responses are based on what users hold
+// afterwards, not on the row that was written.
 #pragma once
 
 #include "server/identity/roles/access_sentences.h"

@@ -1,5 +1,5 @@
-// Qt's HTTP server. It reads every request that its ClientConnection let through, and writes the
-// response. No other code of the server depends on the version of Qt.
+// Qt's HTTP server. It reads every request that a ClientConnection lets through, and writes the
+// response. This is the only server code that depends on the Qt version.
 #pragma once
 
 #include <chrono>
@@ -20,7 +20,7 @@ using Headers = std::vector<std::pair<QByteArray, QByteArray>>;
 class ApiServer final : public QAbstractHttpServer
 {
 public:
-    /// From 6.8 on, Qt sends `100 Continue` itself.
+    /// Qt 6.8 and later send `100 Continue` automatically.
     static constexpr bool sendsContinue = QT_VERSION >= QT_VERSION_CHECK(6, 8, 0);
 
     /// `idle` is how long a ClientConnection waits for the next request.

@@ -5,8 +5,8 @@
 
 namespace sb::http {
 
-/// Returns the bearer token, if the request has one. The scheme's name may be in any letter case,
-/// followed by one or more spaces (RFC 9110, sections 11.1 and 11.4).
+/// Returns the request's bearer token, if any. The scheme name is case-insensitive and is followed
+/// by one or more spaces (RFC 9110, sections 11.1 and 11.4).
 [[nodiscard]] std::optional<QByteArray> bearerTokenOf(const Request &request);
 
 } // namespace sb::http

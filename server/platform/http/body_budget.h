@@ -1,7 +1,7 @@
-// Memory limits for large request bodies, shared by all connections. Users, agents and agents'
-// reports have separate shares, so that none of them blocks work in flight. One identity may use
-// only a part of a share, however many connections it opens and however slowly it sends. A body
-// without room waits in a queue.
+// Memory limits for large request bodies, shared by all connections. Users, agents and agent
+// reports each have their own share, so that none of them can block work in flight. A single
+// identity may use only part of a share, no matter how many connections it opens or how slowly it
+// sends. A body that doesn't fit waits in a queue.
 #pragma once
 
 #include "server/platform/http/limits.h"
@@ -24,8 +24,8 @@ public:
 
     explicit BodyBudget(const Limits &limits);
 
-    /// Reserves `bytes` for `identity`. Calls `granted` at once if there is room. Otherwise calls
-    /// it after the earlier entries of the queue.
+    /// Reserves `bytes` for `identity`. Calls `granted` immediately if there is room. Otherwise the
+    /// reservation is queued behind earlier ones, and `granted` is called when its turn comes.
     void ask(const void *who, const QString &identity, const Route &route, qint64 bytes,
              Granted granted);
     /// Reduces the reservation of `who` to `bytes`. 0 releases it.
@@ -43,7 +43,7 @@ private:
         std::size_t share = 0;
         QString identity = {};
         qint64 bytes = 0;
-        /// Empty once there was room.
+        /// Empty once the claim has been granted.
         Granted granted = {};
     };
 
@@ -52,7 +52,7 @@ private:
 
     /// Limits for users, agents, reports and large reports, in this order.
     std::array<qint64, 4> m_limits;
-    /// In the order of their arrival.
+    /// In order of arrival.
     std::vector<Claim> m_claims;
 };
 

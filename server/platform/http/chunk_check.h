@@ -1,6 +1,6 @@
-// Strict check of chunked coding (RFC 9112, section 7.1) while the bytes arrive. Qt's server
-// decodes it too, but runs a request whose coding is malformed. Chunk extensions are ignored, and
-// trailers are rejected.
+// Strictly validates chunked encoding (RFC 9112, section 7.1) as the bytes arrive. Qt's server
+// decodes it too, but would run a request even if its encoding is malformed. Chunk extensions are
+// ignored, and trailers are rejected.
 #pragma once
 
 #include <optional>
@@ -14,7 +14,7 @@ class ChunkCheck
 public:
     /// Returns the number of bytes that belong to the body, or -1 if they are malformed.
     [[nodiscard]] qsizetype read(QByteArrayView bytes);
-    /// Returns the size of the decoded body, or nullopt before its end.
+    /// Returns the size of the decoded body, or nullopt if the body is not complete yet.
     [[nodiscard]] std::optional<qint64> bodySize() const;
 
 private:
@@ -23,7 +23,7 @@ private:
 
     Line m_next = Line::Size;
     QByteArray m_line;
-    /// Bytes of the chunk that have not arrived.
+    /// Bytes of the current chunk that have not arrived yet.
     qint64 m_left = 0;
     qint64 m_bodySize = 0;
 };

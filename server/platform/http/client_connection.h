@@ -1,7 +1,7 @@
-// One client connection, as seen before Qt's HTTP server sees it. Qt calls slots in the order of
-// their connection, and ClientConnection connects first. So it checks the bytes before Qt reads
-// them. It lets them through unchanged, makes the client wait, or refuses the request and keeps Qt
-// out.
+// A client connection, inspected before Qt's HTTP server sees it. Qt calls slots in the order they
+// were connected, and ClientConnection connects first, so it can check the bytes before Qt reads
+// them. It then lets them through unchanged, makes the client wait, or rejects the request and
+// stops Qt from reading it.
 #pragma once
 
 #include "server/platform/http/chunk_check.h"
@@ -34,13 +34,13 @@ public:
     ClientConnection(Server &server, QTcpSocket &socket);
     ~ClientConnection() override;
 
-    /// Returns the connection that Qt's server is reading. Qt does so within
-    /// the signal that ClientConnection got just before.
+    /// Returns the connection that Qt's server is currently reading. This works because Qt reads in
+    /// response to the same signal that ClientConnection has just handled.
     [[nodiscard]] static ClientConnection *latest();
 
-    /// Reads requests from now on. Must be called before Qt's server gets the socket.
+    /// Starts reading requests. Must be called before Qt's server gets the socket.
     void open();
-    /// Qt's server has read the whole request.
+    /// Called when Qt's server has read the whole request.
     void take(QHttpServerResponder responder, const QByteArray &body);
 
     void checkDeadlines(Clock::time_point now);
@@ -64,20 +64,20 @@ private:
 
     struct Call
     {
-        /// A worker writes to it in the state Handling. The event loop must not read it until the
-        /// dispatcher has returned the call.
+        /// In the Handling state, a worker writes to this. The event loop must not read it until
+        /// the dispatcher has returned the call.
         std::shared_ptr<Request> request = {};
         Head head = {};
         Clock::time_point since = {};
-        /// Bytes of the head as they were sent.
+        /// Size of the head in bytes, as sent.
         qint64 headSize = 0;
         qint64 bodyReceived = 0;
         ChunkCheck chunks = {};
-        /// Qt's server has read it.
+        /// Qt's server has read the whole request.
         bool isComplete = false;
-        /// Response that has a secret, until it is sent.
+        /// Holds a response body that contains a secret until it has been sent.
         QByteArray secret = {};
-        /// Response without a handler.
+        /// If set, this response is sent and no handler runs.
         std::optional<Response> refusal = {};
         /// Computed once, because every piece of a stream needs it.
         std::optional<Sender> sender = {};
@@ -88,7 +88,7 @@ private:
     {
         Stream stream = {};
         int status = 0;
-        /// Otherwise, the end of the connection marks the end of the stream.
+        /// If false, closing the connection marks the end of the stream.
         bool isChunked = false;
         bool isPulling = false;
         qint64 bytesSent = 0;
@@ -129,7 +129,7 @@ private:
     QString m_peerAddress;
     State m_state = State::Handshake;
     Clock::time_point m_since = Clock::now();
-    /// Start of the next request, until its head is complete.
+    /// Buffers the start of the next request until its head is complete.
     QByteArray m_head;
     Call m_call;
     std::optional<QHttpServerResponder> m_responder;
@@ -137,7 +137,7 @@ private:
     bool m_keepAlive = true;
     /// The client may still be sending something that nobody will read.
     bool m_isUnread = false;
-    /// Bytes that have arrived since Qt's server is kept out, and the time of the last ones.
+    /// Bytes received since Qt's server was stopped from reading, and when the last ones arrived.
     qint64 m_skipped = 0;
     Clock::time_point m_skippedAt;
     bool m_hasBegun = false;

@@ -1,4 +1,4 @@
-// Worker threads behind bounded queues, and long polls that occupy no thread.
+// Worker threads behind bounded queues, and long polls that don't tie up a thread.
 #pragma once
 
 #include "server/platform/http/limits.h"
@@ -25,32 +25,34 @@ struct WorkerSettings
 {
     int workers = 8;
     int passwordWorkers = 2;
-    /// Threads that produce the pieces of streams. Separate, so that a thousand streams delay no
-    /// other call.
+    /// Threads that produce stream pieces. They are a separate pool so that even a thousand streams
+    /// don't delay other calls.
     int streamWorkers = 2;
-    /// Limit for users' calls. The queue for agents' work in flight has room for every connection.
+    /// Queue limit for user calls. The queue for agents' in-flight work has room for every
+    /// connection.
     qsizetype normalQueue = 256;
     qsizetype passwordQueue = 32;
     /// A call that waited longer than this gets a 503 and is not run.
     Milliseconds maxWait{8'000};
-    /// A parked call, or its Wait::mayHaveResult, runs again after about this time, even without a
-    /// wake-up.
+    /// A parked call (or its Wait::mayHaveResult check) runs again after about this long, even
+    /// without a wake-up.
     Milliseconds parkedRetry{2'000};
 };
 
-/// Delays a busy answer of the pool for passwords. Clients that repeat their calls at once would
-/// take the time that the hashes need.
+/// Delay before a "busy" response from the password pool is sent. Without it, clients that retry
+/// immediately would use up the CPU time needed for hashing.
 inline constexpr Milliseconds pauseOfPasswords{500};
 
-/// Whose call this is, as far as the event loop can tell. The limits of each caller need the
-/// database, so they come after the queue and cannot protect its places. No sender gets all workers
-/// of a pool.
+/// Who sent a call, as far as the event loop can tell. Per-caller rate limits need the database, so
+/// they only apply after the queue and can't stop one caller from filling it. No sender may occupy
+/// all the workers of a pool.
 struct Sender
 {
-    /// What the caller cannot choose: an account or an address. Each gets the same share of a
-    /// queue. Empty for agents, probes and the server's own work.
+    /// An account or an address: something the caller cannot choose freely. Each one gets an equal
+    /// share of a queue. Empty for agents, probes and the server's own work.
     QString known = {};
-    /// Digest of an unchecked credential. It only divides the share of `known`. 0 if there is none.
+    /// Digest of an unverified credential, or 0 if there is none. It only subdivides the share that
+    /// `known` gets.
     std::size_t claimed = 0;
 };
 
@@ -77,24 +79,24 @@ public:
         QString requestId = {};
     };
 
-    /// `onThreadEnd` runs in each worker before it ends.
+    /// `onThreadEnd` runs on each worker thread just before it exits.
     Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
                std::function<void()> onThreadEnd);
-    /// Waits for the workers, and calls `done` for their calls and the parked ones.
+    /// Waits for the workers, then calls `done` for the calls they finished and for parked calls.
     ~Dispatcher() override;
 
-    /// Runs the task's work in its pool and calls `done` in the dispatcher's thread. A response
+    /// Runs the task's work in its pool and calls `done` on the dispatcher's thread. A response
     /// with a Wait parks the call, which runs again later. Once `isGone` returns true, the call is
-    /// answered without being run. It gets a 503 if the queue is full or no worker is free in time.
-    /// In the queues with a limit, senders take turns, and the one with the most calls loses a
-    /// place.
+    /// completed without being run. A call gets a 503 if the queue is full or no worker becomes
+    /// free in time. In bounded queues, senders take turns, and on overflow the sender with the
+    /// most queued calls has one dropped.
     void run(Task task);
 
     /// Runs the parked calls again soon. Callable from any thread, cheap when called often.
     void wake();
 
-    /// Answers all parked calls with their last response. Later calls are answered instead of
-    /// parked.
+    /// Completes all parked calls with their last response. From then on, calls respond immediately
+    /// instead of being parked.
     void releaseParked();
 
     [[nodiscard]] qsizetype queued(WorkerPool workerPool) const;
@@ -105,7 +107,7 @@ public:
     }
 
 Q_SIGNALS:
-    /// Both reach the event loop from other threads.
+    /// Both signals are used to reach the event loop from other threads.
     void hasFinished();
     void hasWork();
 
@@ -114,13 +116,13 @@ private:
     {
         Task task;
         QElapsedTimer queuedSince;
-        /// Orders a queue with a limit.
+        /// Sort key in a bounded queue.
         qint64 turn = 0;
         /// End of the wait. Set once the call has been parked.
         std::optional<std::chrono::steady_clock::time_point> deadline;
         /// Last response of the handler. A parked call gets it if the wait ends without a result.
         Response response;
-        /// When the handler or its test has last been run.
+        /// Time since the handler or its Wait::mayHaveResult check last ran.
         QElapsedTimer ranSince;
         /// Parked::wakeUps when the call was last queued.
         quint64 wakeUps = 0;
@@ -132,7 +134,7 @@ private:
     {
         Calls calls;
         quint64 wakeUps = 0;
-        /// The task of `runThoseWithResult` waits or runs.
+        /// The task started by `runThoseWithResult` is queued or running.
         bool isAsking = false;
         bool asksAgain = false;
     };
@@ -140,13 +142,15 @@ private:
     struct Pool
     {
         std::mutex mutex;
-        /// The worker that finished last gets the next call. Its connection to the database is open
-        /// and has its statements prepared, and a quiet server needs few connections.
+        /// The worker that finished most recently gets the next call. Its database connection is
+        /// already open with its statements prepared, and this way a quiet server needs few
+        /// connections.
         std::vector<std::condition_variable *> idle;
         /// Served before `normal`.
         Calls reserved;
         Calls normal;
-        /// Served after `normal`, but at the latest after `maxPeopleInARow` of its calls.
+        /// Served after `normal`, but gets a turn after at most `maxPeopleInARow` consecutive calls
+        /// from `normal`.
         Calls asking;
         int peopleInARow = 0;
         bool stopping = false;

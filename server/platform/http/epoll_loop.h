@@ -1,6 +1,6 @@
-// The event loop of the server. Qt's own loop passes every socket to poll(2) in each round. With a
-// thousand open connections, that takes as much CPU time as all calls together. With epoll(7), a
-// round costs only by the sockets that are ready.
+// The server's event loop. Qt's own loop passes every socket to poll(2) on each iteration. With a
+// thousand open connections, that takes as much CPU time as all the calls combined. With epoll(7),
+// the cost of an iteration depends only on the number of sockets that are ready.
 #pragma once
 
 #include <array>
@@ -15,8 +15,8 @@
 
 namespace sb::http {
 
-/// Takes sockets, pipes and the like, but no regular files. Ignores the flags that exclude kinds of
-/// events. A failing system call ends the process, because the server could no longer serve its
+/// Supports sockets, pipes and the like, but not regular files. Ignores the QEventLoop::Exclude…
+/// flags. A failed system call terminates the process, because the server could no longer serve its
 /// connections.
 class EpollLoop : public QAbstractEventDispatcher
 {
@@ -41,10 +41,10 @@ public:
 
 private:
     using Clock = std::chrono::steady_clock;
-    /// The notifiers of one descriptor, by QSocketNotifier::Type.
+    /// The notifiers for one descriptor, indexed by QSocketNotifier::Type.
     using Notifiers = std::array<QSocketNotifier *, 3>;
 
-    /// Each is precise, whatever its type.
+    /// All timers are precise, regardless of their Qt::TimerType.
     struct Timer
     {
         QObject *object = nullptr;
@@ -59,15 +59,14 @@ private:
     [[nodiscard]] bool fireTimers();
 
     int m_epoll;
-    /// An eventfd, through which other threads end a wait.
+    /// An eventfd that other threads use to wake up the loop.
     int m_bell;
     std::atomic<bool> m_hasRung = false;
     quint64 m_ringsTaken = 0;
     std::atomic<bool> m_isInterrupted = false;
     QHash<int, Notifiers> m_notifiers;
     std::map<int, Timer> m_timers;
-    /// The IDs of the timers in the order in which they are due. Lacks those whose event is being
-    /// handled.
+    /// Timer IDs, ordered by due time. A timer is left out while its event is being handled.
     std::set<std::pair<Clock::time_point, int>> m_schedule;
 };
 

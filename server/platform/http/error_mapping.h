@@ -17,8 +17,8 @@ namespace sb::http {
 /// Retry-After.
 [[nodiscard]] Response problem(const core::Error &error, const QString &requestId);
 
-/// Same for a request whose head was read. Marks a rejected bearer token as invalid (RFC 6750).
-/// Returns 415 for a body that is not JSON but another format.
+/// Same, for a request whose head has been read. Marks a rejected bearer token as invalid (RFC
+/// 6750). Returns 415 if the body is in a format other than JSON.
 [[nodiscard]] Response problem(const core::Error &error, const Request &request);
 
 } // namespace sb::http

@@ -20,7 +20,7 @@ struct Head
     /// Origin form, as sent.
     QByteArray target = {};
     bool keepAlive = true;
-    /// HTTP/1.0, which has no chunked coding.
+    /// HTTP/1.0, which doesn't support chunked encoding.
     bool isOldVersion = false;
     bool expectsContinue = false;
     bool chunked = false;
@@ -30,15 +30,16 @@ struct Head
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
 };
 
-/// Returns the index after the empty line that ends the head, or -1 while the head is incomplete. A
-/// line that ends with a bare LF also ends the head, so that it is rejected at once.
+/// Returns the index just past the empty line that ends the head, or -1 if the head is incomplete.
+/// A line ending in a bare LF also ends the head, so that the request is rejected immediately.
 [[nodiscard]] qsizetype endOfHead(QByteArrayView received);
 
 /// `head` includes the empty line. Returns BadRequest, UriTooLong, HeaderTooLarge or NotImplemented
 /// on failure.
 [[nodiscard]] core::Result<Head> parseHead(QByteArrayView head, const Limits &limits);
 
-/// Returns whether `value`, a list of tokens such as `Connection`, contains `token` (lower case).
+/// Returns whether `value`, a token list such as the `Connection` header, contains `token`, which
+/// must be lowercase.
 [[nodiscard]] bool listsToken(QByteArrayView value, QByteArrayView token);
 
 } // namespace sb::http

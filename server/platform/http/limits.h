@@ -1,5 +1,5 @@
-// Resource limits per connection and for all connections together (invariant S11). Tests shorten
-// the times.
+// Resource limits, both per connection and across all connections (invariant S11). Tests use
+// shorter timeouts.
 #pragma once
 
 #include <chrono>
@@ -16,12 +16,12 @@ struct Limits
     qsizetype targetBytes = 8 * 1024;
     int headers = 100;
     int connections = 1000;
-    /// TLS handshakes in progress. One more closes the oldest.
+    /// Maximum TLS handshakes in progress. Beyond that, the oldest one is closed.
     int handshakes = 400;
     Milliseconds handshake{10'000};
-    /// Larger bodies, and requests with `Expect: 100-continue`, need a valid credential first. The
-    /// limits below count larger bodies only. The connection limit bounds the memory for the
-    /// others.
+    /// Bodies larger than this, and requests with `Expect: 100-continue`, need a valid credential
+    /// before the body is read. Only these larger bodies count toward the limits below. Memory for
+    /// smaller ones is bounded by the connection limit.
     qint64 uncheckedBodyBytes = 64 * 1024;
     /// Limits for all connections together, 64 MiB in total. See BodyBudget.
     qint64 userBodyBytes = 16LL * 1024 * 1024;
@@ -29,23 +29,24 @@ struct Limits
     qint64 reportBodyBytes = 8LL * 1024 * 1024;
     /// For reports larger than half of `reportBodyBytes`.
     qint64 largeReportBodyBytes = 32LL * 1024 * 1024;
-    /// A large body that finds no room within this time is refused.
+    /// A large body is rejected if no room frees up for it within this time.
     Milliseconds bodyRoom{8'000};
     Milliseconds head{10'000};
-    /// From this age on, a body must have arrived at `bodyBytesPerSecond` on average.
+    /// After this grace period, a body must have arrived at an average rate of at least
+    /// `bodyBytesPerSecond`.
     Milliseconds bodyGrace{10'000};
     qint64 bodyBytesPerSecond = 64 * 1024;
     Milliseconds writeStall{15'000};
     Milliseconds idle{75'000};
-    /// A proxy answers 502 if the server closes a connection just as it is reused. So the proxy
-    /// must close first. Google's load balancer does so after 600 s.
+    /// A proxy returns 502 if the server closes a connection just as the proxy reuses it, so the
+    /// proxy must be the one to close first. Google's load balancer does so after 600 s.
     Milliseconds idleBehindProxy{620'000};
-    /// A refused connection is still read for this long, so that a TCP reset does not destroy the
-    /// response.
+    /// After rejecting a request, the server keeps reading for this long so that a TCP reset
+    /// doesn't destroy the response.
     Milliseconds linger{2'000};
-    /// Many clients send their whole body before they read. While a client keeps the pace of a body
-    /// and pauses for at most `bodyGrace`, it is read up to these limits. The time is that of the
-    /// largest body at `bodyBytesPerSecond`.
+    /// Many clients send their whole body before reading the response. The server keeps reading, up
+    /// to these limits, as long as the client sustains `bodyBytesPerSecond` and never pauses for
+    /// longer than `bodyGrace`. `maxLinger` is how long the largest body takes at that rate.
     Milliseconds maxLinger{512'000};
     qint64 lingerBytes = 64LL * 1024 * 1024;
     /// Interval between deadline checks.

@@ -1,4 +1,4 @@
-// Entity tags that proxies have changed, and If-None-Match (RFC 9110, section 13.1.2).
+// Handles If-None-Match (RFC 9110, section 13.1.2) and entity tags that proxies have modified.
 #pragma once
 
 #include "server/platform/http/request.h"
@@ -6,8 +6,9 @@
 
 namespace sb::http {
 
-/// Returns the text between a tag's quotes as this server wrote it. Proxies that compress a
-/// response change its tag, some to `W/"3"`, others to `"3-gzip"`. The version stays the same.
+/// Takes the text between a tag's quotes and returns it as this server originally wrote it. Proxies
+/// that compress a response change its tag, some to `W/"3"` and others to `"3-gzip"`, but it still
+/// refers to the same version.
 [[nodiscard]] QByteArray tagAsWritten(const QByteArray &opaque);
 
 /// Returns `response`, or a 304 if the client already has this version.

@@ -1,5 +1,5 @@
-// How a handler ends a call early: the pipeline turns the exception into the answer, exactly as it
-// does with the error of a Result.
+// Lets a handler end a call early. The pipeline turns the exception into a response, exactly as it
+// does with the error in a Result.
 #pragma once
 
 #include "shared/core/result.h"

@@ -33,7 +33,7 @@ inline constexpr std::array<std::pair<QByteArrayView, Method>, 7> methodNames{
 /// Certificate that the client sent in the TLS handshake.
 struct ClientCertificate
 {
-    /// Issued by a trusted issuer, valid at that time and meant for clients.
+    /// Signed by a trusted issuer, valid at the time of the handshake, and intended for client use.
     bool isVerified = false;
     /// Common names and DNS alternative names.
     QStringList names = {};
@@ -54,11 +54,12 @@ struct Request
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
     QByteArray body = {};
     domain::CallContext call = {};
-    /// The rate limit has counted this call. A waiting call runs several times but counts once.
+    /// This call has been counted toward the rate limit. A parked call runs several times but
+    /// counts only once.
     bool isCounted = false;
     /// Added to every response for this request, errors included. Set by the middleware.
     std::vector<std::pair<QByteArray, QByteArray>> responseHeaders = {};
-    /// Absent if the server requested none or the client sent none.
+    /// Absent if the server didn't ask for a certificate or the client didn't send one.
     std::optional<ClientCertificate> clientCertificate = {};
 
     /// Returns the first header of this name (lower case), or nullopt.
@@ -67,8 +68,8 @@ struct Request
     /// Returns 400 invalid_id unless the argument is a UUID in the 36-character form.
     [[nodiscard]] core::Result<QUuid> pathUuid(QStringView name) const;
     [[nodiscard]] std::optional<QString> queryText(QStringView name) const;
-    /// Parses the body as a strict JSON object. The reader of its root checks it against the
-    /// route's schema. Returns 400 invalid_json on failure.
+    /// Parses the body as a strict JSON object. The route's schema is attached to the document, and
+    /// is checked when its root is read. Returns 400 invalid_json on failure.
     [[nodiscard]] core::Result<codec::JsonDocument> jsonObject() const;
 };
 

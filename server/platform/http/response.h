@@ -16,13 +16,13 @@ namespace sb::http {
 /// response.
 constexpr int clientClosed = 499;
 
-/// The handler has no result yet. It runs again when work may have appeared, at most until
-/// `timeout` is over (`Prefer: wait`, RFC 7240).
+/// Signals that the handler has no result yet. The handler runs again whenever new work may be
+/// available, until `timeout` expires (`Prefer: wait`, RFC 7240).
 struct Wait
 {
     std::chrono::milliseconds timeout{0};
-    /// A cheap test that runs on a worker after a wake-up, and every WorkerSettings::parkedRetry.
-    /// If it returns false, the handler does not run.
+    /// A cheap check that runs on a worker after each wake-up, and at intervals of
+    /// WorkerSettings::parkedRetry. If it returns false, the handler is skipped.
     std::function<bool()> mayHaveResult = {};
 };
 
@@ -32,12 +32,13 @@ struct Response
     QByteArray body = {};
     QByteArray contentType = "application/json";
     std::vector<std::pair<QByteArray, QByteArray>> headers = {};
-    /// If greater than 0, this response is sent only if nothing changes within that time. See Wait.
+    /// If its timeout is greater than 0, this response is sent only if nothing changes within that
+    /// time. See Wait.
     Wait wait = {};
-    /// The client gets the response only after this time. It takes no thread until then.
+    /// Delays sending the response by this long, without tying up a thread.
     std::chrono::milliseconds pause{0};
-    /// Id of the resource that the call created or decided. A repeated call whose response may not
-    /// be stored is refused with this id. Also used for the Location header.
+    /// ID of the resource that the call created or decided. If the response must not be stored, a
+    /// repeated call is rejected with this ID instead. Also used for the Location header.
     QString resourceId = {};
     /// The body holds a secret value. The connection wipes it after sending.
     bool secretBody = false;

@@ -1,4 +1,4 @@
-// Routes as data: one row holds everything that the server defines for a path.
+// Routes as data: each table row holds everything that the server defines for a path.
 #pragma once
 
 #include "server/platform/http/request.h"
@@ -22,21 +22,21 @@ enum class AuthClass {
     Bearer,
     /// Login session of a person. API tokens are rejected.
     Session,
-    /// `X-Agent-Secret` of the agent that the path's `{id}` names.
+    /// The `X-Agent-Secret` of the agent identified by `{id}` in the path.
     Agent,
-    /// SCIM token of an identity provider. It opens no other routes.
+    /// An identity provider's SCIM token. It is not valid for any other routes.
     Scim,
 };
 
-/// Queue in which a request runs. It decides which requests are rejected under load.
+/// The queue that a request runs in. This determines which requests are rejected under load.
 enum class WorkerPool {
     /// Runs on the event loop. Must never access the database.
     Loop,
     Normal,
     /// Agents' work in flight. Has a reserved share of the queue and never gets a 429.
     Reserved,
-    /// Agents that ask for work or report that they live. Users' calls come first, but
-    /// not all of them.
+    /// Agents polling for work or sending heartbeats. User calls take priority, but can't starve
+    /// these.
     Asking,
     /// Password hashing, two calls at a time.
     Password,
@@ -56,11 +56,11 @@ enum class Idempotency {
     Handler,
 };
 
-/// Treatment of a call beyond the rate limit of its identity.
+/// What happens to a call that exceeds its identity's rate limit.
 enum class OverRate {
     /// 429 with Retry-After.
     Refuse,
-    /// 204, which an agent handles like a response without work.
+    /// 204, which an agent treats as "no work available".
     NoContent,
     /// Served and not counted, because it belongs to work in flight.
     Serve,
@@ -77,7 +77,7 @@ struct ShownError
     QString requestId = {};
 };
 
-/// Returns the body of an error in another format, or nullopt for a problem document.
+/// Renders an error in a custom format. Returns nullopt to use a problem document instead.
 using ErrorFormat = std::function<std::optional<Response>(const ShownError &)>;
 
 struct Route
@@ -86,8 +86,8 @@ struct Route
     /// For example `/api/v1/requests/{id}/approve`.
     QByteArray path = {};
     AuthClass auth = AuthClass::Bearer;
-    /// Required permission, empty for none. A scoped permission passes here if any grant contains
-    /// it.
+    /// Required permission, or empty if there is none. For a scoped permission, this check passes
+    /// if any of the caller's grants includes it.
     QString permission = {};
     /// Accepted query parameters. Any other returns 400, except where `anyQuery` is set.
     QStringList query = {};
@@ -97,8 +97,8 @@ struct Route
     WorkerPool workerPool = WorkerPool::Normal;
     OverRate overRate = OverRate::Refuse;
     Idempotency idempotency = Idempotency::None;
-    /// Must still succeed before a stored response is replayed. Absent where `permission` decides
-    /// who may see the response.
+    /// Must succeed before a stored response is replayed. Not set if `permission` alone decides who
+    /// may see the response.
     Handler replayCheck = {};
     /// Converts a stored response before it is replayed. May throw Refusal.
     std::function<Response(const Request &, const Response &)> adaptReplay = {};
@@ -109,36 +109,36 @@ struct Route
     /// The query parameter `user_id` may replace a credential if SB_ALLOW_USER_ID_PARAM is set. For
     /// development only.
     bool takesUserId = false;
-    /// Schema that a body must match before it is processed. Null if the route reads no body.
-    /// Outlives the table.
+    /// Schema that the body must match before it is processed, or null if the route doesn't read a
+    /// body. Outlives the route table.
     const codec::JsonSchema *bodySchema = nullptr;
-    /// Path below which GET returns a resource that this route creates, without the last `/`. Empty
-    /// if there is none. Set by `findItems`.
+    /// Base path, without a trailing `/`, where a resource created by this route can be fetched
+    /// with GET. Empty if there is none. Set by `findItems`.
     QByteArray itemsAt = {};
     bool mayOmitBody = false;
     /// Available to users who must change their password first.
     bool duringPasswordChange = false;
     /// Available to users who must set up a second factor first.
     bool duringSecondFactorSetup = false;
-    /// An act of administrators, for which they may have to prove their identity again
+    /// An administrative action, for which the user may have to reauthenticate
     /// (SB_ADMIN_FRESH_LOGIN).
     bool needsFreshLogin = false;
-    /// audit.read will do instead of `permission`.
+    /// audit.read is accepted in place of `permission`.
     bool admitsAuditors = false;
 };
 
 using RouteTable = std::vector<Route>;
 
-/// Sets `itemsAt` of each POST route, for the Location header. Looks below the route's own path and
-/// below its parent.
+/// Sets `itemsAt` on each POST route, for the Location header. Looks for a GET route for `{id}`
+/// under the route's own path, then under its parent path.
 void findItems(RouteTable &table);
 
 /// Processes a request from the parsed head to the handler (server/middleware/pipeline). Runs in
 /// the route's pool, never throws and always returns a response. `request.route` and
 /// `pathArguments` are set. `request.call` has no authenticated actor yet.
 using Pipeline = std::function<Response(Request &)>;
-/// Checks the credential from the head alone, before more than 64 KiB of the body is read. Returns
-/// the identity that the body counts for. An error is sent at once.
+/// Checks the credential using only the head, before more than 64 KiB of the body is read. Returns
+/// the identity that the body is charged to. An error is sent to the client immediately.
 using HeadCheck = std::function<core::Result<QString>(const Request &)>;
 
 } // namespace sb::http

@@ -20,13 +20,13 @@ public:
     /// `routes` must outlive the router.
     explicit Router(const RouteTable &routes);
 
-    /// HEAD uses the route of GET. A literal segment takes precedence over an argument.
+    /// HEAD uses the GET route. A literal segment takes precedence over an argument.
     [[nodiscard]] Match find(Method method, const Target &target) const;
 
 private:
     struct Row
     {
-        /// Segments of the path. Arguments are empty.
+        /// Path segments. An empty segment stands for an argument.
         std::vector<QString> segments = {};
         std::vector<QString> argumentNames = {};
         const Route *route = nullptr;

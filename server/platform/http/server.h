@@ -1,6 +1,5 @@
-// HTTP server of the program. Accepts connections, gives each of them a ClientConnection and passes
-// them to Qt's server. Enforces deadlines, and counts the resources of all connections together
-// (invariant S11).
+// The HTTP server. Accepts connections, gives each one a ClientConnection, and passes them to Qt's
+// server. Enforces deadlines and tracks resource usage across all connections (invariant S11).
 #pragma once
 
 #include "server/platform/http/api_server.h"
@@ -48,12 +47,12 @@ struct ServerOptions
     Limits limits = {};
     WorkerSettings workers = {};
     Pipeline pipeline = {};
-    /// Absent: large bodies are read without a credential check.
+    /// If not set, large bodies are read without a credential check.
     HeadCheck headCheck = {};
-    /// Runs on the event loop. Absent: calls run in order, with no limit per sender.
+    /// Runs on the event loop. If not set, calls run in arrival order with no per-sender limit.
     std::function<Sender(const Request &)> senderOf = {};
-    /// Gets each request for a path that no route has. Without a response, it is a problem
-    /// document.
+    /// Called for each request whose path matches no route. If it returns nullopt, the client gets
+    /// a problem document.
     std::function<std::optional<Response>(const Request &)> unknownPath = {};
     ExceptionTranslator translate = {};
     std::function<void(const AccessRecord &)> accessLog = {};
@@ -93,8 +92,8 @@ public:
     /// with TLS.
     void setTls(const QSslConfiguration &tls) { m_options.tls = tls; }
 
-    /// Stops accepting, closes idle connections, answers parked calls and finishes running ones.
-    /// Emits `drained` when no connection is left or the grace period is over.
+    /// Stops accepting connections, closes idle ones, responds to parked calls and finishes running
+    /// ones. Emits `drained` when no connections are left or the grace period is over.
     void beginDrain(Milliseconds grace);
 
     /// Runs parked calls again soon. Callable from any thread.

@@ -1,4 +1,4 @@
-// The cookie in which a browser keeps its login token, where no script can read it.
+// The cookie that holds a browser's login token, out of reach of scripts.
 #pragma once
 
 #include "server/platform/http/request.h"
@@ -10,24 +10,25 @@ namespace sb::http {
 
 struct SessionCookie
 {
-    /// Without the pages, the server neither sets nor reads the cookie.
+    /// False if the web pages are turned off. The server then neither sets nor reads the cookie.
     bool isOn = true;
-    /// Browsers reach the server with HTTPS, whatever the header Host of a proxy says.
+    /// Browsers reach the server over HTTPS, regardless of the Host header that a proxy sends.
     bool isHttps = false;
     /// The origin of SB_PUBLIC_URL, or empty.
     QByteArray publicOrigin = {};
 
-    /// Returns the token in the cookie. It counts only if `isFromOwnPage`.
+    /// Returns the token in the cookie. Only accept it if `isFromOwnPage` is true.
     [[nodiscard]] std::optional<QByteArray> tokenIn(const Request &request) const;
-    /// Browsers add cookies to calls that other sites make. These cannot add a header of their own,
-    /// because the server allows nothing by CORS, and cannot forge where a call comes from.
+    /// Guards against cross-site requests, which browsers also attach cookies to. Other sites can't
+    /// add a custom header, because the server allows nothing through CORS, and they can't forge a
+    /// request's origin.
     [[nodiscard]] bool isFromOwnPage(const Request &request) const;
-    /// An empty token for 0 seconds removes the cookie.
+    /// To remove the cookie, pass an empty token and 0 seconds.
     void set(Response &response, const Request &request, std::string_view token,
              std::int64_t seconds) const;
 };
 
-/// What a caller lacks whose call is not from a page of this server.
+/// Returns the error message for a call that did not come from one of this server's pages.
 [[nodiscard]] QString ownPageRule();
 
 } // namespace sb::http

@@ -1,4 +1,4 @@
-// Response body without a known length, produced piece by piece while it is sent.
+// A response body of unknown length, produced piece by piece as it is sent.
 #pragma once
 
 #include <chrono>
@@ -15,8 +15,8 @@ struct Piece
     bool isLast = false;
     /// The source failed. The connection is aborted, as after an exception.
     bool isBroken = false;
-    /// For a piece without bytes: `next` runs again when data may have appeared (Server::wake), at
-    /// the latest after this time.
+    /// Only for an empty piece: `next` runs again when data may be available (Server::wake), or
+    /// after this timeout at the latest.
     std::chrono::milliseconds timeout{0};
 };
 
@@ -28,10 +28,10 @@ public:
     StreamSource &operator=(const StreamSource &) = delete;
     virtual ~StreamSource() = default;
 
-    /// Returns the next piece, at most some ten kilobytes. Runs in worker threads, each time in a
-    /// different one but never concurrently. Called only after the client has received the previous
-    /// pieces. Must return quickly. An exception aborts the connection, so that the client does not
-    /// treat a partial response as complete.
+    /// Returns the next piece, at most a few tens of kilobytes. Runs on worker threads, possibly a
+    /// different one each time, but never concurrently. Not called while the connection has a
+    /// backlog of unsent output. Must return quickly. An exception aborts the connection, so that
+    /// the client doesn't mistake a partial response for a complete one.
     [[nodiscard]] virtual Piece next() = 0;
 };
 
@@ -39,7 +39,8 @@ struct Stream
 {
     /// Null if the response is not a stream.
     std::shared_ptr<StreamSource> source = {};
-    /// The stream has no end of its own. Draining the server ends it. Other streams are completed.
+    /// The stream never ends on its own, so draining the server ends it. Other streams are allowed
+    /// to finish.
     bool isEndless = false;
 
     explicit operator bool() const { return source != nullptr; }

@@ -21,13 +21,13 @@ struct Target
     /// The question mark and the text after it, as sent.
     QByteArray rawQuery = {};
     bool hadDoubleSlashes = false;
-    /// Control characters in query values are blanks now. Only routes that accept any query may get
-    /// such a target.
+    /// Control characters in query values were replaced with spaces. Such a target may only be
+    /// passed to routes that accept any query.
     bool hadControls = false;
 };
 
-/// Returns BadRequest for invalid escapes, invalid UTF-8, and control characters in path and names.
-/// An escaped slash stays inside its segment.
+/// Returns BadRequest for invalid escapes, invalid UTF-8, and control characters in the path or in
+/// query parameter names. An escaped slash stays inside its segment.
 [[nodiscard]] core::Result<Target> parseTarget(const QByteArray &originForm);
 
 } // namespace sb::http

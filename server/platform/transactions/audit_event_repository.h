@@ -12,12 +12,13 @@
 
 namespace sb::storage {
 
-/// Action of the audit event that names an archive. These events are never archived.
+/// Action of the audit event that records an archive. These events are never archived themselves.
 inline const QString archiveAction = QStringLiteral("archive.create");
-/// Action of the audit event that follows the period which a restore has lost.
+/// Action of the audit event that records a database restore. It marks the end of the period that
+/// was lost.
 inline const QString restoreAction = QStringLiteral("database.restore");
 
-/// Exact matches. Absent members match everything.
+/// All filters match exactly. An unset filter matches everything.
 struct AuditFilter
 {
     std::optional<QString> actor = {};
@@ -30,23 +31,24 @@ struct AuditFilter
     std::optional<core::Timestamp> until = {};
     /// The events of the secret itself, and those of its requests.
     std::optional<QUuid> secretId = {};
-    /// Leaves out what agents and the server do for each job that goes well.
+    /// Omits the routine steps that agents and the server perform for every successful job.
     bool withoutJobSteps = false;
 };
 
-/// SQL condition for AuditFilter::withoutJobSteps, which is `:without_steps`.
+/// SQL condition for AuditFilter::withoutJobSteps, bound as `:without_steps`.
 inline const QString isNoJobStep = QStringLiteral(uR"(
     NOT (:without_steps::boolean AND status = 'success'
          AND (action IN ('job.enqueue', 'job.claim', 'job.renew', 'job.write', 'job.complete', 'wrap.create')
               OR action = 'wrap.retrieve' AND starts_with(actor, 'agent:'))))");
 
-/// SQL condition for AuditFilter::secretId, which is `:secret`.
+/// SQL condition for AuditFilter::secretId, bound as `:secret`.
 inline const QString isOfSecret = QStringLiteral(uR"(
     (:secret::uuid IS NULL OR resource = ANY (ARRAY(SELECT 'secret:' || unnest(sb_same_secrets(:secret))))
      OR correlation_id = ANY (ARRAY(SELECT id FROM access_requests WHERE secret_id = ANY (sb_same_secrets(:secret))))))");
 
-/// Returns SQL for the id in `e.actor`, which is NULL for another kind of actor. LIKE checks the
-/// lengths, because a regular expression that counts takes three times as long.
+/// Returns a SQL expression for the ID in `e.actor`, or NULL if the actor is of a different kind.
+/// LIKE checks the lengths, because a regular expression with repetition counts takes three times
+/// as long.
 inline QString idOfActor(const QString &kind)
 {
     return QStringLiteral(uR"(
@@ -55,29 +57,30 @@ inline QString idOfActor(const QString &kind)
         .arg(kind);
 }
 
-/// Joins the users (u), agents (a) and SCIM tokens (s) that `e.actor` names.
+/// Joins the user (u), agent (a) or SCIM token (s) that `e.actor` refers to.
 inline const QString joinActors =
     QStringLiteral(" LEFT JOIN users u ON u.id = %1 LEFT JOIN agents a ON a.id = %2"
                    " LEFT JOIN scim_tokens s ON s.id = %3")
         .arg(idOfActor(QStringLiteral("user")), idOfActor(QStringLiteral("agent")),
              idOfActor(QStringLiteral("scim_token")));
 
-/// Returns the SELECT list for the event `e`, whose `api_request_id` must be called `request_id`.
+/// Returns the SELECT list for the event `e`, whose `api_request_id` must be aliased as
+/// `request_id`.
 [[nodiscard]] QString auditEventColumns();
-/// Reads these columns, and the actor's name as `actor_display`.
+/// Reads the columns of `auditEventColumns`, plus the actor's name from `actor_display`.
 [[nodiscard]] api::AuditEvent auditEventFrom(const Row &row);
 
 namespace audit_events {
 
-/// Oldest event first. The database sets id, order and time. A null correlation id becomes a
-/// random one.
+/// Takes the events oldest first. The database sets the ID, order and time. A null correlation ID
+/// is replaced with a random one.
 void insert(Transaction &tx, std::span<const api::AuditEvent> events);
-/// Like `insert`, and returns what the session or token of the caller allows after any wait of the
-/// insert. Returns nullopt if it has ended.
+/// Like `insert`, but also returns the rights of the caller's session or token. They are read after
+/// the insert is done waiting for any locks. Returns nullopt if the session or token has ended.
 [[nodiscard]] std::optional<LoginRights>
 insertAndFindRights(Transaction &tx, std::span<const api::AuditEvent> events,
                     const domain::Caller &caller);
-/// Newest first, keyset (occurred_at, id).
+/// Newest first, with keyset pagination on (occurred_at, id).
 [[nodiscard]] domain::Page<api::AuditEvent> list(Transaction &tx, const AuditFilter &filter,
                                                  const domain::PageRequest &page);
 /// Lists every actor once, sorted by the actor's text.

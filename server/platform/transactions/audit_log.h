@@ -70,17 +70,17 @@ public:
     /// `observer` must outlive this object.
     explicit AuditLog(AuditObserver *observer = nullptr) : m_observer(observer) {}
 
-    /// Writes the rows of a change, oldest event first. The same statement reads the caller again,
-    /// unless the change has called `currentActor`. Returns the errors of `checkRightsKept`, after
-    /// which the transaction must be rolled back.
+    /// Writes the audit rows for a change, oldest event first. The same statement rereads the
+    /// caller's rights, unless the change has already called `currentActor`. Returns the errors of
+    /// `checkRightsKept`, in which case the transaction must be rolled back.
     [[nodiscard]] core::Result<void> append(storage::Transaction &tx,
                                             const domain::CallContext &call,
                                             std::span<const AuditEvent> events) const;
 
     /// Audits a rejected call as `denied`, with the error code in the metadata. This covers every
-    /// 403 and all errors with an `auditAction`, such as conflicts on a decision and spent wraps.
-    /// Uses its own transaction. Ignores all other errors. A caller who is refused all the time
-    /// must not fill the database, so this writes only so many rows per minute and caller.
+    /// 403 and every error with an `auditAction`, such as conflicting decisions and spent wraps.
+    /// All other errors are ignored. Uses its own transaction. Rows are rate-limited per caller and
+    /// minute, so that a caller who keeps getting rejected can't fill the database.
     void appendRefusal(const storage::Database &database, const domain::CallContext &call,
                        const core::Error &refusal) const;
 
@@ -95,7 +95,7 @@ public:
     void forget() const;
 
 private:
-    /// Also notes the rows for announce().
+    /// Also remembers the rows for announce().
     [[nodiscard]] std::vector<api::AuditEvent> rowsOf(const domain::CallContext &call,
                                                       std::span<const AuditEvent> events) const;
 

@@ -1,5 +1,5 @@
-// Current identity and permissions behind a credential. Each look-up is one indexed statement over
-// sessions, api_tokens, users, held_roles, roles and agents.
+// Looks up the current identity and permissions behind a credential. Each lookup is a single
+// indexed statement over sessions, api_tokens, users, held_roles, roles and agents.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -26,14 +26,14 @@ struct AgentCredential
 struct TokenIdentity
 {
     domain::Caller identity = {};
-    /// The last recorded use is at least a minute old.
+    /// The last recorded use is at least a minute old, so it is time to record a new one.
     bool useIsDue = false;
 };
 
 struct LoginRights
 {
     std::vector<domain::Grant> grants = {};
-    /// nullopt: no token limits the grants.
+    /// nullopt if the grants are not limited by a token.
     std::optional<QSet<QString>> tokenPermissions = {};
 };
 
@@ -42,21 +42,22 @@ struct LoginRights
 
 namespace callers {
 
-/// Returns nullopt unless the session is live, belongs to the user, and the user is enabled.
-/// `mustSetUpSecondFactor` is set for logins with a password alone, whether or not the server
-/// requires more.
+/// Returns nullopt unless the session is live and belongs to the user, and the user is enabled.
+/// `mustSetUpSecondFactor` is set for password-only logins, whether or not the server requires a
+/// second factor.
 [[nodiscard]] std::optional<domain::Caller> findBySession(Transaction &tx, const QUuid &sessionId,
                                                           const QUuid &userId);
-/// Returns an enabled person by their id alone. Only for SB_ALLOW_USER_ID_PARAM, which
-/// production refuses.
+/// Returns an enabled person by ID alone. Only for SB_ALLOW_USER_ID_PARAM, which is not allowed in
+/// production.
 [[nodiscard]] std::optional<domain::Caller> findByUserId(Transaction &tx, const QUuid &userId);
-/// Returns a person or service account with today's grants, even a disabled one. Proves no login.
+/// Returns a person or service account with its current grants, even if it is disabled. This does
+/// not authenticate anyone.
 [[nodiscard]] std::optional<domain::Caller> findAccount(Transaction &tx, const QUuid &userId);
 /// Looks up an API token by its SHA-256. Returns nullopt unless it is live and its owner
 /// enabled.
 [[nodiscard]] std::optional<TokenIdentity> findByToken(Transaction &tx,
                                                        const QByteArray &tokenHash);
-/// Same by the token's id, for a call that was already authenticated with it.
+/// Same, but by token ID, for a call that was already authenticated with that token.
 [[nodiscard]] std::optional<domain::Caller> findByTokenId(Transaction &tx, const QUuid &tokenId);
 /// Returns nullopt for an unknown or revoked agent.
 [[nodiscard]] std::optional<AgentCredential> findAgent(Transaction &tx, const QUuid &agentId);

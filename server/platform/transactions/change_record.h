@@ -1,5 +1,5 @@
-// Records what an edit changed, for its audit row. The records contain only what the GET route
-// returns, so no secrets.
+// Records what an edit changed, for its audit row. Records contain only what the GET route returns,
+// so they never include secrets.
 #pragma once
 
 #include "server/platform/transactions/audit_log.h"
@@ -11,9 +11,9 @@ namespace sb::services {
 template <api::HasFields Object> [[nodiscard]] QJsonObject changeableRecordOf(const Object &object)
 {
     const QByteArray body = api::changeBody(object);
-    // Qt's own parser drops a U+FEFF at the start of a text. An edit that adds or removes one would
-    // look like no edit. The limits of request bodies do not apply: each value has at least one
-    // byte.
+    // Qt's own parser drops a leading U+FEFF from a string, so an edit that only adds or removes
+    // one would go unnoticed. Passing the body's size as the maximum number of values lifts the
+    // limit for request bodies, since each value takes at least one byte.
     const auto record = codec::JsonDocument::parse(body, body.size()).value();
     return record.root().toQJson().toObject();
 }

@@ -1,5 +1,5 @@
-// Reads the caller again inside a transaction. A change may wait for locks, and meanwhile the
-// caller's session, token or grants may end. They then no longer count (invariant S7).
+// Rereads the caller inside a transaction. While a change waits for locks, the caller's session,
+// token or grants may end, and must then no longer be honored (invariant S7).
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -9,20 +9,21 @@
 
 namespace sb::services {
 
-/// For changes of sessions, tokens and grants, which may be the caller's own. Call this while
-/// holding the lock that guards them. All other changes leave it to `checkRightsKept`.
+/// For changes to sessions, tokens and grants, which may be the caller's own. Call this while
+/// holding the lock that guards them. All other changes rely on `checkRightsKept` instead.
 ///
 /// `gate` names a permission that the caller must still hold globally. The system actor always
 /// passes. Returns Unauthenticated or MissingPermission.
 [[nodiscard]] core::Result<domain::Caller>
 currentActor(storage::Transaction &tx, const domain::CallContext &call, const QString &gate = {});
 
-/// Other callers have no login that could end: the system, clients that have yet to log in, and
-/// agents, whose rights end with their claims.
+/// Whether the caller has a session or API token. The other callers have no login that could end:
+/// the system, clients that haven't logged in yet, and agents, whose rights end with their claims.
 [[nodiscard]] bool hasLogin(const domain::Caller &actor);
 
-/// Ends each audited change that has not called `currentActor`. Returns Unauthenticated if the
-/// caller's login or token has ended, and MissingPermission if a grant has ended or changed.
+/// Runs at the end of every audited change that has not called `currentActor`. Returns
+/// Unauthenticated if the caller's login or token has ended, and MissingPermission if a grant has
+/// ended or changed.
 [[nodiscard]] core::Result<void> checkRightsKept(const domain::Caller &before,
                                                  const std::optional<storage::LoginRights> &now);
 

@@ -1,4 +1,4 @@
-// Makes changes to find out what they would do, and undoes them.
+// Applies changes to see what they would do, then rolls them back.
 #pragma once
 
 #include "server/platform/common/concurrency_limit.h"
@@ -17,11 +17,11 @@ public:
     {}
 
     /// Runs `work` in one transaction and rolls it back, including its audit events. Rejected
-    /// changes are not audited either. `work` must have no effects outside the database. It runs
-    /// again after a deadlock, at most three times in all.
+    /// changes are not audited either. `work` must have no effects outside the database. It is
+    /// retried after a deadlock, with at most three attempts in total.
     ///
-    /// Edits by others wait for a dry run. So few run at the same time, and one for each caller.
-    /// Returns Unavailable beyond that.
+    /// A dry run blocks other people's edits, so only a few may run at once, and only one per
+    /// caller. Returns Unavailable beyond those limits.
     [[nodiscard]] core::Result<void> perform(const domain::CallContext &call,
                                              const std::function<void()> &work) const;
 

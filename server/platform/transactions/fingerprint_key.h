@@ -1,4 +1,5 @@
-// Key for all keyed fingerprints of a database. It is created once and decrypted at every start.
+// The key for all keyed fingerprints in a database. It is created once and decrypted at every
+// startup.
 #pragma once
 
 #include "server/platform/crypto/fingerprint.h"
@@ -15,9 +16,9 @@ class FingerprintKey
 public:
     explicit FingerprintKey(core::SecretBytes key) : m_key(std::move(key)) {}
 
-    /// Returns the key of the database. The first server creates it. Returns Unavailable when the
-    /// KMS is unavailable. Returns InvalidValue when another KMS key wrapped it, or when it is not
-    /// the database's original key.
+    /// Returns the database's key, which the first server to start creates. Returns Unavailable if
+    /// the KMS is unavailable. Returns InvalidValue if the key was wrapped with a different KMS
+    /// key, or if it is not the database's original key.
     [[nodiscard]] static core::Result<FingerprintKey>
     open(const UnitOfWork &unitOfWork, crypto::Kms &kms, const domain::CallContext &system);
 
@@ -26,14 +27,14 @@ public:
     [[nodiscard]] static core::Result<storage::WrappedKey>
     wrapAnew(crypto::Kms &kms, const storage::WrappedKey &stored, const QByteArray &proof);
 
-    /// Fingerprint of a wrapped data key, which detects its second use.
+    /// Fingerprint of a wrapped data key, used to detect reuse.
     [[nodiscard]] QByteArray ofDataKey(const QByteArray &wrapped) const
     {
         return crypto::fingerprint(m_key, crypto::FingerprintUse::DataKey, wrapped);
     }
 
-    /// Fingerprint of a normalised e-mail address (see domain/email_rules), the key for failed
-    /// logins.
+    /// Fingerprint of a normalized email address (see email_rules.h), used as the key for tracking
+    /// failed logins.
     [[nodiscard]] QByteArray ofLoginSubject(const QString &email) const
     {
         return crypto::fingerprint(m_key, crypto::FingerprintUse::LoginSubject, email.toUtf8());
@@ -51,7 +52,7 @@ public:
         return crypto::fingerprint(m_key, crypto::FingerprintUse::FailedAttempt, subject.toUtf8());
     }
 
-    /// Fingerprint of a recovery code of one user, without dashes.
+    /// Fingerprint of a user's recovery code. `code` must not contain dashes.
     [[nodiscard]] QByteArray ofRecoveryCode(const QUuid &userId,
                                             const core::SecretBytes &code) const
     {
@@ -62,7 +63,7 @@ public:
         return print;
     }
 
-    /// Shows that a server with this database has made the challenge for a security key.
+    /// Proves that a security key challenge was issued by a server that uses this database.
     [[nodiscard]] QByteArray ofSecurityKeyChallenge(const QByteArray &challenge) const
     {
         return crypto::fingerprint(m_key, crypto::FingerprintUse::SecurityKeyChallenge, challenge);
@@ -90,28 +91,30 @@ public:
                 .verifier = of(crypto::FingerprintUse::ProviderVerifier)};
     }
 
-    /// Encrypts a refresh token of the identity provider. The key service is not asked, because
-    /// servers renew these tokens every few minutes. Nobody can give the token to another user.
+    /// Encrypts a refresh token from the identity provider. This doesn't call the key service,
+    /// because servers renew these tokens every few minutes. The result is bound to `userId`, so it
+    /// can't be moved to another user.
     [[nodiscard]] QByteArray sealRefreshToken(const QUuid &userId,
                                               const core::SecretBytes &token) const;
-    /// Returns InvalidValue if somebody has changed it.
+    /// Returns InvalidValue if the sealed token has been tampered with.
     [[nodiscard]] core::Result<core::SecretBytes> openRefreshToken(const QUuid &userId,
                                                                    const QByteArray &sealed) const;
 
-    /// Encrypts the link of an invitation while its mail waits. Nobody can send it to another
-    /// address. This key outlasts a rotation in the key service, so `kms rewrap` has nothing to do.
+    /// Encrypts an invitation link while its email is queued. The result is bound to `email`, so it
+    /// can't be sent to another address. The fingerprint key survives a rotation in the key
+    /// service, so `kms rewrap` doesn't need to touch these links.
     [[nodiscard]] QByteArray sealInvitationLink(const QString &email,
                                                 const core::SecretBytes &link) const;
-    /// Returns InvalidValue if somebody has changed the link or the address.
+    /// Returns InvalidValue if the link or the address has been tampered with.
     [[nodiscard]] core::Result<core::SecretBytes>
     openInvitationLink(const QString &email, const QByteArray &sealed) const;
 
-    /// Decrypts the stored key. Returns the error of the KMS when another KMS key wrapped it.
+    /// Decrypts the stored key. Returns the KMS's error if it was wrapped with a different KMS key.
     [[nodiscard]] static core::Result<core::SecretBytes> unwrap(crypto::Kms &kms,
                                                                 const storage::WrappedKey &stored);
 
 private:
-    /// Each use has a key of its own for each owner.
+    /// Derives a separate key for each combination of use and owner.
     [[nodiscard]] core::SecretBytes keyFor(crypto::FingerprintUse use, QByteArrayView owner) const;
 
     core::SecretBytes m_key;

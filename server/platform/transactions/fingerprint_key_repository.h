@@ -1,5 +1,6 @@
-// Tables fingerprint_keys and fingerprint_key_proofs. All servers of a database compute
-// fingerprints with the same key, which the KMS wraps. The proof identifies the right key.
+// Tables fingerprint_keys and fingerprint_key_proofs. All servers that share a database compute
+// fingerprints with the same key, which is wrapped by the KMS. The proof is used to verify that a
+// key is the right one.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -15,7 +16,8 @@ struct WrappedKey
 {
     QByteArray wrapped = {};
     QString kmsKeyId = {};
-    /// The key, encrypted with the wrapped data key. Empty if the data key itself is the key.
+    /// The fingerprint key, encrypted with the data key in `wrapped`. Empty if that data key is
+    /// itself the fingerprint key.
     QByteArray sealed = {};
     QByteArray nonce = {};
 };
@@ -23,10 +25,10 @@ struct WrappedKey
 namespace fingerprint_keys {
 
 [[nodiscard]] std::optional<WrappedKey> find(Transaction &tx);
-/// Returns false if another server has stored a key before. That key is the valid one.
+/// Returns false if another server has already stored a key, in which case that key wins.
 [[nodiscard]] bool insert(Transaction &tx, const WrappedKey &key);
-/// Stores the same key in a newly wrapped form. `before` is the wrapped data key that it was
-/// read with. Returns false if another server has replaced it since.
+/// Stores a rewrapped version of the same key. `before` is the wrapped data key that the caller
+/// originally read. Returns false if another server has replaced it in the meantime.
 [[nodiscard]] bool replace(Transaction &tx, const WrappedKey &key, const QByteArray &before);
 [[nodiscard]] std::optional<QByteArray> findProof(Transaction &tx);
 /// Returns false if a proof exists.

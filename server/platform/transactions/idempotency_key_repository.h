@@ -12,7 +12,7 @@ namespace sb::storage {
 
 struct IdempotencyKey
 {
-    /// Actor in the form of the audit trail, for example `user:<id>`.
+    /// The actor as it appears in the audit trail, for example `user:<id>`.
     QString identity = {};
     QString method = {};
     QString path = {};

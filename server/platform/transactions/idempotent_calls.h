@@ -1,5 +1,5 @@
-// Executes a call with an Idempotency-Key only once and repeats its response. The response is
-// stored in the same transaction as the effect of the call.
+// Executes a call with an Idempotency-Key only once, and replays its response for repeated calls.
+// The response is stored in the same transaction as the call's changes.
 #pragma once
 
 #include "server/platform/transactions/fingerprint_key.h"

@@ -1,5 +1,6 @@
-// How a change learns its effect on the rules. server/policies/coverage/rule_change.h works it out,
-// but stands above some of the services that need it.
+// Lets a change find out its effect on the rules. server/policies/coverage/rule_change.h computes
+// the effect, but some of the services that need it are lower in the include order and can't use
+// that header directly.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -21,7 +22,8 @@ using EndRuleChange = std::function<api::Effect(std::vector<AuditEvent> &)>;
 /// Call it before the change.
 using BeginRuleChange = EndRuleChange (*)(storage::Transaction &, RuleWrites);
 
-/// Clients of earlier versions show only warnings, so a mount before a path becomes one, too.
+/// Older clients only show warnings, so a path that mistakenly starts with its mount is also
+/// reported as a warning.
 template <typename Body> void setEffect(Body &body, api::Effect effect)
 {
     if constexpr (requires { body.warnings; }) {

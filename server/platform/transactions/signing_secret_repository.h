@@ -1,5 +1,5 @@
-// Table signing_secrets: fingerprints of the secrets with which the servers of a database sign
-// login tokens.
+// Table signing_secrets: fingerprints of the secrets that a database's servers use to sign login
+// tokens.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -8,8 +8,8 @@
 
 namespace sb::storage {
 
-/// Fingerprints of a server's secret and of the previous one. The latter is empty without a
-/// rotation.
+/// Fingerprints of a server's current and previous secrets. `previous` is empty unless the secret
+/// is being rotated.
 struct SigningSecrets
 {
     QByteArray current = {};
@@ -18,11 +18,12 @@ struct SigningSecrets
 
 namespace signing_secrets {
 
-/// Records that a server signs with `fingerprint` now. `isStart` marks the first call after its
-/// start.
+/// Records that a server is currently signing with `fingerprint`. `isStart` is true for the first
+/// call after the server starts.
 void use(Transaction &tx, const QByteArray &fingerprint, bool isStart);
-/// Returns whether a running server signs with a secret other than these two. Its last record
-/// must be at most 90 seconds old and later than the latest start of a server with `current`.
+/// Returns whether a running server signs with a secret other than these two. A secret counts only
+/// if it was last recorded within the past 90 seconds, and after the most recent start of a server
+/// that uses `current`.
 [[nodiscard]] bool isAnotherInUse(Transaction &tx, const SigningSecrets &known);
 
 } // namespace signing_secrets

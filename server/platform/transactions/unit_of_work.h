@@ -34,7 +34,7 @@ template <typename T> struct Audited
     std::vector<AuditEvent> events;
 };
 
-/// Reasons for a write without an audit event. There is no other way to write without one.
+/// The permitted reasons for writing without an audit event. There is no other way to skip one.
 enum class AuditExemption {
     LastSeen,
     LeaseRenewal,
@@ -43,7 +43,7 @@ enum class AuditExemption {
     EventRow,
     Outbox,
     PollResult,
-    /// Deletes the copy of a value whose reveal is audited.
+    /// Deletes the stored copy of a value after a reveal, which is audited separately.
     RevealedValue,
     /// Nothing was written.
     NothingChanged,
@@ -55,7 +55,8 @@ template <typename T> struct Unaudited
     T value;
 };
 
-/// Result of a change that may turn out to be unnecessary. It has audit events if it happened.
+/// Result of a change that may turn out to be unnecessary. It has audit events only if something
+/// changed.
 template <typename T> struct MaybeAudited
 {
     T value = {};
@@ -85,16 +86,16 @@ public:
 
     /// Runs `change(Transaction &) -> Result<Audited<T>>` (or Unaudited or MaybeAudited) in one
     /// transaction with its audit events, and returns Result<T>. An error rolls the transaction
-    /// back. Rejections, such as a 403 or a lost decision, are then audited in their own
-    /// transaction.
+    /// back. Rejections, such as a 403 or losing the race to decide a request, are then audited in
+    /// their own transaction.
     ///
-    /// The caller must still have their permissions at the end of an audited change, because it may
-    /// have waited for a lock (current_actor.h).
+    /// The caller's permissions are checked again at the end of an audited change, because they may
+    /// have ended while the change waited for a lock (current_actor.h).
     ///
     /// A serialization failure or deadlock is retried, with at most three attempts. `change` must
-    /// therefore have no effects outside the transaction. Within an enclosing transaction
-    /// (IdempotentCalls), the owner of that transaction audits rejections, retries and notifies the
-    /// observers.
+    /// therefore have no effects outside the transaction. Inside an enclosing transaction
+    /// (IdempotentCalls), the owner of that transaction is responsible for auditing rejections,
+    /// retrying, and notifying the observers.
     template <typename Change> auto write(const domain::CallContext &call, Change &&change) const
     {
         for (int attempt = 1;; ++attempt) {
@@ -107,8 +108,9 @@ public:
         }
     }
 
-    /// Like `write`, for a change that can give secrets other rules, or that enters a path. Such
-    /// changes run one at a time. The audit events tell the effect, and so does the `effect` of T.
+    /// Like `write`, for a change that can affect which rules apply to secrets, or that specifies a
+    /// secret path. Such changes run one at a time. Their effect is recorded in the audit events
+    /// and in T's `effect` member.
     template <typename Change>
     auto writeRules(const domain::CallContext &call, Change &&change,
                     RuleWrites writes = RuleWrites::Any) const
@@ -130,9 +132,9 @@ public:
         return writeRules(call, std::forward<Change>(change), RuleWrites::PoliciesAndWorkflows);
     }
 
-    /// Runs `work() -> Result<T>`, whose units of work all commit together or not at all. Retries
-    /// and audits rejections like `write`, and leaves both to the owner of an enclosing
-    /// transaction.
+    /// Runs `work() -> Result<T>`, whose units of work either all commit or all roll back. Retries
+    /// and audits rejections like `write`. Inside an enclosing transaction, both are left to the
+    /// owner of that transaction.
     template <typename Work>
     std::invoke_result_t<const Work &> writeSeries(const domain::CallContext &call,
                                                    const Work &work) const

@@ -1,5 +1,6 @@
-// Tells callers whether they may vote, and why not (invariant S1). The database has the last word:
-// the SQL function sb_voter_groups says who may vote, and sb_is_complete whether that is enough.
+// Checks whether a caller may vote, and explains why not (invariant S1). The database is
+// authoritative: the SQL function sb_voter_groups decides who may vote, and sb_is_complete whether
+// there are enough votes.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -11,18 +12,18 @@
 
 namespace sb::domain {
 
-/// Checks that the caller is an eligible voter, whatever the status of the request. Fails with 403
+/// Checks that the caller is an eligible voter, regardless of the request's status. Fails with 403
 /// self_approval or 403 not_eligible. Respects the limits of an API token.
 core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &request);
 
-/// Checks that the caller may vote now. Fails with 409 not_pending, or as `checkIsVoter`. Does not
-/// check for an earlier vote of the caller.
+/// Checks that the caller may vote now. Fails with 409 not_pending or an error from `checkIsVoter`.
+/// Does not check whether the caller has already voted.
 core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &request);
 
-/// Returns whether the request is approved at submit, without votes.
+/// Returns whether the request is approved on submission, without votes.
 bool approvesItself(const Snapshot &snapshot);
 
-/// Counts the approve votes that the database counts (Approval::counts).
+/// Returns the number of approvals that count according to the database (Approval::counts).
 int countApprovals(const std::vector<Approval> &votes);
 
 /// Sets `includesCaller` in the quorum of a request for `place`.

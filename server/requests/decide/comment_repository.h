@@ -11,19 +11,20 @@ namespace sb::storage {
 
 namespace comments {
 
-/// Also counts it in its request, which the caller must have locked. Returns its time.
+/// Also increments the comment count of the request, which the caller must have locked. Returns the
+/// comment's timestamp.
 [[nodiscard]] core::Timestamp insert(Transaction &tx, const api::Comment &comment);
 [[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId);
 /// Oldest first.
 [[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx, const QUuid &requestId);
-/// Replaces a text of the request. `commentId` names a comment or a vote, for that part.
-/// Returns its author, who is null for a rejection without a vote, or nothing if there is no
-/// such text.
+/// Overwrites one of the request's texts. For TextPart::Comment, `commentId` identifies a comment
+/// or a vote. Returns the text's author (a null ID for a rejection without a vote), or nullopt if
+/// there is no such text.
 [[nodiscard]] std::optional<QUuid> overwrite(Transaction &tx, const QUuid &requestId,
                                              domain::TextPart part,
                                              const std::optional<QUuid> &commentId,
                                              const QString &text);
-/// Returns the addresses of the colleagues who are asked for a value and have commented.
+/// Returns the email channels of colleagues who were asked for a value and have commented.
 [[nodiscard]] QStringList askingSuppliers(Transaction &tx, const QUuid &requestId);
 /// Returns the channels to notify about a comment, with people resolved to their addresses.
 /// Excludes the author and webhooks.

@@ -9,7 +9,7 @@
 
 namespace sb::domain {
 
-/// For each person, so that nobody can use up the room for the other side's answer.
+/// The limit is per person, so nobody can use it up and keep the other side from replying.
 constexpr int maxCommentsEach = 20;
 
 /// The texts of a request that an administrator can remove.
@@ -25,26 +25,26 @@ constexpr EnumNames<TextPart, 6> enumNames(TextPart)
              {TextPart::Review, u"review"}}};
 }
 
-/// The requester must not hide an objection from others, so they can only remove their own texts.
-/// Fails with 403 forbidden.
+/// On their own request, the requester can only remove their own texts, so they can't hide an
+/// objection from others. Fails with 403 forbidden.
 core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &authorId,
                                   const Caller &actor);
 
-/// The requester, those who may vote and colleagues who supply a value can comment while the
-/// request is pending or approved. Fails with 403 forbidden or 409 not_pending.
+/// The requester, eligible voters and colleagues who supply a value can comment while the request
+/// is pending or approved. Fails with 403 forbidden or 409 not_pending.
 core::Result<void> checkMayComment(const AccessRequest &request, const Caller &actor);
 
-/// Returns what a colleague reads who may not see the request: their own comments, and those of the
-/// requester since the first of them. `comments` has the oldest first.
+/// Returns the comments visible to a colleague who may not see the request: their own, plus the
+/// requester's from the colleague's first comment onward. `comments` must be sorted oldest first.
 std::vector<api::Comment> commentsForSupplier(std::vector<api::Comment> comments,
                                               const AccessRequest &request,
                                               const QUuid &supplierId);
 
-/// Whether people who read the text can read the value.
+/// Whether the text contains the value. Values under 8 bytes never match.
 bool showsValue(const QString &text, const core::SecretBytes &value);
 
-/// Only the requester can correct a request, while it is pending or approved. Fails with 403, or
-/// with 409 not_pending. Does not check whether an agent has begun (checkCanBeEnded).
+/// Only the requester can correct a request, and only while it is pending or approved. Fails with
+/// 403 or 409 not_pending. Does not check whether an agent has started on it (see checkCanBeEnded).
 core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
                                    const Caller &actor);
 

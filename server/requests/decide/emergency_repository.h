@@ -1,4 +1,4 @@
-// Table emergencies. For a change, the caller must have locked the request.
+// Table emergencies. The caller must lock the request before making a change.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -8,7 +8,7 @@
 
 namespace sb::storage {
 
-/// SQL column for a row `r` of access_requests. Other requests cost nothing here.
+/// SQL column for a row `r` of access_requests. Adds no cost for non-emergency requests.
 inline const QString emergencyColumn =
     QStringLiteral("CASE WHEN r.is_emergency THEN sb_emergency(r, 8) END AS emergency");
 
@@ -17,16 +17,16 @@ inline const QString emergencyColumn =
 namespace emergencies {
 
 /// Records the emergency, after which the request needs no votes. Approve it in the same
-/// transaction. Returns false if the user may not (sb_may_use_emergency).
+/// transaction. Returns false if the user is not allowed to (sb_may_use_emergency).
 [[nodiscard]] bool insert(Transaction &tx, const QUuid &requestId, const QUuid &userId,
                           const QString &reason);
-/// Queues a message for everyone who may vote, and for the workflow's channels that people read.
-/// For these recipients, it replaces the usual approval message.
+/// Queues a notification for every eligible voter and for the workflow's human-facing channels. For
+/// these recipients, it replaces the usual approval notification.
 void notify(Transaction &tx, const QUuid &requestId);
 /// Returns whether the user can approve an undo of the request in an emergency, or has done so.
 [[nodiscard]] bool isConcernedWithUndo(Transaction &tx, const QUuid &requestId,
                                        const QUuid &userId);
-/// Returns false if the user may not (sb_may_review).
+/// Returns false if the user is not allowed to close the review (sb_may_review).
 [[nodiscard]] bool closeReview(Transaction &tx, const QUuid &requestId, const QUuid &userId,
                                const QString &comment);
 

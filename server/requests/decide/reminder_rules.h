@@ -1,5 +1,5 @@
-// When the requester of a pending request may remind its approvers, or call those who can approve
-// it in an emergency.
+// Rules for when the requester of a pending request may remind its approvers or alert its emergency
+// approvers.
 #pragma once
 
 #include "server/requests/access_request.h"
@@ -8,11 +8,11 @@
 
 namespace sb::domain {
 
-/// Those whom one kind of message would reach.
+/// The recipients of one kind of notification.
 struct Addressees
 {
     QStringList channels = {};
-    /// Set if the last such message is less than an hour old.
+    /// Set if the last notification of this kind is less than an hour old.
     std::optional<core::Timestamp> notifiedAt = {};
 };
 
@@ -20,7 +20,7 @@ struct ReminderFacts
 {
     Addressees approvers = {};
     Addressees onCall = {};
-    /// Names of those who can approve in an emergency, except the requester.
+    /// Names of the emergency approvers, excluding the requester.
     QStringList holders = {};
 
     /// `event` is Reminded or EmergencyCalled.
@@ -30,7 +30,7 @@ struct ReminderFacts
     }
 };
 
-/// Fails with WrongState if nobody would be notified, or if it is too early.
+/// Fails with WrongState if nobody would be notified, or if it is too soon to notify them again.
 [[nodiscard]] core::Result<void>
 checkMayNotify(const AccessRequest &request, const ReminderFacts &facts, NotificationEvent event);
 [[nodiscard]] api::Reminders remindersOf(const AccessRequest &request, const ReminderFacts &facts);

@@ -1,4 +1,4 @@
-// Questions and answers about a request. They decide nothing.
+// Comments on a request. They have no effect on the decision.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -13,16 +13,16 @@ public:
         : m_unitOfWork(unitOfWork), m_hasMailServer(hasMailServer)
     {}
 
-    /// Adds a comment, and a message to the other side. Returns NotFound, Forbidden, NotPending,
-    /// InvalidValue, or WrongState if the caller has written too many.
+    /// Adds a comment and notifies the other side. Returns NotFound, Forbidden, NotPending,
+    /// InvalidValue, or WrongState if the caller has reached the comment limit.
     [[nodiscard]] core::Result<api::Comment> add(const domain::CallContext &call,
                                                  const QUuid &requestId, const QString &text) const;
-    /// For everybody who may see the request, and in part for colleagues who supply a value. Oldest
-    /// first.
+    /// Lists comments, oldest first. Anyone who may see the request gets all of them, and
+    /// colleagues who supply a value get a subset.
     [[nodiscard]] core::Result<std::vector<api::Comment>> list(const domain::CallContext &call,
                                                                const QUuid &requestId) const;
-    /// Replaces a text by a remark. `commentId` names a comment or a vote, for that part. Returns
-    /// NotFound or Forbidden.
+    /// Replaces a text with a removal notice. For TextPart::Comment, `commentId` identifies a
+    /// comment or a vote. Returns NotFound or Forbidden.
     [[nodiscard]] core::Result<void> redact(const domain::CallContext &call, const QUuid &requestId,
                                             domain::TextPart part,
                                             const std::optional<QUuid> &commentId) const;

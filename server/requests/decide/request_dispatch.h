@@ -1,4 +1,4 @@
-// Approves a request and queues its job in the transaction of the deciding vote. The request's
+// Approves a request and queues its job in the same transaction as the deciding vote. The request's
 // values get the expiry that its workflow sets for approved requests.
 #pragma once
 
@@ -14,11 +14,11 @@ class RequestDispatch
 {
 public:
     /// Runs the guarded UPDATE on the request, which the caller must have locked or just inserted.
-    /// Returns the audit event of the job. Returns nullopt without any change when the quorum is
-    /// not reached.
+    /// Returns the job's audit event. If the quorum has not been reached, changes nothing and
+    /// returns nullopt.
     [[nodiscard]] std::optional<AuditEvent>
     dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;
-    /// The same, for a caller who has read the inputs under the lock.
+    /// Overload for callers that have already read the inputs while holding the lock.
     [[nodiscard]] std::optional<AuditEvent> dispatchAtQuorum(storage::Transaction &tx,
                                                              const domain::AccessRequest &request,
                                                              const domain::JobInputs &inputs) const;

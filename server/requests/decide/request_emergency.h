@@ -14,15 +14,15 @@ public:
         : m_unitOfWork(unitOfWork), m_query(query)
     {}
 
-    /// Approves the request at once, queues its job, opens its review and tells everybody who may
-    /// vote. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState or
-    /// FreshLoginRequired, and the errors of addVoteSignature().
+    /// Approves the request immediately, queues its job, opens its review and notifies all eligible
+    /// voters. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState,
+    /// FreshLoginRequired, or an error from addVoteSignature().
     [[nodiscard]] core::Result<domain::AccessRequest> approve(const domain::CallContext &call,
                                                               const QUuid &id,
                                                               const QString &reason,
                                                               const QString &signature = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
-    /// if the workflow wants one.
+    /// if the workflow requires a fresh login.
     [[nodiscard]] core::Result<domain::AccessRequest>
     closeReview(const domain::CallContext &call, const QUuid &id, const QString &comment) const;
 

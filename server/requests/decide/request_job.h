@@ -21,8 +21,8 @@ struct JobInputs
 
 struct RequestJob : api::Job
 {
-    /// Only an agent that names these abilities (separated by spaces) in its claim gets the job.
-    /// Any other agent would skip the part of the payload that it does not know.
+    /// The job only goes to an agent whose claim lists these abilities (space-separated). Any other
+    /// agent would skip the part of the payload it doesn't understand.
     std::optional<QString> requiredAbility = {};
 };
 

@@ -1,4 +1,4 @@
-// The requester's own messages about a pending request. Rejected calls are audited.
+// Notifications that the requester sends about their pending request. Rejected calls are audited.
 #pragma once
 
 #include "server/requests/notification_event.h"
@@ -6,7 +6,7 @@
 
 namespace sb::services {
 
-/// Queues the messages for `event`, which is Reminded or EmergencyCalled. Returns NotFound,
+/// Queues the notifications for `event`, which is Reminded or EmergencyCalled. Returns NotFound,
 /// Forbidden, MissingPermission, NotPending or WrongState.
 [[nodiscard]] core::Result<domain::AccessRequest>
 remindOfRequest(const UnitOfWork &unitOfWork, const RequestQuery &query,

@@ -1,4 +1,4 @@
-// Reads what a decision about a request needs, and no more: each column costs time.
+// Reads only what is needed to decide a request, because every extra column slows the query down.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -13,19 +13,20 @@ namespace sb::storage {
 
 struct LockedRequest
 {
-    /// Has the stored columns, the number of approvals, the emergency and whether its access runs.
-    /// That is too little for a response.
+    /// Contains the stored columns, the approval count, the emergency and whether its timed access
+    /// is active. That is not enough to build a response.
     domain::AccessRequest request = {};
     domain::JobInputs jobInputs = {};
     /// expires_at has passed.
     bool isOverdue = false;
-    /// The voter may vote on the request, apart from a signature (sb_may_reject).
+    /// The voter is eligible to vote on the request, ignoring any signature requirement
+    /// (sb_may_reject).
     bool isEligible = false;
 };
 
 namespace requests {
 
-/// Locks the request, and returns it as the last holder of the lock has left it.
+/// Locks the request and returns it, including any changes made by the previous lock holder.
 [[nodiscard]] std::optional<LockedRequest> lockToDecide(Transaction &tx, const QUuid &id,
                                                         const QUuid &voterId);
 /// The caller must have locked or inserted the request.

@@ -6,9 +6,9 @@
 
 namespace sb::services {
 
-/// Adds the signature to the locked request, here and in the database. Does nothing if the request
-/// has no order and the vote no signature. Returns SignatureRequired, NotInLock, InvalidValue, or
-/// WrongState if the order was removed.
+/// Adds the signature to the locked request, both in memory and in the database. Does nothing if
+/// the request has no order and the vote has no signature. Returns SignatureRequired, NotInLock,
+/// InvalidValue, or WrongState if the order was removed.
 [[nodiscard]] core::Result<void> addVoteSignature(storage::Transaction &tx,
                                                   const domain::Caller &voter,
                                                   domain::AccessRequest &request,

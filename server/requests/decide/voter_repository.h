@@ -15,28 +15,27 @@ namespace sb::storage {
 
 namespace voters {
 
-/// Lists the users who may vote on the request now and have not voted, by name. At most
-/// `limit`.
+/// Lists up to `limit` users who may vote on the request now and haven't yet, sorted by name.
 [[nodiscard]] std::vector<api::EligibleApprover> eligible(Transaction &tx, const QUuid &requestId,
                                                           int limit);
-/// Same for a request that was not submitted. Uses its requester, location, groups and
-/// self-approval rule.
+/// Like `eligible`, for a request that has not been submitted. Uses its requester, location, groups
+/// and self-approval rule.
 [[nodiscard]] std::vector<api::EligibleApprover>
 eligibleFor(Transaction &tx, const domain::AccessRequest &request, int limit);
-/// Returns the quorum of a request without votes, which need not be stored. Returns nothing if
-/// it has one group.
+/// Returns the quorum of a request that has no votes, or nullopt if it has only one group. The
+/// request doesn't have to be stored.
 [[nodiscard]] std::optional<api::Quorum> quorumFor(Transaction &tx,
                                                    const domain::AccessRequest &request);
-/// Returns the names of up to `limit` people who can approve the request in an emergency. It
-/// need not be stored.
+/// Returns the names of up to `limit` people who can approve the request in an emergency. The
+/// request doesn't have to be stored.
 [[nodiscard]] QStringList emergencyApprovers(Transaction &tx, const domain::AccessRequest &request,
                                              int limit);
 
-/// To show that a reminder would reach somebody, one approver is enough.
+/// Finding one approver is enough to show that a reminder would reach someone.
 enum class Approvers { One, All };
 
-/// Returns whom the requester could remind or call now. Mails go out whatever the channels of the
-/// workflow are.
+/// Returns the people the requester could remind or alert now. Emails are sent regardless of the
+/// workflow's channels.
 [[nodiscard]] domain::ReminderFacts reminderFacts(Transaction &tx,
                                                   const domain::AccessRequest &request,
                                                   bool hasMailServer, Approvers wanted);

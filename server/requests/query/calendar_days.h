@@ -1,4 +1,4 @@
-// Calendar days of a time zone as points in time.
+// Converts calendar days in a time zone to timestamps.
 #pragma once
 
 #include "shared/core/timestamp.h"
@@ -23,7 +23,7 @@ struct CalendarDay
 [[nodiscard]] std::vector<CalendarDay> lastDays(core::Timestamp now, int count,
                                                 const QTimeZone &zone);
 
-/// Takes a caller's text. Returns an invalid zone if it names none.
+/// Accepts untrusted input. Returns an invalid zone if `name` is not a time zone.
 [[nodiscard]] QTimeZone timeZoneFrom(const QString &name);
 
 } // namespace sb::domain

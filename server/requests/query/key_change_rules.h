@@ -10,15 +10,17 @@ namespace sb::domain {
 
 /// How much a caller learns about the keys of a request's secret.
 enum class KeyVisibility {
-    /// What an agent has done with the keys of the request.
+    /// What an agent did with the request's keys.
     Result,
-    /// Also what the request would do with them, and that a key resembles another. For voters.
+    /// Also what the request would do with them, and whether a key resembles another one. For
+    /// voters.
     OwnKeys,
     /// Also the names and the number of other keys.
     AllKeys
 };
 
-/// A project or environment that the requester has only named proves nothing about the secret.
+/// Ignores a project or environment that the requester merely specified, since that doesn't prove
+/// the secret belongs to it.
 bool mayListSecret(const Caller &caller, ScopeTarget place);
 KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request);
 
@@ -27,23 +29,25 @@ KeyVisibility keyVisibilityOf(const Caller &caller, const AccessRequest &request
 /// flags set.
 bool lacksKeysToDecide(const api::AccessRequest &request, const SecretFacts &facts,
                        KeyVisibility visibility);
-/// Whether the secret exists and is not binary, as far as the caller may learn that.
+/// Whether the secret exists and is not binary, to the extent the caller is allowed to know.
 bool isKnownAsText(const SecretFacts &facts, KeyVisibility visibility);
 
 /// Whether the request reads or sets the key `value` and nothing else.
 bool targetsOnlyValue(const api::AccessRequest &request);
 
-/// Returns what the open request would do. An undo and a whole value have no such list.
+/// Returns the key changes that the open request would make. There are none for an undo, a delete
+/// or a whole value.
 std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
                                                const SecretFacts &facts, KeyVisibility visibility,
                                                core::Timestamp now);
 /// Returns the codes of the warnings about these keys.
 QStringList keyWarnings(const api::KeyChanges &changes);
 
-/// Returns what a job has done, to be stored with its request. `after` is unset for a read.
+/// Returns the key changes that a job made, to be stored with its request. `after` is unset for a
+/// read.
 api::KeyChanges doneChanges(const QStringList &targetKeys, const QStringList &before,
                             const std::optional<QStringList> &after);
-/// Returns a stored result as the caller may see it.
+/// Returns a stored result, limited to what the caller may see.
 api::KeyChanges shownResult(api::KeyChanges done, const AccessRequest &request,
                             KeyVisibility visibility);
 

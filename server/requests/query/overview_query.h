@@ -17,7 +17,7 @@ public:
         : m_unitOfWork(unitOfWork), m_clock(clock)
     {}
 
-    /// Returns the figures of the last `days` days of the zone.
+    /// Returns statistics for the last `days` days in the given time zone.
     [[nodiscard]] core::Result<api::Overview> read(const domain::CallContext &call, int days,
                                                    const QTimeZone &zone) const;
 

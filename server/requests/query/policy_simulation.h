@@ -15,9 +15,9 @@ public:
     {}
 
     /// Simulates a request by the caller. Nothing is stored and no notification is sent. Returns
-    /// the errors of a submit that concern target, project and environment.
+    /// the same target, project and environment errors as a real submission.
     ///
-    /// Adds two warnings to those of an explanation. `no_workflow` means that a submit would fail
+    /// Adds two warnings to those of an explanation. `no_workflow` means that submitting would fail
     /// because no policy matches. `justification_required` means that the justification or its
     /// ticket number is missing. Only a caller who may list the secret gets `unseen_secret`.
     [[nodiscard]] core::Result<api::Explanation> simulate(const domain::CallContext &call,

@@ -11,9 +11,9 @@ namespace sb::storage {
 
 namespace request_events {
 
-/// Lists the changes of the request, its wraps and its jobs, oldest first. Leaves out refused
-/// attempts. The request's id as correlation id is not enough, because callers choose their
-/// X-Request-Id. Sort keys: microseconds of the time, then a sequence number.
+/// Lists changes to the request, its wraps and its jobs, oldest first. Excludes refused attempts.
+/// Matching the correlation id against the request's id is not enough, because callers choose their
+/// own X-Request-Id. Sorted by timestamp in microseconds, then by sequence number.
 [[nodiscard]] domain::KeyPage<api::AuditEvent>
 pageOfRequest(Transaction &tx, const QUuid &requestId, const domain::KeyPageRequest &page);
 

@@ -10,7 +10,8 @@
 
 namespace sb::services {
 
-/// Returns `quorum_unreachable` when fewer users can still vote than votes are missing.
+/// Returns `quorum_unreachable` if there are too few eligible voters left to cast the missing
+/// votes.
 [[nodiscard]] QStringList quorumWarnings(int votesMissing,
                                          const std::vector<api::EligibleApprover> &eligible);
 
@@ -18,7 +19,7 @@ namespace sb::services {
 [[nodiscard]] api::Explanation explanationOf(const domain::AccessRequest &request,
                                              const storage::AgentMatches &agents);
 
-/// Returns the rules for the place, and tells of every policy why it applies or not.
+/// Returns the rules for the place, and explains why each policy does or doesn't apply.
 [[nodiscard]] domain::Resolution
 explainRules(storage::Transaction &tx, const domain::ScopeTarget &place, api::RequestType type);
 
@@ -29,9 +30,9 @@ public:
         : m_unitOfWork(unitOfWork), m_query(query)
     {}
 
-    /// Adds two warnings to those of RequestQuery. `rules_changed` means that other rules would
-    /// apply to the same request today. `quorum_unreachable` means that too few eligible users
-    /// remain.
+    /// Adds two warnings to those of RequestQuery. `rules_changed` means that different rules would
+    /// apply if the request were submitted today. `quorum_unreachable` means that too few eligible
+    /// users remain.
     ///
     /// Also returns NotFound for requests that the caller may not see.
     [[nodiscard]] core::Result<api::Explanation> explain(const domain::CallContext &call,

@@ -43,7 +43,7 @@ bool isOpen(const api::AccessRequest &request)
     return request.isPending() || request.status == RequestStatus::Approved;
 }
 
-/// As the condition of the same name for lists (storage/request_search.h).
+/// The same condition as RequestFilter::mayDecide, for a single request.
 bool mayDecide(const domain::Caller &caller, const storage::OpenedRequest &opened)
 {
     const std::vector<Approval> &votes = *opened.request.approvals;

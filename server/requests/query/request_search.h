@@ -18,16 +18,16 @@ inline const QString mayDecideCondition = QStringLiteral(uR"(
 domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
                                    const RequestFilter &filter, const domain::PageRequest &page);
 
-/// How `countRequests` divides the requests.
+/// How `countRequests` groups the requests.
 struct RequestClasses
 {
     /// A period ends where the next one starts. The last one has no end.
     std::vector<core::Timestamp> periodStarts = {};
-    /// Upper limits in seconds, exclusive, of the time from submission to the end.
+    /// Exclusive upper bounds, in seconds, on the time from submission until the request ends.
     std::vector<int> durationLimits = {};
 };
 
-/// Number of requests that were submitted in one period, have one status and took equally long.
+/// Number of requests with the same submission period, status and duration bucket.
 struct RequestCount
 {
     /// Index of the period. -1 for requests before the first one.
@@ -41,8 +41,8 @@ struct RequestCount
     core::Timestamp oldest = {};
 };
 
-/// Counts the requests that the viewer may see and that match the filter, each once. Supports only
-/// the members of the filter up to `until`.
+/// Counts the requests that the viewer may see and that match the filter, without duplicates.
+/// Supports only the RequestFilter fields up to `until`.
 std::vector<RequestCount> countRequests(Transaction &tx, const RequestViewer &viewer,
                                         const RequestFilter &filter, const RequestClasses &classes);
 

@@ -1,6 +1,6 @@
-// The sentences about a request that all clients show. A time in them is written as
-// `{time:2027-01-09T21:00:00Z}`, and a `{` of a user's text as `{{`. api::withLocalTimes reads
-// both.
+// Messages about a request that all clients display. Times are encoded as
+// `{time:2027-01-09T21:00:00Z}`, and a `{` in user text is escaped as `{{`. api::withLocalTimes
+// decodes both.
 #pragma once
 
 #include "server/inventory/secret_facts.h"
@@ -8,7 +8,7 @@
 
 namespace sb::domain {
 
-/// The same as model::warningText, with what the request or its store changes in that text.
+/// Like model::warningText, but tailored to the request and its store.
 QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups);
 /// Adds a code to `warnings`, with its text and its level.
@@ -17,14 +17,14 @@ void addWarning(api::AccessRequest &request, const QString &code);
 void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
                        const std::optional<api::KeyChanges> &changes);
 
-/// Signs that the agents of an approved request have stopped, before they count as offline.
+/// Early signs that the agents for an approved request have stopped, before they count as offline.
 struct JobDelay
 {
     bool isUntaken = false;
     bool isAbandoned = false;
 };
 
-/// Sets `progressText` and `approvalEffect` from the other members, so these must be complete.
+/// Derives `progressText` and `approvalEffect` from the other fields, which must already be set.
 void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Timestamp now,
                   JobDelay delay = {});
 

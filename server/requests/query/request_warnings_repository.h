@@ -1,4 +1,4 @@
-// What happened around a request since it was submitted: to its values, its place and its secret.
+// What has happened to a request's values, place and secret since it was submitted.
 #pragma once
 
 #include "server/inventory/secret_facts.h"
@@ -17,11 +17,11 @@
 
 namespace sb::storage {
 
-/// The users who may give a pending order their vote, and can sign it.
+/// The users who may vote on a pending order and can sign it.
 struct OrderSigners
 {
     QList<QUuid> approve = {};
-    /// Whatever their roles are.
+    /// Regardless of their roles.
     QList<QUuid> emergency = {};
 };
 
@@ -35,73 +35,76 @@ struct RequestWarnings
 {
     domain::ValueTraces values = {};
     bool isProjectArchived = false;
-    /// The project has no environment with this name any more.
+    /// The project no longer has an environment with this name.
     bool isEnvironmentGone = false;
-    /// For a patch: a request that has written one of its keys since its submission.
+    /// For a patch: another request that wrote one of its keys after the patch was submitted.
     std::optional<OtherRequest> newerChange = {};
     /// Its job will fail (jobs::isOvertaken).
     bool isDeletedSince = false;
     /// For a patch: another pending or approved request that would write one of its keys.
     std::optional<OtherRequest> rival = {};
-    /// For a queued patch: an earlier change of its secret has been due for over a minute. For a
-    /// queued read: it waits for an earlier change.
+    /// For a queued patch: an earlier change to its secret has been due for over a minute. For a
+    /// queued read: it is waiting for an earlier change.
     bool isHeldUp = false;
     /// Its job has been due for 30 seconds, and no agent has claimed the job.
     bool isUntaken = false;
-    /// The claim of its job has lapsed.
+    /// The claim on its job has expired.
     bool isAbandoned = false;
-    /// For an executed read: it has not waited for an earlier change, which no agent could take.
+    /// For an executed read: it ran ahead of an earlier change that no agent could claim.
     bool hasPassedChange = false;
-    /// What an agent has said of the job that is queued or has succeeded.
+    /// An agent's note about the queued or successful job.
     QString jobNote = {};
-    /// It would write bytes that are no text to AWS.
+    /// It would write binary data to AWS.
     bool hasBinaryValue = false;
-    /// A live agent can make the values that the request wants to have made.
+    /// A live agent can generate the random values that the request asks for.
     bool hasGeneratingAgent = false;
     /// It removes keys or is an undo, and no live agent can do that.
     bool lacksAbleAgent = false;
     /// For an undo: the secret has changed since the undone request.
     bool isChangedSince = false;
-    /// For an undo: since its submission, another request has written one of its keys, or an agent
-    /// has found a version from outside.
+    /// For an undo: since it was submitted, another request has written one of its keys or an agent
+    /// has detected an outside change.
     bool isWrittenAfterUndo = false;
-    /// The requester has an approved access to a key whose value they are not meant to know.
+    /// The requester has been granted access to a key whose value they are not meant to know.
     bool hasRequesterAccess = false;
-    /// It waits for a value from somebody whose account is disabled.
+    /// It is waiting for a value from someone whose account is disabled.
     bool isColleagueDisabled = false;
     /// Only while the request is open.
     domain::SecretFacts secret = {};
-    /// While it waits for an agent: why none can use the store. Empty if one can.
+    /// While it is waiting for an agent: why no agent can use the store. Empty if one can.
     QString storeTrouble = {};
-    /// For an executed read: when the next value that nobody has revealed is deleted.
+    /// For an executed read: when the next unrevealed value will be deleted.
     std::optional<core::Timestamp> valuesExpireAt = {};
-    /// The requester may still request this secret. Also holds for a disabled account.
+    /// The requester still has permission to request this secret. Ignores whether their account is
+    /// disabled.
     bool mayRequesterRequest = true;
     /// An agent that could run its job was seen within the last five minutes.
     bool hasLiveAgent = false;
-    /// There are agents, but none of them may run its job, online or not.
+    /// Agents exist, but none of them, online or offline, is allowed to run its job.
     bool isUnserved = false;
-    /// False if no online agent can tell the keys of secrets. Only RequestExtras::ForVoter checks
-    /// that.
+    /// False if no online agent can list a secret's keys. Only checked with
+    /// RequestExtras::ForVoter.
     bool mayHaveInspector = true;
-    /// As the member of a request.
+    /// See api::AccessRequest::isUrgent.
     bool isUrgent = false;
     std::optional<OrderSigners> signers = {};
 
-    // The rest needs RequestExtras::ForRequester.
+    // The remaining fields require RequestExtras::ForRequester.
 
-    /// For a read: the requester has another request for one of its keys that is still of use.
+    /// For a read: the requester has another read of one of its keys that is still open or has
+    /// values to reveal.
     bool isAskedTwice = false;
-    /// Enough people can vote. For an order, this needs no extras.
+    /// There are enough eligible voters. For an order, this is set even without extras.
     bool isQuorumReachable = true;
 };
 
-/// What takes too long to find for each read of a request.
+/// Data that is too slow to load every time a request is read.
 enum class RequestExtras {
     None,
-    /// For the response to a submission: two more warnings, and none that need time to arise.
+    /// For the response to a submission. Adds two warnings, and skips those that can only arise
+    /// later.
     ForRequester,
-    /// The history, for somebody who may vote.
+    /// Adds the history, for an eligible voter.
     ForVoter,
     /// Only for requests::openMany and requests::openListed.
     ForMany
@@ -109,12 +112,12 @@ enum class RequestExtras {
 
 namespace request_warnings {
 
-/// Returns the column `same_ids` for the request `r`, which `columns` needs from a subquery. Only
-/// open requests have warnings.
+/// Returns the column `same_ids` for the request `r`, which a subquery must provide for `columns`.
+/// Only open requests have warnings.
 [[nodiscard]] QString sameIds(RequestExtras extras);
 
-/// Returns the WITH clause that RequestExtras::ForMany needs. It asks once for the agents of each
-/// store among the requests `:ids`.
+/// Returns the WITH clause that RequestExtras::ForMany needs. It looks up agents once per store for
+/// the requests in `:ids`.
 [[nodiscard]] QString withServedStores();
 /// Returns SQL columns about the request `r`.
 [[nodiscard]] QString columns(RequestExtras extras);
@@ -123,16 +126,15 @@ namespace request_warnings {
 /// Needs RequestExtras::ForVoter.
 [[nodiscard]] api::RequestHistory historyFrom(const Row &row);
 
-/// Returns what the server knows of changes of the secret after this executed patch.
+/// Returns what the server knows about changes to the secret since this patch was executed.
 [[nodiscard]] domain::NewerValues newerValuesAfter(Transaction &tx, const QUuid &requestId);
-/// Returns whether an open request of somebody else would write a key of the draft. The
-/// requester's own may be the one that the draft corrects.
+/// Returns whether someone else's open request would write one of the draft's keys. The requester's
+/// own requests are ignored, because the draft may be correcting one of them.
 [[nodiscard]] bool hasForeignRival(Transaction &tx, const QUuid &secretId,
                                    const api::RequestDraft &draft, const QUuid &requesterId);
-/// Returns whether the server knows that the secret is no longer as this executed read has found
-/// it.
+/// Returns whether the secret is known to have changed since this read was executed.
 [[nodiscard]] bool isChangedAfterRead(Transaction &tx, const QUuid &readId);
-/// As the member of RequestWarnings.
+/// See RequestWarnings::isWrittenAfterUndo.
 [[nodiscard]] bool isWrittenAfterUndo(Transaction &tx, const QUuid &undoId);
 
 } // namespace request_warnings

@@ -1,4 +1,4 @@
-// The history of a secret: the requests that agents have executed, and the changes outside.
+// The history of a secret: executed requests and outside changes.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"

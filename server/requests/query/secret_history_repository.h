@@ -8,13 +8,13 @@ namespace sb::storage {
 struct HistoryFilter
 {
     QUuid secretId = {};
-    /// A type of requests. Changes outside count as `patch`.
+    /// A request type. Outside changes count as `patch`.
     std::optional<QString> type = {};
-    /// Inclusive. An earlier read counts if a value was revealed since.
+    /// Inclusive. An earlier read also matches if one of its values was revealed since then.
     std::optional<core::Timestamp> since = {};
 };
 
-/// What has become of the values of a read, by their keys.
+/// The keys of a read, grouped by what happened to their values.
 struct ReadValues
 {
     QStringList revealed = {};
@@ -27,12 +27,12 @@ struct ReadValues
 
 struct HistoryItem
 {
-    /// Of the request or the change outside.
+    /// ID of the request or outside change.
     QUuid id = {};
     core::Timestamp at = {};
     /// Empty for a request.
     QString outsideKind = {};
-    /// The name of whoever has said that the change outside was in order.
+    /// Name of the person who acknowledged the outside change.
     QString acknowledgedBy = {};
     std::optional<core::Timestamp> acknowledgedAt = {};
     ReadValues values = {};

@@ -8,8 +8,8 @@
 
 namespace sb::domain {
 
-/// The audit trail has no free text, so quotes come from the request with its votes, and from its
-/// comments. A redaction reaches them there.
+/// The audit trail contains no free text, so quotes come from the request, its votes and its
+/// comments. This means that redactions apply to the thread too.
 std::vector<api::TimelineEvent> threadOf(const std::vector<api::AuditEvent> &events,
                                          const AccessRequest &request,
                                          const std::vector<api::Comment> &comments);

@@ -1,4 +1,4 @@
-// What the tables of secrets and agents say about a secret that somebody wants to delete.
+// Looks up the secret and agent data needed to decide whether a secret can be deleted.
 #pragma once
 
 #include "server/platform/common/scope_match.h"
@@ -7,7 +7,7 @@
 
 namespace sb::storage {
 
-/// Without `secretId`, no agent has seen the secret. Leaves `isLocked` false.
+/// An unset `secretId` means that no agent has seen the secret. Leaves `isLocked` false.
 [[nodiscard]] domain::DeleteFacts findDeleteFacts(Transaction &tx,
                                                   const std::optional<QUuid> &secretId,
                                                   const domain::ScopeTarget &place);

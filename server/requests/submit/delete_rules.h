@@ -1,4 +1,4 @@
-// Which secrets can be deleted, and which rules a delete and its restore get.
+// Which secrets can be deleted, and which rules apply to a delete and its restore.
 #pragma once
 
 #include "server/inventory/secret_state.h"
@@ -7,7 +7,7 @@
 
 namespace sb::domain {
 
-/// Returns InvalidValue for a member that a new delete or restore cannot have.
+/// Returns InvalidValue if a new delete or restore sets a field that it must not have.
 [[nodiscard]] core::Result<void> checkMembersOfDelete(const api::AccessRequest &request,
                                                       bool hasValues);
 
@@ -32,11 +32,11 @@ struct DeleteFacts
 /// instead.
 [[nodiscard]] core::Result<void> checkCanBeDeleted(const DeleteFacts &secret);
 
-/// Binds a new delete to the version that its voters will see, and removes the emergency role from
-/// its snapshot. The snapshot must already have today's workflow.
+/// Pins a new delete to the version that its voters will see, and removes the emergency role from
+/// its snapshot. The snapshot must already contain the current workflow.
 void bindDelete(AccessRequest &request, const KnownVersion &version);
-/// Binds a new restore to the version that `deletion` has deleted. The snapshot of the restore must
-/// already have today's workflow. If that workflow is weaker than the workflow of `deletion`, the
+/// Pins a new restore to the version that `deletion` deleted. The restore's snapshot must already
+/// contain the current workflow. If that workflow is weaker than the one used for `deletion`, the
 /// restore needs at least one approval.
 void bindRestore(AccessRequest &restore, const AccessRequest &deletion);
 

@@ -1,4 +1,4 @@
-// Finds the secret that a typed name means (shared/api/secret_name.h).
+// Resolves a user-entered name to a secret (shared/api/secret_name.h).
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -7,8 +7,8 @@
 
 namespace sb::services {
 
-/// `text` may also be Vault's name of a secret, or at least 8 characters of its ID. Returns
-/// InvalidTarget, ClusterAmbiguous if several readings fit, or NotFound.
+/// `text` may also be the secret's name in Vault, or at least 8 characters of its ID. Returns
+/// InvalidTarget, NotFound, or ClusterAmbiguous if more than one interpretation matches.
 ///
 /// Like a submission, this function chooses among the stores in which the caller may request or
 /// list the secret. Apart from that, the result depends only on secrets that the caller may list.
@@ -16,8 +16,8 @@ namespace sb::services {
                                                                   const domain::CallContext &call,
                                                                   const QString &text);
 
-/// Returns InvalidTarget if a change would create a secret whose path is the name, or Vault's name,
-/// of another secret that the caller may list.
+/// Returns InvalidTarget if a change would create a secret whose path matches the name (or Vault
+/// name) of another secret that the caller may list.
 [[nodiscard]] core::Result<void>
 checkPathIsNoName(storage::Transaction &tx, const domain::Caller &caller, const SecretPlace &found);
 

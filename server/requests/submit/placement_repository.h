@@ -11,14 +11,14 @@ namespace sb::storage {
 
 namespace placements {
 
-/// Lists the open requests without a store that can be placed or failed now, oldest first. Leaves
-/// out requests whose job an agent holds. The rows are not locked.
+/// Lists the open requests without a store that can be placed or failed now, oldest first. Excludes
+/// requests whose job is claimed by an agent. The rows are not locked.
 [[nodiscard]] std::vector<QUuid> list(Transaction &tx);
-/// Returns the store that the secret of the request has, if any.
+/// Returns the store of the request's secret, if it has one.
 [[nodiscard]] std::optional<QUuid> findStoreOfSecret(Transaction &tx,
                                                      const domain::AccessRequest &request);
 
-/// Saves the store, name, mount and secret of the request, also in its job.
+/// Saves the store, name, mount and secret to both the request and its job.
 void save(Transaction &tx, const domain::AccessRequest &request);
 
 } // namespace placements

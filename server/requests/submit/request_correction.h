@@ -1,4 +1,4 @@
-// The steps by which a submission replaces an open request of the same requester.
+// The submission steps that replace one of the requester's own open requests.
 #pragma once
 
 #include "server/platform/crypto/kms.h"
@@ -20,9 +20,9 @@ public:
         : m_unitOfWork(unitOfWork), m_kms(kms)
     {}
 
-    /// Decrypts the values that the submission keeps. Call it before the transaction, so that a
-    /// slow KMS holds no locks. Returns NotFound, Forbidden, NotPending, InvalidValue or
-    /// Unavailable.
+    /// Decrypts the values that the submission keeps. Call this before the transaction, so that no
+    /// locks are held while waiting on a slow KMS. Returns NotFound, Forbidden, NotPending,
+    /// InvalidValue or Unavailable.
     [[nodiscard]] core::Result<std::vector<SubmittedValue>>
     openKept(const domain::CallContext &call, const Submission &submission) const;
 

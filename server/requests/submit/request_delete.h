@@ -1,4 +1,4 @@
-// The steps that the submission of a delete or restore needs beyond the steps of any change.
+// Extra submission steps for a delete or restore.
 #pragma once
 
 #include "server/inventory/secret_state.h"
@@ -8,13 +8,13 @@
 
 namespace sb::services {
 
-/// Returns the version that a delete would be for, or WrongState if the secret cannot be deleted.
+/// Returns the version that a delete would target, or WrongState if the secret cannot be deleted.
 /// The caller must be allowed to list the secret.
 [[nodiscard]] core::Result<domain::KnownVersion> versionToDelete(storage::Transaction &tx,
                                                                  const SecretPlace &found);
 
-/// Gives a new delete or restore its version and its rules. `request` has today's workflow. Returns
-/// MissingPermission, WrongState or NotFound.
+/// Sets the version and rules of a new delete or restore. `request` must contain the current
+/// workflow. Returns MissingPermission, WrongState or NotFound.
 [[nodiscard]] core::Result<void> completeDelete(storage::Transaction &tx,
                                                 const domain::Caller &caller,
                                                 const SecretPlace &found,

@@ -1,4 +1,4 @@
-// Tells a form what a request would do with the keys of its secret.
+// Previews what a request would do to its secret's keys, for display in a form.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -6,7 +6,7 @@
 
 namespace sb::services {
 
-/// Also asks an agent for the names of the keys, if the secret has a row. Returns the errors of
+/// Also asks an agent for the key names if the secret has a database row. Returns the errors of
 /// findPlace, and MissingPermission unless the caller has secret.list for the secret.
 [[nodiscard]] core::Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                                                const domain::CallContext &call,

@@ -1,6 +1,6 @@
-// Requests that the keys of an executed patch get their earlier values back. The undo is a request
-// like any other, but has no values: an agent takes the values from the version that the patch has
-// replaced.
+// Creates a request to revert the keys of an executed patch to their previous values. An undo is an
+// ordinary request, except that it carries no values: an agent takes them from the version that the
+// patch replaced.
 #pragma once
 
 #include "server/requests/submit/request_submission.h"
@@ -15,8 +15,8 @@ public:
     {}
 
     /// Returns NotFound if the caller cannot see the request, and the errors of
-    /// domain::checkMayUndo. A caller who may request a delete of a secret may undo the deletes of
-    /// that secret without seeing them.
+    /// domain::checkMayUndo. A caller who may request a secret's deletion may also undo deletes of
+    /// that secret, even if they cannot see them.
     [[nodiscard]] core::Result<api::UndoPreview> preview(const domain::CallContext &call,
                                                          const QUuid &id) const;
 

@@ -10,7 +10,7 @@
 
 namespace sb::services {
 
-/// The Retry-After of the response when `hasRoomFor` refuses a value.
+/// The Retry-After value to send when `hasRoomFor` returns false.
 inline constexpr int secondsUntilRoom = 60;
 
 /// Encrypts a value for its key and request. Returns Unavailable when the KMS is unavailable.
@@ -18,8 +18,8 @@ inline constexpr int secondsUntilRoom = 60;
                                                          const QString &keyName,
                                                          const core::SecretBytes &value);
 
-/// Limits the stored values of one requester to 64 MiB, so that nobody can fill the database. Up to
-/// 64 KiB of new values always have room.
+/// Limits each requester to 64 MiB of stored values, so that nobody can fill the database. New
+/// values totaling 64 KiB or less are always accepted.
 [[nodiscard]] bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes);
 
 [[nodiscard]] AuditEvent wrapCreated(const domain::SecretWrap &wrap, qint64 ttlSeconds);

@@ -18,7 +18,7 @@ namespace sb::storage {
 struct EnvironmentFacts
 {
     api::OpenEnum<api::EnvironmentType> type = api::EnvironmentType::Prod;
-    /// The environment has at least one target, for whatever secret.
+    /// The environment has at least one target, for any secret.
     bool hasTargets = false;
 };
 
@@ -43,16 +43,16 @@ struct NamesakeRow
     bool wasSeen = false;
 };
 
-/// Where the secret of an earlier request lies.
+/// The location of an earlier request's secret.
 struct FirstPlace
 {
     std::optional<QUuid> storeId = {};
     bool isStoreForgotten = false;
     /// The name of the store in the earlier request.
     std::optional<QString> clusterName = {};
-    /// `clusterName` still means the store `storeId`.
+    /// `clusterName` still refers to the store `storeId`.
     bool isNameCurrent = false;
-    /// The mount of the secret. Set only if the earlier request has named no mount.
+    /// The secret's mount. Set only if the earlier request didn't specify one.
     std::optional<QString> kvMount = {};
 };
 
@@ -64,16 +64,16 @@ struct SecretContext
     /// first.
     std::vector<StoreFacts> stores = {};
     std::vector<NamesakeRow> rows = {};
-    /// Store names that policies and targets for this type use, but that no store has. Filled only
-    /// if `resolvedStore` or one of `stores` has no name.
+    /// Store names that are used by policies and targets for this type but don't match any store.
+    /// Set only if `resolvedStore` or one of `stores` has no name.
     QStringList unknownNames = {};
     bool hasInspector = false;
-    /// Some agent has a lock file, for whatever store.
+    /// At least one agent has a lock file, for any store.
     bool hasLocks = false;
     /// The targets of the provider whose prefix matches the reference. environment_match.h checks
     /// the other conditions.
     std::vector<domain::EnvironmentClaim> claims = {};
-    /// The projects of the claims, and the project that the request names, if that project exists.
+    /// The projects of the claims, plus the project specified in the request if it exists.
     QHash<QUuid, ProjectFacts> projects = {};
 };
 

@@ -1,5 +1,5 @@
-// Completes what a request says about its secret to a place with store, mount and environment. Then
-// finds the secret's row for that place.
+// Resolves a request's secret reference to a full place (store, mount and environment), then finds
+// the secret's row for that place.
 #pragma once
 
 #include "server/locks/store_locks.h"
@@ -19,37 +19,37 @@ struct SecretPlace
     std::optional<QUuid> secretId = {};
     /// An agent has listed, read or written the secret. It may be missing now.
     bool wasSeen = false;
-    /// The store has a row with the secret's path whose mount is not known yet.
+    /// The store has a row for the secret's path, but the row's mount is not known yet.
     bool hasProvisionalRows = false;
-    /// At least one online agent, of whatever store, can report the keys of a secret.
+    /// At least one online agent, for any store, can list a secret's keys.
     bool hasInspector = false;
     /// An agent has reported that the secret needs signed orders.
     bool isLocked = false;
     /// The lock files of the store's agents, with only the entries that cover this secret.
     domain::StoreLocks locks = {};
-    /// The request has the store name of an earlier request, and that name no longer means the
-    /// earlier request's store.
+    /// The request uses the store name from an earlier request, but that name no longer refers to
+    /// the same store.
     bool isNameOutdated = false;
-    /// If the name that was sent means no store: the quoted names of the stores in which the caller
+    /// If the submitted name matches no store: the quoted names of the stores in which the caller
     /// may request the secret.
     QStringList otherStores = {};
 };
 
-/// What a request says about its secret.
+/// How a request identifies its secret.
 struct NamedSecret
 {
-    /// As it was sent.
+    /// As submitted.
     domain::Location location = {};
     domain::ProjectEnvironment owner = {};
-    /// The earlier request of an undo, of a repeat reveal, or of a correction that keeps values.
-    /// The new request takes the store and mount from there, unless it names others.
+    /// The earlier request behind an undo, a repeat reveal, or a correction that keeps values. The
+    /// new request inherits its store and mount unless it specifies its own.
     std::optional<QUuid> firstRequestId = {};
     /// The request is an undo or a repeat reveal, and so must go to the store of the earlier
     /// request.
     bool needsFirstStore = false;
     bool wantsUnnamedStore = false;
-    /// The agent that the order is for. The order has the name that this agent reports for the
-    /// store, which may not be the store's name on the server.
+    /// The agent that the order is for. The order uses the store name reported by this agent, which
+    /// may differ from the store's name on the server.
     std::optional<QUuid> orderAgentId = {};
     api::RequestType type = api::RequestType::Patch;
 };
@@ -57,14 +57,14 @@ struct NamedSecret
 /// Finds the store, fills in its default mount, and finds the environment. Returns
 /// ClusterAmbiguous, EnvironmentMismatch or InvalidValue.
 ///
-/// These errors reveal which secrets exist and who owns them. So the function returns
-/// MissingPermission without a text, unless `isCovered` holds for a place that the request may
-/// mean. An error names only places for which `isCovered` holds.
+/// These errors reveal which secrets exist and who owns them, so the function returns
+/// MissingPermission with no message unless `isCovered` is true for a place that the request could
+/// refer to. Errors only mention places for which `isCovered` is true.
 [[nodiscard]] core::Result<SecretPlace>
 findPlace(storage::Transaction &tx, const NamedSecret &named,
           const std::function<bool(const domain::ScopeTarget &)> &isCovered);
 
-/// The place that one path has in one store, whether or not a secret exists there.
+/// A path's place in one store, whether or not a secret exists there.
 struct PlaceInStore
 {
     /// Includes the environment that claims the place.
@@ -76,15 +76,15 @@ struct PlaceInStore
     bool wasSeen = false;
 };
 
-/// Returns one entry for each store of the type. `sent` names no store. With `onlyStore`, returns
-/// only the entry for that store, which then counts as the only one of its type.
+/// Returns one entry for each store of the type. `sent` must not specify a store. If `onlyStore` is
+/// set, returns only that store's entry and treats it as the only store of its type.
 [[nodiscard]] std::vector<PlaceInStore> placesInStores(storage::Transaction &tx,
                                                        const domain::Location &sent,
                                                        const std::optional<QUuid> &onlyStore);
 
-/// Whether the store of `bare` has no name, and a policy or target would decide about the secret if
-/// the store had one of `context.unknownNames`. The author of that rule may have meant this store,
-/// so the request must not get other rules.
+/// Whether the store of `bare` is unnamed, and a policy or target would apply to the secret if the
+/// store had one of `context.unknownNames`. The rule's author may have meant this store, so the
+/// request must not fall back to other rules.
 [[nodiscard]] bool missesStoreNameOfRule(storage::Transaction &tx, const NamedSecret &named,
                                          const domain::ScopeTarget &bare,
                                          const storage::SecretContext &context);

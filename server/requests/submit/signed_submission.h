@@ -14,8 +14,8 @@ public:
         : m_unitOfWork(unitOfWork), m_submission(submission), m_undo(undo)
     {}
 
-    /// `sent` has the order, one signature, the sealed values, and the members that are no part of
-    /// an order, such as `dueAt`. Returns InvalidValue, NotInLock, and the errors of
+    /// `sent` contains the order, one signature, the sealed values, and any fields that are not
+    /// part of an order, such as `dueAt`. Returns InvalidValue, NotInLock, and the errors of
     /// RequestSubmission and RequestUndo.
     [[nodiscard]] core::Result<domain::AccessRequest> submit(const domain::CallContext &call,
                                                              Submission sent) const;

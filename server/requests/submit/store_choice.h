@@ -1,4 +1,4 @@
-// Chooses the store for a request that names no store. The choice is made once, at the submission.
+// Chooses the store for a request that doesn't specify one. The choice is made once, on submission.
 #pragma once
 
 #include <optional>
@@ -12,7 +12,7 @@ enum class Holding {
     /// An agent has listed, read or written the secret in this store, and the secret is not
     /// missing.
     Has,
-    /// A complete listing has lacked the secret, and the store has never had it.
+    /// The secret was absent from a complete listing, and the store has never had it.
     NeverHad,
     NotKnown
 };
@@ -21,16 +21,16 @@ enum class Holding {
 struct StoreCandidate
 {
     Holding holding = Holding::NotKnown;
-    /// The store has no name, and is the oldest of its type. Requests that name no store have
-    /// always gone to this store.
+    /// The store is unnamed and is the oldest of its type. Requests that don't specify a store have
+    /// always gone to this one.
     bool isUsual = false;
 };
 
-/// Chooses among the candidates of a type with several stores. Returns the position of the store,
-/// or nullopt if the request must name it.
+/// Chooses among the candidates when a type has several stores. Returns the store's index, or
+/// nullopt if the request must specify the store.
 [[nodiscard]] std::optional<std::size_t> chooseStore(const std::vector<StoreCandidate> &stores);
 
-/// A StoreCandidate for a secret's name that gives neither the store nor the store's type.
+/// A StoreCandidate for a secret name that specifies neither the store nor the store type.
 struct TypedCandidate
 {
     QString providerType = {};
@@ -40,10 +40,10 @@ struct TypedCandidate
     bool isClaimed = false;
 };
 
-/// Like chooseStore, but among stores of several types. A type drops out if none of its stores has
-/// ever had the secret, while another type has the secret or only other types have targets for the
-/// path. Returns nullopt unless exactly one type is left. chooseStore decides if that type has
-/// several stores.
+/// Like chooseStore, but across several store types. A type is ruled out if none of its stores has
+/// ever had the secret, and either another type has it or only other types have targets for the
+/// path. Returns nullopt unless exactly one type remains. If that type has several stores,
+/// chooseStore picks among them.
 [[nodiscard]] std::optional<std::size_t>
 chooseStoreOfAnyType(const std::vector<TypedCandidate> &stores);
 

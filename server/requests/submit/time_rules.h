@@ -1,5 +1,5 @@
-// Rules for the times that a request names: when the change is written, and when the secret is due
-// for its next change.
+// Rules for the times specified in a request: when to write the change, and when the secret is next
+// due for a change.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -20,8 +20,8 @@ core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Times
 /// change.
 core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now);
 
-/// A change without approvers rests on the requester's grant alone. So `not_before` must come
-/// before the end of that grant. Fails with 422 invalid_value at `/not_before`.
+/// A change that needs no approvers relies solely on the requester's grant, so `not_before` must be
+/// earlier than the grant's expiry. Fails with 422 invalid_value at `/not_before`.
 core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &requester);
 
 } // namespace sb::domain

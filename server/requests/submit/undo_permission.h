@@ -1,4 +1,4 @@
-// Who may ask for an undo, where that depends on the place that the secret has today.
+// Undo permission checks that depend on the secret's current place.
 #pragma once
 
 #include "server/platform/common/caller.h"
@@ -7,12 +7,13 @@
 
 namespace sb::services {
 
-/// Whether the request has or may have deleted a secret whose delete the caller may request today.
-/// The caller may then ask for its undo without seeing it.
+/// Whether the request deleted, or may have deleted, a secret whose deletion the caller could
+/// request today. If so, the caller may request an undo even if they cannot see the request.
 [[nodiscard]] bool mayRepeatDelete(storage::Transaction &tx, const domain::Caller &caller,
                                    const domain::AccessRequest &request);
 
-/// Returns `may_undo` of a request that the caller may read. Only a delete costs statements.
+/// Returns `may_undo` for a request that the caller may read. Queries the database only for a
+/// delete.
 [[nodiscard]] bool offersUndo(storage::Transaction &tx, const domain::Caller &caller,
                               const domain::AccessRequest &request);
 

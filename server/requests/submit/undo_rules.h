@@ -7,10 +7,10 @@
 
 namespace sb::domain {
 
-/// Whether the request is a delete that an agent has carried out, or may have.
+/// Whether the request is a delete that an agent executed or may have executed.
 [[nodiscard]] bool mayHaveDeleted(const AccessRequest &request);
 
-/// Returns WrongState if the server knows another secret under the name of the deleted one.
+/// Returns WrongState if another secret is known to exist under the deleted secret's name.
 [[nodiscard]] core::Result<void> checkNameIsFree(const AccessRequest &deletion);
 
 /// Returns WrongState with the reason if nobody can undo the request.
@@ -24,17 +24,17 @@ namespace sb::domain {
 /// checkCanBeUndone.
 [[nodiscard]] QJsonObject undoneOf(const AccessRequest &request);
 
-/// What the server knows of values that are newer than a change.
+/// What the server knows about values written after a change.
 enum class NewerValues {
     Unknown,
     Known,
-    /// An earlier undo has failed because of the newer values, and has told its requester to
-    /// request the undo again.
+    /// An earlier undo failed because of the newer values, and its requester was told to request
+    /// the undo again.
     Reported
 };
 
 /// Decides whether a new undo may overwrite values that are newer than the undone change.
-/// `undo.overwriteNewer` is what the requester has sent. The submission decides this once, so that
+/// `undo.overwriteNewer` is the requester's input. This is decided once, on submission, so that
 /// every voter sees the warning.
 [[nodiscard]] bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer);
 

@@ -1,4 +1,4 @@
-// Table open_asks: the values that requests still wait for, and their links.
+// Table open_asks: the values that requests are still waiting for, and their links.
 #pragma once
 
 #include "server/platform/database/transaction.h"
@@ -10,26 +10,26 @@ namespace open_asks {
 
 /// Adds the missing values of a new request.
 void insert(Transaction &tx, const api::AccessRequest &request);
-/// Returns what pending requests want from this user, oldest first.
+/// Returns the values that pending requests need from this user, oldest first.
 [[nodiscard]] std::vector<api::WantedValue> listFor(Transaction &tx, const QUuid &userId);
 /// Returns nothing if the link is unknown, used, replaced or expired, or its request has ended.
 [[nodiscard]] std::optional<api::WantedValue> findByLink(Transaction &tx,
                                                          const QByteArray &linkHash);
-/// Replaces the link of a key, and returns when the new one expires. Returns nothing unless the
-/// request waits for that key from a link. The caller must lock the request.
+/// Replaces the link for a key and returns the new link's expiry. Returns nullopt unless the
+/// request is waiting for that key to be entered through a link. The caller must lock the request.
 [[nodiscard]] std::optional<core::Timestamp> setLink(Transaction &tx, const QUuid &requestId,
                                                      const QString &keyName,
                                                      const QByteArray &linkHash, qint64 seconds);
-/// Ends the wait for a key, if it is for this user or for this link. Returns false otherwise,
-/// also to the second of two callers. The caller must lock the request.
+/// Stops waiting for a key if it was requested from this user or through this link. Returns false
+/// otherwise, or if another caller got there first. The caller must lock the request.
 [[nodiscard]] bool take(Transaction &tx, const QUuid &requestId, const QString &keyName,
                         const QUuid &userId, const QByteArray &linkHash);
-/// Ends the links of a user that still work, and returns their number. The caller must lock
-/// the user's open requests.
+/// Revokes a user's active links and returns how many there were. The caller must lock the user's
+/// open requests.
 [[nodiscard]] int endLinksOf(Transaction &tx, const QUuid &requesterId);
 /// Stores the request's `askedValues`.
 void noteEntered(Transaction &tx, const api::AccessRequest &request);
-/// Queues the messages that the request needs approval, which were left out at its submission.
+/// Queues the “needs approval” notifications that were skipped when the request was submitted.
 void notifyApprovers(Transaction &tx, const QUuid &requestId);
 
 } // namespace open_asks

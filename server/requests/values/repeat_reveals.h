@@ -1,4 +1,4 @@
-// The part of a submission that finds a running access, so that approvers are not asked again.
+// The submission step that looks for an active timed access, so that approvers are not asked again.
 #pragma once
 
 #include "server/platform/transactions/audit_log.h"
@@ -10,9 +10,10 @@ namespace sb::services {
 class RepeatReveals
 {
 public:
-    /// Returns `wanted` as a repeat reveal if a running access covers it, and otherwise unchanged.
-    /// If it names an access, only that one counts, and the error is WrongState. Also returns
-    /// FreshLoginRequired, and InvalidValue for a duration that the rules do not allow.
+    /// Returns `wanted` as a repeat reveal if an active access covers it, and unchanged otherwise.
+    /// If `wanted` specifies an access, only that one is considered, and the result is WrongState
+    /// if it doesn't cover the request. Can also return FreshLoginRequired, or InvalidValue for a
+    /// duration that the rules don't allow.
     [[nodiscard]] core::Result<domain::AccessRequest>
     underAccess(storage::Transaction &tx, const domain::CallContext &call,
                 domain::AccessRequest wanted) const;

@@ -1,4 +1,4 @@
-// The steps by which a submission asks others for values.
+// The submission steps that ask other people for values.
 #pragma once
 
 #include "server/platform/transactions/unit_of_work.h"
@@ -9,15 +9,15 @@ namespace sb::services {
 struct Submission;
 struct SubmittedValue;
 
-/// How this server reaches those who are asked.
+/// How this server can reach the people who are asked.
 struct AskCapabilities
 {
     bool hasMailServer = false;
-    /// Empty: there is no page that a link could open.
+    /// Empty if there is no page for a link to open.
     QString pagesUrl = {};
 };
 
-/// Returns InvalidValue at `pointer` if this server cannot make links.
+/// Returns InvalidValue at `pointer` if this server cannot create links.
 [[nodiscard]] core::Result<void> checkHasLinks(const AskCapabilities &means,
                                                const QString &pointer);
 
@@ -26,12 +26,12 @@ class RequestAsks
 public:
     explicit RequestAsks(AskCapabilities means) : m_means(std::move(means)) {}
 
-    /// Returns who is asked, and who has entered the values that a correction keeps. Call it only
-    /// for a caller who may make the request, because its error tells whether a user exists.
+    /// Returns who is being asked, and who entered the values that a correction keeps. Call this
+    /// only for a caller who may make the request, because its error reveals whether a user exists.
     [[nodiscard]] core::Result<api::AskedValues> resolve(storage::Transaction &tx,
                                                          const domain::AccessRequest &request,
                                                          const Submission &submission) const;
-    /// Lets the stored request wait for its missing values, and tells the colleagues.
+    /// Marks the stored request as waiting for its missing values, and notifies the colleagues.
     [[nodiscard]] std::vector<AuditEvent> open(storage::Transaction &tx,
                                                const domain::AccessRequest &request) const;
 

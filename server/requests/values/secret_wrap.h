@@ -23,7 +23,7 @@ struct SecretWrap
     QByteArray dataKeyCiphertext = {};
     QString kmsKeyId = {};
     int byteLength = 0;
-    /// Only for the key `value` of a new wrap: it is no text.
+    /// The value is not text. Set only for the key `value` of a new wrap.
     bool isBinary = false;
     core::Timestamp expiresAt = {};
     /// According to the database's clock when the row was read.
@@ -32,8 +32,8 @@ struct SecretWrap
     std::optional<QUuid> consumedByAgent = {};
     std::optional<QUuid> consumedByClaim = {};
     std::optional<QUuid> consumedByUser = {};
-    /// Digest of the call that revealed the value and may repeat that until `expiresAt`. Empty:
-    /// none may.
+    /// Digest of the call that revealed the value. That call may be retried until `expiresAt`.
+    /// Empty if no retry is allowed.
     QByteArray revealMark = {};
     std::optional<core::Timestamp> shreddedAt = {};
     std::optional<core::Timestamp> supersededAt = {};

@@ -19,7 +19,7 @@ namespace sb::storage {
 inline const QString isRevealable =
     QStringLiteral("w.consumed_at IS NULL AND w.shredded_at IS NULL AND w.expires_at > now()");
 
-/// SQL: when the first value of request `r` is deleted that the requester can reveal.
+/// SQL: the earliest expiry among the values of request `r` that the requester can still reveal.
 inline const QString valuesExpireAt = QStringLiteral(uR"(
     CASE WHEN r.type = 'read' AND r.status = 'executed' THEN (
         SELECT sb_us(min(w.expires_at)) FROM secret_wraps w WHERE w.request_id = r.id AND )") +
@@ -27,12 +27,12 @@ inline const QString valuesExpireAt = QStringLiteral(uR"(
 
 struct Lifetime
 {
-    /// Now, if it is absent or has passed.
+    /// Defaults to now if unset or in the past.
     std::optional<core::Timestamp> start = {};
     qint64 seconds = 0;
 };
 
-/// SQL: the end of a Lifetime. Its parameters are the two members.
+/// SQL: the end of a Lifetime. Takes its two fields as parameters.
 inline const QString endOfLifetime =
     QStringLiteral("greatest(now(), sb_ts(?)) + ?::bigint * interval '1 second'");
 
@@ -43,7 +43,8 @@ namespace wraps {
 
 /// Sets expires_at to now + `ttlSeconds`.
 void insert(Transaction &tx, std::span<const domain::SecretWrap> wraps, qint64 ttlSeconds);
-/// Inserts them together with the statement that inserts their request, and returns its result.
+/// Inserts the wraps together with the statement that inserts their request, and returns that
+/// statement's result.
 std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap> wraps,
                             const Lifetime &lifetime, const QString &statement,
                             std::span<const SqlValue> statementValues);
@@ -58,8 +59,8 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
                                                             const QUuid &requestId);
 
-/// Marks the wrap that a later post for the same key replaces, and shreds it. Returns whether
-/// there was one.
+/// Marks a key's wrap as superseded by a later post for that key, and shreds it. Returns whether
+/// there was such a wrap.
 bool supersede(Transaction &tx, const QUuid &requestId, const QString &keyName);
 void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
                          const QUuid &claimId);
@@ -67,8 +68,8 @@ void markConsumedByAgent(Transaction &tx, const QUuid &id, const QUuid &agentId,
 /// false and changes nothing if it is already consumed, shredded, superseded or expired. The
 /// caller must decrypt the value first.
 [[nodiscard]] bool consumeByUser(Transaction &tx, const QUuid &id, const QUuid &userId);
-/// Like `consumeByUser`, but keeps the encrypted value for a minute, in which the call with
-/// this mark can be repeated.
+/// Like `consumeByUser`, but keeps the encrypted value for one minute so that the call with this
+/// mark can be retried.
 [[nodiscard]] bool consumeByCall(Transaction &tx, const QUuid &id, const QUuid &userId,
                                  const QByteArray &mark);
 /// Raises expires_at to at least now + `atLeastSeconds` for all wraps of the request that still
@@ -77,8 +78,9 @@ void extendExpiry(Transaction &tx, const QUuid &requestId, qint64 atLeastSeconds
 /// Sets ciphertext, nonce and wrapped key to NULL and keeps the row. Returns the number of
 /// wraps that still had a value.
 int shredByRequest(Transaction &tx, const QUuid &requestId);
-/// Queues a reminder for each request with values that were not revealed in three quarters of
-/// their time. Each value causes one. Returns the number of values, at most `limit`.
+/// Queues a reminder for each request with values still unrevealed after three quarters of their
+/// lifetime. Each value triggers at most one reminder. Returns the number of values, at most
+/// `limit`.
 [[nodiscard]] int remindOfValues(Transaction &tx, int limit);
 /// Shreds at most `limit` expired wraps, longest overdue first, and returns their metadata.
 /// Wraps of pending and approved requests are shredded when the request expires. Skips wraps

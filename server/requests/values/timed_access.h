@@ -1,4 +1,5 @@
-// Uses and ends the access of a read. Both take its first request or any repeat reveal.
+// Uses and ends the timed access of a read. Both operations accept either its first request or any
+// of its repeat reveals.
 #pragma once
 
 #include "server/requests/request_stop.h"
@@ -14,14 +15,14 @@ public:
         : m_unitOfWork(unitOfWork), m_submission(submission), m_query(query)
     {}
 
-    /// Submits a repeat reveal, which is approved at once. Without `keys`, it has those of the
-    /// named request. Returns NotFound, Forbidden, MissingPermission, WrongState,
+    /// Submits a repeat reveal, which is approved immediately. `keys` defaults to the keys of
+    /// request `id`. Returns NotFound, Forbidden, MissingPermission, WrongState,
     /// FreshLoginRequired, or InvalidValue for a key that was not approved.
     [[nodiscard]] core::Result<domain::AccessRequest>
     revealAgain(const domain::CallContext &call, const QUuid &id,
                 const QStringList &keys = {}) const;
 
-    /// Returns the named request afterwards, or NotFound, Forbidden or WrongState.
+    /// Returns request `id` after ending the access, or NotFound, Forbidden or WrongState.
     [[nodiscard]] core::Result<domain::AccessRequest> end(const domain::CallContext &call,
                                                           const QUuid &id) const;
 
@@ -30,7 +31,7 @@ private:
                                                                const domain::CallContext &call,
                                                                const QUuid &id,
                                                                const QStringList &keys) const;
-    /// Returns the first request of the access. Without one, returns `request`.
+    /// Returns the first request of the access, or `request` itself if there is none.
     [[nodiscard]] domain::AccessRequest firstOf(storage::Transaction &tx,
                                                 const domain::AccessRequest &request) const;
 

@@ -13,17 +13,18 @@ namespace sb::storage {
 
 namespace timed_access {
 
-/// Lists the running accesses of a user, the last to end first. With `secretId`, only those
-/// to this secret.
+/// Lists a user's active accesses, latest end time first. If `secretId` is set, lists only accesses
+/// to that secret.
 [[nodiscard]] std::vector<QUuid> listRunning(Transaction &tx, const QUuid &requesterId,
                                              const std::optional<QUuid> &secretId);
-/// Returns whether a request has or may have deleted the secret since the access was requested,
-/// and was not undone. A secret of that name is then not the one that the approvers meant.
+/// Returns whether a request deleted, or may have deleted, the secret after the access was
+/// requested, and has not been undone. If so, any secret with that name is not the one the
+/// approvers meant.
 [[nodiscard]] bool hasLostSecret(Transaction &tx, const QUuid &id);
-/// Ends the access now. Waits for repeat reveals that are being approved, and none is approved
-/// afterwards. Returns false if it does not run.
+/// Ends the access now. Waits for any repeat reveals that are being approved, and prevents further
+/// approvals. Returns false if the access is not active.
 [[nodiscard]] bool stop(Transaction &tx, const QUuid &id);
-/// Locks and lists the requests of an access that wait for an agent or have values.
+/// Locks and lists the requests of an access that are waiting for an agent or have values.
 [[nodiscard]] std::vector<QUuid> lockOpenRepeatReveals(Transaction &tx, const QUuid &id);
 
 } // namespace timed_access

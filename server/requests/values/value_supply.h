@@ -1,4 +1,4 @@
-// Takes the values that a requester has asked of others, from a colleague or through a link.
+// Accepts the values that a requester asked others for, either from a colleague or through a link.
 #pragma once
 
 #include "server/platform/common/token_buckets.h"
@@ -19,7 +19,7 @@ struct CreatedLink
 class ValueSupply
 {
 public:
-    /// Calls with links that one address may make in a minute, on each server.
+    /// Per-minute limit on link calls from one address, enforced separately on each server.
     static constexpr int linkCallsPerMinute = 30;
 
     ValueSupply(const UnitOfWork &unitOfWork, crypto::Kms &kms, crypto::RandomSource &random,
@@ -29,8 +29,8 @@ public:
 
     [[nodiscard]] core::Result<std::vector<api::WantedValue>>
     listWanted(const domain::CallContext &call) const;
-    /// Returns NotFound unless the request waits for this key from the caller. Otherwise
-    /// InvalidValue, RateLimited or Unavailable.
+    /// Returns NotFound unless the request is waiting for the caller to enter this key. Can also
+    /// return InvalidValue, RateLimited or Unavailable.
     [[nodiscard]] core::Result<void> enter(const domain::CallContext &call, const QUuid &requestId,
                                            const QString &keyName,
                                            const core::SecretBytes &value) const;
@@ -40,22 +40,21 @@ public:
     [[nodiscard]] core::Result<CreatedLink> createLink(const domain::CallContext &call,
                                                        const QUuid &requestId,
                                                        const QString &keyName) const;
-    /// Changes nothing. Returns RateLimited, or the same NotFound for every link that does not
-    /// work.
+    /// Read-only. Returns RateLimited, or an identical NotFound for every unusable link.
     [[nodiscard]] core::Result<api::WantedValue> openLink(const domain::CallContext &call,
                                                           const core::SecretBytes &token) const;
-    /// Has the errors of `openLink` and `enter`. Only a success uses the link up.
+    /// Returns the errors of `openLink` and `enter`. The link is consumed only on success.
     [[nodiscard]] core::Result<void> enterByLink(const domain::CallContext &call,
                                                  const core::SecretBytes &token,
                                                  const core::SecretBytes &value) const;
 
 private:
-    /// A key of a request, and who offers its value.
+    /// A key of a request, and who is supplying its value.
     struct Offer
     {
         QUuid requestId = {};
         QString keyName = {};
-        /// Empty for a colleague, who is the caller.
+        /// Empty if the supplier is a colleague, in which case they are the caller.
         QByteArray linkHash = {};
     };
 
@@ -63,7 +62,7 @@ private:
                                                           const QByteArray &linkHash) const;
     [[nodiscard]] core::Result<void> accept(const domain::CallContext &call, const Offer &offer,
                                             const core::SecretBytes &value) const;
-    /// Returns the request, if it waits for the offer and can take the value.
+    /// Returns the request if it is waiting for this offer and can accept the value.
     [[nodiscard]] core::Result<domain::AccessRequest> claim(storage::Transaction &tx,
                                                             const domain::CallContext &call,
                                                             const Offer &offer,

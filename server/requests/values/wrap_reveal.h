@@ -37,14 +37,14 @@ public:
     /// Decrypts the value, then consumes and shreds the wrap in the same transaction. Only one of
     /// several concurrent calls gets the value.
     ///
-    /// With a `key`, the encrypted value is kept for a minute. Until then, the same login gets it
-    /// again with the same key.
+    /// If `key` is set, the encrypted value is kept for one minute. During that time, the same
+    /// login can get it again by retrying with the same key.
     ///
     /// Returns NotFound (also for the values of a patch), Forbidden, WrapConsumed or WrapExpired.
-    /// Returns FreshLoginRequired if the workflow wants one, and NotReady before the request is
-    /// executed. Returns Unavailable when the KMS is
-    /// unavailable, without consuming the value. The values of an order need `isSealed`, or it
-    /// returns SignatureRequired: another client would use them up.
+    /// Returns FreshLoginRequired if the workflow requires a fresh login, and NotReady before the
+    /// request is executed. Returns Unavailable, without consuming the value, when the KMS is
+    /// unavailable. For an order's values, returns SignatureRequired unless `isSealed` is set,
+    /// because any other client would just use them up.
     [[nodiscard]] core::Result<RevealedWrap> reveal(const domain::CallContext &call,
                                                     const QUuid &requestId, const QUuid &wrapId,
                                                     const QByteArray &key = {},

@@ -32,7 +32,7 @@ core::Result<FetchKind> checkAgentFetch(const SecretWrap &wrap, const api::Job &
 
 enum class RevealKind {
     First,
-    /// The same call is repeated, because its answer was lost.
+    /// A retry of the same call after its response was lost.
     Again,
 };
 
