@@ -137,7 +137,14 @@ build() { false; }
 check --full 1
 check "" 1
 check --all 1
-check "--all lint" 1
+check "--all dev" 1
+check "--all lint" 0
+
+echo "the preset dev is built only when its stage is named"
+build() { [ "$1" != dev ]; }
+check "--all -- -R plain" 0 {release,asan,tsan}:plain
+check "--all extra" 1
+says 'extra +dev +FAILED, see build/stages/dev.log'
 build() { :; }
 
 echo "--all runs every test once, goes on after a failure, and resumes"
@@ -152,6 +159,7 @@ says 'build/asan/long-form:0'
 says 'ports +bundle +FAILED, see build/stages/bundle.log'
 says 'code +containers +FAILED, see build/stages/containers.log'
 says 'code +packages +passed, but skipped: test_trial'
+says 'extra +dev +not run'
 says "code +tsan +$(git rev-parse --short=12 HEAD) +[0-9]+  passed"
 check --all 0 release:{test_bundle,test_image,test_trial}
 check --all 0
