@@ -84,6 +84,49 @@ function(sb_add_test path)
     endif()
 endfunction()
 
+# sb_add_python_test([FOLDER/]SCRIPT [OPTIONS…]): adds a test that runs SCRIPT.py. The script can import tests/support/harness, and the modules
+# in the folder of this CMakeLists.txt.
+#
+#   NAME name, ARGS …    the test's name, if it differs from the script's, and the script's arguments
+#   LABELS …, TIMEOUT s  as for sb_add_test, but the timeout has no default
+#   COST n               ctest starts the tests with the highest cost first
+#   IMPORTS …            more folders for PYTHONPATH, relative to the repository's root
+#   ENVIRONMENT …        more variables, as NAME=VALUE
+#   POSTGRES             runs the script under tests/support/with_postgres
+#   DEBIAN_PYTHON        uses Debian's interpreter, which has the packages cryptography and gi
+#   MAY_SKIP             exit code 77 means that the test was skipped
+#   NO_SANITIZERS        leaves the test out of builds with sanitizers
+function(sb_add_python_test script)
+    cmake_parse_arguments(ARG "POSTGRES;DEBIAN_PYTHON;MAY_SKIP;NO_SANITIZERS" "NAME;TIMEOUT;COST" "ARGS;LABELS;IMPORTS;ENVIRONMENT" ${ARGN})
+    if(ARG_NO_SANITIZERS AND SB_SANITIZE)
+        return()
+    endif()
+    if(NOT ARG_NAME)
+        cmake_path(GET script FILENAME ARG_NAME)
+    endif()
+    set(interpreter ${Python3_EXECUTABLE})
+    if(ARG_DEBIAN_PYTHON)
+        set(interpreter /usr/bin/python3)
+    endif()
+    if(ARG_POSTGRES)
+        list(PREPEND interpreter ${PROJECT_SOURCE_DIR}/tests/support/with_postgres)
+    endif()
+    add_test(NAME ${ARG_NAME} COMMAND ${interpreter} -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}.py ${ARG_ARGS})
+
+    list(TRANSFORM ARG_IMPORTS PREPEND ${PROJECT_SOURCE_DIR}/)
+    string(JOIN : path ${PROJECT_SOURCE_DIR}/tests/support ${CMAKE_CURRENT_SOURCE_DIR} ${ARG_IMPORTS})
+    set_property(TEST ${ARG_NAME} PROPERTY ENVIRONMENT PYTHONPATH=${path} LC_ALL=C.UTF-8 SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}
+        SB_BUILD_DIR=${PROJECT_BINARY_DIR} SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${ARG_ENVIRONMENT})
+    if(ARG_MAY_SKIP)
+        set_property(TEST ${ARG_NAME} PROPERTY SKIP_RETURN_CODE 77)
+    endif()
+    foreach(property LABELS TIMEOUT COST)
+        if(ARG_${property})
+            set_property(TEST ${ARG_NAME} PROPERTY ${property} ${ARG_${property}})
+        endif()
+    endforeach()
+endfunction()
+
 # sb_apply_labels(): completes the tests of this CMakeLists.txt. Without sb_add_test, call it at the end.
 #
 # Each test gets its name, its folders and its tiers as labels, by which scripts/test selects. A test that is a script also gets a target

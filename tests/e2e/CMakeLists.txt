@@ -13,66 +13,32 @@ if(NOT SB_SANITIZE)
 endif()
 
 # All four programs together. The tests control the console like a user.
-if(NOT SB_SANITIZE)
-    foreach(test test_first_start test_console_keys)
-        add_test(NAME ${test} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-        set_tests_properties(${test} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-    endforeach()
-    set_tests_properties(test_console_keys PROPERTIES LABELS long)
-endif()
+sb_add_python_test(test_first_start DEBIAN_PYTHON NO_SANITIZERS TIMEOUT 600)
+sb_add_python_test(test_console_keys DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
 
-if(NOT SB_SANITIZE)
-    add_test(NAME test_nginx COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_nginx.py)
-    set_tests_properties(test_nginx PROPERTIES LABELS long TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-endif()
+sb_add_python_test(test_nginx DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
+foreach(test test_foreign_answers test_haproxy test_spoiled_calls)
+    sb_add_python_test(gateways/${test} NO_SANITIZERS LABELS long e2e/gateways TIMEOUT 1200)
+endforeach()
 
-if(NOT SB_SANITIZE)
-    foreach(test test_foreign_answers test_haproxy test_spoiled_calls)
-        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/gateways/${test}.py)
-        set_tests_properties(${test} PROPERTIES LABELS "long;e2e/gateways" TIMEOUT 1200
-            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
-    endforeach()
-endif()
-
-add_test(NAME test_dishonest_server COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_dishonest_server.py)
-set_tests_properties(test_dishonest_server PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-
-if(NOT SB_SANITIZE)
-    foreach(part Life Keys DishonestRequester DishonestServer)
-        add_test(NAME test_locked_sbctl_${part} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_locked_sbctl.py ${part})
-        set_tests_properties(test_locked_sbctl_${part} PROPERTIES LABELS test_locked_sbctl TIMEOUT 600
-            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-    endforeach()
-endif()
-
-if(NOT SB_SANITIZE)
-    add_test(NAME test_manual COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/pages/test_manual.py)
-    set_tests_properties(test_manual PROPERTIES LABELS "long;e2e/pages" TIMEOUT 1200 SKIP_RETURN_CODE 77
-        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
-endif()
+sb_add_python_test(test_dishonest_server DEBIAN_PYTHON TIMEOUT 600)
+foreach(part Life Keys DishonestRequester DishonestServer)
+    sb_add_python_test(test_locked_sbctl NAME test_locked_sbctl_${part} ARGS ${part} NO_SANITIZERS LABELS test_locked_sbctl TIMEOUT 600)
+endforeach()
 
 # The tests of pages, which use manual_pages.py.
-if(NOT SB_SANITIZE)
-    file(GLOB_RECURSE page_tests CONFIGURE_DEPENDS test_page_*.py)
-    foreach(file IN LISTS page_tests)
-        cmake_path(GET file STEM test)
-        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${file})
-        set_tests_properties(${test} PROPERTIES LABELS "long;e2e/pages" TIMEOUT 600
-            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
-    endforeach()
-endif()
+sb_add_python_test(pages/test_manual NO_SANITIZERS MAY_SKIP LABELS long e2e/pages TIMEOUT 1200)
+file(GLOB page_tests CONFIGURE_DEPENDS pages/test_page_*.py)
+foreach(file IN LISTS page_tests)
+    cmake_path(GET file STEM test)
+    sb_add_python_test(pages/${test} NO_SANITIZERS LABELS long e2e/pages TIMEOUT 600)
+endforeach()
 
 # Sanitizers take more memory than it allows.
-if(NOT SB_SANITIZE)
-    add_test(NAME test_small_files COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_small_files.py)
-    set_tests_properties(test_small_files PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-endif()
+sb_add_python_test(test_small_files NO_SANITIZERS TIMEOUT 600)
 
-add_test(NAME test_spreadsheets COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_spreadsheets.py)
-set_tests_properties(test_spreadsheets PROPERTIES LABELS all-only TIMEOUT 1200 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-
-add_test(NAME test_benchmarks COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/benchmarks/test_benchmarks.py)
-set_tests_properties(test_benchmarks PROPERTIES LABELS all-only TIMEOUT 1800 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+sb_add_python_test(test_spreadsheets LABELS all-only TIMEOUT 1200)
+sb_add_python_test(benchmarks/test_benchmarks IMPORTS benchmarks LABELS all-only TIMEOUT 1800)
 
 # The long form for `scripts/test --all`.
 add_test(NAME tst_kill_runs_300 COMMAND ${SB_TESTS_DIR}/tst_kill_runs)
@@ -88,49 +54,32 @@ set_tests_properties(tst_moody_stores_300 PROPERTIES LABELS all-only TIMEOUT 180
 # The first command of the README. It builds a preset itself, so only the builds of these presets have the test.
 cmake_path(RELATIVE_PATH PROJECT_BINARY_DIR BASE_DIRECTORY ${PROJECT_SOURCE_DIR}/build OUTPUT_VARIABLE preset)
 if(preset MATCHES "^(quick|release)$")
-    add_test(NAME test_demo COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_demo.py)
-    set_tests_properties(test_demo PROPERTIES LABELS long TIMEOUT 600
-        ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
+    sb_add_python_test(test_demo DEBIAN_PYTHON ENVIRONMENT SB_DEMO_PRESET=${preset} LABELS long TIMEOUT 600)
     add_test(NAME demo_once COMMAND ${PROJECT_SOURCE_DIR}/scripts/demo --once)
     set_tests_properties(demo_once PROPERTIES LABELS all-only TIMEOUT 600
         ENVIRONMENT "SB_DEMO_PRESET=${preset};SB_DEMO_DIR=${PROJECT_BINARY_DIR}/tests/demo;SB_DEMO_LISTEN=127.0.0.1:0")
 endif()
 
 # Migrations, with a database and sb-server.
-if(NOT SB_SANITIZE)
-    foreach(test test_role_deletion test_schema_dump test_upgraded_stores test_waiting_work)
-        add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-        set_tests_properties(${test} PROPERTIES TIMEOUT 600 ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
-    endforeach()
-    set_tests_properties(test_role_deletion test_upgraded_stores test_waiting_work PROPERTIES LABELS long)
-endif()
+sb_add_python_test(test_schema_dump POSTGRES NO_SANITIZERS TIMEOUT 600)
+foreach(test test_role_deletion test_upgraded_stores test_waiting_work)
+    sb_add_python_test(${test} POSTGRES NO_SANITIZERS LABELS long TIMEOUT 600)
+endforeach()
 
 # Rude clients and peers, damaged input, and the settings of a foreign shell.
 file(GLOB edge_tests CONFIGURE_DEPENDS edge/test_*.py)
 foreach(file IN LISTS edge_tests)
     cmake_path(GET file STEM test)
-    # Debian's Python has the package cryptography.
-    add_test(NAME ${test} COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres /usr/bin/python3 -B ${file})
-    set_tests_properties(${test} PROPERTIES LABELS e2e/edge TIMEOUT 1200
-        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
+    sb_add_python_test(edge/${test} POSTGRES DEBIAN_PYTHON LABELS e2e/edge TIMEOUT 1200)
 endforeach()
 set_property(TEST test_leaving_clients APPEND PROPERTY LABELS threads)
 add_dependencies(sb_thread_tests sb-server)
 add_custom_target(test_shell_settings)
 add_dependencies(test_shell_settings sb-server tst_run_sql)
 
-if(NOT SB_SANITIZE)
-    add_test(NAME test_key_file
-        COMMAND ${PROJECT_SOURCE_DIR}/tests/support/with_postgres ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/keys/test_key_file.py)
-    set_tests_properties(test_key_file PROPERTIES LABELS long TIMEOUT 900
-        ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR};PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}")
-endif()
+sb_add_python_test(keys/test_key_file POSTGRES NO_SANITIZERS LABELS long TIMEOUT 900)
 
 # test_mixed_servers and test_script_promise build the last release first.
-if(NOT SB_SANITIZE)
-    foreach(test test_rolling_upgrade test_mixed_servers test_script_promise)
-        add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${test}.py)
-        set_tests_properties(${test} PROPERTIES LABELS all-only TIMEOUT 3600 SKIP_RETURN_CODE 77
-            ENVIRONMENT "SB_BINARY_DIR=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SB_SOURCE_DIR=${PROJECT_SOURCE_DIR}")
-    endforeach()
-endif()
+foreach(test test_rolling_upgrade test_mixed_servers test_script_promise)
+    sb_add_python_test(${test} NO_SANITIZERS MAY_SKIP LABELS all-only TIMEOUT 3600)
+endforeach()
