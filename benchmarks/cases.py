@@ -12,9 +12,10 @@ from dataclasses import dataclass
 from typing import Any, Generic, Literal, TypeVar
 
 from company_rows import MOUNT, id_of
+from harness import psql
 from large_company import INBOX, INBOX_ROWS, LargeCompany, approval, large_company
 from load import CONNECTIONS, TIMEOUT_SECONDS, Caller, Headers, drive, encode, next_cursor, post, send, send_all, senders
-from processes import RESTING, Server, psql
+from processes import RESTING, MeasuredServer
 
 SECRETS = 1000
 CROWD = 8000
@@ -30,7 +31,7 @@ Program = Literal["server", "database"]
 class Company:
     """A project whose environment claims the secrets of a store, and an agent that has discovered them."""
 
-    def __init__(self, server: Server):
+    def __init__(self, server: MeasuredServer):
         self.server = server
         self.port = server.port
         self.database = server.owner
@@ -87,9 +88,9 @@ class Setup:
 
 
 @contextlib.contextmanager
-def running(programs: str) -> Iterator[Server]:
+def running(programs: str) -> Iterator[MeasuredServer]:
     with tempfile.TemporaryDirectory(prefix="sb-bench-") as directory:
-        server = Server(programs, directory)
+        server = MeasuredServer(programs, directory)
         try:
             yield server
         finally:

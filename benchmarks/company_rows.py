@@ -6,7 +6,7 @@ Every object has a number, and its ID follows from that number. So nobody has to
 import hashlib
 import uuid
 
-from processes import psql
+from harness import psql
 
 STORES_AT_SIZE_1 = 100
 TEAMS_PER_STORE = 10

@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 import time
 
-from processes import Server
+from processes import MeasuredServer
 
 AIMS = {"start": 1000, "filter": 100, "gap": 100, "memory": 150}
 
@@ -49,7 +49,7 @@ def main():
         report(last_step, last, "ms", None)
         report("longest time without handling an event", gap, "ms", AIMS["gap"])
     with tempfile.TemporaryDirectory(prefix="sb-bench-") as directory:
-        server = Server(given.programs, directory)
+        server = MeasuredServer(given.programs, directory)
         try:
             who = server.users["approver"]
             memory = bench(given.programs, "idle", server.url, who["email"], who["password"],

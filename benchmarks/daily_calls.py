@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Any
 
 from company_rows import KEYS, TEAMS_PER_STORE, id_of
+from harness import psql
 from large_company import REQUESTS, LargeCompany, Person, Secret, Team, approval
 from load import encode, post
-from processes import psql
 from visit import Expect, Visit
 
 API = "/api/v1/"

@@ -16,9 +16,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from daily_calls import Scene, Story, stories
+from harness import psql
 from large_company import add_options, large_company
 from load import TIMEOUT_SECONDS
-from processes import RESTING, psql
+from processes import RESTING
 from visit import Expect, Samples, Visit
 
 MAX_RATIO = 2

@@ -29,9 +29,10 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
 import company_rows as rows
 from company_rows import id_of
+from harness import JWT_SECRET, psql
 from load import Caller, Headers, encode, post, send_all
 from mail_sink import MailSink
-from processes import JWT_SECRET, Server, psql
+from processes import MeasuredServer
 
 REQUESTS = "/api/v1/requests"
 INBOX = REQUESTS + "?may_decide=true&with_reviews=true&with_summary=true"
@@ -164,7 +165,7 @@ def approval(person: Person, request_id: str, earlier_approvals: int = 0) -> byt
 
 
 class LargeCompany:
-    def __init__(self, server: Server, mail: MailSink, size: float, requests_per_team: int):
+    def __init__(self, server: MeasuredServer, mail: MailSink, size: float, requests_per_team: int):
         self.server = server
         self.port = server.port
         self.mail = mail
@@ -206,7 +207,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
 
 def make_data(programs: str, size: float, requests_per_team: int, directory: str) -> None:
     began = time.monotonic()
-    server = Server(programs, directory)
+    server = MeasuredServer(programs, directory)
     try:
         rows.seed(server.owner, size, requests_per_team)
     finally:
@@ -239,6 +240,6 @@ def large_company(programs: str, size: float, keep: str | None = None, *, reques
                 os.rename(kept + ".part", kept)
         mail = MailSink()
         stack.callback(mail.stop)
-        server = Server(programs, directory, **mail.settings, **settings)
+        server = MeasuredServer(programs, directory, **mail.settings, **settings)
         stack.callback(server.stop)
         yield LargeCompany(server, mail, size, requests_per_team)

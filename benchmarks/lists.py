@@ -21,8 +21,9 @@ import urllib.parse
 from collections.abc import Iterator
 
 from company_rows import TEAMS_PER_UNIT, id_of
+from harness import psql
 from large_company import LargeCompany, add_options, large_company
-from processes import RESTING, psql
+from processes import RESTING
 
 COVERAGE = [("admin", "coverage"), ("project's", "coverage"), ("admin", "coverage/folders")]
 DRY_RUN = "/api/v1/dry-run"

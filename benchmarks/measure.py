@@ -41,7 +41,7 @@ from typing import Any
 from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running, series_of_policies
 from large_company import add_options
 from load import CONNECTIONS, Caller, drive, encode, post, send, senders
-from processes import Server, resident_mib
+from processes import MeasuredServer, resident_mib
 
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
@@ -57,7 +57,7 @@ SERIES = 100
 class Side:
     """One server of a comparison, and what its rounds have measured."""
 
-    server: Server
+    server: MeasuredServer
     callers: Round
     calls: int
     rates: list[float] = field(default_factory=list)

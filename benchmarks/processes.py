@@ -1,18 +1,16 @@
 """Starts, measures and stops the programs under load."""
 
 import contextlib
-import json
 import os
-import signal
-import socket
-import subprocess
 import time
 from typing import Any
 
+from harness import KEYS, Server, free_port
 from load import Headers, encode, send
 
 TICKS = os.sysconf("SC_CLK_TCK")
-JWT_SECRET = "0123456789abcdef" * 2
+# Starting on the data of a large company can take minutes.
+START_SECONDS = 600
 # `sb-server dev` is a server too. Only the measured one shall send mails, sweep, and count the rows for its metrics.
 RESTING: dict[str, Any] = {"SB_METRICS_REFRESH": "1h"} | {f"SB_WORKER_{name}_INTERVAL": "1h" for name in (
     "NOTIFICATIONS", "WRAPS_EXPIRED", "REQUESTS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE")}
@@ -48,81 +46,34 @@ def resident_mib(pid):
         return next(int(line.split()[1]) for line in file if line.startswith("VmRSS:")) / 1024
 
 
-def wait_until(is_ready, process, log):
-    """Waits for a starting program."""
-    deadline = time.monotonic() + 600
-    while not is_ready():
-        if process.poll() is not None or time.monotonic() > deadline:
-            with open(log) as file:
-                raise SystemExit("sb-server did not start:\n" + file.read())
-        time.sleep(0.1)
-
-
-def listens(port):
-    with socket.socket() as one:
-        return one.connect_ex(("127.0.0.1", port)) == 0
-
-
-def free_port():
-    with socket.socket() as one:
-        one.bind(("127.0.0.1", 0))
-        return one.getsockname()[1]
-
-
-def end(process: subprocess.Popen) -> None:
-    process.send_signal(signal.SIGTERM)
-    process.wait(30)
-
-
-class Server:
+class MeasuredServer:
     """`sb-server serve` with its access log. `sb-server dev` provides its database and users."""
 
     def __init__(self, programs, directory, **settings):
-        self.program = os.path.join(programs, "sb-server")
         self.directory = directory
-        self.processes: list[subprocess.Popen] = []
         # Both processes need the same keys.
-        self.environment = dict(os.environ, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_ENV="dev", SB_DRAIN_DELAY="0s",
-                                SB_JWT_SECRET=JWT_SECRET, SB_WRAP_MASTER_KEY="AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=", **settings)
-        try:
-            self.start()
-        except BaseException:
-            self.stop()
-            raise
-
-    def start(self):
-        ready = os.path.join(self.directory, "ready.json")
-        if os.path.exists(ready):
-            os.remove(ready)
-        self.launch(["dev", "--data-dir", os.path.join(self.directory, "data"), "--listen", "127.0.0.1:0", "--ready-file", ready],
-                    lambda: os.path.exists(ready), **RESTING)
-        with open(ready) as file:
-            said = json.load(file)
-        self.owner = said["database_url"].replace("sb_app", "sb_owner")
-        self.users = {user["role"]: user for user in said["users"]}
-        self.port = free_port()
-        self.url = f"http://127.0.0.1:{self.port}"
-        self.environment_of_serve = {"DATABASE_URL": said["database_url"], "API_ADDR": f"127.0.0.1:{self.port}"}
-        self.serve()
-        with open(os.path.join(self.directory, "data/postgres/data/postmaster.pid")) as file:
+        self.settings = dict(KEYS, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_DRAIN_DELAY="0s", **settings)
+        self.dev = Server(directory, programs=programs, name="dev", start_seconds=START_SECONDS).dev(self.settings | RESTING)
+        self.program, self.database_url, self.users = self.dev.program, self.dev.database_url, self.dev.users
+        self.owner = self.database_url.replace("sb_app", "sb_owner")
+        with open(os.path.join(directory, "data/postgres/data/postmaster.pid")) as file:
             self.postmaster = int(file.readline())
+        self.measured = Server(directory, programs=programs, port=free_port(), name="serve", start_seconds=START_SECONDS)
+        try:
+            self.measured.serve(self.database_url, self.settings)
+        except BaseException:
+            self.dev.stop()
+            raise
+        self.url, self.port = self.measured.url, self.measured.port
 
-    def serve(self, **settings: str) -> None:
-        self.pid = self.launch(["serve"], lambda: listens(self.port), **self.environment_of_serve, **settings)
+    @property
+    def pid(self) -> int:
+        return self.measured.process.pid
 
     def restart(self, **settings: str) -> None:
         """Starts the measured server again, with these settings besides its first ones."""
-        end(self.processes.pop())
-        self.serve(**settings)
-
-    def launch(self, arguments, is_ready, **settings):
-        """Starts sb-server and waits for it. Returns its PID."""
-        log = os.path.join(self.directory, arguments[0] + ".log")
-        with open(log, "w") as file:
-            process = subprocess.Popen([self.program, *arguments], env=self.environment | settings, stdout=subprocess.DEVNULL, stderr=file)
-        self.processes.append(process)
-        wait_until(is_ready, process, log)
-        return process.pid
+        self.measured.stop()
+        self.measured.serve(self.database_url, self.settings | settings)
 
     def login(self, role: str) -> Headers:
         body = {key: self.users[role][key] for key in ("email", "password")}
@@ -134,14 +85,5 @@ class Server:
         return cpu_seconds(self.pid), ended + sum(map(cpu_seconds, [self.postmaster, *children_of(self.postmaster)]))
 
     def stop(self):
-        for process in reversed(self.processes):
-            end(process)
-
-
-def psql(url, sql):
-    done = subprocess.run(
-        ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-d", url], input=sql, text=True, capture_output=True
-    )
-    if done.returncode != 0:
-        raise SystemExit(f"psql: {done.stderr}")
-    return done.stdout.strip()
+        self.measured.stop()
+        self.dev.stop()

@@ -7,12 +7,12 @@ import argparse
 import csv
 import os
 import platform
-import subprocess
 import tempfile
 import time
 
+from harness import home, psql, run, start
 from large_company import add_options, large_company
-from processes import psql, resident_mib
+from processes import resident_mib
 
 # For sbctl, and for what the server grows by. A million rows have five times as much as CSV.
 AIM_MIB = 64
@@ -31,7 +31,7 @@ def measure(server, sbctl, environment, arguments, rows_of):
     own = 0
     with tempfile.TemporaryFile("w+", encoding="utf-8", newline="") as report:
         began = time.monotonic()
-        process = subprocess.Popen([sbctl, "report", *arguments], env=environment, stdout=report)
+        process = start([sbctl, "report", *arguments], environment, stdout=report)
         while process.poll() is None:
             own = max(own, peak_mib(process.pid))
             most = max(most, resident_mib(server.pid))
@@ -54,10 +54,9 @@ def main():
     with large_company(options.programs, options.size, options.keep) as company:
         server = company.server
         sbctl = os.path.join(options.programs, "sbctl")
-        environment = dict(os.environ, SB_SERVER=server.url, XDG_RUNTIME_DIR=server.directory)
+        environment = home(server.directory, SB_SERVER=server.url)
         admin = server.users["admin"]
-        subprocess.run([sbctl, "login", admin["email"], "--password-stdin"], input=admin["password"], text=True, env=environment,
-                       stdout=subprocess.DEVNULL, check=True)
+        run([sbctl, "login", admin["email"], "--password-stdin"], environment, typed=admin["password"])
         print(f"{os.cpu_count()} cores, {platform.platform()}; aim: {AIM_MIB} MiB\n\n"
               "| sbctl report | rows | seconds | sbctl, MiB | growth of the server, MiB | |\n|---|---|---|---|---|---|", flush=True)
         cases = [("requests -o csv", "access_requests"),

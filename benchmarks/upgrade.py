@@ -5,12 +5,12 @@ It fills that database with the large company, runs `sb-server migrate`, and pri
 
 import argparse
 import os
-import subprocess
 import tempfile
 import time
 
 from company_rows import seed
-from processes import Server, psql
+from harness import psql, run
+from processes import MeasuredServer
 
 AIM_SECONDS = 60
 RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../tests/e2e/released/0.7.0.sql")
@@ -20,8 +20,7 @@ def migrate(server, database):
     """Returns the seconds of the whole migration, and prints those of its slow steps."""
     before = psql(database, "SELECT now()")
     began = time.monotonic()
-    subprocess.run([server.program, "migrate", "--app-role", "sb_app"], env=dict(os.environ, DATABASE_URL=database), check=True,
-                   stdout=subprocess.DEVNULL)
+    run([server.program, "migrate", "--app-role", "sb_app"], {"DATABASE_URL": database}, timeout=None)
     took = time.monotonic() - began
     # A migration is recorded with the time at which it begins.
     print(psql(database, f"""
@@ -40,7 +39,7 @@ def main():
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="sb-upgrade-") as directory:
         # Only its PostgreSQL is used.
-        server = Server(options.programs, directory)
+        server = MeasuredServer(options.programs, directory)
         try:
             psql(server.owner, "CREATE DATABASE released")
             database = server.owner + "&dbname=released"

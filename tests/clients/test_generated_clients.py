@@ -12,15 +12,14 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 import venv
 
+from harness import BIN, PATIENT_SERVER, Server
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-SERVER = f"{os.environ['SB_BINARY_DIR']}/sb-server"
 GENERATOR = "openapi-generator-cli==7.26.0"
 CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"
-PATIENCE = 600
 
 
 def run(*command, **more):
@@ -51,25 +50,15 @@ class GeneratedClients(unittest.TestCase):
         if pip.returncode != 0:
             raise unittest.SkipTest(f"{GENERATOR} cannot be had from PyPI: {pip.stderr.strip()[-500:]}")
         with open(f"{cls.place}/openapi.json", "w", encoding="utf-8") as file:
-            json.dump(of_an_older_server(json.loads(run(SERVER, "openapi"))), file)
+            json.dump(of_an_older_server(json.loads(run(f"{BIN}/sb-server", "openapi"))), file)
         cls.start_server()
 
     @classmethod
     def start_server(cls):
-        ready = f"{cls.place}/ready.json"
-        command = [SERVER, "dev", "--data-dir", f"{cls.place}/data", "--listen", "127.0.0.1:0", "--ready-file", ready]
-        with open(f"{cls.place}/log", "wb") as log:
-            server = subprocess.Popen(command, stdout=log, stderr=log)
-        cls.addClassCleanup(server.wait)
-        cls.addClassCleanup(server.terminate)
-        for _ in range(PATIENCE):
-            if os.path.exists(ready) or server.poll() is not None:
-                break
-            time.sleep(1)
-        with open(ready, encoding="utf-8") as file:
-            told = json.load(file)
-        cls.environment = {**os.environ, "SB_SERVER": told["url"]}
-        for user in told["users"]:
+        server = Server(cls.place).dev(PATIENT_SERVER)
+        cls.addClassCleanup(server.stop)
+        cls.environment = {**os.environ, "SB_SERVER": server.url}
+        for user in server.users.values():
             cls.environment[f"{user['role'].upper()}_EMAIL"] = user["email"]
             cls.environment[f"{user['role'].upper()}_PASSWORD"] = user["password"]
 

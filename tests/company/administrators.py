@@ -295,8 +295,8 @@ class MergeStores(Step):
         former, served = rows[""], rows[store.name]
         if self.is_served_older:
             database, both = company.server.database, (former["id"], served["id"])
-            database.administer(f"UPDATE stores s SET created_at = o.created_at FROM stores o WHERE s.id IN {both} AND o.id IN {both} "
-                                "AND o.id <> s.id", database.name)
+            database.sql(f"UPDATE stores s SET created_at = o.created_at FROM stores o WHERE s.id IN {both} AND o.id IN {both} "
+                         "AND o.id <> s.id")
         merged = company.admin(f"PUT /stores/{former['id']}/name", {"name": store.name, "merge": True})
         wanted = served | {"id": (served if self.is_served_older else former)["id"]}
         for member in ("id", "agent_count", "default_mount", "auto_discover", "is_forgotten"):

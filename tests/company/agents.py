@@ -12,7 +12,7 @@ import threading
 from dataclasses import dataclass, replace
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-from server import BIN, Trouble, kill, start_program, wait_for
+from harness import BIN, ProgramError, kill, start, wait_for
 
 # Far below the time for which an agent waits for the answer to a claim.
 CLAIM_SECONDS = 3
@@ -156,16 +156,15 @@ class Agent:
             "SB_AGENT_ID": self.id, "SB_AGENT_SECRET": self.secret, "SB_AGENT_PRIVATE_KEY_FILE": f"{self.files}.key", "SB_CLAIM_INTERVAL": "100ms"}
         if self.setup.has_name:
             settings["SB_CLUSTER_NAME"] = self.store_name
-        with open(f"{self.files}.log", "ab") as log:
-            self.process = start_program([f"{BIN}/sb-agent"], settings, stdout=log, stderr=log)
+        self.process = start([f"{BIN}/sb-agent"], settings, f"{self.files}.log")
         self.await_readiness()
 
     def await_readiness(self):
         def is_ready():
             if self.process.poll() is not None:
-                raise Trouble(f"The agent {self.name} has ended.")
+                raise ProgramError(f"The agent {self.name} has ended.")
             return self.line.has_reported and self.line.claim is not None
-        wait_for(is_ready, f"the agent {self.name} has reported a store that works")
+        wait_for(is_ready, f"the agent {self.name} has reported a store that works", pause=0.02)
 
     def kill(self):
         if self.stray:
@@ -180,7 +179,7 @@ class Agent:
         headers = {"X-Agent-Secret": self.secret} | ({"X-Claim-Id": job["claim_id"]} if job else {})
         status, answer = self.server.call(headers, f"POST /agents/{self.id}{route}", body)
         if status >= 300:
-            raise Trouble(f"{route} of the agent {self.name} was refused: {answer}")
+            raise ProgramError(f"{route} of the agent {self.name} was refused: {answer}")
         return answer
 
     def claim(self):
@@ -202,7 +201,7 @@ class Agent:
                     self.call(f"/jobs/{job['id']}/release", {"store_trouble": "The store is away."}, self.line.jobs.get_nowait())
                     return {"status": "released"}
             return self.line.endings.get(job["claim_id"])
-        return wait_for(ending, f"the agent {self.name} has ended its job")
+        return wait_for(ending, f"the agent {self.name} has ended its job", pause=0.02)
 
     def crash_in(self, job):
         """Kills the agent after its work, before the server learns the result. Then starts it again."""

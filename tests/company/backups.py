@@ -3,11 +3,10 @@
 The model cannot forget what the server forgets, so a restore is the last step of a run. Random runs take both steps only through `with_restore`.
 """
 
-import subprocess
 from dataclasses import dataclass
 
+from harness import PASSWORD
 from model import APPROVERS
-from server import PASSWORD, Trouble
 from steps import Step, count
 
 
@@ -82,11 +81,8 @@ class Restore(Step):
         server.kill()
         # With --replace, the old database would stay behind.
         database.drop()
-        database.administer(f"CREATE DATABASE {database.name}")
-        try:
-            database.run_command("restore", "--file", f"{company.folder}/backup.dump")
-        except subprocess.CalledProcessError as error:
-            raise Trouble(f"The restore has failed: {error}") from error
+        database.create()
+        database.run_command("restore", "--file", f"{company.folder}/backup.dump")
         server.start()
         server.tokens = {person: server.call({}, "POST /auth/login", {"email": f"{person}@example.org", "password": PASSWORD})[1]["token"]
                          for person in server.tokens}

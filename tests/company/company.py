@@ -4,9 +4,10 @@ import contextlib
 import tempfile
 from datetime import datetime, timedelta, timezone
 
+from harness import PASSWORD, Database
 from judge import Judge
 from model import DEFAULT_MOUNT, LABELS, MAX_AGE_DAYS, Model, Secret, Store, Version
-from server import PASSWORD, Database, Server
+from server import CompanyServer
 from stores import BACKENDS, DAY
 
 # Every store has these secrets, with equal version numbers. Steps change only these.
@@ -32,11 +33,11 @@ class Foundation:
         self.database.run_command("migrate")
         roles = {"admin": "admin", "paul": "developer", "dana": "developer", "ann": "approver", "ben": "approver"}
         for person, role in roles.items():
-            self.database.run_command("user", "add", "--email", f"{person}@example.org", "--role", role, "--password-stdin", typed=PASSWORD + "\n")
+            self.database.add_user(f"{person}@example.org", role)
         with tempfile.TemporaryDirectory() as folder:
-            server = Server(self.database, folder, self.tokens)
+            server = CompanyServer(self.database, folder, self.tokens)
+            server.start()
             try:
-                server.start()
                 for person in roles:
                     login = server.call({}, "POST /auth/login", {"email": f"{person}@example.org", "password": PASSWORD})[1]
                     self.tokens[person], self.ids[person] = login["token"], login["user"]["id"]
@@ -77,9 +78,9 @@ class Company(contextlib.ExitStack):
         self.folder = self.enter_context(tempfile.TemporaryDirectory())
         database = Database(self.foundation.database)
         self.callback(database.drop)
-        self.server = Server(database, self.folder, self.foundation.tokens)
-        self.callback(self.server.kill)
+        self.server = CompanyServer(database, self.folder, self.foundation.tokens)
         self.server.start()
+        self.callback(self.server.kill)
         for label, age in zip(LABELS, (400, 200, 40)):
             self.add_store(label, age)
 

@@ -8,9 +8,9 @@ from administrators import AddAgent, AllowListing, Discover, NameStore, SetPolic
 from backups import BackUp, Restore, with_restore
 from company import Company
 from deletes import Delete, UndoDelete
+from harness import ProgramError
 from judge import PROMISES
 from people import Approve, Change
-from server import Trouble
 from steps import Dice, Step
 from world import Work
 
@@ -108,7 +108,7 @@ class Simulation:
             except End:
                 # `report` has noted why.
                 return run
-            except Trouble as trouble:
+            except ProgramError as trouble:
                 run.broken, run.text = "trouble", f"{trouble}\n{ends_of_logs(company.folder)}"
             finally:
                 run.executed = [request.kind for request in company.model.requests.values() if request.secret and request.status != "failed"]

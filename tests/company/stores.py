@@ -5,7 +5,7 @@ import os
 import subprocess
 import time
 
-from server import BIN, kill, start_program
+from harness import BIN, kill, start
 
 FAKE_VAULT = os.environ.get("SB_FAKE_VAULT", f"{BIN}/../tests/sb_fake_vault")
 DAY = 24 * 3600
@@ -13,7 +13,7 @@ DAY = 24 * 3600
 
 class Vault:
     def __init__(self, _folder):
-        self.process = start_program([FAKE_VAULT], {}, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.process = start([FAKE_VAULT], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.url, self.token = json.loads(self.process.stdout.readline())
 
     def close(self):

@@ -9,9 +9,8 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 
-from deadline import DEADLINE_SECONDS
+from harness import wait_for
 
 # Debian's python3-gi works only with this interpreter.
 PYTHON = "/usr/bin/python3"
@@ -50,16 +49,6 @@ def inside_a_session(script):
         screen.terminate()
         screen.wait()
     raise SystemExit(status.returncode)
-
-
-def wait_for(condition, what):
-    """Waits for a true result. `what` is a text, or returns it after a failure."""
-    end = time.monotonic() + DEADLINE_SECONDS
-    while not (found := condition()):
-        if time.monotonic() > end:
-            raise AssertionError(f"not so after {DEADLINE_SECONDS} s: {what() if callable(what) else what}")
-        time.sleep(0.05)
-    return found
 
 
 class Desktop:
@@ -102,16 +91,15 @@ class Desktop:
 
     def find(self, name, roles, window=None):
         """Waits for a usable control with that name and returns it."""
-        end = time.monotonic() + DEADLINE_SECONDS
-        while True:
-            seen = self.controls(window)
-            for role, title, control in seen:
-                if title.replace("&", "").strip(" …") == name and role in roles and self._has(control, self._atspi.StateType.ENABLED):
-                    return control
-            if time.monotonic() > end:
-                there = "\n".join(sorted({f"  {role}: {title}" for role, title, _ in seen if title}))
-                raise AssertionError(f"no {roles[0]} “{name}” on the screen, only\n{there}")
-            time.sleep(0.1)
+        def usable():
+            return [control for role, title, control in self.controls(window)
+                    if title.replace("&", "").strip(" …") == name and role in roles and self._has(control, self._atspi.StateType.ENABLED)]
+
+        def description():
+            visible = sorted({f"  {role}: {title}" for role, title, _ in self.controls(window) if title})
+            return "\n".join([f"a {roles[0]} “{name}”. The screen only has:", *visible])
+
+        return wait_for(usable, description, pause=0.1)[0]
 
     def _has(self, control, state):
         try:

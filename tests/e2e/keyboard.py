@@ -6,7 +6,7 @@ Keys go to the control that has the focus. The accessibility interface only read
 import contextlib
 import subprocess
 
-import desktop
+from harness import wait_for
 
 
 class Keyboard:
@@ -27,7 +27,7 @@ class Keyboard:
 
     def wait_at(self, name, window=None):
         """Waits until the control with that name has the focus."""
-        desktop.wait_for(lambda: name in self._screen.focused(window), lambda: f"“{name}” has the focus, not {self._screen.focused()}")
+        wait_for(lambda: name in self._screen.focused(window), lambda: f"“{name}” has the focus, not {self._screen.focused()}")
 
     @contextlib.contextmanager
     def task(self, name, keys):

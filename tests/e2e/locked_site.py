@@ -14,9 +14,8 @@ import termios
 import threading
 import time
 
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
-from programs import BIN, ProgramTest, unwrapped
+from harness import BIN, DEADLINE_SECONDS, sbctl, wait_for
+from programs import ProgramTest, unwrapped
 
 PEOPLE = ("developer", "approver", "admin")
 Call = collections.namedtuple("Call", "name body answer")
@@ -127,8 +126,7 @@ class LockedSite(ProgramTest):
 
     def attempt(self, person, line, typed="", **variables):
         """Runs sbctl without a terminal. The words of `line` have no spaces."""
-        done = subprocess.run([f"{BIN}/sbctl", *line.split()], env=self.home_of(person, SB_SERVER=self.url, **variables), input=typed,
-                              capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS, start_new_session=True)
+        done = sbctl(*line.split(), env=self.home_of(person, SB_SERVER=self.url, **variables), typed=typed, code=None, start_new_session=True)
         return Run(done.returncode, done.stdout, done.stderr)
 
     def at_terminal(self, person, line, *answers, **variables):

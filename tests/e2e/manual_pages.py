@@ -16,7 +16,7 @@ Each shown line must be a whole line of the real output, in the same order. The 
 - A date, a time of day, and an age such as `4 min ago` stand for any other.
 - `[y/N] y` at the end answers that question with yes. `[y/N]` alone answers with no.
 
-The build finds each file tests/e2e/pages/test_page_*.py, and puts tests/e2e into PYTHONPATH. A test of a page looks like this:
+The build finds each file tests/e2e/pages/test_page_*.py. A test of a page looks like this:
 
     class Requests(PageTest):
         def test_the_page(self):
@@ -41,11 +41,9 @@ import subprocess
 import termios
 import textwrap
 
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
-from programs import BIN, ProgramTest, unwrapped
+from harness import BIN, DEADLINE_SECONDS, SOURCE, wait_for
+from programs import ProgramTest, unwrapped
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
 PASSWORD = "a long enough password"
 # PASSWORD at the lowest cost of Argon2id. The real cost would take a third of a test's time.
 CHEAP_HASH = "$argon2id$v=19$m=8,t=1,p=1$/V/t0dVlB2sxJsJiDxWwvQ$zJPf70OIKEO4wEYQxh4+Mcfw9evXMzLjZp9nVLriSHU"

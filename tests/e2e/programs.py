@@ -3,29 +3,14 @@
 Only ports, directories and timeouts are set, so that tests can run in parallel.
 """
 
-import atexit
 import json
 import os
 import re
-import socket
-import subprocess
 import sys
 import tempfile
 import unittest
 
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from desktop import wait_for
-
-BIN = os.environ["SB_BINARY_DIR"]
-
-
-def free_port():
-    """The port stays bound until the test ends, so the kernel gives it to no other test. A server needs SO_REUSEADDR to use it."""
-    holder = socket.socket()
-    atexit.register(holder.close)
-    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-    holder.bind(("127.0.0.1", 0))
-    return holder.getsockname()[1]
+from harness import BIN, PATIENT_SERVER, Server, sbctl, start, stop
 
 
 def unwrapped(shown):
@@ -37,6 +22,8 @@ class ProgramTest(unittest.TestCase):
     """A test with a server of its own. `people` has its users by role."""
 
     server_settings = PATIENT_SERVER
+    # Without a port, the server picks one.
+    server_port = 0
 
     def setUp(self):
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
@@ -53,19 +40,8 @@ class ProgramTest(unittest.TestCase):
         return {**kept, "HOME": home, "XDG_RUNTIME_DIR": f"{home}/run", "LANG": "C.UTF-8", **more}
 
     def start(self, program, *arguments, env):
-        log = open(f"{self.folder}/{program}.log", "wb")  # pylint: disable=consider-using-with
-        self.addCleanup(log.close)
-        process = subprocess.Popen([f"{BIN}/{program}", *arguments], env=env, stdout=log, stderr=log, cwd=env["HOME"])
-
-        def stop():
-            process.terminate()
-            try:
-                process.wait(DEADLINE_SECONDS)
-            except subprocess.TimeoutExpired:
-                process.kill()
-                process.wait()
-                raise
-        self.addCleanup(stop)
+        process = start([f"{BIN}/{program}", *arguments], env, f"{self.folder}/{program}.log", cwd=env["HOME"])
+        self.addCleanup(stop, process)
         return process
 
     def show_logs(self, *programs):
@@ -75,26 +51,15 @@ class ProgramTest(unittest.TestCase):
                 print(log.read(), file=sys.stderr)
 
     def sbctl(self, person, *arguments, typed=None):
-        answer = subprocess.run([f"{BIN}/sbctl", *arguments], env=self.home_of(person, SB_SERVER=self.url), input=typed,
-                                capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS)
-        self.assertEqual(answer.returncode, 0, f"sbctl {' '.join(arguments)}: {answer.stderr}{answer.stdout}")
-        return answer.stdout
+        return sbctl(*arguments, env=self.home_of(person, SB_SERVER=self.url), typed=typed).stdout
 
     def sbctl_json(self, person, *arguments, typed=None):
         return json.loads(self.sbctl(person, "-o", "json", *arguments, typed=typed))
 
     def start_server(self):
-        ready = f"{self.folder}/ready.json"
-        server = self.start("sb-server", "dev", "--data-dir", f"{self.folder}/server", "--listen", "127.0.0.1:0", "--ready-file", ready,
-                            env=self.home_of("operator", **self.server_settings))
-        wait_for(lambda: os.path.exists(ready) or server.poll() is not None, "the server is ready")
-        if server.poll() is not None:
-            self.show_logs("sb-server")
-            self.fail("the server has ended")
-        with open(ready, encoding="utf-8") as text:
-            told = json.load(text)
-        self.url, self.database_url = told["url"], told["database_url"]
-        self.people = {each["role"]: each for each in told["users"]}
+        self.server = Server(self.folder, port=self.server_port).dev(self.home_of("operator", **self.server_settings))
+        self.addCleanup(self.server.stop)
+        self.url, self.database_url, self.people = self.server.url, self.server.database_url, self.server.users
 
     def log_in(self, *roles):
         """Logs these users in to sbctl."""
@@ -102,11 +67,12 @@ class ProgramTest(unittest.TestCase):
             self.sbctl(role, "login", self.people[role]["email"], "--password-stdin", typed=self.people[role]["password"])
 
     def start_agent(self, *flags, **settings):
-        """Starts an agent for the files in the folder `secrets`. Needs a login of the administrator."""
+        """Starts an agent for the files in the folder `secrets`. The first call creates its identity, which needs the administrator's login."""
         identity = f"{self.folder}/identity.json"
-        self.sbctl("admin", "agent", "mint", "first", "--provider", "file", "--identity-file", identity)
+        if not os.path.exists(identity):
+            self.sbctl("admin", "agent", "mint", "first", "--provider", "file", "--identity-file", identity)
         os.makedirs(f"{self.folder}/secrets", exist_ok=True)
-        self.start("sb-agent", *flags, env=self.home_of(
+        return self.start("sb-agent", *flags, env=self.home_of(
             "agent", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_IDENTITY_FILE=identity,
             SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/agent/agent.key", SB_FILE_ROOT=f"{self.folder}/secrets", SB_LOCAL_ADDR="127.0.0.1:0",
             **settings))

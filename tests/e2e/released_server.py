@@ -1,20 +1,15 @@
 """A fixture with a database, and servers of today or of a release on it."""
 
-import http.client
 import json
 import os
-import subprocess
 import tempfile
-import time
 import unittest
 
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from programs import free_port
+from harness import BIN, PASSWORD, PATIENT_SERVER, Database, Server, call, free_port, kill, run, start, wait_for
 from released.builds import LAST_RELEASE, programs_of, skip_without
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
-NEW = os.environ["SB_BINARY_DIR"]
-PASSWORD = "a password of the tests"
+# Today's programs, as opposed to those of a release.
+NEW = BIN
 
 
 def built_release():
@@ -25,28 +20,6 @@ def built_release():
     return programs_of(LAST_RELEASE)
 
 
-def wait_for(condition, what, seconds=DEADLINE_SECONDS):
-    end = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > end:
-            raise TimeoutError(what)
-        time.sleep(0.05)
-
-
-def call(port, method, path, token=None, body=None, headers=None):
-    """Returns the status and the body, or 0 and the reason if no response came."""
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE_SECONDS)
-    headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {}) | (headers or {})
-    try:
-        connection.request(method, path, json.dumps(body) if body is not None else None, headers)
-        response = connection.getresponse()
-        return response.status, response.read()
-    except OSError as error:
-        return 0, repr(error).encode()
-    finally:
-        connection.close()
-
-
 class DatabaseTest(unittest.TestCase):
     """A test with an empty database. `ask` calls the server that was started last, with the `headers` of a caller."""
 
@@ -54,29 +27,21 @@ class DatabaseTest(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()  # pylint: disable=consider-using-with
         self.addCleanup(folder.cleanup)
         self.folder = folder.name
-        self.host = os.environ["SB_TEST_POSTGRES"]
-        self.database = self.create_database("upgraded")
+        self.database = self.create_database()
         self.sql("DO $$ BEGIN CREATE ROLE upgraded_app LOGIN; EXCEPTION WHEN duplicate_object OR unique_violation THEN NULL; END $$")
         self.servers, self.headers, self.port = {}, {}, None
 
-    def create_database(self, prefix):
-        name = f"{prefix}_{os.getpid()}"
-        self.sql(f"CREATE DATABASE {name}", "postgres")
-        self.addCleanup(self.sql, f"DROP DATABASE {name} WITH (FORCE)", "postgres")
-        return name
+    def create_database(self):
+        database = Database()
+        self.addCleanup(database.drop)
+        return database
 
-    def psql(self, database=None):
-        return ["psql", "-XqAt", "-v", "ON_ERROR_STOP=1", "-h", self.host, "-U", "sb_owner", "-d", database or self.database]
-
-    def sql(self, text, database=None):
-        done = subprocess.run(self.psql(database), input=text, check=False, capture_output=True, encoding="utf-8")
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return done.stdout.strip()
+    def sql(self, text):
+        return self.database.sql(text)
 
     def dump(self, *options, database=None):
         """Returns a dump without pg_dump's comments and the lines that depend on its version."""
-        text = subprocess.run(["pg_dump", "--no-owner", "--no-privileges", "-h", self.host, "-U", "sb_owner", *options, database or self.database],
-                              check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
+        text = run(["pg_dump", "--no-owner", "--no-privileges", *options, (database or self.database).url()]).stdout
         return "".join(line for line in text.splitlines(True) if not line.startswith(("--", "\\restrict", "\\unrestrict", "SET transaction_timeout")))
 
     def move_times(self, interval):
@@ -86,45 +51,35 @@ class DatabaseTest(unittest.TestCase):
                      FROM information_schema.columns JOIN information_schema.tables USING (table_schema, table_name)
                      WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND udt_name = 'timestamptz' GROUP BY table_name \\gexec""")
 
-    def url(self, role):
-        return f"postgresql://{role}@/{self.database}?connect_timeout={DEADLINE_SECONDS}&host={self.host}"
-
-    def run_server(self, programs, *arguments, typed=None):
-        """Returns its output."""
-        return subprocess.run([f"{programs}/sb-server", *arguments], env={"PATH": os.environ["PATH"], "DATABASE_URL": self.url("sb_owner")},
-                              input=typed, encoding="utf-8", check=True, stdout=subprocess.PIPE).stdout
-
     def migrate(self, programs):
-        return self.run_server(programs, "migrate", "--app-role", "upgraded_app")
+        return self.database.run_command("migrate", "--app-role", "upgraded_app", programs=programs)
 
     def install(self, programs, roles=("admin", "approver", "developer")):
         """Creates the tables, and a user for each role."""
         self.migrate(programs)
         for role in roles:
-            self.run_server(programs, "user", "add", "--email", f"{role}@example.org", "--role", role, "--password-stdin", typed=PASSWORD + "\n")
+            self.database.add_user(f"{role}@example.org", role, programs)
 
     def start_process(self, command, log_name, environment):
-        log = open(f"{self.folder}/{log_name}.log", "ab")  # pylint: disable=consider-using-with
-        self.addCleanup(log.close)
-        process = subprocess.Popen(command, stdout=log, stderr=log, env={"PATH": os.environ["PATH"], **environment})
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
+        process = start(command, environment, f"{self.folder}/{log_name}.log")
+        self.addCleanup(kill, process)
         return process
 
+    def start_server(self, programs, port, settings):
+        server = Server(self.folder, programs=programs, port=port, name=f"server-{port}")
+        server.serve(self.database.url("upgraded_app"), {
+            "SB_PUBLIC_URL": "https://broker.example.org", "SB_LOGIN_RATE": "100000", **PATIENT_SERVER, **settings})
+        self.addCleanup(server.kill)
+        self.servers[port], self.port = server, port
+        return server
+
     def start(self, programs, port=None, **settings):
-        """Starts a server, and returns its port."""
-        port = port or free_port()
-        self.servers[port] = self.start_process([f"{programs}/sb-server", "serve"], port, {
-            "SB_ENV": "dev", "DATABASE_URL": self.url("upgraded_app"), "API_ADDR": f"127.0.0.1:{port}", "SB_PUBLIC_URL": "https://broker.example.org",
-            "SB_JWT_SECRET": "0123456789abcdef0123456789abcdef", "SB_WRAP_MASTER_KEY": "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=",
-            "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_LOGIN_RATE": "100000", **PATIENT_SERVER, **settings})
-        wait_for(lambda: call(port, "GET", "/readyz")[0] == 200, f"the server on port {port} is ready")
-        self.port = port
-        return port
+        """Starts a server that trusts a proxy on loopback, waits until it is ready, and returns its port."""
+        self.start_server(programs, port or free_port(), {"SB_TRUSTED_PROXIES": "127.0.0.1", **settings}).wait_until_ready()
+        return self.port
 
     def stop(self, port):
-        self.servers[port].terminate()
-        self.servers[port].wait(DEADLINE_SECONDS)
+        self.servers[port].stop()
 
     def start_agent(self, programs, agent):
         """Starts an agent for the files in the folder `secrets`."""
@@ -140,7 +95,7 @@ class DatabaseTest(unittest.TestCase):
 
     def ask(self, expected, who, route, body=None, headers=None):
         method, path = route.split(" ")
-        status, text = call(self.port, method, f"/api/v1{path}", None, body, self.headers.get(who, {}) | (headers or {}))
+        status, text = call(method, f"http://127.0.0.1:{self.port}/api/v1{path}", body, self.headers.get(who, {}) | (headers or {}))
         self.assertEqual(status, expected, f"{route}: {text!r}")
         return json.loads(text) if text else None
 

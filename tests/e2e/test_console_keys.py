@@ -7,13 +7,12 @@ tests/console edits a role and a rule, and finds an event, by keyboard.
 
 import os
 import pathlib
-import sys
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import desktop  # noqa: E402  pylint: disable=wrong-import-position
-import keyboard  # noqa: E402  pylint: disable=wrong-import-position
-import programs  # noqa: E402  pylint: disable=wrong-import-position
+import desktop
+import keyboard
+import programs
+from harness import wait_for
 
 CONFIGURATION = """
 projects:
@@ -51,7 +50,7 @@ class ConsoleKeys(programs.ProgramTest):
         self.start_agent(SB_CLUSTER_NAME="eu-1")
         self.sbctl("admin", "job", "discover", "file")
         # Until a store works and a folder is protected, the overview begins with the first steps.
-        desktop.wait_for(lambda: SECRETS[-1] in self.sbctl("admin", "secret", "list"), "the secrets are discovered")
+        wait_for(lambda: SECRETS[-1] in self.sbctl("admin", "secret", "list"), "the secrets are discovered")
         self.changes = [self.sbctl_json("developer", "request", "patch", "file", path, "--value-stdin", "PASSWORD",
                                         "--justification", "rotation", typed="tulip")["id"] for path in SECRETS[:2]]
         self.screen = desktop.Desktop()
@@ -156,8 +155,8 @@ class ConsoleKeys(programs.ProgramTest):
         keys.press("Escape", "Escape")
         keys.wait_at("Inbox")
         keys.press("ctrl+f", "ctrl+v")
-        desktop.wait_for(lambda: self.screen.text("Quick filter of Inbox") == "rose",
-                         lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Inbox')}”")
+        wait_for(lambda: self.screen.text("Quick filter of Inbox") == "rose",
+                 lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Inbox')}”")
 
     def see_who_may_approve_for_production(self):
         keys = self.keys
@@ -169,8 +168,8 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("In order")
             keys.type("prod")
             # Only for production, Zoe is one of them.
-            desktop.wait_for(lambda: "Admin, Approver, Zoe" in self.names_on_screen(),
-                             lambda: f"the approvers are on the screen, not only {self.names_on_screen()}")
+            wait_for(lambda: "Admin, Approver, Zoe" in self.names_on_screen(),
+                     lambda: f"the approvers are on the screen, not only {self.names_on_screen()}")
 
     def names_on_screen(self):
         return [name for _, name, _ in self.screen.controls() if name]
@@ -198,7 +197,7 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("Stores")
         # The token is only drawn. A paste shows it to the test.
         keys.press("ctrl+f", "ctrl+v")
-        copied = desktop.wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied file")
+        copied = wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied file")
         token = copied.split("SB_ENROLLMENT_TOKEN=")[1].split()[0]
         self.start("sb-agent", env=self.home_of(
             "second", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_ENROLLMENT_TOKEN=token, SB_CLUSTER_NAME="eu-1",
@@ -208,8 +207,8 @@ class ConsoleKeys(programs.ProgramTest):
         def agents_of_stores():
             return {store["name"]: sorted(agent["name"] for agent in store["agents"]) for store in self.sbctl_json("admin", "store", "list")}
 
-        desktop.wait_for(lambda: agents_of_stores() == {"eu-1": ["first", "second"]},
-                         lambda: f"both agents serve the store, not {agents_of_stores()}")
+        wait_for(lambda: agents_of_stores() == {"eu-1": ["first", "second"]},
+                 lambda: f"both agents serve the store, not {agents_of_stores()}")
 
 
 if __name__ == "__main__":

@@ -7,16 +7,13 @@ import re
 import signal
 import socket
 import subprocess
-import sys
 import unittest
 import urllib.parse
 
-from deadline import DEADLINE_SECONDS
+import programs
+from harness import BIN, DEADLINE_SECONDS, SOURCE, free_port
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import programs  # noqa: E402  pylint: disable=wrong-import-position
-
-DEMO = f"{os.environ['SB_SOURCE_DIR']}/scripts/demo"
+DEMO = f"{SOURCE}/scripts/demo"
 # After any edit, a real build would replace the programs that other tests are using. So this cmake only checks the targets.
 # The test demo_once really builds.
 CMAKE = r"""#!/bin/sh
@@ -37,7 +34,7 @@ class Demo(programs.ProgramTest):
             cmake.write(CMAKE)
         os.chmod(cmake.name, 0o755)
         environment["PATH"] = f"{self.folder}:{environment['PATH']}"
-        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{programs.free_port()}"}
+        self.environment = {**environment, "SB_DEMO_DIR": f"{self.folder}/demo", "SB_DEMO_LISTEN": f"127.0.0.1:{free_port()}"}
         # What an earlier run has left must not get in the way.
         os.makedirs(f"{self.folder}/demo/company/secrets")
         demo = subprocess.Popen([DEMO], env=self.environment | FOREIGN, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
@@ -63,7 +60,7 @@ class Demo(programs.ProgramTest):
     def seen_by(self, person, *words):
         """Returns what sbctl shows at a terminal, with the login that the demo has made."""
         environment = {**self.environment, "XDG_RUNTIME_DIR": f"{self.folder}/demo/company/{person}", "SB_SERVER": self.url, "COLUMNS": "120"}
-        command = [f"{os.path.dirname(DEMO)}/at_terminal.py", f"{os.environ['SB_BINARY_DIR']}/sbctl", *words]
+        command = [f"{os.path.dirname(DEMO)}/at_terminal.py", f"{BIN}/sbctl", *words]
         return subprocess.check_output(command, env=environment, stdin=subprocess.DEVNULL, text=True, timeout=DEADLINE_SECONDS)
 
     def check_words_at_a_terminal(self, request):

@@ -11,16 +11,14 @@ import subprocess
 import tempfile
 import time
 import unittest
-import urllib.error
-import urllib.request
 import uuid
 
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey
 
-from deadline import DEADLINE_SECONDS
 from dishonest_server import AGENT_KEY, AGENT_SECRET_KEY, Key, Order, Server, Vault, b64, time_text
+from harness import BIN, DEADLINE_SECONDS, call, start, wait_for
 
-AGENT = f"{os.environ['SB_BINARY_DIR']}/sb-agent"
+AGENT = f"{BIN}/sb-agent"
 CARL, ANA, ANA_TOO, BOB, OLLI, EVE = Key(), Key(), Key(), Key(flags=1), Key(), Key()
 PEOPLE = {"carl@example.org": [CARL.line], "ana@example.org": [ANA.line, ANA_TOO.line], "bob@example.org": [BOB.line],
           "olli@example.org": [OLLI.line]}
@@ -30,14 +28,6 @@ OPEN = {"provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv", "secre
 USUAL = ((CARL, "request"), (ANA, "approve"), (BOB, "approve"))
 OLD = {"A": "old-canary-a", "B": "old-canary-b"}
 DB = "kv/prod/db"
-
-
-def until(condition):
-    end = time.time() + DEADLINE_SECONDS
-    while not (result := condition()):
-        assert time.time() < end, "waited in vain"
-        time.sleep(0.01)
-    return result
 
 
 class AgentTest(unittest.TestCase):
@@ -67,14 +57,18 @@ class AgentTest(unittest.TestCase):
     def start(self, *flags, is_ready=True, restore_signals=True, **settings):
         self.kill()
         self.server.claimer = str(uuid.uuid4())
-        self.agent = subprocess.Popen(
+        self.agent = start(
             [AGENT, *(flags or ("--lock", f"{self.folder}/lock", "--journal", self.journal))], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
             restore_signals=restore_signals,
             env={"SB_CP_ENDPOINT": self.server.url, "SB_INSECURE_TRANSPORT": "true", "SB_AGENT_ID": self.server.claimer, "SB_AGENT_SECRET": "a" * 43,
                  "SB_AGENT_PRIVATE_KEY": b64(AGENT_SECRET_KEY), "SB_VAULT_ADDR": self.vault.url, "SB_VAULT_TOKEN": "token", "SB_CLUSTER_NAME": "eu",
                  "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLAIM_INTERVAL": "10ms", **settings})
         self.probes = self.agent.stdout.readline().decode().split()[-1]
-        until(lambda: not is_ready or '"ready"' in self.probe("readyz"))
+        if is_ready:
+            self.wait_for_readyz('"ready"')
+
+    def wait_for_readyz(self, text):
+        wait_for(lambda: text in self.probe("readyz"), f"the agent's readiness probe reports {text}", pause=0.01)
 
     def kill(self):
         """May run in the thread of a fake. The test starts the next agent as soon as `self.agent` is None."""
@@ -85,11 +79,7 @@ class AgentTest(unittest.TestCase):
             self.agent = None
 
     def probe(self, name):
-        try:
-            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{self.probes}/{name}") as answer:
-                return answer.read().decode()
-        except urllib.error.HTTPError as error:
-            return error.read().decode()
+        return call("GET", f"{self.probes}/{name}")[1].decode()
 
     def offer(self, order, signers=USUAL, values=None, text=None, payload=None, **more):
         """By default, each `set` line gets the value "new-canary". `text` replaces the order after it was signed."""
@@ -368,7 +358,7 @@ class Time(AgentTest):
         self.assert_executed(order, self.send(order), 2)
         self.vault.put(DB, OLD)
         os.remove(self.journal)
-        until(lambda: "moved, deleted or changed" in self.probe("readyz"))
+        self.wait_for_readyz("moved, deleted or changed")
         self.start()
         self.assert_refused(self.send(order), "older than the agent's journal")
 
@@ -412,7 +402,7 @@ class Time(AgentTest):
                 order = Order("generate: 32 0123456789 A", why=f"round {count}")
                 service.on[step] = kill
                 self.offer(order)
-                until(lambda: step not in service.on and not self.agent)
+                wait_for(lambda: step not in service.on and not self.agent, f"the agent is killed at “{step}”", pause=0.01)
                 time.sleep(0.1)
                 with open(self.journal, "a", encoding="utf-8") as file:
                     file.write('{"at":"a torn li')
@@ -439,7 +429,7 @@ class Time(AgentTest):
 
 class Start(AgentTest):
     def assert_no_job(self, cause):
-        until(lambda: cause in self.probe("readyz"))
+        self.wait_for_readyz(cause)
         self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
         time.sleep(0.3)
         self.assertEqual((self.server.jobs.qsize(), self.vault.calls), (1, []))
@@ -475,7 +465,7 @@ class Start(AgentTest):
     def test_a_file_that_breaks_counts_for_the_next_job(self):
         self.write_lock(plces=[])
         self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
-        until(lambda: "is unknown" in self.probe("readyz"))
+        self.wait_for_readyz("is unknown")
         self.assertEqual(self.vault.calls, [])
 
     def test_a_journal_serves_one_agent(self):
@@ -483,9 +473,9 @@ class Start(AgentTest):
         self.addCleanup(first.communicate)
         self.addCleanup(first.kill)
         self.start(is_ready=False)
-        until(lambda: "Another agent uses it" in self.probe("readyz"))
+        self.wait_for_readyz("Another agent uses it")
         first.kill()
-        until(lambda: '"ready"' in self.probe("readyz"))
+        self.wait_for_readyz('"ready"')
 
     def test_a_journal_that_cannot_grow_names_the_cause(self):
         # Python ignores the signal for a file that is too large, and the agent inherits that.

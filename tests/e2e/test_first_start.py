@@ -6,12 +6,10 @@ sbctl. An approver signs in to the console and approves, and the value reaches t
 """
 
 import os
-import sys
 import unittest
 
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-import desktop  # noqa: E402  pylint: disable=wrong-import-position
-import programs  # noqa: E402  pylint: disable=wrong-import-position
+import desktop
+import programs
 
 
 class FirstStart(programs.ProgramTest):

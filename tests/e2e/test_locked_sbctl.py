@@ -12,7 +12,7 @@ import unittest
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 
-from desktop import wait_for
+from harness import wait_for
 from locked_site import LockedSite, id_of
 
 CANARY = "canary-7f3a9c1e5b"

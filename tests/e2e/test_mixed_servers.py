@@ -13,9 +13,9 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from deadline import DEADLINE_SECONDS
+from harness import DEADLINE_SECONDS, PASSWORD, call, home, sbctl, stop, wait_for
 from released.builds import LAST_RELEASE, console_of, programs_of, unpack_sources
-from released_server import NEW, PASSWORD, DatabaseTest, built_release, call, wait_for
+from released_server import NEW, DatabaseTest, built_release
 
 BEFORE_THE_LAST_PAUSE = "0.5.0"
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
@@ -30,6 +30,9 @@ class MixedServers(DatabaseTest):
         self.old = self.start(self.released, SB_GITOPS_ENABLED="true", **{f"SB_WORKER_{name}_INTERVAL": "100ms" for name in SWEEPERS})
         self.log_in("admin", "approver", "developer")
         self.agent = self.create_agent("file")
+
+    def call_old(self, method, path, body=None, headers=None):
+        return call(method, self.servers[self.old].url + path, body, headers)
 
     def prepare_calls(self):
         """Leaves work for the sweepers, and returns calls that would succeed now, as arguments of `ask`."""
@@ -77,15 +80,15 @@ class MixedServers(DatabaseTest):
 
     def routes_that_succeed(self):
         """Calls each route of the old server as each kind of caller."""
-        paths = json.loads(call(self.old, "GET", "/api/v1/openapi.json")[1])["paths"] | {"/api/v1/scim/v2/Users": {"get": {}}}
+        paths = json.loads(self.call_old("GET", "/api/v1/openapi.json")[1])["paths"] | {"/api/v1/scim/v2/Users": {"get": {}}}
         self.assertGreater(len(paths), 80)
         return {template for template, operations in paths.items() for method in operations.keys() & {"get", "post", "put", "patch", "delete"}
                 for who in ("admin", "token", "scim", "file")
-                if call(self.old, method.upper(), re.sub(r"{\w+}", self.agent["id"], template), None, None if method == "get" else {},
-                        self.headers[who])[0] < 300}
+                if self.call_old(method.upper(), re.sub(r"{\w+}", self.agent["id"], template), None if method == "get" else {},
+                                 self.headers[who])[0] < 300}
 
     def metrics(self):
-        return call(self.old, "GET", "/metrics")[1].decode()
+        return self.call_old("GET", "/metrics")[1].decode()
 
     def wait_for_sweepers(self):
         """Returns when each frequent sweeper of the old server has run again from its start."""
@@ -103,7 +106,7 @@ class MixedServers(DatabaseTest):
         """Returns the status of the first response that is neither "no job" nor a discovery."""
         path, status, body = f"/api/v1/agents/{self.agent['id']}/jobs/claim", 204, b""
         while status == 204 or b'"job_type":"discover"' in body:
-            status, body = call(self.old, "POST", path, None, {}, self.headers["file"] | {"Prefer": "wait=30"})
+            status, body = self.call_old("POST", path, {}, self.headers["file"] | {"Prefer": "wait=30"})
         return status
 
     def data(self):
@@ -133,7 +136,7 @@ class MixedServers(DatabaseTest):
 
         self.port = self.old
         before = self.data()
-        self.assertEqual(call(self.old, "GET", "/readyz")[0], 503)
+        self.assertEqual(self.call_old("GET", "/readyz")[0], 503)
         for arguments in calls:
             self.ask(500, *arguments)
         self.assertEqual(self.routes_that_succeed(), WITHOUT_DATA)
@@ -155,10 +158,10 @@ class MixedServers(DatabaseTest):
         self.start_release(built_release())
         calls = self.prepare_calls()
         self.migrate(NEW)
-        self.assertEqual(call(self.old, "GET", "/readyz")[0], 200)
+        self.assertEqual(self.call_old("GET", "/readyz")[0], 200)
         for who, route, *body in calls:
             method, path = route.split(" ")
-            status, text = call(self.old, method, f"/api/v1{path}", None, *body, headers=self.headers.get(who))
+            status, text = self.call_old(method, f"/api/v1{path}", *body, headers=self.headers.get(who))
             self.assertIn(status, range(200, 300), f"{route}: {text!r}")
         self.grant("approver", "auditor")
         request = self.approve(self.submit("after", key_values={"K": "rose"}))
@@ -172,10 +175,8 @@ class MixedServers(DatabaseTest):
         self.assertEqual(self.secret("after"), {"K": "rose"})
 
     def sbctl(self, who, words, typed="", succeeds=True):
-        environment = {"HOME": self.folder, "XDG_RUNTIME_DIR": f"{self.folder}/{who}", "LANG": "C.UTF-8",
-                       "SB_SERVER": f"http://127.0.0.1:{self.port}"}
-        done = subprocess.run([f"{self.released}/sbctl", *words.split()], input=typed, capture_output=True, text=True, check=False,
-                              timeout=DEADLINE_SECONDS, env=environment)
+        environment = home(f"{self.folder}/{who}", SB_SERVER=f"http://127.0.0.1:{self.port}")
+        done = sbctl(*words.split(), env=environment, programs=self.released, typed=typed, code=None)
         self.assertEqual(done.returncode == 0, succeeds, f"{words}: {done.stderr}")
         return done.stdout if succeeds else done.stderr
 
@@ -184,7 +185,6 @@ class MixedServers(DatabaseTest):
         self.start_release(programs_of("0.5.0"))
         self.migrate(NEW)
         self.start(NEW)
-        os.mkdir(f"{self.folder}/approver", 0o700)
         self.sbctl("approver", "login approver@example.org --password-stdin", PASSWORD)
         old = self.start_agent(self.released, self.agent)
         self.wait_until_executed(self.approve(self.submit("db", key_values={"K": "tulip"})))
@@ -192,8 +192,7 @@ class MixedServers(DatabaseTest):
         self.assertIn("No agent of this store can delete", json.dumps(self.ask(409, "developer", "POST /requests", body)))
 
         def replace(running, programs):
-            running.terminate()
-            running.wait(DEADLINE_SECONDS)
+            stop(running)
             started = self.start_agent(programs, self.agent)
             can_delete = f"SELECT abilities ? 'delete' FROM agents WHERE id = '{self.agent['id']}'"
             wait_for(lambda: self.sql(can_delete) == ("t" if programs == NEW else "f"), "the agent has reported")
@@ -223,7 +222,6 @@ class MixedServers(DatabaseTest):
         self.start(NEW)
         self.start_agent(self.released, self.agent)
         for who in ("admin", "approver", "developer"):
-            os.mkdir(f"{self.folder}/{who}", 0o700)
             self.sbctl(who, f"login {who}@example.org --password-stdin", PASSWORD)
 
         def execute(words, typed=""):

@@ -11,14 +11,12 @@ import re
 import socket
 import ssl
 import subprocess
-import sys
 import unittest
 
-sys.dont_write_bytecode = True
-import programs  # noqa: E402  pylint: disable=wrong-import-position
-from desktop import wait_for  # noqa: E402  pylint: disable=wrong-import-position
+import programs
+from harness import BIN, SOURCE, free_port, kill, start, wait_for
 
-EXAMPLE = f"{os.path.dirname(os.path.abspath(__file__))}/../../packaging/examples/nginx.conf"
+EXAMPLE = f"{SOURCE}/packaging/examples/nginx.conf"
 AUDIT_ROWS = 60_000
 # Their report has more than nginx's default limit of 1 MiB.
 SECRETS = 1_500
@@ -33,7 +31,7 @@ def is_open(port):
 class BehindNginx(programs.ProgramTest):
     def setUp(self):
         super().setUp()
-        self.port, self.trust, self.proxies = programs.free_port(), {}, {"SB_TRUSTED_PROXIES": "127.0.0.1"}
+        self.port, self.trust, self.proxies = free_port(), {}, {"SB_TRUSTED_PROXIES": "127.0.0.1"}
         self.certificate, self.key = f"{self.folder}/secret-broker.crt", f"{self.folder}/secret-broker.key"
 
     def home_of(self, person, **more):
@@ -54,9 +52,7 @@ class BehindNginx(programs.ProgramTest):
         with open(f"{self.folder}/nginx.conf", "w", encoding="utf-8") as file:
             file.write(f"daemon off; master_process off; pid {self.folder}/nginx.pid; error_log stderr; events {{}}\n"
                        f"http {{ access_log {self.folder}/access.log; {places}\n{site}\n}}\n")
-        nginx = subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", file.name])
-        self.addCleanup(nginx.wait)
-        self.addCleanup(nginx.kill)
+        self.addCleanup(kill, start(["/usr/sbin/nginx", "-e", "stderr", "-c", file.name]))
         wait_for(lambda: is_open(self.port), "nginx listens")
         self.url = f"{scheme}://127.0.0.1:{self.port}"
         self.log_in("admin")
@@ -111,7 +107,7 @@ class BehindNginx(programs.ProgramTest):
                      SELECT 'system', 'job.claim', 'job:' || n, 'success', gen_random_uuid() FROM generate_series(1, {AUDIT_ROWS}) n""")
         whole = self.sbctl("admin", "audit", "export", "--limit", "1000")
         self.assertEqual(len([json.loads(line) for line in whole.splitlines()]), 1000)
-        with subprocess.Popen([f"{programs.BIN}/sbctl", "audit", "export"], env=self.home_of("admin", SB_SERVER=self.url),
+        with subprocess.Popen([f"{BIN}/sbctl", "audit", "export"], env=self.home_of("admin", SB_SERVER=self.url),
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as export:
             self.assertIn("position", export.stdout.readline())
             self.sql("ALTER TABLE audit_events RENAME TO lost_events")
@@ -132,7 +128,7 @@ class BehindNginx(programs.ProgramTest):
     def test_with_its_defaults_and_tls_to_the_server(self):
         self.use_tls()
         self.start_bare()
-        export = subprocess.run([f"{programs.BIN}/sbctl", "audit", "export"], env=self.home_of("admin", SB_SERVER=self.url),
+        export = subprocess.run([f"{BIN}/sbctl", "audit", "export"], env=self.home_of("admin", SB_SERVER=self.url),
                                 capture_output=True, text=True, check=False)
         self.assertNotEqual(export.returncode, 0)
         self.assertEqual(export.stdout, "")

@@ -6,7 +6,8 @@ import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from released_server import NEW, DatabaseTest, wait_for
+from harness import wait_for
+from released_server import NEW, DatabaseTest
 
 NO_ROLE = "00000000-0000-0000-0000-000000000000"
 
@@ -25,7 +26,7 @@ class RoleDeletion(DatabaseTest):
     @contextlib.contextmanager
     def transaction(self, statement):
         """Runs the statement, and commits at the end of the block."""
-        with subprocess.Popen(self.psql(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as psql:
+        with subprocess.Popen(self.database.psql_command(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as psql:
             print(f"BEGIN; {statement}; SELECT 'done';", file=psql.stdin, flush=True)
             self.assertEqual(psql.stdout.readline(), "done\n")
             yield

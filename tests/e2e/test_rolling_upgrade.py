@@ -10,8 +10,8 @@ import threading
 import time
 import unittest
 
-from programs import free_port
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, call, wait_for
+from harness import PASSWORD, SOURCE, call, free_port, wait_for
+from released_server import NEW, DatabaseTest
 
 
 class Load:
@@ -24,12 +24,12 @@ class Load:
         for thread in self.threads:
             thread.start()
 
-    def ask(self, expected, *what):
-        status, body = call(self.port, *what)
+    def ask(self, expected, method, path, token, body=None):
+        status, text = call(method, f"http://127.0.0.1:{self.port}{path}", body, {"Authorization": f"Bearer {token}"} if token else {})
         self.calls += 1
         if status != expected:
-            self.refused.append(f"{time.strftime('%X')} {what[0]} {what[1]}: {status} {body[:300]!r}")
-        return json.loads(body) if status == expected else {}
+            self.refused.append(f"{time.strftime('%X')} {method} {path}: {status} {text[:300]!r}")
+        return json.loads(text) if status == expected else {}
 
     def log_in(self, role):
         return self.ask(200, "POST", "/api/v1/auth/login", None, {"email": f"{role}@example.org", "password": PASSWORD}).get("token")
@@ -67,7 +67,7 @@ class RollingUpgrade(DatabaseTest):
         with open(f"{self.folder}/haproxy.cfg", "w", encoding="utf-8") as file:
             file.write(text)
         self.start_process(["/usr/sbin/haproxy", "-db", "-f", file.name], "haproxy", {})
-        wait_for(lambda: call(proxy, "GET", "/readyz")[0] == 200, "haproxy serves")
+        wait_for(lambda: call("GET", f"http://127.0.0.1:{proxy}/readyz")[0] == 200, "haproxy serves")
         return proxy
 
     def add_next_migration(self):

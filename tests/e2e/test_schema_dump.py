@@ -6,7 +6,8 @@ import re
 import sys
 import unittest
 
-from released_server import NEW, SOURCE, DatabaseTest
+from harness import SOURCE
+from released_server import NEW, DatabaseTest
 
 FILE = pathlib.Path(SOURCE, "sql/schema.sql")
 HEADER = "-- The schema after all migrations, for reading. Do not edit it: add a migration, and run scripts/schema.\n\n"
@@ -48,10 +49,10 @@ class SchemaDump(DatabaseTest):
         text = re.sub(r"CONSTRAINT \w+ NOT NULL", "NOT NULL", text)
         return re.sub(r"\n\n+", "\n\n", text.replace("public.", "")).strip() + "\n"
 
-    def reloaded(self, schema, prefix):
+    def reloaded(self, schema):
         """Returns the schema as this PostgreSQL prints it. Each version prints views and expressions in its own way."""
-        database = self.create_database(prefix)
-        self.sql("SET check_function_bodies = false;\n" + schema, database)
+        database = self.create_database()
+        database.sql("SET check_function_bodies = false;\n" + schema)
         return self.schema_of(database)
 
     def test_the_file_is_current_and_explains_each_function_and_view(self):
@@ -64,7 +65,7 @@ class SchemaDump(DatabaseTest):
             FILE.write_text(HEADER + migrated, "utf-8")
         written = FILE.read_text("utf-8")
         advice = "sql/schema.sql is out of date. Run scripts/schema."
-        self.assertEqual(self.reloaded(written, "written").splitlines(), self.reloaded(migrated, "migrated").splitlines(), advice)
+        self.assertEqual(self.reloaded(written).splitlines(), self.reloaded(migrated).splitlines(), advice)
         self.assertEqual(lines_above(written), lines_above(migrated), advice)
 
 

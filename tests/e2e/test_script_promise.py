@@ -10,8 +10,8 @@ import socket
 import subprocess
 import unittest
 
-from deadline import DEADLINE_SECONDS
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, built_release, wait_for
+from harness import PASSWORD, SOURCE, home, run, wait_for
+from released_server import NEW, DatabaseTest, built_release
 
 # What differs from the last release on purpose, and why. The changelog names each. A release empties this list.
 INTENDED = {}
@@ -96,14 +96,11 @@ class Installation(DatabaseTest):
     def run_step(self, step, options, settings):
         # What a command shows must not depend on the agent's speed.
         wait_for(lambda: not self.sql("SELECT id FROM sync_jobs WHERE status IN ('queued', 'claimed')"), "the agent is idle")
-        home = f"{self.folder}/{step.person}"
-        os.makedirs(home, mode=0o700, exist_ok=True)
         newest = {name: self.sql(f"SELECT id FROM {table} ORDER BY created_at DESC LIMIT 1")
                   for name, table in (("REQUEST", "access_requests"), ("JOB", "sync_jobs")) if f"${name}" in step.command}
         line = step.command if step.mark == "$" else f"sbctl {'' if ' -o ' in step.command else options} {step.command}"
-        return subprocess.run(["bash", "-c", line], cwd=self.folder, env={"HOME": home, "XDG_RUNTIME_DIR": home, **settings, **newest},
-                              stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", check=False, timeout=DEADLINE_SECONDS,
-                              start_new_session=True)
+        return run(["bash", "-c", line], home(f"{self.folder}/{step.person}", **settings, **newest), code=None, cwd=self.folder,
+                   start_new_session=True)
 
 
 class ScriptPromise(unittest.TestCase):

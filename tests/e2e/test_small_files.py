@@ -9,7 +9,8 @@ import socket
 import subprocess
 import unittest
 
-from programs import BIN, ProgramTest
+from harness import BIN
+from programs import ProgramTest
 
 MIB = 1024 * 1024
 IDENTITY = {"SB_AGENT_ID": "11111111-1111-4111-8111-111111111111", "SB_AGENT_SECRET": "s" * 43}

@@ -8,7 +8,7 @@ import urllib.request
 from xml.etree import ElementTree
 
 import programs
-from deadline import DEADLINE_SECONDS
+from harness import BIN, DEADLINE_SECONDS
 
 SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../..")
 TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
@@ -63,7 +63,7 @@ class Spreadsheets(programs.ProgramTest):
         self.assertEqual(len(self.formulas_in(self.opened(b"a,=1+1\r\n", "44"))), 1, "LibreOffice must run formulas for this test")
         self.fill()
         for name, count in (("requests", len(TEXTS) + COPIES), ("access", len(self.people) + COPIES)):
-            content = subprocess.run([f"{programs.BIN}/sbctl", "report", name, "-o", "csv"], env=self.home_of("admin", SB_SERVER=self.url),
+            content = subprocess.run([f"{BIN}/sbctl", "report", name, "-o", "csv"], env=self.home_of("admin", SB_SERVER=self.url),
                                      capture_output=True, check=True).stdout
             for separators in SEPARATORS:
                 with self.subTest(report=name, separators=separators):

@@ -7,7 +7,8 @@ import subprocess
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from released_server import NEW, SOURCE, DatabaseTest, call, wait_for
+from harness import SOURCE, call, wait_for
+from released_server import NEW, DatabaseTest
 
 DUMPS = {"0.1.0": "database.sql", "0.2.0": "0.2.0.sql", "0.3.0": "0.3.0.sql", "0.4.0": "0.4.0.sql", "0.5.0": "0.5.0.sql"}
 SECRET = "s" * 43
@@ -71,7 +72,7 @@ class Shapes:
         report = {"stores": self.stores(kind, name), "abilities": ["versions", "generate", "remove", "undo"]}
         jobs = []
         while True:
-            status, text = call(self.port, "POST", f"/api/v1/agents/{agent}/jobs/claim", None, report, {"X-Agent-Secret": SECRET})
+            status, text = call("POST", f"http://127.0.0.1:{self.port}/api/v1/agents/{agent}/jobs/claim", report, {"X-Agent-Secret": SECRET})
             if status != 200:
                 self.assertEqual(status, 204, text)
                 return jobs
@@ -272,7 +273,7 @@ class Version5(Shapes, DatabaseTest):
 class ProtectedFolder(DatabaseTest):
     def test_the_protection_of_each_release_is_taken_back(self):
         for version in ("0.5.0", "0.6.0", "0.7.0", "0.8.0"):
-            self.database = self.create_database(f"protected_{version.replace('.', '_')}")
+            self.database = self.create_database()
             self.sql(released_file(f"{version}.sql"))
             is_edited = version == "0.6.0"
             self.sql(f"UPDATE environments SET type = 'prod', revision = revision + 1 WHERE {is_edited}")
@@ -302,7 +303,7 @@ class Merge(DatabaseTest):
 
     @contextlib.contextmanager
     def merge_runs(self):
-        with subprocess.Popen(self.psql(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as merge:
+        with subprocess.Popen(self.database.psql_command(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as merge:
             print("BEGIN; SELECT 'held' FROM pg_advisory_xact_lock(hashtextextended('names of stores', 0));", file=merge.stdin, flush=True)
             self.assertEqual(merge.stdout.readline(), "held\n")
             yield

@@ -10,8 +10,8 @@ import threading
 import unittest
 import uuid
 
-from deadline import DEADLINE_SECONDS
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest, wait_for
+from harness import DEADLINE_SECONDS, PASSWORD, SOURCE, wait_for
+from released_server import NEW, DatabaseTest
 
 RELEASED_FILES = f"{SOURCE}/tests/e2e/released"
 ABILITIES = ["versions", "generate", "remove", "undo"]

@@ -13,9 +13,9 @@ import shutil
 import subprocess
 import tempfile
 import termios
-import time
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
+from harness import SOURCE, wait_for
+
 CACHE = f"{SOURCE}/build/clean-tree"
 # Packages for a machine with a database and with the key service of transit_server.py.
 BASE_PACKAGES = ("systemd-sysv", "postgresql", "adduser", "python3")
@@ -148,19 +148,18 @@ class DebianMachine:
             ["unshare", "--mount", "--pid", "--fork", "--cgroup", "--uts", "--ipc", "--net", "--kill-child", "--",
              "bash", "-c", BOOT, "boot", self.tree, self._suite],
             stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.STDOUT)
-        deadline = time.monotonic() + 180
-        while True:
-            children = subprocess.run(["pgrep", "--parent", str(self._outer.pid)], capture_output=True, text=True, check=False)
-            self._init = children.stdout.split()[0] if children.stdout.split() else None
-            if self._init:
-                state = subprocess.run([*self._entering(), "systemctl", "is-system-running"], capture_output=True, text=True,
-                                       check=False).stdout.strip()
-                if state in ("running", "degraded"):
-                    break
-            if time.monotonic() > deadline or self._outer.poll() is not None:
-                raise AssertionError("the machine does not boot")
-            time.sleep(0.5)
+        wait_for(self._has_booted, "the machine has booted", seconds=180, pause=0.5)
         self.run("cp /var/cache/fetched/*.deb /var/cache/apt/archives/")
+
+    def _has_booted(self):
+        if self._outer.poll() is not None:
+            raise AssertionError("the machine does not boot")
+        children = subprocess.run(["pgrep", "--parent", str(self._outer.pid)], capture_output=True, text=True, check=False).stdout.split()
+        self._init = children[0] if children else None
+        if not self._init:
+            return False
+        state = subprocess.run([*self._entering(), "systemctl", "is-system-running"], capture_output=True, text=True, check=False)
+        return state.stdout.strip() in ("running", "degraded")
 
     def network(self):
         """Returns the path of the machine's network namespace."""

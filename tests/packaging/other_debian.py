@@ -11,7 +11,8 @@ import sys
 import tempfile
 import unittest
 
-from debian_machine import CACHE, SOURCE, in_tree, release_here, start_no_services, tarball, told
+from debian_machine import CACHE, in_tree, release_here, start_no_services, tarball, told
+from harness import SOURCE
 from trial_steps import try_out
 
 PLACE = "/usr/src/secret-broker"

@@ -6,8 +6,8 @@ import re
 import subprocess
 import textwrap
 
-BUILD = os.environ["SB_BUILD_DIR"]
-SOURCE = os.environ["SB_SOURCE_DIR"]
+from harness import BUILD, SOURCE
+
 NEXT_VERSION = "99.0.0"
 # Set by `scripts/test --all`. Otherwise the tests of what all packages have in common make only one.
 IS_LONG_RUN = "SB_TEST_ALL" in os.environ

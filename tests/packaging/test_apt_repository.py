@@ -7,7 +7,8 @@ import subprocess
 import tempfile
 import unittest
 
-from package_fixture import ONE_PACKAGE, SOURCE, make_packages, run
+from harness import SOURCE
+from package_fixture import ONE_PACKAGE, make_packages, run
 
 # apt uses separate lists, state and sources, so this machine's configuration does not change.
 APT = ("-o", "Dir={0}/apt", "-o", "Dir::State={0}/apt/state", "-o", "Dir::Cache={0}/apt/cache", "-o", "Dir::Etc={0}/apt/etc",

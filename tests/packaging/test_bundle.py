@@ -19,12 +19,11 @@ import tempfile
 import unittest
 import urllib.request
 
+import openbao
+from broker import Broker
 from debian_machine import DebianMachine
-from package_fixture import BUILD, SOURCE, make_next_version, run
-
-sys.path.insert(0, f"{SOURCE}/tests/stores")
-import openbao  # noqa: E402
-from broker import Broker, until, until_told  # noqa: E402
+from harness import BUILD, SOURCE, wait_for, wait_for_log
+from package_fixture import make_next_version, run
 
 BUNDLE = f"{SOURCE}/build/bundle"
 # conda-forge's sysroot_linux-64 2.28 holds the files of glibc-2.28-236.el8_9.13.x86_64.rpm from AlmaLinux 8.9.
@@ -79,13 +78,12 @@ class Bundle(unittest.TestCase):
     def start_servers(cls, bao):
         """OpenBao creates an issuer and a certificate for 127.0.0.1, which sb-server uses too."""
         cls.start("bao", bao, "server", "-dev-tls", f"-dev-tls-cert-dir={cls.directory}", "-dev-root-token-id=root", "-dev-no-store-token")
-        until_told(f"{cls.directory}/bao.log", "Root Token")
-        cls.issuer = os.environ["SB_CA_FILE"] = f"{cls.directory}/vault-ca.pem"
-        cls.broker = Broker(cls.directory, "vault", SB_TLS_CERT_FILE=f"{cls.directory}/vault-cert.pem",
+        wait_for_log(f"{cls.directory}/bao.log", "Root Token")
+        cls.issuer = f"{cls.directory}/vault-ca.pem"
+        cls.broker = Broker(cls.directory, "vault", ca_file=cls.issuer, SB_TLS_CERT_FILE=f"{cls.directory}/vault-cert.pem",
                             SB_TLS_KEY_FILE=f"{cls.directory}/vault-key.pem")
         cls.addClassCleanup(cls.broker.stop)
-        with open(f"{cls.directory}/ready.json", encoding="utf-8") as ready:
-            cls.users = {user["role"]: user for user in json.load(ready)["users"]}
+        cls.users = cls.broker.users
 
     @classmethod
     def start_screen(cls):
@@ -93,9 +91,9 @@ class Bundle(unittest.TestCase):
         os.environ["DISPLAY"] = "127.0.0.1:0"
         cls.start("screen", "Xvfb", ":0", "-nolock", "-listen", "tcp", "-nolisten", "unix", "-nolisten", "local", "-noreset",
                   "-extension", "MIT-SHM", "-screen", "0", "1366x860x24")
-        until(lambda: "1366" in run("xdotool", "getdisplaygeometry", check=False), "the screen is ready")
+        wait_for(lambda: "1366" in run("xdotool", "getdisplaygeometry", check=False), "the screen is ready")
         cls.start("windows", "openbox", "--sm-disable")
-        until(lambda: run("xdotool", "get_desktop", check=False) == "0\n", "openbox is ready")
+        wait_for(lambda: run("xdotool", "get_desktop", check=False) == "0\n", "openbox is ready")
 
     def test_rpms_need_only_the_base_and_offer_no_libraries(self):
         self.assertEqual(len(os.listdir(f"{self.directory}/made")), 2 * len(PROGRAMS))
@@ -208,7 +206,7 @@ class Bundle(unittest.TestCase):
         """`there` stands before each command."""
         self.machine.run(self.login(there))
         sbctl = f"SB_SERVER={self.broker.url} {there} sbctl -o json"
-        until(lambda: f'"{name}"' in self.broker.sbctl("admin", "store", "list"), "the agent has reported its store")
+        wait_for(lambda: f'"{name}"' in self.broker.sbctl("admin", "store", "list"), "the agent has reported its store")
         # The machine's output also has standard error, where sbctl warns of the new secret.
         self.machine.run(f"printf tülip | {sbctl} request patch vault {name}/db --cluster {name} --value-stdin PASSWORD --justification Grüße "
                          ">/root/request.json")
@@ -225,16 +223,16 @@ class Bundle(unittest.TestCase):
             return title in run("xdotool", "getactivewindow", "getwindowname", check=False)
 
         def press_until(key, is_so, what):
-            until(lambda: is_so() or run("xdotool", "key", key, "sleep", "1"), what)
+            wait_for(lambda: is_so() or run("xdotool", "key", key, "sleep", "1"), what)
 
         user = self.users["approver"]
         console = self.machine.run(f"DISPLAY={os.environ['DISPLAY']} {there} sb-console --server {self.broker.url} --email {user['email']} "
                                    ">/root/console.log 2>&1 & echo $!").strip()
         try:
-            until(lambda: is_active("Secret Broker"), "the console asks for the password")
+            wait_for(lambda: is_active("Secret Broker"), "the console asks for the password")
             run("xdotool", "sleep", "2", "type", "--", user["password"])
             run("xdotool", "key", "Return")
-            until(lambda: is_active("(1) Secret Broker"), "the inbox has the request")
+            wait_for(lambda: is_active("(1) Secret Broker"), "the inbox has the request")
             press_until("a", lambda: is_active("Approve"), "the console asks for a confirmation")
             press_until("Return", lambda: self.broker.status(request)["status"] != "pending", "the request is approved")
         finally:

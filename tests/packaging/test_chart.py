@@ -10,18 +10,15 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
 import textwrap
 import unittest
 
-from package_fixture import BUILD, SOURCE, cached, container_blocks, run, settings_in_docs
-
-sys.path.insert(0, f"{SOURCE}/tests/stores")
-from broker import until  # noqa: E402
-from cluster import Kubernetes, programs  # noqa: E402
-from conda import installed  # noqa: E402
-from openbao import OpenBao, program as bao_program  # noqa: E402
+from cluster import Kubernetes, programs
+from conda import installed
+from harness import BUILD, SOURCE, wait_for
+from openbao import OpenBao, program as bao_program
+from package_fixture import cached, container_blocks, run, settings_in_docs
 
 CHART = f"{SOURCE}/packaging/helm/secret-broker"
 HELM = installed(f"{BUILD}/tests", "helm-4.2.0", "kubernetes-helm=4.2.0")
@@ -220,7 +217,7 @@ class Chart(unittest.TestCase):
         def answer_to(spec):
             return self.cluster.call("POST", "/api/v1/namespaces/limited/pods?dryRun=All", {"metadata": {"name": "pod"}, "spec": spec})
 
-        until(lambda: "must specify" in str(answer_to({"containers": [{"name": "a", "image": "a"}]})), "the quota counts")
+        wait_for(lambda: "must specify" in str(answer_to({"containers": [{"name": "a", "image": "a"}]})), "the quota counts")
         objects = self.objects({**SERVER, "agent": AGENT["agent"]})
         for name in ("Deployment/trial-server", "Deployment/trial-agent", "Job/trial-migration"):
             status, said = answer_to(pod_of(objects[name])["spec"])
@@ -504,8 +501,8 @@ class Chart(unittest.TestCase):
             status, answer = bao.call("POST", "auth/kubernetes/login", {"role": settings["SB_VAULT_KUBERNETES_ROLE"], "jwt": token})
             return status == 200 and answer["auth"]["client_token"]
 
-        token = until(lambda: login(pod["serviceAccountName"]), "the pod's account logs in")
-        until(lambda: bao.call("POST", f"{settings['SB_VAULT_KV_MOUNT']}/data/app/db", {"data": {"A": "1"}}, token)[0] == 200, "it may write")
+        token = wait_for(lambda: login(pod["serviceAccountName"]), "the pod's account logs in")
+        wait_for(lambda: bao.call("POST", f"{settings['SB_VAULT_KV_MOUNT']}/data/app/db", {"data": {"A": "1"}}, token)[0] == 200, "it may write")
         self.assertFalse(login("secret-broker-server"))
 
     def test_values_have_their_effect(self):
@@ -594,8 +591,8 @@ class Chart(unittest.TestCase):
                                     "jsonpath={.items[*].spec.template.spec.containers[0].image}")
 
     def wait_for_migration(self, image):
-        until(lambda: self.cluster.kubectl("get", "--ignore-not-found", "job/trial-migration", "--output",
-                                           "jsonpath={.spec.template.spec.containers[0].image}") == image, "the migration begins")
+        wait_for(lambda: self.cluster.kubectl("get", "--ignore-not-found", "job/trial-migration", "--output",
+                                              "jsonpath={.spec.template.spec.containers[0].image}") == image, "the migration begins")
 
     def end_migration(self, condition):
         """Reports the end of the Job, as Kubernetes does after its pod has ended."""
@@ -658,8 +655,8 @@ class Chart(unittest.TestCase):
         self.released("install", SERVER, SERVER["image"])
         self.addCleanup(self.uninstall)
         with subprocess.Popen([f"{HELM}/helm", "test", "trial", "--timeout", "60s"], env=self.environment(), stdout=subprocess.DEVNULL) as process:
-            pod = json.loads(until(lambda: self.cluster.kubectl("get", "--ignore-not-found", "pod/trial-test", "--output", "json"),
-                                   "the test begins"))
+            pod = json.loads(wait_for(lambda: self.cluster.kubectl("get", "--ignore-not-found", "pod/trial-test", "--output", "json"),
+                                      "the test begins"))
             self.cluster.kubectl("patch", "pod/trial-test", "--subresource", "status", "--type", "merge",
                                  "--patch", '{"status": {"phase": "Succeeded"}}')
         self.assertEqual(process.returncode, 0)

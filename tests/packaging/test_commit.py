@@ -7,7 +7,8 @@ import shutil
 import tempfile
 import unittest
 
-from package_fixture import BUILD, SOURCE, built_commit, cached, run
+from harness import BUILD, SOURCE
+from package_fixture import built_commit, cached, run
 
 
 class Commit(unittest.TestCase):

@@ -4,15 +4,13 @@
 import json
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 
-from package_fixture import BUILD, SOURCE, settings_in_docs
-
-sys.path.insert(0, f"{SOURCE}/tests/stores")
-from broker import BIN, Broker  # noqa: E402
-from conda import installed  # noqa: E402
+from broker import Broker
+from conda import installed
+from harness import BIN, BUILD, SOURCE
+from package_fixture import settings_in_docs
 
 COMPOSE = installed(f"{BUILD}/tests", "docker-compose-5.5.1", "docker-compose=5.5.1")
 IMAGE = "registry.example.org/secret-broker:1"
@@ -59,7 +57,7 @@ class Compose(unittest.TestCase):
                     file.write("a long enough password\n")
                 command = [word.replace("/trial/", f"{directory}/") for word in self.services["people"]["command"]]
                 environment = {"PATH": f"{BIN}:{os.environ['PATH']}", "XDG_RUNTIME_DIR": directory, "SB_SERVER": broker.url,
-                               "DATABASE_URL": broker.database}
+                               "DATABASE_URL": broker.server.database_url}
                 # Each `docker compose up` runs it.
                 for _ in range(2):
                     subprocess.run(command, env=environment, check=True)

@@ -14,11 +14,8 @@ import tempfile
 import unittest
 import urllib.request
 
-from deadline import DEADLINE_SECONDS
-from debian_machine import SOURCE, tarball, told
-
-sys.path.insert(0, f"{SOURCE}/tests/stores")
-from broker import free_port, until  # noqa: E402
+from debian_machine import tarball, told
+from harness import DEADLINE_SECONDS, SOURCE, free_port, wait_for
 
 # With slirp4netns, the host gets no bridge and no firewall rule. podman's own limits can be above those of the host.
 OPTIONS = "--pull never --network slirp4netns --ulimit nofile=4096:4096 --ulimit nproc=1000:1000"
@@ -68,7 +65,7 @@ class DemoContainer(unittest.TestCase):
         token = call(f"{url}/api/v1/auth/login", {"email": "ben@example.org", "password": password})["token"]
         request = f"{url}/api/v1" + re.search(rf"completes this request: {url}(\S+)", said)[1]
         call(f"{request}/approve", {}, token)
-        until(lambda: call(request, token=token)["status"] == "executed", "the agent has written", pause=1)
+        wait_for(lambda: call(request, token=token)["status"] == "executed", "the agent has written", pause=1)
         os.write(terminal, b"\x03")
         self.assertEqual(process.wait(DEADLINE_SECONDS), 130)
 

@@ -10,7 +10,8 @@ import sys
 import tempfile
 import unittest
 
-from package_fixture import BUILD, SOURCE, make_packages, run
+from harness import BUILD, SOURCE
+from package_fixture import make_packages, run
 
 
 def differences(directory, one, other):

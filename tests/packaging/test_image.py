@@ -16,15 +16,12 @@ import tempfile
 import time
 import unittest
 
-from deadline import DEADLINE_SECONDS
-from package_fixture import BUILD, SOURCE, built_commit, container_blocks, make_packages, run
+from harness import BUILD, DEADLINE_SECONDS, SOURCE, free_port, wait_for_log
+from openbao import OpenBao, program
+from package_fixture import built_commit, container_blocks, make_packages, run
+from pypi import make_importable
 
-sys.path.insert(0, f"{SOURCE}/tests/stores")
-from broker import free_port, until_told  # noqa: E402
-from openbao import OpenBao, program  # noqa: E402
-from pypi import installed  # noqa: E402
-
-sys.path.insert(0, installed(f"{BUILD}/tests", "pyyaml-6.0.2", "PyYAML==6.0.2"))
+make_importable(f"{BUILD}/tests", "pyyaml-6.0.2", "PyYAML==6.0.2")
 import yaml  # noqa: E402
 
 USER = 10001
@@ -123,7 +120,7 @@ class Image(unittest.TestCase):
             process.wait()
 
         self.addCleanup(stop)
-        until_told(f"{self.place}/postgres.log", "database system is ready to accept connections")
+        wait_for_log(f"{self.place}/postgres.log", "database system is ready to accept connections")
         return f"127.0.0.1:{port}"
 
     def sbctl(self, role, *arguments, given=None):
@@ -168,7 +165,7 @@ class Image(unittest.TestCase):
         for role in PEOPLE:
             self.add_user(settings, role)
         log = self.start("server", settings)
-        until_told(log, self.url)
+        wait_for_log(log, self.url)
         for role, email in PEOPLE.items():
             self.sbctl(role, "login", email, "--password-stdin", given=PASSWORD)
 
@@ -235,7 +232,7 @@ class Image(unittest.TestCase):
         self.assertEqual(self.sql("secret_broker", "SELECT email FROM users").split(), [PEOPLE["admin"]])
         self.assertIn("Ended all that was open", self.execute(pod, recover))
 
-        until_told(self.start("server", settings), self.url)
+        wait_for_log(self.start("server", settings), self.url)
         self.sbctl("admin", "login", PEOPLE["admin"], "--password-stdin", given=PASSWORD)
 
     def test_the_same_packages_give_the_same_image(self):

@@ -12,7 +12,8 @@ import sys
 import tempfile
 import unittest
 
-from debian_machine import SOURCE, DebianMachine
+from debian_machine import DebianMachine
+from harness import SOURCE
 from package_fixture import NEXT_VERSION, commands_of, make_next_version, make_packages, make_with_conffiles, run
 
 PEOPLE = {"admin": "ada", "approver": "ben", "developer": "dora"}

@@ -11,16 +11,12 @@ import os
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
-import time
 import unittest
 
-from deadline import DEADLINE_SECONDS
-from package_fixture import BUILD, IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, SOURCE, built_commit, cached, make_packages, run
-
-sys.path.insert(0, f"{SOURCE}/packaging/generate")
-from settings_page import settings_of  # noqa: E402
+from harness import BUILD, SOURCE, wait_for
+from package_fixture import IS_LONG_RUN, ONE_PACKAGE, QUICKLY_PACKED, built_commit, cached, make_packages, run
+from settings_page import settings_of
 
 DAEMONS = ("server", "agent")
 PROGRAMS = {"server": "sb-server", "agent": "sb-agent", "cli": "sbctl", "console": "sb-console"}
@@ -218,10 +214,7 @@ class Packages(unittest.TestCase):
         command = [f"{tree}/bin/sb-console", "--settings", f"{place}/console.ini"]
         with subprocess.Popen(command, env=surroundings) as console:
             try:
-                for _ in range(10 * DEADLINE_SECONDS):
-                    if os.path.exists(f"{place}/console.ini.instance"):
-                        break
-                    time.sleep(0.1)
+                wait_for(lambda: os.path.exists(f"{place}/console.ini.instance"), "the console has started")
                 # A second instance passes its link to the first one. It exits with 0 only after an
                 # answer.
                 run(*command, "sbroker://request/7d444840-9dc0-11d1-b245-5ffdce74fad2", env=surroundings)

@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 """The recipes of the manual and of packaging/ set up agents that serve only their store, and store no administrator's token."""
 
-import os
 import re
 import unittest
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
+from harness import SOURCE
 
 
 def text_of(path):

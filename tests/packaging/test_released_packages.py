@@ -9,10 +9,9 @@ import tempfile
 import unittest
 
 from debian_machine import DebianMachine
-from package_fixture import SOURCE, cached, commands_in, make_packages, run
-
-sys.path.insert(0, f"{SOURCE}/tests/e2e")
-from released.builds import COMPONENTS, RELEASES, packages_of, skip_without  # noqa: E402
+from harness import SOURCE
+from package_fixture import cached, commands_in, make_packages, run
+from released.builds import COMPONENTS, RELEASES, packages_of, skip_without
 
 PASSWORD = "a long enough password"
 PEOPLE = {"ada": "admin", "ben": "approver", "dora": "developer"}

@@ -20,9 +20,9 @@ import unittest.mock
 
 import glewlwyd
 import openbao
-from broker import until
 from debian_machine import release_here
-from package_fixture import BUILD, SOURCE, make_packages, run
+from harness import BUILD, SOURCE, wait_for
+from package_fixture import make_packages, run
 from trial_steps import NEW_PASSWORD, PASSWORD, clean_machine
 
 HOSTS = ("broker.example.org", "vault.example.org", "mail.example.org")
@@ -101,7 +101,7 @@ class Tutorial(unittest.TestCase):
         self.addCleanup(self.vault.stop)
         self.vault.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
         for path in ("shop/prod/db", "shop/staging/db"):
-            until(lambda: self.vault.call("POST", f"kv/data/{path}", {"data": {"USER": "shop", "PASSWORD": "old"}})[0] == 200, "the mount works")
+            wait_for(lambda: self.vault.call("POST", f"kv/data/{path}", {"data": {"USER": "shop", "PASSWORD": "old"}})[0] == 200, "the mount works")
         self.machine.put(bao, "/usr/local/bin/vault")
         self.machine.run(f"echo export VAULT_ADDR=https://vault.example.org:8200 VAULT_TOKEN={self.vault.token} >/root/ada.env")
 
@@ -186,7 +186,7 @@ class Tutorial(unittest.TestCase):
         self.replaced[REQUEST_IN_PAGE] = request
         self.expect(self.blocks.pop(0)[1], said)
 
-        (mail,) = until(lambda: self.mails_to("ben"), "Ben gets a mail")
+        (mail,) = wait_for(lambda: self.mails_to("ben"), "Ben gets a mail")
         print(mail, flush=True)
         self.assertIn("shop/prod/db", mail)
         self.assertIn(f"{SERVER}/requests/{request}", mail)
@@ -198,7 +198,7 @@ class Tutorial(unittest.TestCase):
         self.type_next("ben")
         self.type_next("dora")
         self.assertEqual(self.vault.secret("shop/prod/db"), ({"USER": "shop", "PASSWORD": VALUE}, 2))
-        until(lambda: re.search("was executed|is done", "".join(self.mails_to("dora"))), "Dora is told of the change")
+        wait_for(lambda: re.search("was executed|is done", "".join(self.mails_to("dora"))), "Dora is told of the change")
         print(*self.mails_to("dora"), flush=True)
         self.assertNotIn(VALUE, "".join(self.mails_to("ben") + self.mails_to("dora")))
         self.assertEqual(self.mails_to("emil"), [])

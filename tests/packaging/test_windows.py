@@ -24,15 +24,11 @@ import threading
 import time
 import unittest
 
-from deadline import DEADLINE_SECONDS
-from package_fixture import BUILD, SOURCE, run
-
-sys.path.insert(0, f"{SOURCE}/tests/e2e")
-os.environ["SB_BINARY_DIR"] = f"{BUILD}/bin"
-import desktop  # noqa: E402
-import programs  # noqa: E402
-from desktop import wait_for  # noqa: E402
-from wine import USER, Wine, xdotool  # noqa: E402
+import desktop
+import programs
+from harness import BUILD, DEADLINE_SECONDS, SOURCE, wait_for
+from package_fixture import run
+from wine import USER, Wine, xdotool
 
 RESULTS = f"{BUILD}/tests/windows"
 FOLDER = rf"C:\users\{USER}\AppData\Local\Programs\Secret Broker"

@@ -6,8 +6,7 @@ import ssl
 import struct
 import subprocess
 
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
+from harness import DEADLINE_SECONDS, wait_for
 
 USER = "Zoë Müller"
 

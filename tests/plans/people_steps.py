@@ -79,7 +79,7 @@ def erased_name(stage):
 @once
 def invitations(stage):
     # With an identity provider, an invitation has no link. With a mail server, only the mail has it.
-    stage.server.restart(**{name: "" for name in stage.server.environment if name.startswith(("SB_OIDC_", "SB_SMTP_"))})
+    stage.server.restart(**{name: "" for name in stage.server.settings if name.startswith(("SB_OIDC_", "SB_SMTP_"))})
     try:
         for _ in range(7):
             path, invitation = stage.create("invitations", email=stage.name() + "@example.org", role_id=stage.roles["developer"])

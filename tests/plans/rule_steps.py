@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from company_rows import id_of
-from server import Trouble
+from harness import ProgramError
 from stage import API, at_scale, once, repeated
 
 SERIES = 100
@@ -12,7 +12,7 @@ SERIES = 100
 def try_series(stage, calls):
     answers = stage.api("POST dry-run", {"calls": calls}, Prefer="lint-once")["answers"]
     if len(answers) != len(calls) or any(answer["status"] >= 400 for answer in answers):
-        raise Trouble(f"The dry run of {len(calls)} calls has {len(answers)} answers. The last: {answers[-1:]}")
+        raise ProgramError(f"The dry run of {len(calls)} calls has {len(answers)} answers. The last: {answers[-1:]}")
 
 
 def add_and_remove(stage, collection, bodies):

@@ -5,15 +5,13 @@ import json
 import os
 import re
 import socket
-import subprocess
 from collections import namedtuple
 
 import company_rows
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
+from harness import DEADLINE_SECONDS, PATIENT_SERVER, ProgramError, psql, run
 from load import encode
 from plan_judge import plans_in
-from processes import RESTING, psql
-from server import Trouble
+from processes import RESTING
 from visit import Visit
 
 API = "/api/v1/"
@@ -122,7 +120,7 @@ class Stage(Visit):
         method, target = call[:call.index(b" HTTP/")].decode().split(" ")
         response, body = self.send(call, reads_body)
         if response.status >= 400:
-            raise Trouble(f"{method} {target}: {response.status} {body.decode()}")
+            raise ProgramError(f"{method} {target}: {response.status} {body.decode()}")
         self.calls.add((method, target.partition("?")[0]))
         return response.headers, json.loads(body) if response.headers.get_content_type().endswith(("/json", "+json")) else body.decode()
 
@@ -148,10 +146,10 @@ class Stage(Visit):
 
     def run(self, program, *arguments, codes=(0,), **settings):
         """Returns the output of a program."""
-        done = subprocess.run([os.path.join(os.path.dirname(self.server.program), program), *arguments], cwd=self.server.directory, text=True,
-                              env=self.server.environment | settings, stdin=subprocess.DEVNULL, capture_output=True)
+        done = run([os.path.join(os.path.dirname(self.server.program), program), *arguments], self.server.settings | settings, code=None,
+                   timeout=None, cwd=self.server.directory)
         if done.returncode not in codes:
-            raise Trouble(f"{program} {' '.join(arguments)} has ended with {done.returncode}: {done.stdout[-2000:]}{done.stderr}")
+            raise ProgramError(f"{program} {' '.join(arguments)} has ended with {done.returncode}: {done.stdout[-2000:]}{done.stderr}")
         return done.stdout
 
     def finish_jobs(self, agent):
@@ -164,5 +162,5 @@ class Stage(Visit):
 
     def claim(self, agent):
         if not (job := self.call(None, agent.claim())):
-            raise Trouble("The agent got no job.")
+            raise ProgramError("The agent got no job.")
         return job

@@ -5,9 +5,9 @@ import os
 import secrets
 
 from company_rows import MOUNT
+from harness import ProgramError
 from large_company import ABILITIES
 from request_steps import in_base64
-from server import Trouble
 from stage import at_scale, once, repeated
 
 
@@ -26,7 +26,7 @@ def discover(stage, new_names, **report):
     stage.api(f"POST {agent.path}/jobs/{job['id']}/complete", {"status": "succeeded"}, claim)
     noticed = int(stage.sql(f"SELECT count(*) FROM outside_changes WHERE job_id = '{job['id']}' AND kind = 'appeared'"))
     if noticed != len(new_names):
-        raise Trouble(f"The discovery has noticed {noticed} of {len(new_names)} new secrets.")
+        raise ProgramError(f"The discovery has noticed {noticed} of {len(new_names)} new secrets.")
 
 
 @repeated

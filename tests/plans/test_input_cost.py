@@ -1,21 +1,17 @@
 """Checks that no text in any request costs much more CPU time than plain letters of the same length. See README.md."""
 
 import contextlib
-import os
 import subprocess
 import sys
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path += [os.path.join(HERE, "../../benchmarks"), os.path.join(HERE, "../company")]
-
 # The steps are played in the order of these modules.
-import request_steps, rule_steps, people_steps, store_steps  # noqa: E401, E402, F401
-from access.provider import Provider  # noqa: E402
-from excuses import NOT_PLAYED  # noqa: E402
-from large_company import large_company  # noqa: E402
-from server import BIN, Trouble  # noqa: E402
-from stage import SETTINGS, STEPS, Stage  # noqa: E402
-from text_fields import Description, Request  # noqa: E402
+import request_steps, rule_steps, people_steps, store_steps  # noqa: E401, F401
+from access.provider import Provider
+from excuses import NOT_PLAYED
+from harness import BIN, ProgramError
+from large_company import large_company
+from stage import SETTINGS, STEPS, Stage
+from text_fields import Description, Request
 
 MAX_RATIO = 8
 # Each has a long run that a pattern may rescan from every position, or that normalization must sort. The arguments are sizes in bytes.
@@ -92,7 +88,7 @@ class Sweep(Stage):
             call, before = bytes(request._replace(headers=headers)), self.cpu()
             response, _ = self.send(call, reads_body)
             if response.status in (413, 414, 429, 431):
-                raise Trouble(f"{field.name}: the server responded with {response.status} before it read the text.")
+                raise ProgramError(f"{field.name}: the server responded with {response.status} before it read the text.")
             return response.status, sum(max(now - then, 0) for now, then in zip(self.cpu(), before))
 
         def is_slow(request, baseline):

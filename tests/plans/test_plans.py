@@ -2,21 +2,15 @@
 
 import argparse
 import json
-import os
-import sys
-
-HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path += [os.path.join(HERE, "../../benchmarks"), os.path.join(HERE, "../company")]
 
 # The steps are played in the order of these modules.
-import request_steps, rule_steps, people_steps, store_steps, upkeep_steps  # noqa: E401, E402, F401
-from access.provider import Provider  # noqa: E402
-from excuses import EXCUSES, NOT_PLAYED  # noqa: E402
-from large_company import large_company  # noqa: E402
-from plan_judge import findings_of  # noqa: E402
-from processes import psql  # noqa: E402
-from server import BIN, Trouble  # noqa: E402
-from stage import SETTINGS, STEPS, Stage  # noqa: E402
+import request_steps, rule_steps, people_steps, store_steps, upkeep_steps  # noqa: E401, F401
+from access.provider import Provider
+from excuses import EXCUSES, NOT_PLAYED
+from harness import BIN, ProgramError, psql
+from large_company import large_company
+from plan_judge import findings_of
+from stage import SETTINGS, STEPS, Stage
 
 SIZE, REQUESTS_PER_TEAM = 0.08, 370
 # PostgreSQL may change the plan of a prepared statement at its sixth run.
@@ -58,7 +52,7 @@ def play_all(stage, options):
         try:
             for _ in range(options.rounds if is_repeated else 1):
                 play(stage)
-        except Trouble as trouble:
+        except ProgramError as trouble:
             yield str(trouble)
         yield from faults_of_plans(stage, used_excuses, options.plans)
     if not options.steps:

@@ -7,9 +7,9 @@ import re
 import time
 
 from excuses import COMMANDS_NOT_PLAYED
+from harness import ProgramError, free_port, wait_for
 from large_company import approval
-from processes import RESTING, free_port
-from server import Trouble, wait_for
+from processes import RESTING
 from stage import once
 
 SOURCES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../server")
@@ -50,7 +50,7 @@ def sweepers(stage):
     def runs_of(sweeper):
         runs = re.findall(r'sb_sweeper_runs_total\{outcome="(\w+)",task="([\w-]+)"\} (\d+)', stage.api("GET /metrics", who={}))
         if failed := [name for outcome, name, _ in runs if outcome == "failure"]:
-            raise Trouble(f"These sweepers have failed: {', '.join(failed)}.")
+            raise ProgramError(f"These sweepers have failed: {', '.join(failed)}.")
         return sum(int(count) for outcome, name, count in runs if (outcome, name) == ("success", sweeper))
 
     try:
@@ -70,7 +70,7 @@ def commands(stage):
         stage.run("sb-server", command, *arguments, DATABASE_URL=database, API_ADDR=f"127.0.0.1:{free_port()}", **options)
         played.add(command)
 
-    of_service = stage.server.environment_of_serve["DATABASE_URL"]
+    of_service = stage.server.database_url
     run("migrate", "--app-role", "sb_app")
     # The mock cannot answer their check of the client's secret.
     without_provider = dict.fromkeys(stage.provider.settings, "")
@@ -85,4 +85,4 @@ def commands(stage):
     run("restore", "--file", "backup", "--app-role", "sb_app", database=stage.server.owner + "&dbname=restored")
     run("recover", database=stage.server.owner + "&dbname=restored")
     if others := set(re.findall(r"(?m)^  sb-server (\w[\w-]*)", stage.run("sb-server", "--help"))) ^ (played | set(COMMANDS_NOT_PLAYED)):
-        raise Trouble(f"The commands of sb-server differ from those that are played or excused: {', '.join(sorted(others))}.")
+        raise ProgramError(f"The commands of sb-server differ from those that are played or excused: {', '.join(sorted(others))}.")

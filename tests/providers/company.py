@@ -4,8 +4,8 @@ import json
 import os
 import subprocess
 
-from broker import BIN, Broker, until
-from deadline import DEADLINE_SECONDS
+from broker import Broker
+from harness import BIN, DEADLINE_SECONDS, home, sbctl, start, wait_for
 
 CLIENT = "secret-broker"
 SECRET = "secret-of-the-client"
@@ -16,7 +16,7 @@ class Company:
         self.directory = directory
         self.settings = {"SB_PUBLIC_URL": url, "SB_OIDC_ISSUER": issuer, "SB_OIDC_CLIENT_ID": CLIENT, "SB_OIDC_CLIENT_SECRET": SECRET,
                          **settings}
-        self.broker = Broker(directory, "vault", url.rpartition("/")[2], **self.settings)
+        self.broker = Broker(directory, "vault", int(url.rpartition(":")[2]), **self.settings)
         # Stands for the command that opens a browser. It leaves the address for the test.
         with open(f"{directory}/xdg-open", "w", encoding="utf-8") as opener:
             opener.write("#!/bin/sh\necho \"$1\" >\"$XDG_RUNTIME_DIR/opened\"\n")
@@ -27,10 +27,7 @@ class Company:
 
     def person(self, name):
         """Returns the environment of a person's `sbctl`."""
-        runtime = f"{self.directory}/home-{name}"
-        os.makedirs(runtime, mode=0o700, exist_ok=True)
-        return {**os.environ, "SB_SERVER": self.broker.url, "XDG_RUNTIME_DIR": runtime, "DISPLAY": ":0",
-                "PATH": f"{self.directory}:{os.environ['PATH']}"}
+        return home(f"{self.directory}/home-{name}", SB_SERVER=self.broker.url, DISPLAY=":0", PATH=f"{self.directory}:{os.environ['PATH']}")
 
     def browse(self, name, visit, *command):
         """Runs a command of `sbctl` that opens a browser. Returns its exit code, what it said, and what `visit` returned."""
@@ -38,8 +35,8 @@ class Company:
         opened = f"{environment['XDG_RUNTIME_DIR']}/opened"
         if os.path.exists(opened):
             os.remove(opened)
-        program = subprocess.Popen([f"{BIN}/sbctl", *command], env=environment, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        until(lambda: os.path.exists(opened) and os.path.getsize(opened) or program.poll() is not None, "sbctl opens the browser")
+        program = start([f"{BIN}/sbctl", *command], environment, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        wait_for(lambda: os.path.exists(opened) and os.path.getsize(opened) or program.poll() is not None, "sbctl opens the browser")
         if program.poll() is not None:
             raise AssertionError(program.communicate()[0])
         with open(opened, encoding="utf-8") as file:
@@ -49,5 +46,5 @@ class Company:
 
     def whoami(self, name):
         """Returns the person's account, or None after the end of the login."""
-        done = subprocess.run([f"{BIN}/sbctl", "-o", "json", "whoami"], env=self.person(name), text=True, capture_output=True, check=False)
+        done = sbctl("-o", "json", "whoami", env=self.person(name), code=None)
         return json.loads(done.stdout) if done.returncode == 0 else None

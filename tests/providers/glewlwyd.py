@@ -13,8 +13,8 @@ import urllib.error
 import urllib.parse
 import urllib.request
 
-from broker import free_port, stopped_on_error, until
-from deadline import DEADLINE_SECONDS
+from broker import stopped_on_error
+from harness import DEADLINE_SECONDS, call, free_port, run, start, stop, wait_for
 
 
 def program(directory):
@@ -68,7 +68,7 @@ class Glewlwyd:
         self.api = f"http://127.0.0.1:{self.port}/api"
         self.issuer = f"{self.api}/main"
         self.client = client
-        environment = {**os.environ, "LD_LIBRARY_PATH": ":".join(glob.glob(f"{place}/usr/lib/*-linux-gnu"))}
+        environment = {"LD_LIBRARY_PATH": ":".join(glob.glob(f"{place}/usr/lib/*-linux-gnu"))}
         documents = f"{place}/usr/share/doc/glewlwyd"
         with gzip.open(f"{documents}/database/init.sqlite3.sql.gz", "rt") as script, sqlite3.connect(f"{directory}/db") as database:
             database.executescript(script.read())
@@ -79,12 +79,10 @@ class Glewlwyd:
                 text, count = re.subn(f"^#?{name}=.*", f"{name}={value}", text, flags=re.MULTILINE)
                 assert count == 1, name
             conf.write(text)
-        with open(f"{directory}/log", "w", encoding="utf-8") as log:
-            self.process = subprocess.Popen([f"{place}/usr/bin/glewlwyd", f"--config-file={directory}/conf"], stdout=log, stderr=log,
-                                            env=environment)
+        self.process = start([f"{place}/usr/bin/glewlwyd", f"--config-file={directory}/conf"], environment, f"{directory}/log")
         self.admin = Browser()
         with stopped_on_error(self):
-            until(self.answers, "glewlwyd answers")
+            wait_for(lambda: call("GET", f"http://127.0.0.1:{self.port}/config")[0] == 200, "glewlwyd responds")
             self.add_provider(place, environment)
             self.add_client(secret, redirect_url, logout_url)
 
@@ -96,8 +94,7 @@ class Glewlwyd:
         self.must("PUT", "mod/user/database/reset")
         kinds = {"RS256": "rsa2048", "PS256": "rsa2048", "ES256": "ec256", "EdDSA": "ed25519"}
         wanted = [word for name, kind in kinds.items() for word in ("-g", kind, "-k", name, "-a", name)]
-        keys = subprocess.run([f"{place}/usr/bin/rnbyc", "-j", *wanted, "-p", "/dev/null"], check=True, capture_output=True, text=True,
-                              env=environment).stdout
+        keys = run([f"{place}/usr/bin/rnbyc", "-j", *wanted, "-p", "/dev/null"], environment).stdout
         self.settings = {
             "iss": self.issuer, "jwks-private": keys[keys.index("{"):], "default-kid": "RS256", "jwks-show": True, "subject-type": "public",
             "access-token-duration": 3600, "refresh-token-duration": 3600, "code-duration": 60, "auth-type-code-enabled": True,
@@ -112,15 +109,8 @@ class Glewlwyd:
                                       "password": secret, "redirect_uri": [redirect_url], "authorization_type": ["code"],
                                       "token_endpoint_auth_method": ["client_secret_basic"], "backchannel_logout_uri": logout_url})
 
-    def answers(self):
-        try:
-            return self.admin.call("GET", f"http://127.0.0.1:{self.port}/config")[0] == 200
-        except OSError:
-            return False
-
     def stop(self):
-        self.process.terminate()
-        self.process.wait()
+        stop(self.process)
 
     def must(self, method, path, body=None, browser=None):
         status, _, text = (browser or self.admin).call(method, f"{self.api}/{path}", body)

@@ -12,8 +12,8 @@ import urllib.parse
 import urllib.request
 import zipfile
 
-from broker import free_port, stopped_on_error, until
-from deadline import DEADLINE_SECONDS
+from broker import stopped_on_error
+from harness import DEADLINE_SECONDS, call, free_port, start, stop, wait_for
 
 VERSION = "26.7.3"
 PASSWORD = "a password of everybody"
@@ -69,18 +69,15 @@ class Keycloak:
 
     def __init__(self, place, directory, client, secret, broker):
         self.port = free_port()
-        environment = {**os.environ, "JAVA_OPTS_KC_HEAP": "-Xms64m -Xmx512m", "KC_BOOTSTRAP_ADMIN_USERNAME": "admin",
-                       "KC_BOOTSTRAP_ADMIN_PASSWORD": PASSWORD,
+        environment = {"JAVA_OPTS_KC_HEAP": "-Xms64m -Xmx512m", "KC_BOOTSTRAP_ADMIN_USERNAME": "admin", "KC_BOOTSTRAP_ADMIN_PASSWORD": PASSWORD,
                        # Keycloak looks for people of the machine, which are no part of this test.
                        "DBUS_SYSTEM_BUS_ADDRESS": f"unix:path={directory}/no-bus"}
         # Keycloak writes into its own directory.
         home = f"{directory}/home"
         shutil.copytree(place, home)
-        with open(f"{directory}/log", "w", encoding="utf-8") as log:
-            self.process = subprocess.Popen([f"{home}/bin/kc.sh", "start-dev", "--http-host=127.0.0.1", f"--http-port={self.port}"],
-                                            stdout=log, stderr=log, env=environment)
+        self.process = start([f"{home}/bin/kc.sh", "start-dev", "--http-host=127.0.0.1", f"--http-port={self.port}"], environment, f"{directory}/log")
         with stopped_on_error(self):
-            until(self.answers, "Keycloak answers", 600)
+            wait_for(self.answers, "Keycloak answers", 600)
             self.add_realm(client, secret, broker)
 
     def add_realm(self, client, secret, broker):
@@ -99,15 +96,10 @@ class Keycloak:
     def answers(self):
         if self.process.poll() is not None:
             raise AssertionError("Keycloak has ended")
-        try:
-            with urllib.request.urlopen(self.issuer().replace("main", "master"), timeout=DEADLINE_SECONDS):
-                return True
-        except OSError:
-            return False
+        return call("GET", self.issuer().replace("main", "master"))[0] == 200
 
     def stop(self):
-        self.process.terminate()
-        self.process.wait()
+        stop(self.process)
 
     def call(self, method, path, body, content, headers=None):
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}/{path}", method=method, data=body,

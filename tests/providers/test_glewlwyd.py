@@ -7,9 +7,9 @@ import sys
 import tempfile
 import unittest
 
-from broker import BUILD, free_port, until
 from company import CLIENT, SECRET, Company
 from glewlwyd import Glewlwyd, program
+from harness import BUILD, free_port, wait_for
 
 PASSWORD = "a password of Ada"
 
@@ -40,8 +40,8 @@ class BesideGlewlwyd(unittest.TestCase):
         self.assertEqual(self.company.whoami("ada")["email"], "ada@corp.example")
         # The provider reports the logout to the server.
         self.provider.end_session(browser)
-        until(lambda: not self.company.whoami("ada"), "the login ends")
-        log = self.company.broker.log("server")
+        wait_for(lambda: not self.company.whoami("ada"), "the login ends")
+        log = self.company.broker.server.read_log()
         for secret in (SECRET, PASSWORD, "eyJ"):
             self.assertNotIn(secret, log)
 

@@ -9,8 +9,8 @@ import tempfile
 import time
 import unittest
 
-from broker import BIN, BUILD, free_port, until
 from company import CLIENT, SECRET, Company
+from harness import BIN, BUILD, free_port, run, wait_for
 from keycloak import Keycloak, program
 
 # The shortest time that a workflow can require.
@@ -77,7 +77,7 @@ class BesideKeycloak(unittest.TestCase):
         self.provider.admin("DELETE", f"main/users/{ids['deleted']}")
         self.provider.admin("POST", f"main/users/{ids['logged-out']}/logout")
         for name in ("disabled", "deleted", "logged-out"):
-            until(lambda name=name: not self.company.whoami(name), f"the login ends: {name}")
+            wait_for(lambda name=name: not self.company.whoami(name), f"the login ends: {name}")
         self.assertTrue(self.company.whoami("stays"))
 
     def test_fresh_login(self):
@@ -103,8 +103,8 @@ class BesideKeycloak(unittest.TestCase):
         code, said, _ = self.company.browse("kim", kim.visit, "login", "--sso")
         self.assertEqual(code, 1)
         self.assertIn("Another account has your e-mail address.", said)
-        subprocess.run([f"{BIN}/sb-server", "move-identities", "--from", self.provider.issuer()], check=True,
-                       env={**os.environ, **self.company.settings, "SB_ENV": "dev", "DATABASE_URL": self.company.broker.database})
+        run([f"{BIN}/sb-server", "move-identities", "--from", self.provider.issuer()],
+            {**self.company.settings, "SB_ENV": "dev", "DATABASE_URL": self.company.broker.server.database_url})
         self.log_in(kim)
         self.assertEqual(self.company.whoami("kim")["id"], account)
 

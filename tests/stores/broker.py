@@ -3,42 +3,9 @@
 import contextlib
 import json
 import os
-import socket
-import subprocess
-import time
-import urllib.error
-import urllib.request
+from pathlib import Path
 
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-
-BUILD = os.environ["SB_BUILD_DIR"]
-BIN = f"{BUILD}/bin"
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
-def until(is_so, what, seconds=DEADLINE_SECONDS, pause=0.1):
-    """Waits until `is_so` returns a true value and returns it."""
-    end = time.monotonic() + seconds
-    while time.monotonic() < end:
-        answer = is_so()
-        if answer:
-            return answer
-        time.sleep(pause)
-    raise AssertionError(f"{what}: not within {seconds} s")
-
-
-def until_told(path, words):
-    """Waits until a server has written these words to its log. Before, its port may be that of another program."""
-    def is_told():
-        with open(path, encoding="utf-8") as log:
-            return words in log.read()
-
-    until(is_told, f"“{words}” in {path}")
+from harness import BIN, DEADLINE_SECONDS, PATIENT_SERVER, Server, call, home, sbctl, start, stop, wait_for
 
 
 @contextlib.contextmanager
@@ -52,53 +19,44 @@ def stopped_on_error(server):
 
 
 class Broker:
-    """`sb-server dev` with its users and agents."""
+    """`sb-server dev` with its users and agents. `ca_file` is for a server with TLS."""
 
-    def __init__(self, directory, provider, listen="127.0.0.1:0", **settings):
-        self.directory = directory
-        self.provider = provider
-        self.processes = []
-        ready = f"{directory}/ready.json"
-        if os.path.exists(ready):
-            os.remove(ready)
-        self.start("server", ["sb-server", "dev", "--data-dir", f"{directory}/server", "--listen", listen, "--ready-file", ready],
-                   PATIENT_SERVER | settings)
+    def __init__(self, directory, provider, port=0, ca_file=None, **settings):
+        self.directory, self.provider, self.agents = directory, provider, []
+        self.client_settings = {"SB_CA_FILE": ca_file} if ca_file else {}
+        self.server = Server(directory, port=port)
+        self.start_server(PATIENT_SERVER | settings)
         with stopped_on_error(self):
-            self.log_everybody_in(ready)
+            self.log_everybody_in()
 
-    def log_everybody_in(self, ready):
-        until(lambda: os.path.exists(ready), "the server is ready")
-        with open(ready, encoding="utf-8") as file:
-            known = json.load(file)
-        self.url = known["url"]
-        self.database = known["database_url"]
-        self.users = {user["role"]: user for user in known["users"]}
+    def start_server(self, settings):
+        self.users = self.server.dev(settings).users
+
+    @property
+    def url(self):
+        return self.server.url
+
+    def log_everybody_in(self):
         self.tokens = {}
-        for user in known["users"]:
-            os.makedirs(f"{self.directory}/{user['role']}", mode=0o700, exist_ok=True)
-            self.sbctl(user["role"], "login", user["email"], "--password-stdin", given=user["password"])
+        for role, user in self.users.items():
+            self.sbctl(role, "login", user["email"], "--password-stdin", given=user["password"])
 
-    def start(self, name, command, settings):
-        with open(f"{self.directory}/{name}.out", "w", encoding="utf-8") as out, open(f"{self.directory}/{name}.log", "a", encoding="utf-8") as log:
-            process = subprocess.Popen([f"{BIN}/{command[0]}", *command[1:]], stdout=out, stderr=log, env={**os.environ, **settings})
-        self.processes.append(process)
-        return process
+    def start_agent(self, name, arguments, settings):
+        """Returns the agent's process and the URL of its health probes."""
+        output = Path(self.directory, f"{name}.out")
+        with output.open("wb") as file:
+            process = start([f"{BIN}/sb-agent", *arguments], settings, f"{self.directory}/{name}.log", stdout=file)
+        self.agents.append(process)
+        return process, wait_for(lambda: output.read_text(encoding="utf-8").split(), f"{name} has started")[-1]
 
     def stop(self):
-        for process in reversed(self.processes):
-            process.terminate()
-            process.wait()
-
-    def log(self, name):
-        with open(f"{self.directory}/{name}.log", encoding="utf-8") as log:
-            return log.read()
+        for process in reversed(self.agents):
+            stop(process)
+        self.server.stop()
 
     def sbctl(self, role, *arguments, given=None, code=0):
-        done = subprocess.run([f"{BIN}/sbctl", "-o", "json", *arguments], input=given, text=True, capture_output=True, check=False,
-                              env={**os.environ, "XDG_RUNTIME_DIR": f"{self.directory}/{role}", "SB_SERVER": self.url})
-        if done.returncode != code:
-            raise AssertionError(f"sbctl {' '.join(arguments)}: {done.returncode} {done.stdout} {done.stderr}")
-        return done.stdout
+        environment = home(f"{self.directory}/{role}", SB_SERVER=self.url, **self.client_settings)
+        return sbctl("-o", "json", *arguments, env=environment, typed=given, code=code).stdout
 
     def trust(self, issuer, *options):
         """Creates the service account of a pipeline, with a trust."""
@@ -108,8 +66,8 @@ class Broker:
 
     def pipeline(self, token, *arguments):
         """Runs `sbctl` as that account. Returns its output, or else the claim that the audit trail blames."""
-        done = subprocess.run([f"{BIN}/sbctl", "-o", "json", *arguments], text=True, capture_output=True, check=False,
-                              env={**os.environ, "SB_SERVER": self.url, "SB_SERVICE_ACCOUNT": "ci@example.org", "SB_ID_TOKEN": token})
+        environment = home(f"{self.directory}/pipeline", SB_SERVER=self.url, SB_SERVICE_ACCOUNT="ci@example.org", SB_ID_TOKEN=token)
+        done = sbctl("-o", "json", *arguments, env=environment, code=None)
         if done.returncode == 0:
             return json.loads(done.stdout)
         refusal = self.call("admin", "GET /audit-events?action=auth.trust_login")[0]["metadata"]
@@ -120,16 +78,9 @@ class Broker:
         if role and role not in self.tokens:
             self.tokens[role] = self.call(None, "POST /auth/login", {part: self.users[role][part] for part in ("email", "password")})["token"]
         method, path = route.split()
-        headers = {"Content-Type": "application/json", **({"Authorization": f"Bearer {self.tokens[role]}"} if role else {})}
-        request = urllib.request.Request(f"{self.url}/api/v1{path}", None if body is None else json.dumps(body).encode(), headers, method=method)
-        try:
-            answer = urllib.request.urlopen(request, timeout=DEADLINE_SECONDS)
-        except urllib.error.HTTPError as refusal:
-            answer = refusal
-        with answer:
-            text = answer.read().decode()
-        if answer.status not in ([status] if status else range(200, 300)):
-            raise AssertionError(f"{route}: {answer.status} {text}")
+        received, text = call(method, f"{self.url}/api/v1{path}", body, {"Authorization": f"Bearer {self.tokens[role]}"} if role else {})
+        if received not in ([status] if status else range(200, 300)):
+            raise AssertionError(f"{route}: {received} {text.decode()}")
         return json.loads(text) if text else None
 
     def agent(self, name, **settings):
@@ -137,23 +88,13 @@ class Broker:
         identity = f"{self.directory}/{name}.json"
         if not os.path.exists(identity):
             self.sbctl("admin", "agent", "mint", name, "--provider", self.provider, "--identity-file", identity)
-        process = self.start(name, ["sb-agent"], {
+        process, probes = self.start_agent(name, [], {
             "SB_CP_ENDPOINT": self.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": identity, "SB_LOCAL_ADDR": "127.0.0.1:0",
             "SB_CLUSTER_NAME": "day", **settings})
-        out = f"{self.directory}/{name}.out"
-
-        def address():
-            with open(out, encoding="utf-8") as said:
-                return said.read().strip().rpartition(" ")[2]
-
-        probes = until(address, f"{name} has started")
 
         def probe(path):
-            try:
-                with urllib.request.urlopen(probes + path, timeout=DEADLINE_SECONDS) as answer:
-                    return answer.status, answer.read().decode()
-            except urllib.error.HTTPError as refusal:
-                return refusal.code, refusal.read().decode()
+            status, body = call("GET", probes + path)
+            return status, body.decode()
 
         return process, probe
 
@@ -171,4 +112,4 @@ class Broker:
         return json.loads(self.sbctl("developer", "request", "show", number))
 
     def ended(self, number, seconds=DEADLINE_SECONDS):
-        return until(lambda: self.status(number)["status"] not in ("pending", "approved") and self.status(number), "the request ends", seconds)
+        return wait_for(lambda: self.status(number)["status"] not in ("pending", "approved") and self.status(number), "the request ends", seconds)

@@ -15,9 +15,9 @@ import threading
 import urllib.error
 import urllib.request
 
-from broker import free_port, stopped_on_error, until, until_told
+from broker import stopped_on_error
 from conda import installed
-from deadline import DEADLINE_SECONDS
+from harness import DEADLINE_SECONDS, free_port, home, start, stop, wait_for, wait_for_log
 
 VERSION = "1.34.3"
 PACKAGES = f"kubernetes-server={VERSION}", f"kubernetes-client={VERSION}", "etcd=3.4.16"
@@ -61,28 +61,26 @@ class Kubernetes:
         etcd, peer = (f"http://127.0.0.1:{free_port()}" for _ in range(2))
         self.start("etcd", "--data-dir", f"{directory}/etcd", "--listen-client-urls", etcd, "--advertise-client-urls", etcd,
                    "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", f"default={peer}")
-        until_told(f"{directory}/etcd.log", f"serving insecure client requests on {etcd.removeprefix('http://')}")
+        wait_for_log(f"{directory}/etcd.log", f"serving insecure client requests on {etcd.removeprefix('http://')}")
         self.start("kube-apiserver", "--etcd-servers", etcd, "--bind-address", "127.0.0.1", "--secure-port", str(port),
                    "--advertise-address", "127.0.0.1", "--endpoint-reconciler-type", "none", "--service-cluster-ip-range", "10.0.0.0/24",
                    "--tls-cert-file", f"{directory}/server.crt", "--tls-private-key-file", f"{directory}/server.key",
                    "--client-ca-file", f"{directory}/ca.crt", "--authorization-mode", "RBAC",
                    "--service-account-issuer", "https://kubernetes.default.svc", "--service-account-key-file", f"{directory}/server.crt",
                    "--service-account-signing-key-file", f"{directory}/server.key")
-        until_told(f"{directory}/kube-apiserver.log", f"Serving securely on 127.0.0.1:{port}")
+        wait_for_log(f"{directory}/kube-apiserver.log", f"Serving securely on 127.0.0.1:{port}")
         self.url = f"https://127.0.0.1:{port}"
         self.tls = ssl.create_default_context(cafile=f"{directory}/ca.crt")
         self.tls.load_cert_chain(f"{directory}/admin.crt", f"{directory}/admin.key")
         self.admin = self.kubeconfig("admin", {"client-certificate": "admin.crt", "client-key": "admin.key"})
-        until(lambda: self.call("GET", "/readyz")[0] == 200, "the API server is ready")
+        wait_for(lambda: self.call("GET", "/readyz")[0] == 200, "the API server is ready")
 
     def start(self, program, *arguments):
-        with open(f"{self.directory}/{program}.log", "w", encoding="utf-8") as log:
-            self.processes.append(subprocess.Popen([f"{self.bin}/{program}", *arguments], stdout=log, stderr=log))
+        self.processes.append(start([f"{self.bin}/{program}", *arguments], home(self.directory), f"{self.directory}/{program}.log"))
 
     def stop(self):
         for process in reversed(self.processes):
-            process.terminate()
-            process.wait()
+            stop(process)
 
     def kubeconfig(self, name, user):
         """Writes a kubeconfig and returns its path. Paths in `user` are relative to it."""
@@ -197,7 +195,7 @@ class Webhook:
             self.cluster.change(probe, {"K": "v"})
             return self.is_asked
 
-        until(is_asked, "the webhook is asked")
+        wait_for(is_asked, "the webhook is asked")
 
     def remove(self):
         self.cluster.kubectl("delete", "validatingwebhookconfiguration", self.name)

@@ -2,13 +2,11 @@
 
 import base64
 import json
-import os
 import subprocess
 import sys
 import urllib.request
 
-from broker import BUILD, free_port, until_told
-from deadline import DEADLINE_SECONDS
+from harness import BUILD, DEADLINE_SECONDS, free_port, home, start, stop, wait_for_log
 from pypi import installed
 
 
@@ -16,7 +14,7 @@ class FakeClouds:
     """The fakes of Google and Azure in one process (fake_clouds.cpp)."""
 
     def __init__(self):
-        self.process = subprocess.Popen([f"{BUILD}/tests/sb_fake_clouds"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.process = start([f"{BUILD}/tests/sb_fake_clouds"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.facts = json.loads(self.process.stdout.readline())
 
     def order(self, *words):
@@ -38,14 +36,12 @@ class Drongo:
         packages = installed(f"{BUILD}/tests", "drongo-0.8.0", "drongo==0.8.0")
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
-        with open(f"{directory}/drongo.log", "w", encoding="utf-8") as log:
-            self.process = subprocess.Popen([sys.executable, "-u", "-m", "drongo.cli", "server", "--host", "127.0.0.1", "--port", str(port)],
-                                            stdout=log, stderr=log, env={**os.environ, "PYTHONPATH": packages})
-        until_told(f"{directory}/drongo.log", f"listening on {self.url}")
+        self.process = start([sys.executable, "-u", "-m", "drongo.cli", "server", "--host", "127.0.0.1", "--port", str(port)],
+                             home(directory, PYTHONPATH=packages), f"{directory}/drongo.log")
+        wait_for_log(f"{directory}/drongo.log", f"listening on {self.url}")
 
     def stop(self):
-        self.process.terminate()
-        self.process.wait()
+        stop(self.process)
 
 
 class Google:

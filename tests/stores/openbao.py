@@ -6,11 +6,9 @@ import os
 import shutil
 import subprocess
 import sys
-import urllib.error
-import urllib.request
 
-from broker import free_port, stopped_on_error, until, until_told
-from deadline import DEADLINE_SECONDS
+from broker import stopped_on_error
+from harness import call, free_port, home, start, stop, wait_for, wait_for_log
 
 VERSION = "2.7.2"
 
@@ -43,12 +41,11 @@ class OpenBao:
             json.dump({"storage": {"raft": {"path": f"{directory}/raft", "node_id": "one"}},
                        "listener": [{"tcp": listener} for listener in (plain, *more_listeners)],
                        "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{free_port()}"}, settings)
-        with open(f"{directory}/bao.log", "w", encoding="utf-8") as log:
-            self.process = subprocess.Popen([bao, "server", "-config", f"{directory}/bao.json"], stdout=log, stderr=log)
+        self.process = start([bao, "server", "-config", f"{directory}/bao.json"], home(directory), f"{directory}/bao.log")
         self.token = ""
         with stopped_on_error(self):
-            until_told(f"{directory}/bao.log", "server started!")
-            until(lambda: self.call("GET", "sys/health?uninitcode=200")[0] == 200, "bao answers")
+            wait_for_log(f"{directory}/bao.log", "server started!")
+            wait_for(lambda: self.call("GET", "sys/health?uninitcode=200")[0] == 200, "bao answers")
             first = self.must("PUT", "sys/init", {"secret_shares": 1, "secret_threshold": 1})
             self.key, self.token = first["keys_base64"][0], first["root_token"]
             self.unseal()
@@ -58,23 +55,15 @@ class OpenBao:
         return {"SB_VAULT_ADDR": self.url, "SB_VAULT_TOKEN": self.token}
 
     def stop(self):
-        self.process.terminate()
-        self.process.wait()
+        stop(self.process)
 
     def call(self, method, path, body=None, token=None):
         """Returns status and answer, also for errors. The status is 0 if there is no answer."""
         headers = {"X-Vault-Token": token or self.token}
         if method == "PATCH":
             headers["Content-Type"] = "application/merge-patch+json"
-        request = urllib.request.Request(f"{self.url}/v1/{path}", method=method, headers=headers,
-                                         data=None if body is None else json.dumps(body).encode())
-        try:
-            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
-                return answer.status, json.loads(answer.read() or b"{}")
-        except urllib.error.HTTPError as refusal:
-            return refusal.code, refusal.read().decode()
-        except OSError:
-            return 0, {}
+        status, text = call(method, f"{self.url}/v1/{path}", body, headers)
+        return status, json.loads(text or b"{}") if 200 <= status < 300 else text.decode()
 
     def must(self, method, path, body=None):
         status, answer = self.call(method, path, body)
@@ -87,7 +76,7 @@ class OpenBao:
 
     def unseal(self):
         self.must("PUT", "sys/unseal", {"key": self.key})
-        until(lambda: self.call("GET", "sys/health")[0] == 200, "bao is unsealed and leads")
+        wait_for(lambda: self.call("GET", "sys/health")[0] == 200, "bao is unsealed and leads")
 
     def policy(self, name, rules):
         """Creates a policy. `rules` maps paths to capabilities."""

@@ -23,3 +23,8 @@ def installed(directory, name, *packages):
                 sys.exit(77)
             os.rename(f"{place}.part", place)
     return place
+
+
+def make_importable(directory, name, *packages):
+    """Installs packages that the test itself imports. Their folder only exists once the test runs, so CMake cannot put it in PYTHONPATH."""
+    sys.path.insert(0, installed(directory, name, *packages))

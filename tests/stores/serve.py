@@ -8,10 +8,8 @@ import os
 import signal
 import sys
 
-os.environ.setdefault("SB_BUILD_DIR", sys.argv[2])
-
-from aws import Aws  # noqa: E402
-from openbao import OpenBao, program  # noqa: E402
+from aws import Aws
+from openbao import OpenBao, program
 
 
 def openbao(cache, directory):

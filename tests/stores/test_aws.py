@@ -6,7 +6,8 @@ import tempfile
 import unittest
 
 from aws import Aws
-from broker import BUILD, Broker, until
+from broker import Broker
+from harness import BUILD, wait_for
 
 
 class BesideAws(unittest.TestCase):
@@ -19,7 +20,7 @@ class BesideAws(unittest.TestCase):
         cls.broker = Broker(cls.place.name, "aws-sm")
         cls.addClassCleanup(cls.broker.stop)
         cls.agent, probe = cls.broker.agent("aws", **cls.aws.settings())
-        until(lambda: probe("/readyz")[0] == 200, "the agent is ready")
+        wait_for(lambda: probe("/readyz")[0] == 200, "the agent is ready")
 
     def executed(self, number):
         ended = self.broker.ended(number)
@@ -95,7 +96,7 @@ class BesideAws(unittest.TestCase):
             now = json.loads(self.broker.sbctl("admin", "job", "show", job))
             return now if now["status"] not in ("queued", "claimed") else None
 
-        self.assertEqual(until(ended, "the discovery ends")["status"], "succeeded")
+        self.assertEqual(wait_for(ended, "the discovery ends")["status"], "succeeded")
         known = {secret["secret_ref"]: secret for secret in json.loads(self.broker.sbctl("admin", "secret", "list"))["items"]}
         self.assertEqual(known["hr/pay"]["labels"], {"team": "hr"})
 

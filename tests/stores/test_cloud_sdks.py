@@ -10,12 +10,13 @@ import tempfile
 import unittest
 import urllib.parse
 
-from broker import BUILD, Broker, until
+from broker import Broker
 from google_secrets import FakeClouds
-from pypi import installed
+from harness import BUILD, wait_for
+from pypi import make_importable
 
-sys.path.insert(0, installed(f"{BUILD}/tests", "cloud-sdks-1", "google-cloud-secret-manager==2.32.0", "google-auth==2.63.7",
-                             "azure-keyvault-secrets==4.12.0", "azure-identity==1.27.0"))
+make_importable(f"{BUILD}/tests", "cloud-sdks-1", "google-cloud-secret-manager==2.32.0", "google-auth==2.63.7",
+                "azure-keyvault-secrets==4.12.0", "azure-identity==1.27.0")
 
 
 def stay_on_loopback(event, arguments):
@@ -52,7 +53,7 @@ class Judge:
         cls.broker = Broker(place.name, cls.provider)
         cls.addClassCleanup(cls.broker.stop)
         _, probe = cls.broker.agent("agent", **cls.agent_settings())
-        until(lambda: probe("/readyz")[0] == 200, "the agent is ready")
+        wait_for(lambda: probe("/readyz")[0] == 200, "the agent is ready")
 
     @classmethod
     def saved(cls, name, text):
@@ -139,8 +140,8 @@ class ByGoogle(Judge, unittest.TestCase):
                                                          "GOOGLE_APPLICATION_CREDENTIALS": self.saved("external.json", json.dumps(account))})
         self.addCleanup(agent.wait)
         self.addCleanup(agent.terminate)
-        until(lambda: probe("/readyz")[0] == 200 and any("/v1/token" in call["target"] and call["user_agent"].startswith("secret-broker/")
-                                                         for call in self.fakes.calls("google")), "the agent has logged in")
+        wait_for(lambda: probe("/readyz")[0] == 200 and any("/v1/token" in call["target"] and call["user_agent"].startswith("secret-broker/")
+                                                            for call in self.fakes.calls("google")), "the agent has logged in")
         self.assertEqual(self.form("/v1/token", by_agent=True), self.form("/v1/token", by_agent=False))
 
 

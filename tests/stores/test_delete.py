@@ -11,7 +11,8 @@ import threading
 import unittest
 
 from aws import Aws
-from broker import BUILD, Broker, until
+from broker import Broker
+from harness import BUILD, wait_for
 from openbao import OpenBao, program
 
 VALUES = {"USER": "shop", "PASSWORD": "tulip", "PORT": 5432}
@@ -36,12 +37,12 @@ class Delete:
         cls.addClassCleanup(cls.broker.stop)
         cls.call = cls.broker.call
         cls.broker.agent("agent", **settings)
-        until(lambda: any("last_discovery_at" in store for store in cls.call("admin", "GET /stores")), "the store is discovered")
+        wait_for(lambda: any("last_discovery_at" in store for store in cls.call("admin", "GET /stores")), "the store is discovered")
 
     def discover(self):
         payload = {"target_provider_type": self.provider, "cluster_name": "day"}
         job = self.call("admin", "POST /jobs", {"job_type": "discover", "payload": payload})["id"]
-        until(lambda: self.call("admin", f"GET /jobs/{job}")["status"] == "succeeded", "the discovery ends")
+        wait_for(lambda: self.call("admin", f"GET /jobs/{job}")["status"] == "succeeded", "the discovery ends")
         self.assertEqual(self.call("admin", f"GET /jobs/{job}")["result"]["not_listed"], 0)
 
     def known(self, ref):
@@ -84,7 +85,7 @@ class Delete:
         ref = self.known("shop/needed")
         delete = self.ask_to_delete(ref, "admin")
         self.call("approver", f"POST /requests/{delete['id']}/approve", {"deletes_secret": True})
-        until(lambda: self.call("admin", f"GET /requests/{delete['id']}")["status"] == "executed", "the secret is deleted")
+        wait_for(lambda: self.call("admin", f"GET /requests/{delete['id']}")["status"] == "executed", "the secret is deleted")
         self.call("developer", f"GET /requests/{delete['id']}", status=404)
         command = json.loads(self.broker.sbctl("developer", "show", ref))["keys_text"].partition("run: sbctl ")[2]
         self.carry_out(json.loads(self.broker.sbctl("developer", *command.split(), "--reason", "still in use")))
@@ -140,7 +141,7 @@ class InOpenBao(Delete, unittest.TestCase):
         cls.bao = OpenBao(program(f"{BUILD}/tests"), cls.directory)
         cls.addClassCleanup(cls.bao.stop)
         cls.bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
-        until(lambda: cls.bao.call("POST", "kv/data/first", {"data": {}})[0] == 200, "the mount is ready")
+        wait_for(lambda: cls.bao.call("POST", "kv/data/first", {"data": {}})[0] == 200, "the mount is ready")
         cls.policy = re.search(r"(?s)policy write secret-broker-agent - <<'END'\n(.*?)END", page("tutorial")).group(1)
         cls.allow(cls.policy)
         cls.token = cls.bao.new_token("agent")

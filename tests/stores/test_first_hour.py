@@ -10,7 +10,7 @@ import sys
 import tempfile
 import unittest
 
-from broker import BUILD, until
+from harness import BUILD, wait_for
 from openbao import OpenBao, program
 
 
@@ -22,7 +22,7 @@ class FirstHour(unittest.TestCase):
         self.addCleanup(bao.stop)
         bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
         old = {"data": {"PASSWORD": "old"}}
-        until(lambda: bao.call("POST", "kv/data/shop/prod/db", old)[0] == 200, "the mount is ready")
+        wait_for(lambda: bao.call("POST", "kv/data/shop/prod/db", old)[0] == 200, "the mount is ready")
         bao.must("POST", "kv/data/shop/dev/db", old)
         bao.policy("agent", {"kv/data/*": "create read update patch", "kv/metadata/*": "list read"})
         pictures = f"{BUILD}/tests/first-hour"

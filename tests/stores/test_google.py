@@ -5,8 +5,9 @@ import json
 import tempfile
 import unittest
 
-from broker import Broker, until
+from broker import Broker
 from google_secrets import Drongo, FakeClouds, Google
+from harness import wait_for
 
 
 class BesideFake(unittest.TestCase):
@@ -25,7 +26,7 @@ class BesideFake(unittest.TestCase):
         cls.broker = Broker(cls.place.name, "gcp-sm")
         cls.addClassCleanup(cls.broker.stop)
         _, probe = cls.broker.agent("google", **settings)
-        until(lambda: probe("/readyz")[0] == 200, "the agent is ready")
+        wait_for(lambda: probe("/readyz")[0] == 200, "the agent is ready")
 
     def executed(self, number):
         ended = self.broker.ended(number)

@@ -6,8 +6,7 @@ import socket
 import unittest
 from pathlib import Path
 
-from broker import BUILD
-from deadline import DEADLINE_SECONDS
+from harness import BUILD, DEADLINE_SECONDS, JWT_SECRET
 from keys.test_key_file import PREVIOUS, KeyFileTest
 from openbao import OpenBao, program
 from released_server import NEW
@@ -37,7 +36,7 @@ class KeyMove(KeyFileTest):
             systemd.bind(f"{self.folder}/{name}")
             systemd.settimeout(DEADLINE_SECONDS)
             server = self.start_process([f"{NEW}/sb-server", "serve"], name, self.settings("", self.old) | transit | {
-                "DATABASE_URL": self.url("upgraded_app"), "API_ADDR": "127.0.0.1:0", "SB_JWT_SECRET": "0123456789abcdef" * 2,
+                "DATABASE_URL": self.database.url("upgraded_app"), "API_ADDR": "127.0.0.1:0", "SB_JWT_SECRET": JWT_SECRET,
                 "NOTIFY_SOCKET": systemd.getsockname()})
             for _ in range(rounds):
                 self.assertEqual(systemd.recv(100), b"EXTEND_TIMEOUT_USEC=600000000")

@@ -10,11 +10,12 @@ import tempfile
 import threading
 import unittest
 
-from broker import BUILD, Broker, until
+from broker import Broker
 from cluster import Kubernetes, Webhook, programs
+from harness import BUILD, SOURCE, wait_for
 
 AUDIENCE = "https://broker.example.org"
-MANIFESTS = f"{os.environ['SB_SOURCE_DIR']}/packaging/kubernetes"
+MANIFESTS = f"{SOURCE}/packaging/kubernetes"
 
 
 class BesideKubernetes(unittest.TestCase):
@@ -93,7 +94,7 @@ class BesideKubernetes(unittest.TestCase):
         self.ended(read, "executed")
         self.assertIn("second", self.broker.sbctl("developer", "reveal", read, "--key", "K"))
         discovery = json.loads(self.broker.sbctl("admin", "job", "discover", "kubernetes", "--cluster", "day"))["id"]
-        until(lambda: json.loads(self.broker.sbctl("admin", "job", "show", discovery))["status"] == "succeeded", "the discovery ends")
+        wait_for(lambda: json.loads(self.broker.sbctl("admin", "job", "show", discovery))["status"] == "succeeded", "the discovery ends")
         self.assertIn("shop/new", self.broker.sbctl("admin", "secret", "list"))
 
     def test_a_secret_that_another_tool_replaces(self):
@@ -124,8 +125,8 @@ class BesideKubernetes(unittest.TestCase):
         self.assertEqual(self.cluster.create("shop/waiting", {"K": "old", "other": "1"}, labels={"webhook": "waiting"}), 201)
         webhook = Webhook(self.cluster, "waiting", lambda: False)
         number = self.broker.patch("shop/waiting", "K", "new")
-        until(lambda: "“waiting.example.org”" in (self.job(number).get("note") or ""), "the job names the webhook")
-        until(lambda: self.job(number)["status"] == "queued", "the job waits between two claims")
+        wait_for(lambda: "“waiting.example.org”" in (self.job(number).get("note") or ""), "the job names the webhook")
+        wait_for(lambda: self.job(number)["status"] == "queued", "the job waits between two claims")
         self.cluster.delete("shop/waiting")
         self.assertIn("was deleted", json.dumps(self.ended(number, "failed")))
         webhook.remove()
@@ -155,7 +156,7 @@ class BesideKubernetes(unittest.TestCase):
         self.assertEqual(self.cluster.create("shop/free", {"K": "old"}), 201)
         webhook = Webhook(self.cluster, "broken", lambda: False)
         waiting = [self.broker.patch(ref, "K", "new") for ref in refs]
-        until(lambda: "“broken.example.org”" in (self.job(waiting[-1]).get("note") or ""), "the job names the webhook")
+        wait_for(lambda: "“broken.example.org”" in (self.job(waiting[-1]).get("note") or ""), "the job names the webhook")
         self.assertEqual(self.broker.ended(self.broker.patch("shop/free", "K", "new"), 20)["status"], "executed")
         for number in waiting:
             self.assertEqual(self.broker.status(number)["status"], "approved")
@@ -172,7 +173,7 @@ class BesideKubernetes(unittest.TestCase):
         self.ended(self.broker.patch("shop/token", "K", "first"), "executed")
         self.put_token("expired")
         number = self.broker.patch("shop/token", "K", "new")
-        until(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
+        wait_for(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
         self.assertIn("rejects the credentials", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.put_token(self.new_token(self.cluster.admin))

@@ -12,9 +12,10 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from aws import Aws
-from broker import BUILD, Broker, until
+from broker import Broker
 from cluster import Kubernetes, programs
 from google_secrets import FakeClouds
+from harness import BUILD, wait_for
 from openbao import OpenBao, program
 
 SEED = int(os.environ.get("SB_TEST_SEED", "1"))
@@ -50,7 +51,7 @@ class Life:
         for agent in ("first", "second"):
             cls.broker.agent(agent, SB_CLUSTER_NAME=cls.name, **settings)
         # Nobody starts this discovery. It is the baseline for changes outside.
-        until(lambda: any("last_discovery_at" in store for store in cls.call("admin", "GET /stores")), "the store is discovered")
+        wait_for(lambda: any("last_discovery_at" in store for store in cls.call("admin", "GET /stores")), "the store is discovered")
         cls.first_listed = cls.listed()
 
     @classmethod
@@ -67,7 +68,7 @@ class Life:
             now = self.call(role, f"GET {path}")
             return now["status"] not in ("queued", "claimed", "approved") and now
 
-        return until(end, f"{path} ends", pause=0.02)
+        return wait_for(end, f"{path} ends", pause=0.02)
 
     def submit(self, ref, route="", **more):
         """Names neither the store nor a mount."""
@@ -88,7 +89,7 @@ class Life:
             now = self.call("approver", f"GET /requests/{request['id']}")
             return "known_at" in now.get("key_changes", {}) and now
 
-        return until(shown, "an agent tells the keys")
+        return wait_for(shown, "an agent tells the keys")
 
     def details(self, secret):
         return self.call("developer", f"GET /secrets/{secret}/details")
@@ -143,7 +144,7 @@ class Life:
         self.assertIn("changed_outside", request["warnings"])
         self.assertEqual(self.listed(f"due_before={in_seconds(3600)}"), {})
         self.carry_out(request)
-        until(lambda: f"{self.shop}db" in self.listed(f"due_before={in_seconds(0)}"), "the secret comes due")
+        wait_for(lambda: f"{self.shop}db" in self.listed(f"due_before={in_seconds(0)}"), "the secret comes due")
         self.assertEqual(self.details(secret)["due_source"], "own_date")
 
     def test_a_change_of_an_existing_secret_never_creates_it(self):
@@ -244,7 +245,7 @@ class InOpenBao(BusyLife, unittest.TestCase):
         cls.bao = OpenBao(program(f"{BUILD}/tests"), cls.directory)
         cls.addClassCleanup(cls.bao.stop)
         cls.bao.must("POST", "sys/mounts/team", {"type": "kv", "options": {"version": "2"}})
-        until(lambda: cls.bao.call("GET", "team/config")[0] == 200, "the mount is ready")
+        wait_for(lambda: cls.bao.call("GET", "team/config")[0] == 200, "the mount is ready")
         cls.bao.policy("agent", {"team/data/*": "create read update patch", "team/metadata/*": "list read"})
         return {"SB_VAULT_ADDR": cls.bao.url, "SB_VAULT_TOKEN": cls.bao.new_token("agent"), "SB_VAULT_KV_MOUNT": "team"}
 
@@ -264,7 +265,7 @@ class InOpenBao(BusyLife, unittest.TestCase):
         self.discover()
         secret = self.listed()["shop/sealed"]["id"]
         self.bao.seal()
-        self.addCleanup(until, lambda: not any("trouble" in agent for agent in self.call("admin", "GET /stores")[0]["agents"]), "the store works")
+        self.addCleanup(wait_for, lambda: not any("trouble" in agent for agent in self.call("admin", "GET /stores")[0]["agents"]), "the store works")
         self.addCleanup(self.bao.unseal)
         self.call("developer", f"POST /secrets/{secret}/refresh")
         (job,) = [job for job in self.call("admin", "GET /jobs?limit=1000") if job.get("secret_id") == secret]

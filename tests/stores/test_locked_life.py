@@ -10,11 +10,11 @@ import tempfile
 import time
 import unittest
 
-from broker import BIN, BUILD, Broker, until
-from deadline import DEADLINE_SECONDS
+from broker import Broker
+from harness import BIN, BUILD, DEADLINE_SECONDS, SOURCE, wait_for
 from openbao import OpenBao, program
 
-with open(f"{os.environ['SB_SOURCE_DIR']}/docs/locked.md", encoding="utf-8") as page:
+with open(f"{SOURCE}/docs/locked.md", encoding="utf-8") as page:
     PAGE = page.read()
 COMMANDS = re.findall(r"^    (\S.*)", re.sub(r"(?s)```.*?```", "", PAGE), re.M)
 CARL, ANA = "developer", "approver"
@@ -30,7 +30,7 @@ class LockedLife(unittest.TestCase):
         self.bao = OpenBao(program(f"{BUILD}/tests"), f"{self.folder}/bao")
         self.addCleanup(self.bao.stop)
         self.bao.must("POST", "sys/mounts/kv", {"type": "kv", "options": {"version": "2"}})
-        until(lambda: self.bao.call("POST", "kv/data/prod/db", {"data": {"PASSWORD": "the-old-one"}})[0] == 200, "the mount works")
+        wait_for(lambda: self.bao.call("POST", "kv/data/prod/db", {"data": {"PASSWORD": "the-old-one"}})[0] == 200, "the mount works")
         self.broker = Broker(self.folder, "vault")
         self.addCleanup(self.broker.stop)
         self.words = {"/var/lib/secret-broker-agent": self.folder, "/etc/secret-broker": self.folder,
@@ -94,9 +94,10 @@ class LockedLife(unittest.TestCase):
         return self.bao.must("GET", "kv/data/prod/db")["data"]["data"]["PASSWORD"]
 
     def start_agent(self):
-        return self.broker.start("agent", shlex.split(self.command("ExecStart=/usr/bin/sb-agent").removeprefix("ExecStart=/usr/bin/")), {
+        agent, _ = self.broker.start_agent("agent", shlex.split(self.command("ExecStart=/usr/bin/sb-agent"))[1:], {
             "SB_CP_ENDPOINT": self.broker.url, "SB_INSECURE_TRANSPORT": "true", "SB_IDENTITY_FILE": f"{self.folder}/identity.json",
             "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/agent.key", "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_CLUSTER_NAME": "eu", **self.bao.settings()})
+        return agent
 
     def test_the_page(self):
         carl, ana = (re.search(r"ssh-ed25519 \S+", self.follow(person, "sbctl key create"))[0] for person in (CARL, ANA))
@@ -107,7 +108,7 @@ class LockedLife(unittest.TestCase):
             file.write(lock)
         self.broker.sbctl("admin", "agent", "mint", "first", "--provider", "vault", "--identity-file", f"{self.folder}/identity.json")
         agent = self.start_agent()
-        until(lambda: any("last_discovery_at" in store for store in self.broker.call("admin", "GET /stores")), "the store is discovered")
+        wait_for(lambda: any("last_discovery_at" in store for store in self.broker.call("admin", "GET /stores")), "the store is discovered")
         # An order has whole seconds, and must be younger than the journal.
         time.sleep(1)
         for person in (CARL, ANA):

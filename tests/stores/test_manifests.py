@@ -1,15 +1,13 @@
 #!/usr/bin/env python3
 """The manifests in packaging/kubernetes follow the schemas of Kubernetes, and set only settings that sb-agent has."""
 
-import os
 import re
-import sys
 import unittest
 
-from pypi import installed
+from harness import BUILD, SOURCE
+from pypi import make_importable
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
-sys.path.insert(0, installed(f"{os.environ['SB_BUILD_DIR']}/tests", "kubernetes-validate-1.37.0", "kubernetes-validate==1.37.0"))
+make_importable(f"{BUILD}/tests", "kubernetes-validate-1.37.0", "kubernetes-validate==1.37.0")
 
 import kubernetes_validate  # noqa: E402
 import yaml  # noqa: E402

@@ -13,8 +13,8 @@ import time
 import unittest
 import urllib.parse
 
-from broker import BUILD, Broker, until
-from deadline import DEADLINE_SECONDS
+from broker import Broker
+from harness import BUILD, DEADLINE_SECONDS, wait_for
 from openbao import OpenBao, program
 
 
@@ -33,7 +33,7 @@ class BesideOpenBao(unittest.TestCase):
         cls.bao.policy("transit", {"transit/datakey/plaintext/secret-broker": "update", "transit/decrypt/secret-broker": "update"})
         cls.bao.policy("agent", {"kv/data/*": "create read update patch", "kv/metadata/*": "list read",
                                  "kv/data/hr/*": "deny", "kv/metadata/hr/*": "deny"})
-        until(lambda: cls.bao.call("POST", "kv/data/app/db", {"data": {"USER": "shop", "PASSWORD": "old"}})[0] == 200, "the mount is ready")
+        wait_for(lambda: cls.bao.call("POST", "kv/data/app/db", {"data": {"USER": "shop", "PASSWORD": "old"}})[0] == 200, "the mount is ready")
         cls.bao.must("POST", "sys/auth/approle", {"type": "approle"})
         for role in ("agent", "transit"):
             cls.bao.must("POST", f"auth/approle/role/{role}", {"token_policies": role, "token_ttl": "20s", "token_max_ttl": "20s"})
@@ -139,19 +139,19 @@ class BesideOpenBao(unittest.TestCase):
                                               "--justification", "a test", given="v"))["id"]
         self.bao.seal()
         self.broker.sbctl("approver", "request", "approve", number)
-        until(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
+        wait_for(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
         self.assertIn("sealed", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.bao.unseal()
         self.executed(number)
         self.assertEqual(self.bao.secret("app/sealed")[0], {"K": "v"})
-        until(lambda: self.probe("/readyz")[0] == 200, "the agent is ready again")
+        wait_for(lambda: self.probe("/readyz")[0] == 200, "the agent is ready again")
 
     def test_a_revoked_token_and_a_new_one_in_the_file(self):
         with open(self.token_file, encoding="utf-8") as file:
             self.bao.must("POST", "auth/token/revoke", {"token": file.read().strip()})
         number = self.broker.patch("app/revoked", "K", "v")
-        until(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
+        wait_for(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
         self.assertIn("SB_VAULT_TOKEN_FILE", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.put_token(self.bao.new_token("agent"))
@@ -180,7 +180,7 @@ class BesideOpenBao(unittest.TestCase):
             now = json.loads(self.broker.sbctl("admin", "job", "show", job))
             return now if now["status"] not in ("queued", "claimed") else None
 
-        done = until(ended, "the discovery ends")
+        done = wait_for(ended, "the discovery ends")
         self.assertEqual(done["status"], "succeeded", done)
         self.assertIn("hr/", done["note"])
         known = [secret["secret_ref"] for secret in json.loads(self.broker.sbctl("admin", "secret", "list"))["items"]]
@@ -191,7 +191,7 @@ class BesideOpenBao(unittest.TestCase):
         self.agent.terminate()
         self.agent.wait()
         process, probe = self.broker.agent("by-role", SB_VAULT_ADDR=self.bao.url, **self.role("SB_VAULT_", "agent"))
-        until(lambda: probe("/readyz")[0] == 200, "the agent is ready")
+        wait_for(lambda: probe("/readyz")[0] == 200, "the agent is ready")
         self.executed(self.broker.patch("app/role", "K", "first"))
         # The agent's token expires after 20 seconds.
         time.sleep(22)

@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Usual mistakes in connecting a real OpenBao: each names its cause, and its correction is enough."""
 
-import subprocess
 import tempfile
 import unittest
 
-from broker import BIN, BUILD, Broker, until
+from broker import Broker
+from harness import BIN, BUILD, run, wait_for
 from openbao import OpenBao, program
 
 
@@ -19,7 +19,7 @@ class Mistakes(unittest.TestCase):
         cls.bao.must("POST", "sys/namespaces/team")
         for space in ("", "team/"):
             cls.bao.must("POST", f"{space}sys/mounts/secret", {"type": "kv", "options": {"version": "2"}})
-            until(lambda at=space: cls.bao.call("POST", f"{at}secret/data/pay/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
+            wait_for(lambda at=space: cls.bao.call("POST", f"{at}secret/data/pay/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
             cls.bao.must("PUT", f"{space}sys/policies/acl/reader", {"policy": 'path "secret/*" { capabilities = ["read", "list"] }'})
             cls.bao.must("POST", f"{space}sys/auth/approle", {"type": "approle"})
             cls.bao.must("POST", f"{space}auth/approle/role/agent", {"token_policies": "reader"})
@@ -33,8 +33,8 @@ class Mistakes(unittest.TestCase):
     def start(self, name, health, **settings):
         """Starts the agent of a store, and waits for its health. Returns the agent and the health's text."""
         agent, _ = self.broker.agent(name, **{"SB_CLUSTER_NAME": name, "SB_VAULT_ADDR": self.bao.url, "SB_VAULT_KV_MOUNT": "secret", **settings})
-        (text,) = until(lambda: [store["health_text"] for store in self.broker.call("admin", "GET /stores")
-                                 if (store["name"], store["health"]) == (name, health)], f"the store is {health}", pause=0.5)
+        (text,) = wait_for(lambda: [store["health_text"] for store in self.broker.call("admin", "GET /stores")
+                                    if (store["name"], store["health"]) == (name, health)], f"the store is {health}", pause=0.5)
         return agent, text
 
     def fault_of(self, name, **settings):
@@ -62,9 +62,10 @@ class Mistakes(unittest.TestCase):
         self.assertIn("set SB_VAULT_NAMESPACE", self.fault_of("team-role", **self.role("team/")))
         self.start("team-role", "working", SB_VAULT_NAMESPACE="team", **self.role("team/"))
         for space in ("", "team"):
-            said = subprocess.run([f"{BIN}/sb-server", "doctor"], stdout=subprocess.PIPE, encoding="utf-8", check=False, env={
-                "DATABASE_URL": self.broker.database, "API_ADDR": "127.0.0.1:0", "SB_KMS_BACKEND": "vault-transit", "SB_KMS_VAULT_KEY": "broker",
-                "SB_KMS_VAULT_ADDR": self.bao.url, "SB_KMS_VAULT_TOKEN": token, "SB_KMS_VAULT_NAMESPACE": space}).stdout
+            said = run([f"{BIN}/sb-server", "doctor"], code=None, env={
+                "DATABASE_URL": self.broker.server.database_url, "API_ADDR": "127.0.0.1:0", "SB_KMS_BACKEND": "vault-transit",
+                "SB_KMS_VAULT_KEY": "broker", "SB_KMS_VAULT_ADDR": self.bao.url, "SB_KMS_VAULT_TOKEN": token,
+                "SB_KMS_VAULT_NAMESPACE": space}).stdout
             self.assertRegex(said, r"FAIL +kms .*update there\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
 
     def test_a_token_that_only_reads(self):

@@ -15,10 +15,9 @@ import urllib.request
 from pathlib import Path
 
 from aws import Aws
-from broker import BUILD, until
 from cluster import Kubernetes, programs
-from deadline import DEADLINE_SECONDS
 from google_secrets import FakeClouds, Google
+from harness import BUILD, DEADLINE_SECONDS, SOURCE, start, wait_for
 from openbao import OpenBao, program
 from trial import TRY, Recorder, Trial, fact_of
 
@@ -42,7 +41,7 @@ class Promises:
         for name in ("bin", "home", "tmp"):
             os.mkdir(f"{self.directory}/{name}")
         self.shell = {"PATH": f"{self.directory}/bin:/usr/bin:/bin", "HOME": f"{self.directory}/home", "TMPDIR": f"{self.directory}/tmp",
-                      "LC_ALL": "C.UTF-8", "SB_DEMO_PRESET": os.path.relpath(BUILD, f"{os.environ['SB_SOURCE_DIR']}/build"), **FOREIGN}
+                      "LC_ALL": "C.UTF-8", "SB_DEMO_PRESET": os.path.relpath(BUILD, f"{SOURCE}/build"), **FOREIGN}
         # A real build would replace the programs that other tests are using.
         self.imitate("cmake", {"*": "true"})
         self.imitate("apt-cache", {"*": "true"})
@@ -116,7 +115,7 @@ class Promises:
         trial.await_request()
         print(f"the request waits after {time.monotonic() - began:.1f} s")
         self.assertRegex(trial.url, r"^http://127\.0\.0\.1:")
-        (known,) = until(lambda: trial.sbctl("dora", "secret", "list")["items"], "the secret is listed")
+        (known,) = wait_for(lambda: trial.sbctl("dora", "secret", "list")["items"], "the secret is listed")
         # Other agents would look up the keys for this request.
         self.assertEqual(trial.sbctl("dora", "change", known["secret_ref"], "--generate", "K", "--reason", "a test")["status"], "pending")
         self.switch_login()
@@ -170,7 +169,7 @@ class VaultPromises(Promises):
 
 class InFakeVault(VaultPromises, unittest.TestCase):
     def prepare(self):
-        self.vault = subprocess.Popen([f"{BUILD}/tests/sb_fake_vault"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self.vault = start([f"{BUILD}/tests/sb_fake_vault"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.addCleanup(self.vault.communicate)
         url, self.credential = json.loads(self.vault.stdout.readline())
         self.order("put", "kv/data/shop/db", '{"K": "old"}')
@@ -215,17 +214,17 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         running = trial.programs()
         self.assertTrue(trial.files())
         trial.process.kill()
-        until(lambda: not trial.files() and not any(fact_of(process, "cmdline") for process in running), "all is gone")
+        wait_for(lambda: not trial.files() and not any(fact_of(process, "cmdline") for process in running), "all is gone")
 
     def test_a_script_that_is_killed_during_the_build_leaves_nothing(self):
         building = Path(f"{self.directory}/building")
         self.imitate("cmake", {"*": f"trap '' HUP; touch {building}; while [ -e {building} ]; do sleep 0.1; done"})
         trial = self.start("--yes", *self.arguments)
-        until(building.exists, "the build runs")
+        wait_for(building.exists, "the build runs")
         self.addCleanup(building.unlink)
         self.assertTrue(trial.files())
         trial.process.kill()
-        until(lambda: not trial.files(), "all is gone")
+        wait_for(lambda: not trial.files(), "all is gone")
 
     def test_a_rejection_changes_nothing(self):
         trial = self.start("--yes", *self.arguments)
@@ -246,7 +245,7 @@ class InOpenBao(VaultPromises, unittest.TestCase):
         cls.addClassCleanup(cls.bao.stop)
         for mount, version in (("kv", "2"), ("team/other", "2"), ("old", "1")):
             cls.bao.must("POST", f"sys/mounts/{mount}", {"type": "kv", "options": {"version": version}})
-        until(lambda: cls.bao.call("POST", "kv/data/shop/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
+        wait_for(lambda: cls.bao.call("POST", "kv/data/shop/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
         cls.bao.policy("team", dict.fromkeys(("kv/data/shop/*", "kv/metadata/shop/*", "team/other/*", "old/*"), "create read update list"))
         cls.bao.policy("reader", {"kv/+/shop/*": "read list"})
 

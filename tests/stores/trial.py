@@ -13,10 +13,9 @@ import subprocess
 import threading
 import urllib.parse
 
-from broker import BIN
-from deadline import DEADLINE_SECONDS
+from harness import DEADLINE_SECONDS, SOURCE, home, sbctl
 
-TRY = f"{os.environ['SB_SOURCE_DIR']}/scripts/try"
+TRY = f"{SOURCE}/scripts/try"
 
 
 class Recorder(http.server.ThreadingHTTPServer):
@@ -101,12 +100,11 @@ class Trial:
 
     def sbctl(self, person, *words):
         """Uses only what the trial has printed. Returns the JSON of a success, or else the text."""
-        home = f"{self.directory}/{person}"
-        if not os.path.exists(home):
-            os.mkdir(home, 0o700)
+        is_new = not os.path.exists(f"{self.directory}/{person}")
+        environment = home(f"{self.directory}/{person}", SB_SERVER=self.url)
+        if is_new:
             self.sbctl(person, "login", f"{person}@example.org", "--password-stdin")
-        done = subprocess.run([f"{BIN}/sbctl", "-o", "json", *words], env={"XDG_RUNTIME_DIR": home, "HOME": home, "SB_SERVER": self.url},
-                              input=self.password, text=True, capture_output=True, check=False, timeout=DEADLINE_SECONDS)
+        done = sbctl("-o", "json", *words, env=environment, typed=self.password, code=None)
         return json.loads(done.stdout or "{}") if done.returncode == 0 else done.stdout + done.stderr
 
     def programs(self, parent=None):

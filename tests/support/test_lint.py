@@ -1,13 +1,11 @@
 #!/usr/bin/env python3
 """scripts/lint.py reports what g++ refuses in a batch, with the name and line of the original file."""
 
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "scripts"))
-from lint import faults_of_batch, write_batch  # noqa: E402
+from lint import faults_of_batch, write_batch
 
 
 def faults_of(**texts):

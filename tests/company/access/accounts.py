@@ -9,7 +9,7 @@ from access.model import (API_TOKEN, APPROVE, LOGINS, PASSWORD_LOGIN, PIPELINE_L
                           address)
 from access.scene import PIPELINE_ISSUER, bearer, cheapen_passwords
 from access.steps import Step
-from server import PASSWORD, Trouble
+from harness import PASSWORD, ProgramError, call
 
 
 @dataclass
@@ -171,10 +171,10 @@ class EndLogins(PersonStep):
         elif self.by == "provider":
             scene.tell(f"The provider reports that {self.name} has logged out.")
             token = scene.provider.sign({"sub": self.name, "events": {"http://schemas.openid.net/event/backchannel-logout": {}}})
-            status, text = scene.server.send("POST", "/api/v1/auth/oidc/logout", f"logout_token={token}",
-                                             {"Content-Type": "application/x-www-form-urlencoded"})
+            status, text = call("POST", f"{scene.server.url}/api/v1/auth/oidc/logout", f"logout_token={token}".encode(),
+                                {"Content-Type": "application/x-www-form-urlencoded"})
             if status != 200:
-                raise Trouble(f"The logout was refused: {text.decode()}")
+                raise ProgramError(f"The logout was refused: {text.decode()}")
         else:
             scene.tell(f"{self.name} logs out.")
             for kind in person.credentials.keys() & LOGINS:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from access import judges, rule_judge
 from access.model import APPROVE, FOLDER_ROLE, ON_CALL, OWN_ROLE, REQUEST, REQUESTER, SCOPES, SECURITY, SHOP, Grant, address
-from access.scene import APPROVALS, execute
+from access.scene import APPROVALS
 from access.steps import Step, repeated
 
 END = "2097-01-10T18:00:00Z"
@@ -121,7 +121,7 @@ class ReachEnd(Step):
 
     def run(self, scene):
         scene.tell("The end of the grants has come.")
-        execute(scene.server.database, "UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL")
+        scene.server.database.sql("UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL")
         scene.model.grants = {grant: False for grant, has_end in scene.model.grants.items() if not has_end}
 
 

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from access.model import (APPROVE, FOLDER_ROLE, FOLDERS, PASSWORD_LOGIN, PIPELINE_LOGIN, PROVIDER_LOGIN, REQUEST, REQUESTER, SCOPES,
                           SCOPES_OF_ENVIRONMENT, SERVICE, SHOP, Credential, address)
 from access.scene import bearer
-from server import Trouble
+from harness import ProgramError
 
 PROMISES = {
     "login": "Said is done: a person can log in if the account is enabled and has that way in, and not otherwise.",
@@ -106,7 +106,7 @@ def said_is_done(scene, rows):
                     # A person has one vote. Only a credential that may vote learns that it is cast.
                     can = status < 300 or answer["error"] == "already_voted"
                     if not can and status not in (403, 404):
-                        raise Trouble(f"{route} has answered: {answer}")
+                        raise ProgramError(f"{route} has answered: {answer}")
                     require(can == (right in said and right in credential.permissions), "report",
                             f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(said)}.")
                     if right == APPROVE and answer.get("status") == "approved":

@@ -13,8 +13,7 @@ from urllib.parse import parse_qsl, urlencode, urlsplit
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-from deadline import DEADLINE_SECONDS
-from server import Trouble, wait_for
+from harness import DEADLINE_SECONDS, ProgramError, wait_for
 
 CLIENT = "secret-broker"
 VERIFIER = "v" * 43
@@ -92,7 +91,7 @@ def redirect_of(server, page, query, cookie=""):
         if answer.status == 503 or told.get("error") == "busy":
             return None, None
         if answer.status != 303:
-            raise Trouble(f"The login's page “{page}” has answered {answer.status}: {answer.read().decode()}")
+            raise ProgramError(f"The login's page “{page}” has answered {answer.status}: {answer.read().decode()}")
         return told, answer.headers.get("Set-Cookie", "").split(";")[0]
     finally:
         connection.close()

@@ -9,7 +9,7 @@ from access.grants import AddGrant, MapGroup, Protect
 from access.model import FOLDER_ROLE, IDS, MIXED, NAMES, NO_PROVIDER
 from access.scene import Scene
 from access.steps import Dice
-from server import Trouble
+from harness import ProgramError
 from simulation import Run, Simulation, ends_of_logs
 
 STEPS_OF_A_SEED = 30
@@ -63,6 +63,6 @@ class AccessSimulation(Simulation):
                             rule_judge.look(scene)
             except judges.Violation as violation:
                 run.broken, run.text = violation.promise, str(violation)
-            except Trouble as trouble:
+            except ProgramError as trouble:
                 run.broken, run.text = "trouble", f"{trouble}\n{ends_of_logs(scene.folder)}"
         return run

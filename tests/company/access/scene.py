@@ -11,8 +11,8 @@ from typing import NamedTuple
 
 from access.model import CREATED_ROLES, FOLDERS, KNOWN_SECRETS, NAMES, REQUESTER, SERVICE, WITH_PASSWORD, Model, address
 from access.provider import Provider
-from deadline import DEADLINE_SECONDS
-from server import BIN, PASSWORD, Database, Server, Trouble
+from harness import BIN, DEADLINE_SECONDS, PASSWORD, Database, ProgramError
+from server import CompanyServer
 
 # Nothing calls these two addresses. They only stand in links and tokens.
 PUBLIC_URL, PIPELINE_ISSUER = "https://broker.invalid", "https://ci.invalid"
@@ -24,13 +24,9 @@ APPROVALS = 5
 CHEAP_HASH = "$argon2id$v=19$m=8,t=1,p=1$teDyir7NoySoAwW2xu+Jng$mw/fmyxy0S0igl8iP0jCi4pVnPoSlFxlvwQnfuWvEbk"
 
 
-def execute(database, statement):
-    subprocess.run(["psql", "-Xq", database.url, "-c", statement], check=True)
-
-
 def cheapen_passwords(database):
     """Makes PASSWORD the password of all who have one."""
-    execute(database, f"UPDATE users SET password_hash = '{CHEAP_HASH}' WHERE password_hash <> ''")
+    database.sql(f"UPDATE users SET password_hash = '{CHEAP_HASH}' WHERE password_hash <> ''")
 
 
 def bearer(secret):
@@ -67,7 +63,7 @@ def connect_store(server):
     for route, body in (("heartbeat", {"stores": [{"provider_type": "file"}]}), ("secrets/bulk", secrets)):
         status, answer = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
         if status >= 300:
-            raise Trouble(f"The agent's {route} was refused: {answer}")
+            raise ProgramError(f"The agent's {route} was refused: {answer}")
 
 
 class Foundation:
@@ -77,14 +73,14 @@ class Foundation:
         self.provider, self.database, self.tokens = Provider(), Database(), {}
         self.database.run_command("migrate")
         for name in ("admin", *WITH_PASSWORD):
-            self.database.run_command("user", "add", "--email", address(name), "--password-stdin", "--role", "admin", typed=PASSWORD + "\n")
+            self.database.add_user(address(name), "admin")
         cheapen_passwords(self.database)
         # A new installation, with only its first accounts.
         self.empty_database = Database(self.database)
         with tempfile.TemporaryDirectory() as folder:
-            server = Server(self.database, folder, self.tokens, SETTINGS)
+            server = CompanyServer(self.database, folder, self.tokens, SETTINGS)
+            server.start()
             try:
-                server.start()
                 login = server.call({}, "POST /auth/login", {"email": address("admin"), "password": PASSWORD})[1]
                 self.tokens["admin"] = login["token"]
                 self.furnish(server, login["user"]["id"])
@@ -144,9 +140,9 @@ class Scene(contextlib.ExitStack):
         self.folder = self.enter_context(tempfile.TemporaryDirectory())
         database = Database(template)
         self.callback(database.drop)
-        self.server = Server(database, self.folder, tokens, SETTINGS | (self.provider.settings if self.model.has_provider else {}))
-        self.callback(self.server.kill)
+        self.server = CompanyServer(database, self.folder, tokens, SETTINGS | (self.provider.settings if self.model.has_provider else {}))
         self.server.start()
+        self.callback(self.server.kill)
 
     def tell(self, text):
         self.story.append(f"# {text}")
@@ -160,14 +156,14 @@ class Scene(contextlib.ExitStack):
         return name
 
     def run_sbctl(self, arguments, person=None, typed="", at_terminal=False):
-        settings = {"SB_SERVER": f"http://127.0.0.1:{self.server.port}", "HOME": self.folder, "XDG_RUNTIME_DIR": self.folder, "LC_ALL": "C.UTF-8",
+        settings = {"SB_SERVER": self.server.url, "HOME": self.folder, "XDG_RUNTIME_DIR": self.folder, "LC_ALL": "C.UTF-8",
                     "SB_TOKEN_FILE": self.write("login", person.login if person else self.server.tokens["admin"])}
         try:
             with agreeing_terminal() if at_terminal else contextlib.nullcontext({"input": typed, "stdout": subprocess.PIPE}) as streams:
                 return subprocess.run([f"{BIN}/sbctl", *arguments], env=settings, cwd=self.folder, **streams, stderr=subprocess.PIPE,
                                       encoding="utf-8", timeout=DEADLINE_SECONDS, check=False)
         except subprocess.TimeoutExpired as error:
-            raise Trouble("sbctl hangs.") from error
+            raise ProgramError("sbctl hangs.") from error
 
     def sbctl(self, *arguments, person=None, typed="", may_refuse=False, at_terminal=False):
         """Runs the command as the administrator, or with the login of `person`. With `may_refuse`, it may find an object in the wrong state."""
@@ -178,7 +174,7 @@ class Scene(contextlib.ExitStack):
         # For `apply`, that is an error in the file.
         refusal = 2 if arguments[0] == "apply" else 6
         if ended.returncode not in ((0, refusal) if may_refuse else (0,)):
-            raise Trouble(f"sbctl has exited with {ended.returncode}: {text}")
+            raise ProgramError(f"sbctl has exited with {ended.returncode}: {text}")
         return Answer(ended.returncode == 0, ended.stdout, text)
 
     def sbctl_json(self, *arguments, **options):
@@ -187,7 +183,7 @@ class Scene(contextlib.ExitStack):
     def call(self, headers, route, body=None):
         status, answer = self.server.call(headers, route, body)
         if status >= 300:
-            raise Trouble(f"{route} was refused: {answer}")
+            raise ProgramError(f"{route} was refused: {answer}")
         return answer
 
     def scim(self, method, path, body=None):

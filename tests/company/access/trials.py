@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from access.model import ELSEWHERE, KNOWN_SECRETS, NEW_SECRETS, REQUESTER, SERVICE
 from access.scene import bearer
-from server import Trouble
+from harness import ProgramError
 
 READ, CHANGE = "read", "change"
 
@@ -81,7 +81,7 @@ class Trials:
         route, values = ("POST /requests/read", {}) if way.kind == READ else ("POST /requests", {"key_values": {"KEY": "new value"}})
         status, answer = self.scene.server.call(bearer(token or self.scene.server.tokens[REQUESTER]), route, body | values)
         if status >= 300 and not (token and status == 403) and "is archived" not in str(answer):
-            raise Trouble(f"The server has refused {way}: {answer}")
+            raise ProgramError(f"The server has refused {way}: {answer}")
         return answer if status < 300 else None
 
     def attempt(self, way):
@@ -110,7 +110,7 @@ class Trials:
                 if status < 300 or answer["error"] == "fresh_login_required":
                     able.add(name)
                 elif status not in (403, 404):
-                    raise Trouble(f"For {way}, {name}'s “{act}” has got: {answer}")
+                    raise ProgramError(f"For {way}, {name}'s “{act}” has got: {answer}")
                 if status != 404:
                     trial.viewers.add(name)
                 if status < 300:

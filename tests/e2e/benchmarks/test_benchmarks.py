@@ -1,18 +1,14 @@
 """The benchmarks still fit the tables and the API. They run with the smallest company, and their times decide nothing here."""
 
-import os
 import re
 import subprocess
 import sys
 import tempfile
 import unittest
 
-BENCHMARKS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../benchmarks")
-PROGRAMS = os.environ["SB_BINARY_DIR"]
-
-sys.path.insert(0, BENCHMARKS)
-from growth import judge  # noqa: E402
-from visit import Expect, Samples  # noqa: E402
+from growth import judge
+from harness import BIN, SOURCE
+from visit import Expect, Samples
 
 
 class Runs(unittest.TestCase):
@@ -24,7 +20,7 @@ class Runs(unittest.TestCase):
 
     def run_to(self, last_line, script, *arguments):
         """Returns the output of a run that has come as far as its verdict."""
-        done = subprocess.run([sys.executable, "-B", os.path.join(BENCHMARKS, script), "--programs", PROGRAMS, "--size", "0.01", *arguments],
+        done = subprocess.run([sys.executable, "-B", f"{SOURCE}/benchmarks/{script}", "--programs", BIN, "--size", "0.01", *arguments],
                               text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
         self.assertRegex(done.stdout.splitlines()[-1], last_line, done.stdout)
         return done.stdout
@@ -36,7 +32,7 @@ class Runs(unittest.TestCase):
     def test_a_comparison_names_each_case_below_its_floor(self):
         cases = ["summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant", "large-discovery",
                  "large-project", "large-apply"]
-        output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", PROGRAMS,
+        output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", BIN,
                              "--only", ",".join([*cases, "large-submit", "large-series"]), "--rounds", "1", "--seconds", "0.1", *self.keep)
         rows = re.findall(r"(?m)^\| ([\w-]+) \|.*\*\*([\d.]+)\*\*.*\| ([\d.]+)(?:, missed)? \|$", output)
         self.assertEqual([name for name, _, _ in rows], cases, output)

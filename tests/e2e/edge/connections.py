@@ -6,8 +6,6 @@ import ssl
 import struct
 import subprocess
 
-from deadline import DEADLINE_SECONDS
-
 PLAIN_WAYS = ("reset", "close", "half-close")
 TLS_WAYS = (*PLAIN_WAYS, "close_notify", "close_notify and close")
 
@@ -25,7 +23,6 @@ class Connection:
 
     def __init__(self, connected, context):
         self.socket, self.tls = connected, None
-        connected.settimeout(DEADLINE_SECONDS)
         connected.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if context:
             self.incoming, self.outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()

@@ -15,8 +15,9 @@ import urllib.request
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
 
+from harness import PASSWORD
 from keys.authenticator import code_of
-from released_server import NEW, PASSWORD
+from released_server import NEW
 from watched_server import WatchedServerTest
 
 HOST = "broker.example.org"

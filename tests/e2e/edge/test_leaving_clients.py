@@ -16,7 +16,8 @@ import time
 import unittest
 
 from connections import PLAIN_WAYS, TLS_WAYS, Connection, make_certificate
-from released_server import NEW, wait_for
+from harness import DEADLINE_SECONDS, wait_for
+from released_server import NEW
 from watched_server import WatchedServerTest
 
 # Above 64 KiB, the server checks the login before it reads a body.
@@ -69,6 +70,7 @@ class LeavingClients(WatchedServerTest):
         client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 16384)
         client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, 2 * len(LARGE_BODY))
         client.setsockopt(socket.IPPROTO_TCP, socket.TCP_MAXSEG, 1400)
+        client.settimeout(DEADLINE_SECONDS)
         client.connect(("127.0.0.1", self.port))
         return Connection(client, self.context)
 

@@ -6,14 +6,13 @@ tst_leaving_servers does the same with the console.
 import concurrent.futures
 import itertools
 import os
-import subprocess
 import unittest
 
 from connections import make_certificate
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
+from harness import DEADLINE_SECONDS, JWT_SECRET, PATIENT_SERVER, run, wait_for
 from peers import start_peers
-from released_server import NEW, wait_for
-from watched_server import SANITIZER_OPTIONS, WatchedServerTest
+from released_server import NEW
+from watched_server import WatchedServerTest
 
 
 class LeavingPeers(WatchedServerTest):
@@ -31,8 +30,7 @@ class LeavingPeers(WatchedServerTest):
                     self.assertTrue(peers[name].left)
 
     def run_program(self, program, *words, **settings):
-        return subprocess.run([f"{NEW}/{program}", *words], env={"HOME": self.folder, **SANITIZER_OPTIONS, **settings}, capture_output=True,
-                              encoding="utf-8", check=False, timeout=DEADLINE_SECONDS)
+        return run([f"{NEW}/{program}", *words], {"HOME": self.folder, **settings}, code=None)
 
     def test_sbctl(self):
         with open(f"{self.folder}/token", "w", encoding="ascii") as token:
@@ -53,7 +51,7 @@ class LeavingPeers(WatchedServerTest):
                 "SB_CP_ENDPOINT": peer.url, "SB_CP_CA_FILE": self.certificate, "SB_INSECURE_TRANSPORT": "true", "SB_LOCAL_ADDR": "127.0.0.1:0",
                 "SB_AGENT_ID": "11111111-1111-4111-8111-111111111111", "SB_AGENT_SECRET": 43 * "a",
                 "SB_AGENT_PRIVATE_KEY_FILE": f"{self.folder}/{name}.key",
-                "SB_VAULT_ADDR": peer.url, "SB_VAULT_CA_FILE": self.certificate, "SB_VAULT_TOKEN": "token", **SANITIZER_OPTIONS})
+                "SB_VAULT_ADDR": peer.url, "SB_VAULT_CA_FILE": self.certificate, "SB_VAULT_TOKEN": "token"})
             for report in ('"warn","category":"sb.agent","message":"The server', '"warn","category":"sb.agent.store"'):
                 wait_for(lambda: report in self.log_of(name) or agent.poll() is not None, report)
             self.assertIsNone(agent.poll(), self.log_of(name))
@@ -69,8 +67,9 @@ class LeavingPeers(WatchedServerTest):
 
         def check(peer):
             done = self.run_program(
-                "sb-server", "doctor", SB_ENV="dev", API_ADDR="127.0.0.1:0", DATABASE_URL=self.url("upgraded_app"), SB_JWT_SECRET=32 * "j",
-                SB_PUBLIC_URL=peer.url, SB_OIDC_ISSUER=peer.url, SB_OIDC_CLIENT_ID="broker", SB_OIDC_CLIENT_SECRET="secret", SB_OIDC_TIMEOUT="30s",
+                "sb-server", "doctor", SB_ENV="dev", API_ADDR="127.0.0.1:0", DATABASE_URL=self.database.url("upgraded_app"),
+                SB_JWT_SECRET=JWT_SECRET, SB_PUBLIC_URL=peer.url,
+                SB_OIDC_ISSUER=peer.url, SB_OIDC_CLIENT_ID="broker", SB_OIDC_CLIENT_SECRET="secret", SB_OIDC_TIMEOUT="30s",
                 SB_SMTP_URL=next(next_mail_peer).url, SB_SMTP_FROM="broker@example.org",
                 SB_KMS_BACKEND="vault-transit", SB_KMS_VAULT_ADDR=peer.url, SB_KMS_VAULT_KEY="key", SB_KMS_VAULT_TOKEN="token",
                 **dict.fromkeys(("SB_OIDC_CA_FILE", "SB_OUTBOUND_CA_FILE", "SB_KMS_VAULT_CA_FILE"), self.certificate), **PATIENT_SERVER)

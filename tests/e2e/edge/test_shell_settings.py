@@ -8,13 +8,11 @@ import signal
 import subprocess
 import unittest
 
-from deadline import DEADLINE_SECONDS, PATIENT_SERVER
-from programs import free_port
-from released_server import NEW, PASSWORD, SOURCE, DatabaseTest
+from harness import BUILD, DEADLINE_SECONDS, PASSWORD, PATIENT_SERVER, SOURCE, free_port, start
+from released_server import NEW, DatabaseTest
 
 # None of this exists.
 FOREIGN = {"DATABASE_URL": "postgresql:///foreign?host=/nonexistent", "PGSERVICE": "foreign", "SB_TOKEN": "foreign", "VAULT_TOKEN": "foreign"}
-BUILD = os.path.dirname(NEW)
 
 
 def run_in_foreign_shell(*command):
@@ -55,8 +53,8 @@ class Scripts(DatabaseTest):
 
 class Dev(DatabaseTest):
     def start_dev(self, stream, port=0, **settings):
-        dev = subprocess.Popen([f"{NEW}/sb-server", "dev", "--data-dir", f"{self.folder}/data", "--listen", f"127.0.0.1:{port}"], text=True,
-                               env={"PATH": os.environ["PATH"], **PATIENT_SERVER, **settings}, stdin=stream, stdout=subprocess.PIPE, stderr=stream)
+        dev = start([f"{NEW}/sb-server", "dev", "--data-dir", f"{self.folder}/data", "--listen", f"127.0.0.1:{port}"], PATIENT_SERVER | settings,
+                    stdin=stream, stdout=subprocess.PIPE, stderr=stream, text=True)
         self.addCleanup(dev.__exit__, None, None, None)
         self.addCleanup(dev.kill)
         return dev
@@ -72,19 +70,19 @@ class Dev(DatabaseTest):
     def wait_for_question(self):
         terminal, other_end = pty.openpty()
         self.addCleanup(os.close, terminal)
-        dev = self.start_dev(other_end, DATABASE_URL=self.url("sb_owner"))
+        dev = self.start_dev(other_end, DATABASE_URL=self.database.url())
         os.close(other_end)
         shown = b""
         while b"[y/N]" not in shown:
             shown += os.read(terminal, 4096)
-        self.assertIn(f"“{self.database}”", shown.decode())
+        self.assertIn(f"“{self.database.name}”", shown.decode())
         return dev, terminal
 
     def test_a_script_is_told_and_warned_once(self):
         self.sql("CREATE TABLE orders ()")
         for is_foreign in (True, False):
-            said = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.url("sb_owner:hunter2")))
-            self.assertIn(f"Using the database “{self.database}” at {self.host}, because DATABASE_URL is set.", said)
+            said = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
+            self.assertIn(f"Using the database “{self.database.name}” at {self.database.host}, because DATABASE_URL is set.", said)
             self.assertEqual("tables of another application" in said, is_foreign)
             self.assertNotIn("hunter2", said)
 

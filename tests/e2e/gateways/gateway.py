@@ -5,14 +5,12 @@ import http.client
 import http.server
 import json
 import re
-import subprocess
 import sys
 import threading
 import urllib.request
 
 import programs
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
+from harness import DEADLINE_SECONDS, sbctl, wait_for
 
 # `arrives`: the server gets the call. Without a status, the connection breaks. `body` can be a function of the server's body.
 Fault = collections.namedtuple("Fault", "status arrives headers body", defaults=(False, {}, b"<html>Back soon</html>\n"))
@@ -133,8 +131,7 @@ class GatewayTest(programs.ProgramTest):
         return wait_for(lambda: (now := self.ask(f"/requests/{request}"))["status"] != "approved" and now, "the request ends")
 
     def attempt(self, line, typed=""):
-        return subprocess.run([f"{programs.BIN}/sbctl", *line.split()], env=self.home_of("admin", SB_SERVER=self.url), input=typed,
-                              capture_output=True, text=True, check=False, timeout=DEADLINE_SECONDS)
+        return sbctl(*line.split(), env=self.home_of("admin", SB_SERVER=self.url), typed=typed, code=None)
 
     def check(self, run, code, *said):
         self.assertEqual(run.returncode, code, run)

@@ -1,7 +1,5 @@
 """One server behind Debian's HAProxy, with packaging/examples/haproxy.cfg except for its addresses and TLS."""
 
-import http.client
-import os
 import re
 import signal
 import subprocess
@@ -9,64 +7,38 @@ import unittest
 from pathlib import Path
 
 import programs
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
-from test_nginx import is_open
+from harness import BIN, DEADLINE_SECONDS, SOURCE, call, free_port, kill, start, stop, wait_for
 
-EXAMPLE = Path(os.environ["SB_SOURCE_DIR"], "packaging/examples/haproxy.cfg")
+EXAMPLE = Path(SOURCE, "packaging/examples/haproxy.cfg")
 
 
 def get(port, path):
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=DEADLINE_SECONDS)
-    try:
-        connection.request("GET", path)
-        response = connection.getresponse()
-        return response.status, response.read().decode()
-    finally:
-        connection.close()
+    status, body = call("GET", f"http://127.0.0.1:{port}{path}")
+    return status, body.decode()
 
 
 class BehindHaproxy(programs.ProgramTest):
     # A job that a stopped agent has got would outlast the test.
     server_settings = {**programs.ProgramTest.server_settings, "SB_TRUSTED_PROXIES": "127.0.0.1", "SB_JOB_LEASE": "10m"}
 
-    def start(self, program, *arguments, env):
-        arguments = [f"127.0.0.1:{self.server_port}" if each == "127.0.0.1:0" else each for each in arguments]
-        self.started[program] = super().start(program, *arguments, env=env), env
-        return self.started[program][0]
-
-    def stop(self, program):
-        self.started[program][0].terminate()
-        self.started[program][0].wait(DEADLINE_SECONDS)
-
-    def start_again(self, program):
-        process, env = self.started[program]
-        self.start(program, *process.args[1:], env=env)
-
     def setUp(self):
         super().setUp()
-        self.started, self.server_port = {}, programs.free_port()
+        self.server_port = free_port()
         self.start_server()
-        self.port, self.log = programs.free_port(), Path(self.folder, "haproxy.log")
+        self.port, self.log = free_port(), Path(self.folder, "haproxy.log")
         text = EXAMPLE.read_text(encoding="utf-8")
         for line, instead in (("(user|group|chroot|server server-[23]) .*", ""), ("bind .*", f"bind 127.0.0.1:{self.port}\noption httplog"),
                               ("server server-1 .*", f"server server-1 127.0.0.1:{self.server_port}"), ("(log stdout .*) notice", r"\1 info")):
             text, count = re.subn(f"(?m)^    {line}$", instead, text)
             self.assertTrue(count, line)
         Path(self.folder, "haproxy.cfg").write_text(text, encoding="utf-8")
-        with self.log.open("wb") as log:
-            self.spawn(["/usr/sbin/haproxy", "-db", "-f", f"{self.folder}/haproxy.cfg"], stdout=log)
-        wait_for(lambda: is_open(self.port) and get(self.port, "/routez")[0] == 200, "HAProxy serves")
+        self.addCleanup(kill, start(["/usr/sbin/haproxy", "-db", "-f", f"{self.folder}/haproxy.cfg"], log=str(self.log)))
+        wait_for(lambda: get(self.port, "/routez")[0] == 200, "HAProxy serves")
         self.url = f"http://127.0.0.1:{self.port}"
         self.log_in("admin", "approver")
         self.values = {f"K{number:03}": f"value-{number}" for number in range(100)}
         self.write_secret("db", self.values)
-        self.start_agent()
-
-    def spawn(self, command, **options):
-        process = self.enterContext(subprocess.Popen(command, **options))
-        self.addCleanup(process.kill)
-        return process
+        self.agent = self.start_agent()
 
     def request(self, kind, *more):
         return self.sbctl_json("admin", "request", kind, "file", "db", "--reason", "test", *more)["id"]
@@ -82,13 +54,14 @@ class BehindHaproxy(programs.ProgramTest):
             # The lock holds the reveal up halfway, however fast it is.
             print("BEGIN; SELECT key_name FROM secret_wraps WHERE key_name = 'K050' FOR UPDATE;", file=database.stdin, flush=True)
             self.assertEqual(database.stdout.readline(), "K050\n")
-            reveal = self.spawn([f"{programs.BIN}/sbctl", "reveal", request, "--out", file], env=self.home_of("admin", SB_SERVER=self.url))
+            reveal = start([f"{BIN}/sbctl", "reveal", request, "--out", file], self.home_of("admin", SB_SERVER=self.url))
+            self.addCleanup(kill, reveal)
             wait_for(lambda: self.reveals(200) >= 10, "values arrive")
             reveal.send_signal(signal.SIGSTOP)
-        self.stop("sb-server")
+        self.server.stop()
         reveal.send_signal(signal.SIGCONT)
         wait_for(lambda: self.reveals(503), "HAProxy refuses a reveal")
-        self.start_again("sb-server")
+        self.server.dev(self.home_of("operator", **self.server_settings))
         self.assertEqual(reveal.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(dict(line.split("=") for line in file.read_text(encoding="utf-8").splitlines()), self.values)
 
@@ -101,9 +74,9 @@ class BehindHaproxy(programs.ProgramTest):
         request = self.request("patch", "--generate", "K000")
         wait_for(lambda: "db" in self.sbctl("admin", "secrets"), "the agent has listed its secrets")
         wait_for(lambda: "\nsb_http_waiting_calls 1\n" in get(self.server_port, "/metrics")[1], "the agent waits for a job")
-        self.stop("sb-agent")
+        stop(self.agent)
         self.sbctl("approver", "request", "approve", request)
-        self.start_again("sb-agent")
+        self.start_agent()
         wait_for(lambda: self.secret("db") != self.values, "the agent writes")
 
 

@@ -6,9 +6,9 @@ import os
 import subprocess
 import unittest
 
-from deadline import DEADLINE_SECONDS
+from harness import DEADLINE_SECONDS, JWT_SECRET, PASSWORD, home, sbctl
 from keys.authenticator import code_of
-from released_server import NEW, PASSWORD, DatabaseTest
+from released_server import NEW, DatabaseTest
 
 KEY, PREVIOUS = "SB_WRAP_MASTER_KEY_FILE", "SB_WRAP_MASTER_KEY_PREVIOUS_FILE"
 
@@ -40,16 +40,15 @@ class KeyFileTest(DatabaseTest):
     def command(self, exit_code, line, key, previous="", **more):
         """Runs sb-server to its end, and returns what it has printed."""
         done = subprocess.run([f"{NEW}/sb-server", *line.split()], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              env={"PATH": os.environ["PATH"], "DATABASE_URL": self.url("sb_owner"), "API_ADDR": "127.0.0.1:0",
-                                   "SB_JWT_SECRET": "0123456789abcdef0123456789abcdef", **self.settings(key, previous), **more},
+                              env={"PATH": os.environ["PATH"], "DATABASE_URL": self.database.url(), "API_ADDR": "127.0.0.1:0",
+                                   "SB_JWT_SECRET": JWT_SECRET, **self.settings(key, previous), **more},
                               encoding="utf-8", check=False, timeout=DEADLINE_SECONDS)
         self.assertEqual(done.returncode, exit_code, done.stdout)
         return done.stdout
 
     def rewrap(self):
         for arguments in (["login", "admin@example.org", "--password-stdin"], ["kms", "rewrap"]):
-            subprocess.run([f"{NEW}/sbctl", *arguments], env={"SB_SERVER": f"http://127.0.0.1:{self.port}", "XDG_RUNTIME_DIR": self.folder},
-                           input=PASSWORD, encoding="utf-8", check=True, stdout=subprocess.DEVNULL)
+            sbctl(*arguments, env=home(self.folder, SB_SERVER=f"http://127.0.0.1:{self.port}"), typed=PASSWORD)
 
     def add_second_factor(self, name):
         self.factors[name] = self.ask(200, name, "POST /auth/second-factor", {"password": PASSWORD})["secret"]
@@ -167,7 +166,7 @@ class KeyFile(KeyFileTest):
         self.serve(fresh)
 
     def test_doctor_says_what_production_would_refuse(self):
-        as_server = {"DATABASE_URL": self.url("upgraded_app")}
+        as_server = {"DATABASE_URL": self.database.url("upgraded_app")}
         self.assertNotRegex(self.command(0, "doctor", self.old, **as_server), "warn +production")
         said = self.command(0, "doctor", self.old, SB_ENV="dev", SB_ALLOW_USER_ID_PARAM="true", **as_server)
         self.assertRegex(said, "warn +production +: SB_ENV=dev .*\nwarn +production +: .*SB_ALLOW_USER_ID_PARAM")

@@ -12,9 +12,8 @@ import sys
 import threading
 import unittest
 
-from desktop import wait_for
+from harness import free_port, wait_for
 from manual_pages import assert_shows, blocks_of, section_of
-from programs import free_port
 from trial_machine import TrialTest
 
 MAIL_PASSWORD = "the-password-for-mail"

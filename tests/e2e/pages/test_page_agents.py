@@ -8,7 +8,7 @@ import os
 import re
 import unittest
 
-from desktop import wait_for
+from harness import wait_for
 from manual_pages import PASSWORD, PageTest, recipes_of
 
 VALUE = [("PASSWORD: ", "new"), ("PASSWORD again: ", "new")]

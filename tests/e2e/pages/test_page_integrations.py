@@ -16,8 +16,8 @@ import unittest
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives.asymmetric import padding, rsa
 
-from desktop import wait_for
-from manual_pages import SOURCE, PageTest, Recipe, blocks_of, recipes_of
+from harness import SOURCE, wait_for
+from manual_pages import PageTest, Recipe, blocks_of, recipes_of
 
 AUDIENCE = "https://broker.example.org"
 SECRETS = {"shop/db": {"PASSWORD": "old", "DB_URL": "the-database"}, "shop/mail": {"SMTP_URL": "the-relay"},

@@ -10,7 +10,7 @@ import subprocess
 import threading
 import unittest
 
-from desktop import wait_for
+from harness import wait_for
 from manual_pages import PageTest, recipes_of
 
 WEBHOOK_SECRET = "a secret of at least 24 bytes"

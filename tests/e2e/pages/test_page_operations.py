@@ -8,7 +8,7 @@ import textwrap
 import unittest
 import urllib.request
 
-from deadline import DEADLINE_SECONDS
+from harness import DEADLINE_SECONDS
 from manual_pages import PASSWORD, assert_shows, recipes_of, section_of
 from trial_machine import TrialTest
 

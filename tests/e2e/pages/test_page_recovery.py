@@ -11,8 +11,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
+from harness import DEADLINE_SECONDS, SOURCE, wait_for
 from keys.authenticator import code_of
 from manual_pages import PASSWORD, assert_shows, recipes_of
 from trial_machine import TrialTest
@@ -204,7 +203,7 @@ class Recovery(TrialTest):
         steps = {"Stop all servers": lambda: self.type("systemctl stop sb-server"), "Recover PostgreSQL": put_back,
                  "Run `sb-server recover`": lambda: self.assertIn("Ended all that was open: 1 request,", self.type("sb-server recover")),
                  "Start the servers": self.start_and_log_in}
-        with open(f"{os.environ['SB_SOURCE_DIR']}/docs/operations.md", encoding="utf-8") as page:
+        with open(f"{SOURCE}/docs/operations.md", encoding="utf-8") as page:
             section = page.read().partition("### Snapshots and point-in-time recovery")[2]
         for step in re.findall(rf"(?m)^\d\. \**({'|'.join(steps)})", section)[:len(steps)]:
             steps.pop(step)()

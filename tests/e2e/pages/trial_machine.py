@@ -13,10 +13,8 @@ import subprocess
 import tempfile
 import unittest
 
-from deadline import DEADLINE_SECONDS
-from desktop import wait_for
+from harness import BIN, DEADLINE_SECONDS, free_port, wait_for
 from manual_pages import PASSWORD, blocks_of
-from programs import BIN, free_port
 
 DIRECTORIES = ("/etc/secret-broker", "/etc/ssl", "/var/backups", "/root")
 

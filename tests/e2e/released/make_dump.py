@@ -1,7 +1,8 @@
 #!/usr/bin/python3
 """Writes VERSION.sql and VERSION.json into this folder: a database that a released server has left with work that waits.
 
-    SB_SOURCE_DIR=$PWD SB_BINARY_DIR=RELEASED_PROGRAMS tests/support/with_postgres tests/e2e/released/make_dump.py VERSION
+    export PYTHONPATH=tests/support:tests/e2e SB_SOURCE_DIR=$PWD SB_BINARY_DIR=RELEASED_PROGRAMS
+    tests/support/with_postgres tests/e2e/released/make_dump.py VERSION
 """
 
 import datetime
@@ -11,11 +12,10 @@ import re
 import sys
 import unittest
 
+from harness import wait_for
+from released_server import NEW as PROGRAMS, DatabaseTest
+
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.dirname(HERE))
-
-from released_server import NEW as PROGRAMS, DatabaseTest, wait_for  # noqa: E402
-
 VERSION = sys.argv.pop(1)
 
 
