@@ -120,7 +120,7 @@ def read_call(company: LargeCompany, who: str, path: str) -> bytes:
 
 
 class Scene:
-    """Those who act in one round of a story. Each round has another team or secret, so that no work piles up."""
+    """Those who act in one round of a scenario. Each round has another team or secret, so that no work piles up."""
 
     def __init__(self, visit: Visit, environment: str = "dev"):
         self.visit = visit
@@ -174,10 +174,10 @@ class Scene:
         while True:
             method, path = call.decode().split(" ", 2)[:2]
             step = "wraps/{id}" if method == "GET" else path.rpartition("/")[2]
-            answer = self.visit.call(f"agent's {method} {step}" if is_measured else None, call)
+            response = self.visit.call(f"agent's {method} {step}" if is_measured else None, call)
             if step == "complete":
                 return
-            call = work.send(json.dumps(answer).encode())
+            call = work.send(json.dumps(response).encode())
 
     def reveal(self, is_measured: bool) -> None:
         [wrap] = self.get("list the values" if is_measured else None, self.developer, "/wraps")
@@ -308,23 +308,23 @@ def refresh(visit: Visit) -> None:
 
 
 @dataclass(frozen=True)
-class Story:
-    """Calls that follow each other. A story leaves no open request, so that those after it find the same company."""
+class Scenario:
+    """Calls that follow each other. A scenario leaves no open request, so that those after it find the same company."""
 
     name: str
     play: Callable[[Visit], Any]
     expect: Expect = SAME
 
 
-def stories() -> Iterator[Story]:
+def scenarios() -> Iterator[Scenario]:
     # The idle agent and the refresh need an empty queue, so they come before the submissions.
     for function in (login, events, metrics, idle_agent, refresh, change, two_groups, nobody_can_approve, read, access, emergency, reminder,
                      asked_value, discovery, preview):
-        yield Story(function.__name__.replace("_", " "), function)
+        yield Scenario(function.__name__.replace("_", " "), function)
     # It names every policy, too.
-    yield Story("simulation", simulation, WHOLE)
+    yield Scenario("simulation", simulation, WHOLE)
     for who, path, expect in READS:
         def play(visit: Visit, who: str = who, path: str = path) -> None:
             visit.call("", read_call(visit.company, who, path))
 
-        yield Story(f"{who}: `{path}`", play, expect)
+        yield Scenario(f"{who}: `{path}`", play, expect)

@@ -50,7 +50,7 @@ SHARE_WITH_TWO_GROUPS = 0.3
 # From the moment at which an inbox has the request, until the approver opens it. The vote comes as much later again.
 THINKING_SECONDS = (0.5, 2)
 # A request that takes longer is not executed.
-PATIENCE_SECONDS = 60
+TIMEOUT_SECONDS = 60
 WARM_UP_SECONDS = 10
 RAISE_FACTOR = 1.5
 
@@ -129,7 +129,7 @@ class Day:
         self.traffic.start(every(0, 0, self.note_loop_lag))
         # One after the other, because people do not all arrive in the same second.
         for inbox in self.inboxes:
-            if not await ends_within(PATIENCE_SECONDS, inbox.open(self.random.random())):
+            if not await ends_within(TIMEOUT_SECONDS, inbox.open(self.random.random())):
                 raise SystemExit(f"The inbox of {inbox.person.email} has not loaded. Failed calls: {self.traffic.tally.problems or 'none'}")
         for agent in self.agents.values():
             agent.start(self.random.random())
@@ -157,7 +157,7 @@ class Day:
     async def run_errand(self, errand: Errand, tally: Tally) -> None:
         tally.submitted += 1
         with contextlib.closing(Sbctl(self.traffic, errand.office.team, errand.requester)) as sbctl, contextlib.suppress(TimeoutError):
-            async with asyncio.timeout(PATIENCE_SECONDS):
+            async with asyncio.timeout(TIMEOUT_SECONDS):
                 request_id = await sbctl.submit(errand.secret, errand.is_read)
                 deciding = self.traffic.start(self.decide(errand, request_id, tally))
                 if errand.is_read:
@@ -172,7 +172,7 @@ class Day:
 
     async def decide(self, errand: Errand, request_id: str, tally: Tally) -> None:
         async def note_delay(name: str, since: float, waiting: Awaitable[object]) -> None:
-            await ends_within(PATIENCE_SECONDS / 2, waiting)
+            await ends_within(TIMEOUT_SECONDS / 2, waiting)
             tally.delays[name].append(time.monotonic() - since)
 
         inboxes = [*errand.voters, errand.onlooker]

@@ -161,7 +161,7 @@ class Inbox(abc.ABC):
         """`phase` is from 0 to 1, so that the timers of the windows do not fire together."""
 
     @abc.abstractmethod
-    def hear(self, event: Event) -> None:
+    def on_event(self, event: Event) -> None:
         ...
 
     @abc.abstractmethod
@@ -182,7 +182,7 @@ class Inbox(abc.ABC):
             if line.startswith(b"id: "):
                 self.position = line
             else:
-                self.hear(json.loads(line.partition(b"data: ")[2]) if line else {})
+                self.on_event(json.loads(line.partition(b"data: ")[2]) if line else {})
 
     def start_polls(self, seconds: int, phase: float) -> None:
         """The window has been open for a while, so a run shorter than five minutes has its share of the loads."""
@@ -193,7 +193,7 @@ class Inbox(abc.ABC):
             self.polls_since_load += 1
             if self.needs_polling() or not has_moved or self.polls_since_load >= polls_per_load:
                 self.polls_since_load = 0
-                self.hear({})
+                self.on_event({})
 
         self.polls_since_load, share = int(phase * polls_per_load), phase * polls_per_load % 1
         self.traffic.start(every(seconds, seconds * share, poll))
@@ -295,32 +295,32 @@ class BrowserInbox(Inbox):
         # Nobody is asked for a value, so that list is always empty.
         self.may_have_wanted = True
         self.awaits_keys = False
-        self.has_other_news = False
+        self.has_other_changes = False
 
     def start_timers(self, phase: float) -> None:
         self.start_polls(30, phase)
 
     def needs_polling(self) -> bool:
-        has_other_news, self.has_other_news = self.has_other_news, False
-        return has_other_news or super().needs_polling() or any(each["status"] == "approved" for each in self.followed.values())
+        has_other_changes, self.has_other_changes = self.has_other_changes, False
+        return has_other_changes or super().needs_polling() or any(each["status"] == "approved" for each in self.followed.values())
 
     def is_going_on(self, request: dict[str, Any]) -> bool:
         return is_open(request) or "values_expire_at" in request
 
-    def hear_other(self, event: Event) -> None:
+    def on_other_event(self, event: Event) -> None:
         if self.is_agent_progress(event):
             return
         if self.traffic.full_reloads or "secret_id" not in event:
-            self.has_other_news = True
+            self.has_other_changes = True
             return
         self.waiting.note(event)
         self.list.after_change()
         if event["secret_id"] == self.request.get("secret_id"):
             self.page.after_change()
 
-    def hear(self, event: Event) -> None:
+    def on_event(self, event: Event) -> None:
         if event and "request_id" not in event:
-            self.hear_other(event)
+            self.on_other_event(event)
             return
         if self.may_change_shown(event):
             self.page.after_change()
@@ -397,7 +397,7 @@ class ConsoleInbox(Inbox):
     def needs_polling(self) -> bool:
         return self.is_deciding or super().needs_polling()
 
-    def hear(self, event: Event) -> None:
+    def on_event(self, event: Event) -> None:
         self.gathered.append(event)
         if not self.gathering.is_waiting:
             self.gathering.after_change()

@@ -1,6 +1,6 @@
 """Compares the CPU time of each daily call in a large company and in one of a tenth of its size.
 
-The cost of a call shall depend on its answer, not on the company. Only searches, reports, the coverage, some sweeps, and lists or
+The cost of a call shall depend on its response, not on the company. Only searches, reports, the coverage, some sweeps, and lists or
 totals of the whole company may grow with it. Each call goes alone to a server at rest. The last rows measure the sweepers and the mails.
 
 A single row can miss its limit by chance. Repeat it with more rounds: `--only "two groups,overview" --rounds 200`.
@@ -15,7 +15,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from daily_calls import Scene, Story, stories
+from daily_calls import Scene, Scenario, scenarios
 from harness import psql
 from large_company import add_options, large_company
 from load import TIMEOUT_SECONDS
@@ -23,7 +23,7 @@ from processes import RESTING
 from visit import Expect, Samples, Visit
 
 MAX_RATIO = 2
-# For a cost that may grow in line with the company or with the answer.
+# For a cost that may grow in line with the company or with the response.
 SLACK = 1.5
 # Names and counts have more digits in a larger company.
 MAX_SIZE_RATIO = 1.25
@@ -40,16 +40,16 @@ SUBMISSIONS = 18
 Row = tuple[str, Expect, Samples, Samples]
 
 
-def play(story: Story, visits: list[Visit], rounds: int) -> Iterator[Row]:
+def play(scenario: Scenario, visits: list[Visit], rounds: int) -> Iterator[Row]:
     for count in (WARM_UP_ROUNDS, rounds):
         for visit in visits:
             visit.begin()
         for number in range(count):
             for visit in reversed(visits) if number % 2 else visits:
-                story.play(visit)
+                scenario.play(visit)
     small, large = visits
     for step, samples in small.samples.items():
-        yield f"{story.name}: {step}" if step else story.name, story.expect, samples, large.samples[step]
+        yield f"{scenario.name}: {step}" if step else scenario.name, scenario.expect, samples, large.samples[step]
 
 
 def restart(visits: list[Visit], **settings: str) -> None:
@@ -80,7 +80,7 @@ def idle_second(name: str, visits: list[Visit], settings: dict[str, str], second
 
 
 def mails(visit: Visit) -> Samples:
-    """The size of the answer is the number of mails."""
+    """The size of the response is the number of mails."""
     server, sink = visit.company.server, visit.company.mail
     psql(server.owner, "DELETE FROM notification_outbox")
     restart([visit], SB_WORKER_NOTIFICATIONS_INTERVAL="200ms")
@@ -105,13 +105,13 @@ def measure(visits: list[Visit], options: argparse.Namespace) -> Iterator[Row]:
         return any(word in name for word in options.only)
 
     heartbeats_at = time.monotonic()
-    for story in stories():
+    for scenario in scenarios():
         if time.monotonic() > heartbeats_at + 60:
             heartbeats_at = time.monotonic()
             for visit in visits:
                 visit.company.send_heartbeats()
-        if is_wanted(story.name):
-            yield from play(story, visits, options.rounds)
+        if is_wanted(scenario.name):
+            yield from play(scenario, visits, options.rounds)
     # Mails that wait would blur the rows of the sweepers.
     for visit in visits:
         psql(visit.company.server.owner, "DELETE FROM notification_outbox")

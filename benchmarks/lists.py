@@ -141,12 +141,12 @@ class Client:
             method, content = "POST", json.dumps(item)
         began = time.perf_counter()
         self.connection.request(method, path, content, headers)
-        answer = self.connection.getresponse()
-        body = answer.read()
+        response = self.connection.getresponse()
+        body = response.read()
         took = (time.perf_counter() - began) * 1000
-        if answer.status not in (200, 201) or path == DRY_RUN and not json.loads(body).get("effect", {}).get("rows"):
-            raise Refused(f"{path}: {answer.status} {body[:300]!r}")
-        return took, answer.headers.get("Link")
+        if response.status not in (200, 201) or path == DRY_RUN and not json.loads(body).get("effect", {}).get("rows"):
+            raise Refused(f"{path}: {response.status} {body[:300]!r}")
+        return took, response.headers.get("Link")
 
 
 def following(link):
@@ -203,19 +203,19 @@ def main():
         print(f"{os.cpu_count()} cores, {platform.platform()}; {company.describe()}; milliseconds", flush=True)
         client = Client(company)
         few = max(1, options.calls // 4)
-        answered = []
+        succeeded = []
         for title, calls, cases in [
                 ("Lists", options.calls, [(*page, None) for page in pages(company)]),
                 ("Coverage", few, [(route, role, "/api/v1/" + route, None) for role, route in COVERAGE]),
                 ("Changes of rules", few, rule_changes(company))]:
             if rows := measure_all(client, [case for case in cases if any(word in case[0] for word in options.only)], calls):
                 print(f"\n{title}\n\n{table(rows)}", flush=True)
-                answered += [math.inf not in times for _, _, times in rows]
-        if not answered:
+                succeeded += [math.inf not in times for _, _, times in rows]
+        if not succeeded:
             raise SystemExit("No call has such a name.")
-        if not all(answered):
-            raise SystemExit(f"\n{answered.count(False)} of {len(answered)} were refused.")
-        print(f"\nAll {len(answered)} were answered.")
+        if not all(succeeded):
+            raise SystemExit(f"\n{succeeded.count(False)} of {len(succeeded)} were refused.")
+        print(f"\nAll {len(succeeded)} were answered.")
 
 
 if __name__ == "__main__":

@@ -185,8 +185,8 @@ def large_series(options: argparse.Namespace) -> bool:
     """Checks that a long series fits into the time that the server gives it."""
     with large(setup_of(options)) as company:
         admin, body = company.staff["admin"].headers, next(series_of_policies(company, SERIES))
-        answers = send(company.port, encode("POST", "/api/v1/dry-run", {**admin, "Prefer": "lint-once"}, body))["answers"]
-        tried = sum(answer["status"] == 201 for answer in answers)
+        responses = send(company.port, encode("POST", "/api/v1/dry-run", {**admin, "Prefer": "lint-once"}, body))["answers"]
+        tried = sum(response["status"] == 201 for response in responses)
         print(f"\nA dry run has tried **{tried} of {SERIES}** policies.", flush=True)
         if tried < SERIES:
             return False

@@ -18,7 +18,7 @@ from processes import children_of, cpu_seconds
 
 
 class Expect(enum.Enum):
-    """How the answer to a call depends on the size of the company."""
+    """How the response to a call depends on the size of the company."""
 
     SAME = "equally large at every size, and not empty"
     EMPTY = "an empty list"
@@ -90,11 +90,11 @@ class Visit:
             after = self.cpu_at_rest()
         if response.status >= 300:
             raise SystemExit(f"{call.splitlines()[0].decode()}\n{response.status} {body.decode()}")
-        answer = json.loads(body) if "json" in response.headers.get("Content-Type", "") else None
+        content = json.loads(body) if "json" in response.headers.get("Content-Type", "") else None
         if name is not None:
             self.samples[name].add(before, after, len(body))
-            self.samples[name].is_empty = [] in ([answer, answer.get("items"), answer.get("rows")] if isinstance(answer, dict) else [answer])
-        return answer
+            self.samples[name].is_empty = [] in ([content, content.get("items"), content.get("rows")] if isinstance(content, dict) else [content])
+        return content
 
     def open(self, name: str, call: bytes, beginning: bytes) -> None:
         """Measures a call that the server keeps open, and breaks it off. Until then, the response must have this beginning, or none."""

@@ -200,11 +200,11 @@ class Linter:
             file, number = match["file"], int(match["line"])
             if file == path:
                 file, number = origin[number]
-            told = f"{file}:{number}:{match['rest']}"
+            message = f"{file}:{number}:{match['rest']}"
             if match["kind"] == "note" and findings:
-                findings[-1] += "\n" + told
+                findings[-1] += "\n" + message
             else:
-                findings.append(told)
+                findings.append(message)
             if "[clang-diagnostic-error" in line:
                 misfits.add(file)
         return findings, misfits

@@ -18,8 +18,8 @@ HTTP, stop, beat, lease_end = urllib.request.build_opener(NoRedirect), [], 0.0, 
 def call(method, path, body=None, **headers):
     data = b"" if body is None else json.dumps(body).encode()
     headers = {"X-Agent-Secret": ENV["SB_AGENT_SECRET"], "Content-Type": "application/json"} | {k.replace("_", "-"): v for k, v in headers.items()}
-    with HTTP.open(urllib.request.Request(BASE + path, None if method == "GET" else data, headers, method=method), timeout=30) as answer:
-        return json.loads(answer.read() or b"null")
+    with HTTP.open(urllib.request.Request(BASE + path, None if method == "GET" else data, headers, method=method), timeout=30) as response:
+        return json.loads(response.read() or b"null")
 def insist(action, pause=0.5):  # retries until the lease ends; this agent does not renew leases
     try: return action()
     except OSError as trouble:  # includes HTTPError and lost connections; 4xx is final
@@ -35,22 +35,22 @@ def store_trouble():  # problem of the whole store, not of one secret
     try:
         with tempfile.TemporaryFile(dir=ROOT) as trial: trial.write(b"0" * 4096)
     except OSError as fault: return f"SB_FILE_ROOT: {fault.strerror}"
-def unseal(answer):
-    if "value" in answer: raise ValueError("the value is not encrypted, although a key is registered")
-    sealed = {k: v if k == "algorithm" else base64.b64decode(v, validate=True) for k, v in answer["sealed"].items()}
+def unseal(response):
+    if "value" in response: raise ValueError("the value is not encrypted, although a key is registered")
+    sealed = {k: v if k == "algorithm" else base64.b64decode(v, validate=True) for k, v in response["sealed"].items()}
     shared = KEY.exchange(X25519PublicKey.from_public_bytes(sealed["ephemeral_public_key"]))
     key = HKDF(hashes.SHA256(), 32, sealed["ephemeral_public_key"] + PUBLIC, b"secrets-bridge.wrap.v1").derive(shared)
     value = AESGCM(key).decrypt(sealed["nonce"], sealed["ciphertext"], None)
-    if hashlib.sha256(value).hexdigest() != answer["content_hash"]: raise ValueError("the value does not match its hash")
+    if hashlib.sha256(value).hexdigest() != response["content_hash"]: raise ValueError("the value does not match its hash")
     return value.decode()
 def version(path):  # differs after each change, and says nothing about the content
     return f"{os.stat(path).st_mtime_ns}-{os.stat(path).st_ino}" if os.path.exists(path) else ""
 def patch(job, claim, claimed):
     path, new, earlier = bundle_path(job), {}, claimed.get("earlier_write")
     for wrap in job.get("wraps", []):  # fetch all values before writing any
-        answer = insist(lambda: call("GET", f"/wraps/{wrap['wrap_id']}", X_Claim_Id=claim))
-        new[answer["key_name"]] = unseal(answer)
-    for key, wish in job.get("generate", {}).items(): new[key] = "".join(secrets.choice(wish["alphabet"]) for _ in range(wish["length"]))
+        fetched = insist(lambda: call("GET", f"/wraps/{wrap['wrap_id']}", X_Claim_Id=claim))
+        new[fetched["key_name"]] = unseal(fetched)
+    for key, spec in job.get("generate", {}).items(): new[key] = "".join(secrets.choice(spec["alphabet"]) for _ in range(spec["length"]))
     before, old = version(path), json.load(open(path)) if os.path.exists(path) else {}
     if earlier and earlier["version"] != before:  # somebody has written since, perhaps an earlier claim of this job
         if "generate" in job or not new.items() <= old.items(): raise Moved("the secret has changed since an earlier attempt, which may have written it")

@@ -34,8 +34,8 @@ PLACES = (("/etc", "/etc"), ("/share", "/usr/share"), ("/var", "/var"), ("", "/n
 
 
 def needed_by(path):
-    said = subprocess.run(["readelf", "--dynamic", path], check=True, capture_output=True, text=True).stdout
-    return set(re.findall(r"\(NEEDED\).*\[(.+)\]", said)) - GLIBC
+    output = subprocess.run(["readelf", "--dynamic", path], check=True, capture_output=True, text=True).stdout
+    return set(re.findall(r"\(NEEDED\).*\[(.+)\]", output)) - GLIBC
 
 
 def libraries_of(program, prefix):

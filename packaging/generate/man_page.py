@@ -34,8 +34,8 @@ def roff(text):
 def output_of(program, *arguments):
     """Returns the program's output, independent of this machine's language and settings."""
     environment = {"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen"}
-    answer = subprocess.run([program, *arguments], env=environment, check=True, capture_output=True)
-    return answer.stdout.decode()
+    done = subprocess.run([program, *arguments], env=environment, check=True, capture_output=True)
+    return done.stdout.decode()
 
 
 def blocks(lines):

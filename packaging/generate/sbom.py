@@ -16,23 +16,23 @@ import time
 from urllib.parse import quote
 
 
-def said(*command):
+def output_of(*command):
     return subprocess.run(command, check=True, capture_output=True, env={**os.environ, "LC_ALL": "C.UTF-8"}).stdout.decode()
 
 
 def libraries_of(program):
     """Returns the paths of the shared libraries that the loader would use."""
-    return {os.path.realpath(path) for path in re.findall(r"(?:=> )?(/\S+) \(0x", said("ldd", program))}
+    return {os.path.realpath(path) for path in re.findall(r"(?:=> )?(/\S+) \(0x", output_of("ldd", program))}
 
 
 def owners_of(paths):
     """Returns the Debian packages of the files. A package may still list a path from before the /usr merge."""
     names = {name: path for path in paths for name in (path, path.removeprefix("/usr"))}
     # One call for all files, because each call reads the file lists of all packages.
-    answer = subprocess.run(["dpkg-query", "--search", *names], capture_output=True, check=False,
-                            env={**os.environ, "LC_ALL": "C.UTF-8"})
+    done = subprocess.run(["dpkg-query", "--search", *names], capture_output=True, check=False,
+                          env={**os.environ, "LC_ALL": "C.UTF-8"})
     owners = {}
-    for line in answer.stdout.decode().splitlines():
+    for line in done.stdout.decode().splitlines():
         packages, _, name = line.partition(": ")
         if name in names:
             owners[names[name]] = packages.split(",")[0]
@@ -44,7 +44,7 @@ def owners_of(paths):
 def facts_of(packages):
     """Returns a row of facts for each package."""
     form = "${Package}\t${Version}\t${Architecture}\t${source:Package}\t${source:Version}\t${Homepage}\n"
-    return [line.split("\t") for line in said("dpkg-query", "--show", "--showformat", form, *sorted(packages)).splitlines()]
+    return [line.split("\t") for line in output_of("dpkg-query", "--show", "--showformat", form, *sorted(packages)).splitlines()]
 
 
 def entry(facts, debian_release):
@@ -107,7 +107,7 @@ def own_file(path):
 
 def source_of(program):
     """Returns the member that names the commit, if the program knows it."""
-    commit = re.search(r"\((\S+)\)$", said(os.path.abspath(program), "--version").strip())
+    commit = re.search(r"\((\S+)\)$", output_of(os.path.abspath(program), "--version").strip())
     return {"sourceInfo": f"built from commit {commit.group(1)}"} if commit else {}
 
 

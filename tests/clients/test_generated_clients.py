@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Clients from openapi-generator for Go and Java compile and work with the server.
 
-They are generated from an older API description, so the server's answers contain members that they
+They are generated from an older API description, so the server's responses contain members that they
 do not know. The generator comes from PyPI and the libraries for Java from Maven Central, all with
 fixed versions. The Go client needs only Go.
 """
@@ -24,10 +24,10 @@ CLASSPATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classp
 
 def run(*command, **more):
     """Returns the command's output. An error includes the text of standard error."""
-    answer = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False, timeout=1800, **more)
-    if answer.returncode != 0:
-        raise AssertionError(f"{' '.join(command)}: {answer.stdout[-4000:]}{answer.stderr[-4000:]}")
-    return answer.stdout
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, check=False, timeout=1800, **more)
+    if done.returncode != 0:
+        raise AssertionError(f"{' '.join(command)}: {done.stdout[-4000:]}{done.stderr[-4000:]}")
+    return done.stdout
 
 
 def of_an_older_server(document):
@@ -80,8 +80,8 @@ class GeneratedClients(unittest.TestCase):
         os.mkdir(f"{client}/program")
         shutil.copy(f"{HERE}/main.go", f"{client}/program")
         shutil.rmtree(f"{client}/test", ignore_errors=True)
-        said = run("go", "run", "./program", cwd=client, env={**self.environment, "GOFLAGS": "-mod=mod", "GOPROXY": "off", "GOTOOLCHAIN": "local"})
-        self.assertEqual(said, "true 409 not_pending\n")
+        output = run("go", "run", "./program", cwd=client, env={**self.environment, "GOFLAGS": "-mod=mod", "GOPROXY": "off", "GOTOOLCHAIN": "local"})
+        self.assertEqual(output, "true 409 not_pending\n")
 
     def test_java(self):
         self.needs("java", "javac", "mvn")
@@ -95,8 +95,8 @@ class GeneratedClients(unittest.TestCase):
             classpath = file.read().strip()
         sources = [f"{folder}/{name}" for folder, _, names in os.walk(f"{client}/src/main/java") for name in names if name.endswith(".java")]
         run("javac", "-nowarn", "-d", f"{client}/classes", "-classpath", classpath, *sources)
-        said = run("java", "-classpath", f"{client}/classes:{classpath}", "Main", env=self.environment)
-        self.assertEqual(said, "true 409 not_pending\n")
+        output = run("java", "-classpath", f"{client}/classes:{classpath}", "Main", env=self.environment)
+        self.assertEqual(output, "true 409 not_pending\n")
 
 
 if __name__ == "__main__":

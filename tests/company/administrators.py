@@ -382,7 +382,7 @@ class Discover(Step):
 
     @staticmethod
     def weight(model):
-        return 12 if any(secret.page.is_seen and secret.has_news for secret in model.secrets) else 4
+        return 12 if any(secret.page.is_seen and secret.has_unrecorded_change for secret in model.secrets) else 4
 
     @classmethod
     def draw(cls, dice):

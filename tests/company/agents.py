@@ -14,7 +14,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from harness import BIN, ProgramError, kill, start, wait_for
 
-# Far below the time for which an agent waits for the answer to a claim.
+# Far below the time for which an agent waits for the response to a claim.
 CLAIM_SECONDS = 3
 
 
@@ -39,7 +39,7 @@ class Call(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
 
-    def answer(self):
+    def relay(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         headers = {name.lower(): value for name, value in self.headers.items() if name.lower().startswith("x-")}
         status, text = self.server.take(self.command, self.path, body, headers)
@@ -49,7 +49,7 @@ class Call(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(text)
 
-    do_GET = do_POST = do_PUT = answer
+    do_GET = do_POST = do_PUT = relay
 
     def handle(self):
         try:
@@ -80,15 +80,15 @@ class Line(ThreadingHTTPServer):
 
     def take(self, method, path, body, headers):
         action = path.rsplit("/", 1)[1]
-        told = json.loads(body or "{}")
-        is_well = not any("trouble" in store for store in told.get("stores", []))
-        if not self.sends_stores and told.pop("stores", None):
-            body = json.dumps(told)
-        if "abilities" in told:
-            told["abilities"] = [word for word in told["abilities"] if word not in self.hidden_abilities]
-            body = json.dumps(told)
+        fields = json.loads(body or "{}")
+        is_well = not any("trouble" in store for store in fields.get("stores", []))
+        if not self.sends_stores and fields.pop("stores", None):
+            body = json.dumps(fields)
+        if "abilities" in fields:
+            fields["abilities"] = [word for word in fields["abilities"] if word not in self.hidden_abilities]
+            body = json.dumps(fields)
         if action == "claim":
-            self.claim = told
+            self.claim = fields
             try:
                 return 200, json.dumps(self.jobs.get(timeout=CLAIM_SECONDS)).encode()
             except queue.Empty:
@@ -103,7 +103,7 @@ class Line(ThreadingHTTPServer):
             if action == "heartbeat" and status < 300:
                 self.has_reported = is_well
             if action in ("complete", "release") and status < 500:
-                self.endings.setdefault(headers["x-claim-id"], {"status": "released"} | told)
+                self.endings.setdefault(headers["x-claim-id"], {"status": "released"} | fields)
             return status, text
 
     def cut(self):
@@ -177,10 +177,10 @@ class Agent:
 
     def call(self, route, body, job=None):
         headers = {"X-Agent-Secret": self.secret} | ({"X-Claim-Id": job["claim_id"]} if job else {})
-        status, answer = self.server.call(headers, f"POST /agents/{self.id}{route}", body)
+        status, response = self.server.call(headers, f"POST /agents/{self.id}{route}", body)
         if status >= 300:
-            raise ProgramError(f"{route} of the agent {self.name} was refused: {answer}")
-        return answer
+            raise ProgramError(f"{route} of the agent {self.name} was refused: {response}")
+        return response
 
     def claim(self):
         """Returns the job that the server gives to this agent, if any. The agent does not know of it yet."""

@@ -28,7 +28,7 @@ class BackUp(Step):
 
     def run(self, company):
         model = company.model
-        company.look()
+        company.check_all()
         company.server.database.run_command("backup", "--file", f"{company.folder}/backup.dump")
         model.backup = Backup({request: request.status for request in model.requests.values()},
                               {agent.id for agent in model.agents.values() if not agent.is_revoked})
@@ -45,7 +45,7 @@ class Restore(Step):
         return model.backup
 
     def run(self, company):
-        company.look()
+        company.check_all()
         company.model.is_restored = True
         server, backup = company.server, company.model.backup
 

@@ -122,7 +122,7 @@ class Company(contextlib.ExitStack):
                 body["due_at"] = in_days(request.due)
             if request.is_for_tomorrow:
                 body["not_before"] = in_days(1)
-        answer, refusal = self.server.attempt(request.person, route, body)
+        response, refusal = self.server.attempt(request.person, route, body)
         if refusal:
             # It may be too late to withdraw the request that this one corrects.
             if refusal["error"] == "not_pending":
@@ -132,7 +132,7 @@ class Company(contextlib.ExitStack):
             return
         if corrected:
             self.judge.stopped(corrected, "cancelled", None)
-        self.judge.submitted(request, answer)
+        self.judge.submitted(request, response)
 
     def place_of(self, name, mount, ref):
         return ({"target_provider_type": self.model.type, "target_secret_ref": ref} | ({"cluster_name": name} if name else {})
@@ -151,7 +151,7 @@ class Company(contextlib.ExitStack):
         # The server moves secrets between stores and mounts in the background.
         if self.model.requests or any(store.listed_mounts for store in self.model.stores.values()):
             self.server.await_store_sweep()
-            self.look()
+            self.check_all()
 
     def work(self, first=None, backwards=False, crash=False, is_victim=lambda _request: True, meanwhile=None):
         """Lets the agents work until none gets a job. The agents of the store `first` ask first.
@@ -177,7 +177,7 @@ class Company(contextlib.ExitStack):
     def claim_jobs(self, agent, limit):
         jobs = []
         if agent.is_running and not (agent.store.is_away and agent.store.was_missed):
-            # The server delays the answer to an agent that asks in vain, so nobody asks while the queue is empty.
+            # The server delays the response to an agent that asks in vain, so nobody asks while the queue is empty.
             while len(jobs) < limit and self.has_jobs() and (job := self.claim(agent)):
                 self.judge.handed_out(self.request_of(job), agent)
                 jobs.append(job)
@@ -235,7 +235,7 @@ class Company(contextlib.ExitStack):
             rows = self.admin(f"GET /reports/known-values?email={person}@example.org&limit=1000")["items"]
             self.judge.check_known_values(person, rows, secret_ids)
 
-    def look(self):
+    def check_all(self):
         """Compares all that the server shows with the model."""
         statuses = {row["id"]: row["status"] for row in self.admin("GET /requests?limit=1000")}
         for request in self.model.requests.values():

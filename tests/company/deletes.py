@@ -114,8 +114,9 @@ class VoteWithOldClient(Step):
     def run(self, company):
         request = company.model.requests[self.request]
         for person in ("ann", "ben"):
-            answer = company.server.attempt(person, f"POST /requests/{request.id}/approve", {})[0]
-            company.judge.check(not answer, "old programs", f"The vote of {person} counts for {request}, which they have not seen.", request=request)
+            response = company.server.attempt(person, f"POST /requests/{request.id}/approve", {})[0]
+            company.judge.check(not response, "old programs", f"The vote of {person} counts for {request}, which they have not seen.",
+                                request=request)
 
     def text(self, _model):
         return "\n".join(f"{person}$ sbctl-0.5.0 approve ${self.request}" for person in ("ann", "ben"))

@@ -46,7 +46,7 @@ class Violation:
     store: Store = None
     # The request that should have come first, or that a history shows or lacks.
     other: Request = None
-    # What the server has answered.
+    # The server's responses.
     shown: object = None
 
 
@@ -100,13 +100,13 @@ class Judge:
         """Returns the executed deletes after this change or delete that nobody has undone."""
         return [delete for delete in self.model.deletes_after(change.secret, change.ended_at) if delete.status == "executed" and not delete.is_undone]
 
-    def submitted(self, request, answer):
+    def submitted(self, request, response):
         model = self.model
-        shown = answer["location"].get("cluster_name", "")
-        request.id, request.name, request.rules = answer["id"], request.typed or shown, model.rules
-        request.store, request.approvals = model.store_called(request.name), answer["required_approvals"]
+        shown = response["location"].get("cluster_name", "")
+        request.id, request.name, request.rules = response["id"], request.typed or shown, model.rules
+        request.store, request.approvals = model.store_called(request.name), response["required_approvals"]
         # Until a request has a store, rules see the name that was typed.
-        request.rule_name, request.warnings = model.rule_name(request.name) if request.store else request.name, answer["warnings"]
+        request.rule_name, request.warnings = model.rule_name(request.name) if request.store else request.name, response["warnings"]
         model.requests[request.label], request.submitted_at = request, next(self.turns)
         self.check(model.store_called(shown) is request.store, "store", f"Voters see {request} for “{shown}”.", request=request)
         self.check(request.name or request.store or not model.known, "store",
@@ -123,13 +123,13 @@ class Judge:
         needed = model.rules.approvals(request, request.rule_name)
         self.check(request.approvals == needed, "workflow", f"{request} needs {request.approvals} approvals, not {needed}.", request=request)
         if request.store:
-            self.check_warnings(request, answer["warnings"])
+            self.check_warnings(request, response["warnings"])
         if request.kind == "delete":
-            self.take_target(request, answer["target_version"])
+            self.take_target(request, response["target_version"])
         if request.undone:
             self.check_undo_is_allowed(request, request.undone)
         model.note_half(request)
-        self.take_status(request, answer)
+        self.take_status(request, response)
 
     def take_target(self, request, shown):
         self.check(request.store, "delete", f"{request} is accepted without a store.", request=request)
@@ -169,18 +169,18 @@ class Judge:
                        or secret.page.outside_count, "history",
                        f"{request} warns of a newer value, but {secret} has none.", request=request, secret=secret)
 
-    def voted(self, request, person, answer):
+    def voted(self, request, person, response):
         may_vote = request.status == "pending" and person in APPROVERS and person != request.person and person not in request.voters
-        self.check(answer or not may_vote, "progress", f"The server has refused the vote of {person} for {request}.", request=request)
-        if answer and may_vote:
+        self.check(response or not may_vote, "progress", f"The server has refused the vote of {person} for {request}.", request=request)
+        if response and may_vote:
             request.voters.add(person)
-        if answer:
-            self.take_status(request, answer)
+        if response:
+            self.take_status(request, response)
 
-    def take_status(self, request, answer):
+    def take_status(self, request, response):
         status = "approved" if len(request.voters) >= request.approvals else "pending"
-        self.check(answer["status"] == status, "workflow",
-                   f"{request} is {answer['status']} with {len(request.voters)} of {request.approvals} approvals.", request=request)
+        self.check(response["status"] == status, "workflow",
+                   f"{request} is {response['status']} with {len(request.voters)} of {request.approvals} approvals.", request=request)
         if status == "approved" and request.turn is None:
             request.turn = next(self.turns)
         request.status = status
@@ -204,11 +204,11 @@ class Judge:
             self.check(shown.get("version_read") == str(request.before.number), "reveal",
                        f"{request} shows the version {shown.get('version_read')}, not {request.before.number}.", request=request)
 
-    def probed(self, name, answers):
-        """`answers` are Dana's for a secret that only production has, and for one that no store has."""
+    def probed(self, name, previews):
+        """`previews` has what Dana sees for a secret that only production has, and for one that no store has."""
         if "prod" not in self.model.rules.grants:
-            self.check(answers[0] == answers[1], "secrecy", f"Dana can tell which secret production has: {answers[0]}, but {answers[1]}.",
-                       store=self.model.stores["prod"], shown=(name, *answers))
+            self.check(previews[0] == previews[1], "secrecy", f"Dana can tell which secret production has: {previews[0]}, but {previews[1]}.",
+                       store=self.model.stores["prod"], shown=(name, *previews))
 
     def listed_for_dana(self, rows):
         for row in rows:

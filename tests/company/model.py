@@ -85,14 +85,14 @@ class Secret:
         return self.mount in self.store.listed_mounts
 
     @property
-    def has_news(self):
-        """Whether the secret differs from what the server was last told."""
+    def has_unrecorded_change(self):
+        """Whether the secret differs from what was last reported to the server."""
         return self.version is not (self.page.version if self.page.is_present else None)
 
     def take_report(self, kind, has_crashed=False):
         """An agent has told the server which version the secret has, or that there is none. `kind` is `listing`, or that of a request."""
         page, found = self.page, self.version
-        page.is_outside = {self.has_news and (page.is_seen or self.is_listed)} | ({False} if page.has_gap else set())
+        page.is_outside = {self.has_unrecorded_change and (page.is_seen or self.is_listed)} | ({False} if page.has_gap else set())
         if found:
             page.ages = self.ages_after(kind, has_crashed)
         page.is_in_doubt = page.has_gap = False

@@ -223,10 +223,10 @@ class Probe(Step):
         return model.rules.grants
 
     def run(self, company):
-        def answer_for(ref):
+        def preview_of(ref):
             preview, refusal = company.server.attempt("dana", "POST /requests/preview", company.place_of(self.name, None, ref))
             return refusal["detail"] if refusal else f"the warnings {preview['warnings']}"
-        company.judge.probed(self.name, [answer_for(PRODUCTION_REF), answer_for("shop/nowhere")])
+        company.judge.probed(self.name, [preview_of(PRODUCTION_REF), preview_of("shop/nowhere")])
         company.judge.listed_for_dana(company.server.ask("dana", "GET /secrets")["items"])
 
     def text(self, model):

@@ -24,7 +24,7 @@ class CompanyServer(Server):
         self.serve(self.database.url(), self.settings).wait_until_ready()
 
     def call(self, headers, route, body=None):
-        """Returns the status and the JSON of the answer. Repeats the call while the server is too busy."""
+        """Returns the status and the JSON of the response. Repeats the call while the server is too busy."""
         method, path = route.split(" ")
 
         def attempt():
@@ -37,15 +37,15 @@ class CompanyServer(Server):
         return status, json.loads(text) if text else None
 
     def attempt(self, person, route, body=None):
-        """Makes a call that the server may refuse. Returns the answer and the refusal, one of which is None."""
-        status, answer = self.call({"Authorization": f"Bearer {self.tokens[person]}"}, route, body)
-        return (answer, None) if status < 300 else (None, answer)
+        """Makes a call that the server may refuse. Returns the response and the refusal, one of which is None."""
+        status, response = self.call({"Authorization": f"Bearer {self.tokens[person]}"}, route, body)
+        return (response, None) if status < 300 else (None, response)
 
     def ask(self, person, route, body=None):
-        answer, refusal = self.attempt(person, route, body)
+        response, refusal = self.attempt(person, route, body)
         if refusal:
             raise ProgramError(f"{route} was refused: {refusal}")
-        return answer
+        return response
 
     def queued_jobs(self):
         """Returns the jobs that wait for an agent, without the discoveries that the server starts by its clock."""

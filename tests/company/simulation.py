@@ -104,7 +104,7 @@ class Simulation:
                         # A change of the rules can give a waiting request its store.
                         if company.model.note_stores():
                             company.take_store_changes()
-                company.look()
+                company.check_all()
             except End:
                 # `report` has noted why.
                 return run

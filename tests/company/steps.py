@@ -35,8 +35,8 @@ class Step:
     def __str__(self):
         """Returns the step as Python."""
         values = ((each, getattr(self, each.name)) for each in fields(self))
-        told = [repr(value) if each.default is MISSING else f"{each.name}={value!r}" for each, value in values if value != each.default]
-        return f"{type(self).__name__}({', '.join(told)})".replace("'", '"')
+        arguments = [repr(value) if each.default is MISSING else f"{each.name}={value!r}" for each, value in values if value != each.default]
+        return f"{type(self).__name__}({', '.join(arguments)})".replace("'", '"')
 
 
 class Dice:

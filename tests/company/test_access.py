@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """The scene for access: random changes of grants, accounts, groups and rules, and four judges of what people can then do.
 
-Without options, it runs the fixed seeds, and the stories in access/stories.py. access/README.md explains it.
+Without options, it runs the fixed seeds, and the scenarios in access/scenarios.py. access/README.md explains it.
 """
 
 import argparse
@@ -14,10 +14,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 from access.runs import KINDS_OF_STEPS, AccessSimulation
 from access.scene import Foundation
-from access.stories import STORIES
-from test_company import say
+from access.scenarios import SCENARIOS
+from test_company import print_now
 
-# With the stories, these take every kind of step. A change of the steps or their weights makes other runs of them.
+# With the scenarios, these take every kind of step. A change of the steps or their weights makes other runs of them.
 FIXED_SEEDS = [23]
 SCENES_AT_ONCE = 3
 
@@ -34,19 +34,19 @@ def run_seeds(simulation, pool, seeds, seconds):
     def take_seeds(_):
         while not any(run.broken for run in runs) and time.monotonic() < end and (seed := next(waiting, None)) is not None:
             run = simulation.run_seed(seed)
-            say(f"seed {seed}: {len(run.steps)} steps ({run.type})"
-                + (f"\n    FAILED. To repeat it, use --seed {seed}\n{run.text}" if run.broken else ""))
+            print_now(f"seed {seed}: {len(run.steps)} steps ({run.type})"
+                      + (f"\n    FAILED. To repeat it, use --seed {seed}\n{run.text}" if run.broken else ""))
             runs.append(run)
     list(pool.map(take_seeds, range(SCENES_AT_ONCE)))
     return runs
 
 
-def run_story(simulation, style, steps):
+def run_scenario(simulation, style, steps):
     run = simulation.replay(style, steps)
     if not run.broken and run.steps != steps:
         run.broken, run.text = "trouble", "Only these steps of the story are possible."
     if run.broken:
-        say(f"FAILED: a story\n{describe(run)}")
+        print_now(f"FAILED: a story\n{describe(run)}")
     return run
 
 
@@ -62,21 +62,22 @@ def main():
     try:
         simulation = AccessSimulation(foundation)
         with ThreadPoolExecutor(SCENES_AT_ONCE) as pool:
-            stories = list(pool.map(lambda story: run_story(simulation, *story), STORIES if seeds is FIXED_SEEDS else []))
-            if any(run.broken for run in stories):
+            scenarios = list(pool.map(lambda scenario: run_scenario(simulation, *scenario), SCENARIOS if seeds is FIXED_SEEDS else []))
+            if any(run.broken for run in scenarios):
                 return 1
             runs = run_seeds(simulation, pool, seeds, options.seconds or float("inf"))
         if failed := [run for run in runs if run.broken]:
             run = min(failed, key=lambda each: len(each.steps))
             # Each replay of a program that hangs would take minutes.
             if run.broken != "trouble":
-                say(f"Shrinking {len(run.steps)} steps …")
+                print_now(f"Shrinking {len(run.steps)} steps …")
                 run = simulation.shrink(run)
-            say(describe(run))
+            print_now(describe(run))
             return 1
-        untaken = set(KINDS_OF_STEPS) - {type(step) for run in stories + runs for step in run.steps}
+        untaken = set(KINDS_OF_STEPS) - {type(step) for run in scenarios + runs for step in run.steps}
         if untaken and seeds is FIXED_SEEDS:
-            say(f"FAILED: no fixed seed or story takes these steps: {', '.join(sorted(kind.__name__ for kind in untaken))}. Choose other seeds.")
+            names = ", ".join(sorted(kind.__name__ for kind in untaken))
+            print_now(f"FAILED: no fixed seed or story takes these steps: {names}. Choose other seeds.")
             return 1
         return 0
     finally:

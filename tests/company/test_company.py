@@ -25,7 +25,7 @@ FIXED_SEEDS += [14, 38]
 COMPANIES_AT_ONCE = 8
 
 
-def say(text):
+def print_now(text):
     print(f"{text}\n", end="", flush=True)
 
 
@@ -42,10 +42,10 @@ def run_seeds(simulation, pool, seeds, seconds):
     def take_seeds(_):
         while not failed and time.monotonic() < end and (seed := next(waiting, None)) is not None:
             run = simulation.run_seed(seed)
-            say(f"seed {seed}: {len(run.steps)} steps in {run.type} stores, {len(run.executed)} requests executed"
-                + "".join(f", {run.executed.count(kind)} × {kind}" for kind in ("delete", "restore") if kind in run.executed)
-                + "".join(f"\n    known, at step {step}: {name}" for name, step in run.met.items())
-                + (f"\n    FAILED. To repeat it, use --seed {seed}\n{run.text}" if run.broken else ""))
+            print_now(f"seed {seed}: {len(run.steps)} steps in {run.type} stores, {len(run.executed)} requests executed"
+                      + "".join(f", {run.executed.count(kind)} × {kind}" for kind in ("delete", "restore") if kind in run.executed)
+                      + "".join(f"\n    known, at step {step}: {name}" for name, step in run.met.items())
+                      + (f"\n    FAILED. To repeat it, use --seed {seed}\n{run.text}" if run.broken else ""))
             kinds.update(run.executed)
             if run.broken:
                 failed.append(run)
@@ -58,11 +58,11 @@ def run_examples(simulation, pool):
     def is_as_listed(name, example):
         run = simulation.replay(*example)
         if run.broken:
-            say(f"FAILED: an example in known_failures.py\n{describe(run)}")
+            print_now(f"FAILED: an example in known_failures.py\n{describe(run)}")
         elif len(run.steps) < len(example[1]) and name not in run.met:
-            say(f"FAILED: only these steps of an example in known_failures.py are possible: {', '.join(map(str, run.steps))}")
+            print_now(f"FAILED: only these steps of an example in known_failures.py are possible: {', '.join(map(str, run.steps))}")
         elif name and name not in run.met:
-            say(f"FAILED: {name} no longer happens. Delete it in known_failures.py, and move its example to REPAIRED.")
+            print_now(f"FAILED: {name} no longer happens. Delete it in known_failures.py, and move its example to REPAIRED.")
         else:
             return True
         return False
@@ -91,14 +91,14 @@ def main():
             failed, kinds = run_seeds(simulation, pool, seeds, options.seconds or float("inf"))
         unreached = {"change", "undo", "read", "delete", "restore"} - kinds if seeds is FIXED_SEEDS and not failed else None
         if unreached:
-            say(f"FAILED: no fixed seed executes these kinds of requests: {', '.join(sorted(unreached))}. Choose other seeds.")
+            print_now(f"FAILED: no fixed seed executes these kinds of requests: {', '.join(sorted(unreached))}. Choose other seeds.")
         if failed:
             run = min(failed, key=lambda each: len(each.steps))
             # Each replay of a program that hangs would take minutes.
             if run.broken != "trouble":
-                say(f"Shrinking {len(run.steps)} steps …")
+                print_now(f"Shrinking {len(run.steps)} steps …")
                 run = simulation.shrink(run)
-            say(describe(run))
+            print_now(describe(run))
         return 0 if are_examples_right and not failed and not unreached else 1
     finally:
         foundation.database.drop()

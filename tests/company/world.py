@@ -136,7 +136,7 @@ class KillServer(Step):
     def run(self, company):
         company.server.kill()
         company.server.start()
-        company.look()
+        company.check_all()
 
     def text(self, _model):
         return "admin$ kill -9 $server; sb-server serve"

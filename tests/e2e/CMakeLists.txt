@@ -17,7 +17,7 @@ sb_add_python_test(test_first_start DEBIAN_PYTHON NO_SANITIZERS TIMEOUT 600)
 sb_add_python_test(test_console_keys DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
 
 sb_add_python_test(test_nginx DEBIAN_PYTHON NO_SANITIZERS LABELS long TIMEOUT 600)
-foreach(test test_foreign_answers test_haproxy test_spoiled_calls)
+foreach(test test_foreign_responses test_haproxy test_spoiled_calls)
     sb_add_python_test(gateways/${test} NO_SANITIZERS LABELS long e2e/gateways TIMEOUT 1200)
 endforeach()
 

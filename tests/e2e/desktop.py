@@ -34,8 +34,8 @@ def inside_a_session(script):
                               pass_fds=[writing], stderr=subprocess.DEVNULL)
     os.close(writing)
     try:
-        with os.fdopen(reading) as told:
-            number = told.readline().strip()
+        with os.fdopen(reading) as pipe:
+            number = pipe.readline().strip()
         if not number:
             raise SystemExit("Xvfb does not start")
         # The session's keychain is in the home directory, so it is new too.

@@ -89,7 +89,7 @@ class Order:
 
 
 class Service:
-    """Answers JSON on loopback with `answer(method, path, body)`, and keeps every byte that it has received."""
+    """Serves JSON on loopback from `respond(method, path, body)`, and keeps every byte that it has received."""
 
     def __init__(self):
         service = self
@@ -99,8 +99,8 @@ class Service:
             def serve(self):
                 body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 service.received += body
-                status, answer = service.answer(self.command, self.path, json.loads(body or "{}"))
-                text = json.dumps(answer).encode() if answer else b""
+                status, response = service.respond(self.command, self.path, json.loads(body or "{}"))
+                text = json.dumps(response).encode() if response else b""
                 self.send_response(status)
                 self.send_header("Content-Type", "application/json" if status < 400 else "application/problem+json")
                 self.send_header("Content-Length", str(len(text)))
@@ -118,7 +118,7 @@ class Service:
         self.url = f"http://127.0.0.1:{self.server.server_port}"
         threading.Thread(target=self.server.serve_forever, args=(0.02,), daemon=True).start()
 
-    def answer(self, method, path, body):
+    def respond(self, method, path, body):
         raise NotImplementedError
 
     def close(self):
@@ -136,7 +136,7 @@ class Vault(Service):
     def put(self, name, values):
         self.versions.setdefault(name, []).append((values, time_text(time.time())))
 
-    def answer(self, method, path, body):
+    def respond(self, method, path, body):
         url = urllib.parse.urlsplit(path)
         if "/data/" not in url.path:
             return 200, {"data": {"type": "kv", "options": {"version": "2"}}}
@@ -190,7 +190,7 @@ class Server(Service):
                 "sealed": {"algorithm": "x25519-hkdf-aes-gcm", "ciphertext": b64(sealed), "nonce": b64(nonce),
                            "ephemeral_public_key": b64(raw(once))}}
 
-    def answer(self, method, path, body):
+    def respond(self, method, path, body):
         word = path.rsplit("/", 1)[1]
         if refusal := self.on.pop("fetch" if word in self.wraps else word, lambda: None)():
             return refusal

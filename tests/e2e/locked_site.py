@@ -1,4 +1,4 @@
-"""A real server and a real agent with a lock file, behind a proxy that records all calls and can change the answers."""
+"""A real server and a real agent with a lock file, behind a proxy that records all calls and can change the responses."""
 
 import collections
 import fcntl
@@ -18,7 +18,7 @@ from harness import BIN, DEADLINE_SECONDS, sbctl, wait_for
 from programs import ProgramTest, unwrapped
 
 PEOPLE = ("developer", "approver", "admin")
-Call = collections.namedtuple("Call", "name body answer")
+Call = collections.namedtuple("Call", "name body response")
 Run = collections.namedtuple("Run", "code out error")
 
 
@@ -33,7 +33,7 @@ class Relay(http.server.BaseHTTPRequestHandler):
         try:
             connection.request(self.command, self.path, body, {**self.headers, "Accept-Encoding": "identity"})
             response = connection.getresponse()
-            status, answer = response.status, response.read()
+            status, content = response.status, response.read()
         finally:
             connection.close()
         name = f"{self.command} {self.path.removeprefix('/api/v1').split('?')[0]}"
@@ -41,27 +41,27 @@ class Relay(http.server.BaseHTTPRequestHandler):
         for ending, lie in list(self.server.lies.items()):
             if name.endswith(ending):
                 status = 201 if name in ("POST /requests", "POST /requests/signed") else 200
-                answer = json.dumps(lie(json.loads(answer))).encode()
+                content = json.dumps(lie(json.loads(content))).encode()
                 headers["content-type"] = "application/json"
         if name in self.server.failures:
             # sbctl does not wait so long.
-            status, answer, headers["retry-after"] = self.server.failures[name], b'{"error":"scripted","correlation_id":"1"}', "60"
-        self.server.calls.append(Call(name, body, answer))
+            status, content, headers["retry-after"] = self.server.failures[name], b'{"error":"scripted","correlation_id":"1"}', "60"
+        self.server.calls.append(Call(name, body, content))
         self.server.logins[name] = self.headers.get("Authorization")
         self.send_response_only(status)
-        for key, value in {**headers, "content-length": len(answer), "connection": "close"}.items():
+        for key, value in {**headers, "content-length": len(content), "connection": "close"}.items():
             if key != "transfer-encoding":
                 self.send_header(key, value)
         self.end_headers()
-        self.wfile.write(answer)
+        self.wfile.write(content)
 
     do_GET = do_POST = do_PUT = do_DELETE = relay
 
 
 class Proxy(http.server.ThreadingHTTPServer):
-    """`lies` maps the end of a call's name, such as `GET /requests/ID`, to a function that changes its answer.
+    """`lies` maps the end of a call's name, such as `GET /requests/ID`, to a function that changes its response.
 
-    `failures` maps a whole name to the status that replaces its answer."""
+    `failures` maps a whole name to the status that replaces its response."""
 
     def __init__(self, url):
         super().__init__(("127.0.0.1", 0), Relay)
@@ -115,7 +115,7 @@ class LockedSite(ProgramTest):
         return [json.loads(call.body) for call in self.proxy.calls if call.name.endswith(ending)]
 
     def post_again(self, path, body):
-        """Posts with the login of the last such call, as a program of that person could. Returns the answer."""
+        """Posts with the login of the last such call, as a program of that person could. Returns the response."""
         connection = http.client.HTTPConnection(self.proxy.real, timeout=DEADLINE_SECONDS)
         try:
             connection.request("POST", f"/api/v1{path}", json.dumps(body),
@@ -129,14 +129,14 @@ class LockedSite(ProgramTest):
         done = sbctl(*line.split(), env=self.home_of(person, SB_SERVER=self.url, **variables), typed=typed, code=None, start_new_session=True)
         return Run(done.returncode, done.stdout, done.stderr)
 
-    def at_terminal(self, person, line, *answers, **variables):
+    def at_terminal(self, person, line, *typed_answers, **variables):
         """Each answer is a text to wait for, and what to type then, or a function that returns it."""
         near, far = pty.openpty()
         with subprocess.Popen([f"{BIN}/sbctl", *line.split()], env=self.home_of(person, SB_SERVER=self.url, COLUMNS="120", **variables),
                               stdin=far, stdout=far, stderr=far, start_new_session=True,
                               preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0)) as process:
             os.close(far)
-            shown, seen, waiting = b"", 0, list(answers)
+            shown, seen, waiting = b"", 0, list(typed_answers)
             try:
                 while select.select([near], [], [], DEADLINE_SECONDS)[0] and (more := os.read(near, 4096)):
                     shown += more

@@ -23,7 +23,7 @@ The build finds each file tests/e2e/pages/test_page_*.py. A test of a page looks
             self.open_site(ben="approver", dora="developer")
             self.add_store({"shop/prod/db": {"PASSWORD": "old"}}, provider="vault", name="eu")
             change, approve = recipes_of("requests", "A change")
-            self.follow(change, "dora", answers=[("PASSWORD: ", "new"), ("PASSWORD again: ", "new")])
+            self.follow(change, "dora", typed_answers=[("PASSWORD: ", "new"), ("PASSWORD again: ", "new")])
             self.follow(approve, "ben")
             self.follow_section("requests", "Waiting", "dora")
             self.assertEqual(self.stored("shop/prod/db"), {"PASSWORD": "new"})
@@ -93,15 +93,15 @@ def pattern_of(line):
     return "(?m)^ *" + "".join(wildcards.get(part.lastgroup) or re.escape(part.group()) for part in parts) + " *$"
 
 
-def assert_shows(lines, said):
-    """Fails unless the output `said` has the lines of a page. Returns the real IDs by those of the page."""
+def assert_shows(lines, output):
+    """Fails unless `output` has the lines of a page. Returns the real IDs by those of the page."""
     if not lines:
         raise AssertionError("The page shows no output.")
     ids, position = {}, 0
     for line in (line for line in lines if line.strip() not in ("", "…")):
-        found = re.compile(pattern_of(line)).search(said, position)
+        found = re.compile(pattern_of(line)).search(output, position)
         if not found:
-            raise AssertionError(f"The page shows:\n{line}\nThe commands print:\n{said}")
+            raise AssertionError(f"The page shows:\n{line}\nThe commands print:\n{output}")
         ids.update(zip(re.findall(ID, line), found.groups()))
         position = found.end()
     return ids
@@ -176,7 +176,7 @@ class PageTest(ProgramTest):
         store = next(iter(self.vaults), "") if store is None else store
         return json.loads(self.order_vault(store, "get", f"kv/data/{path}")) if store in self.vaults else self.secret(f"{store}/{path}")
 
-    def type(self, commands, person="ada", answers=(), exit_code=0):
+    def type(self, commands, person="ada", typed_answers=(), exit_code=0):
         """Runs commands at a terminal until one fails, and returns what they print. `exit_code=None` accepts every end.
 
         Each answer is a text to wait for, and the line to type then. In place of the line, a function can get the output so far. If
@@ -193,37 +193,37 @@ class PageTest(ProgramTest):
             os.close(theirs)
             # Closing the terminal ends a command that still waits.
             with os.fdopen(ours, "r+b", buffering=0) as terminal:
-                said = self.converse(terminal, list(answers))
+                output = self.converse(terminal, list(typed_answers))
                 shell.wait(DEADLINE_SECONDS)
         if exit_code is not None:
-            self.assertEqual(shell.returncode, exit_code, f"{commands}\n{said}")
-        return said
+            self.assertEqual(shell.returncode, exit_code, f"{commands}\n{output}")
+        return output
 
-    def converse(self, terminal, answers):
-        output, said, heard = b"", "", 0
+    def converse(self, terminal, typed_answers):
+        output, text, consumed = b"", "", 0
         while True:
-            self.assertTrue(select.select([terminal], [], [], DEADLINE_SECONDS)[0], f"The commands do not end:\n{said}")
+            self.assertTrue(select.select([terminal], [], [], DEADLINE_SECONDS)[0], f"The commands do not end:\n{text}")
             try:
                 output += terminal.read(65536)
             except OSError:
                 # The commands have closed the terminal.
-                self.assertEqual(answers, [], f"These questions did not come:\n{said}")
-                return said
-            said = unwrapped(re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", output.decode(errors="replace")).replace("\r\n", "\n"))
-            while answers and (found := said.find(answers[0][0], heard)) >= 0:
-                question, answer = answers.pop(0)
-                heard = found + len(question)
-                if (line := answer(said) if callable(answer) else answer) is not None:
+                self.assertEqual(typed_answers, [], f"These questions did not come:\n{text}")
+                return text
+            text = unwrapped(re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", output.decode(errors="replace")).replace("\r\n", "\n"))
+            while typed_answers and (found := text.find(typed_answers[0][0], consumed)) >= 0:
+                question, typed_answer = typed_answers.pop(0)
+                consumed = found + len(question)
+                if (line := typed_answer(text) if callable(typed_answer) else typed_answer) is not None:
                     terminal.write(f"{line}\n".encode())
-            self.assertNotIn(QUESTION, said[heard:], "The page does not show this question.")
+            self.assertNotIn(QUESTION, text[consumed:], "The page does not show this question.")
 
-    def follow(self, recipe, person="ada", answers=(), exit_code=0):
-        """Types a recipe, and compares its output. `answers` come before those that the page shows. Returns the output."""
+    def follow(self, recipe, person="ada", typed_answers=(), exit_code=0):
+        """Types a recipe, and compares its output. `typed_answers` come before those that the page shows. Returns the output."""
         replies = [line.split(QUESTION)[1].strip() for line in recipe.shown if QUESTION in line]
-        said = self.type(recipe.commands, person, [*answers, *((QUESTION, reply) for reply in replies)], exit_code)
+        output = self.type(recipe.commands, person, [*typed_answers, *((QUESTION, reply) for reply in replies)], exit_code)
         if recipe.shown:
-            self.replaced.update(assert_shows(recipe.shown, said))
-        return said
+            self.replaced.update(assert_shows(recipe.shown, output))
+        return output
 
     def follow_section(self, page, heading, person="ada"):
         """Follows all recipes of a section as one person. Returns the output."""

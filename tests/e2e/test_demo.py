@@ -40,22 +40,22 @@ class Demo(programs.ProgramTest):
         demo = subprocess.Popen([DEMO], env=self.environment | FOREIGN, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         self.addCleanup(demo.communicate)
         self.addCleanup(demo.terminate)
-        said = ""
+        output = ""
         for line in demo.stdout:
-            said += line
+            output += line
             if "Ctrl+C" in line:
-                return demo, said
-        return self.fail(f"the demo has ended:\n{said}")
+                return demo, output
+        return self.fail(f"the demo has ended:\n{output}")
 
     def requests_of(self, person, *options):
         return self.sbctl_json(person, "request", "list", *options)
 
-    def check_story(self, said):
-        story = said[said.index("== Dora changes"):said.index("== more requests")].strip()
-        self.assertRegex(story, r"(?s)Pending\. 2 approvals.*Approved\..*has written 1 value.*PASSWORD=")
-        self.assertNotRegex(story, r"[0-9a-f]{8}-[0-9a-f]{4}|\dT\d|wrap\.create")
-        self.assertLessEqual(len(story.splitlines()), 24, story)
-        self.assertLessEqual(max(map(len, story.splitlines())), 100, story)
+    def check_walkthrough(self, output):
+        walkthrough = output[output.index("== Dora changes"):output.index("== more requests")].strip()
+        self.assertRegex(walkthrough, r"(?s)Pending\. 2 approvals.*Approved\..*has written 1 value.*PASSWORD=")
+        self.assertNotRegex(walkthrough, r"[0-9a-f]{8}-[0-9a-f]{4}|\dT\d|wrap\.create")
+        self.assertLessEqual(len(walkthrough.splitlines()), 24, walkthrough)
+        self.assertLessEqual(max(map(len, walkthrough.splitlines())), 100, walkthrough)
 
     def seen_by(self, person, *words):
         """Returns what sbctl shows at a terminal, with the login that the demo has made."""
@@ -69,10 +69,10 @@ class Demo(programs.ProgramTest):
         self.assertNotIn("version:", self.seen_by("dora", "show", "shop/prod/database"))
 
     def test_a_visitor_finds_a_company_at_work(self):
-        demo, said = self.start_demo()
-        self.check_story(said)
-        self.url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", said).groups()
-        people = re.findall(r"(?m)^ +(\w+)@example\.org ", said)
+        demo, output = self.start_demo()
+        self.check_walkthrough(output)
+        self.url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", output).groups()
+        people = re.findall(r"(?m)^ +(\w+)@example\.org ", output)
         for person in people:
             self.sbctl(person, "login", f"{person}@example.org", "--password-stdin", typed=password)
         users = self.sbctl_json("ada", "user", "list")
@@ -103,7 +103,7 @@ class Demo(programs.ProgramTest):
             self.assertEqual(self.sbctl_json(person, "request", "approve", waiting["billing/prod/payments"])["status"], "pending")
         self.sbctl("emil", "request", "emergency", waiting["billing/prod/payments"], "--reason", "Nobody from security answers")
 
-        linked = re.search(rf"completes this request: {self.url}/requests/(\S+)", said).group(1)
+        linked = re.search(rf"completes this request: {self.url}/requests/(\S+)", output).group(1)
         self.check_words_at_a_terminal(linked)
         before = self.secret("shop/prod/database")
         self.sbctl("ben", "request", "approve", linked)

@@ -228,12 +228,12 @@ class Waiting(AgentTest):
     BOTH = {**OPEN, "secret_ref_prefix": "prod/", "unsigned": ["patch", "read"]}
     NEW = {"A": "new-canary", "C": "new-canary"}
 
-    def change_at(self, service, step, places, answer=(503, None)):
+    def change_at(self, service, step, places, response=(503, None)):
         """Opens prod/. At this step, the operator writes these places, and then changes the values."""
         def change():
             self.write_lock(places=places)
             self.vault.put(DB, self.NEW)
-            return answer
+            return response
         self.write_lock(places=[self.BOTH])
         self.vault.put(DB, OLD)
         service.on[step] = change
@@ -245,10 +245,10 @@ class Waiting(AgentTest):
     def test_an_unsigned_change_is_checked_before_each_write(self):
         steps = {"the server delays its consent": (self.server, "write", (503, None)), "the store is busy": (self.vault, "write", (429, None)),
                  "another writer is first": (self.vault, "write", None)}
-        for when, (service, step, answer) in steps.items():
+        for when, (service, step, response) in steps.items():
             for name, places, cause in self.changes("patch"):
                 with self.subTest(when=when, place=name):
-                    self.change_at(service, step, places, answer)
+                    self.change_at(service, step, places, response)
                     end = self.send_unsigned("prod/db")
                     self.assertEqual(self.stored(), self.NEW)
                     self.assert_refused(end, cause, self.vault.calls)
@@ -284,7 +284,7 @@ class Waiting(AgentTest):
                     self.assertEqual(self.server.posted, {})
                     self.assert_refused(end, cause, self.vault.calls)
 
-    def test_no_job_tells_the_keys_of_a_secret_that_was_locked_meanwhile(self):
+    def test_no_job_reveals_the_keys_of_a_secret_that_was_locked_meanwhile(self):
         for kind, more in (("discover", {"secret_ref": "prod/db"}), ("read", {}), ("patch", {})):
             with self.subTest(kind):
                 self.change_at(self.vault, "read", [LOCKED], None)
@@ -334,7 +334,7 @@ class Time(AgentTest):
         self.assertEqual((self.send(Order("set: A", age=-600))["status"], self.vault.calls), ("released", []))
         self.assert_refused(self.send(Order("set: A", age=3600)), "has ended")
 
-    def test_a_replay_has_the_same_answer_and_no_effect(self):
+    def test_a_replay_has_the_same_result_and_no_effect(self):
         order = Order("generate: 32 0123456789 A")
         self.vault.on["read"] = lambda: time.sleep(0.3)
         for _ in range(3):

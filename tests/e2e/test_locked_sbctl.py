@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""sbctl and locked secrets: with an honest server, and with one whose answers a proxy changes."""
+"""sbctl and locked secrets: with an honest server, and with one whose responses a proxy changes."""
 
 import base64
 import json
@@ -45,7 +45,7 @@ class LockedTest(unittest.TestCase):
     def check_canary_is_unseen(self):
         # Base64 has three forms of a text, by its position.
         forms = [CANARY.encode()] + [base64.b64encode(CANARY[at:at + 12].encode()) for at in range(3)]
-        self.assertEqual([call for call in site.proxy.calls if any(form in call.body + call.answer for form in forms)], [])
+        self.assertEqual([call for call in site.proxy.calls if any(form in call.body + call.response for form in forms)], [])
 
 
 class Life(LockedTest):
@@ -103,7 +103,7 @@ class Life(LockedTest):
         with ThreadPoolExecutor() as pool:
             run = pool.submit(site.sbctl, "developer", *"run file prod/run --key A --justification job --timeout 2m --".split(),
                               "sh", "-c", 'echo "$A"; cat', typed="input")
-            site.approve(json.loads(wait_for(lambda: [call.answer for call in site.proxy.calls if call.name.endswith("/signed")], "it asks")[0]))
+            site.approve(json.loads(wait_for(lambda: [call.response for call in site.proxy.calls if call.name.endswith("/signed")], "it asks")[0]))
             self.assertEqual(run.result(), f"{CANARY}\ninput")
         self.check_canary_is_unseen()
 
@@ -175,7 +175,7 @@ class Life(LockedTest):
         self.check(run, 0, "Not locked: file dev/confirmed. The server can see its values.")
         self.assertEqual(run.out.count("Not locked"), 1)
 
-    def test_random_values_for_several_secrets_are_said_to_differ(self):
+    def test_sbctl_notes_that_random_values_for_several_secrets_differ(self):
         line = "request patch file dev/left --generate A --justification new"
         self.check(site.attempt("developer", f"{line} --also dev/right"), 0, "Each secret gets a different random value.")
         self.assertNotIn("different", site.attempt("developer", line).error)
@@ -323,9 +323,9 @@ def screen_of(text):
 class DishonestRequester(LockedTest):
     FALSE_LINE = "Change LOG_LEVEL of file prod/db for developer@secret-broker.dev."
 
-    def submit(self, why, wish):
-        """Sends an order that was written by hand. Returns the server's answer."""
-        order = re.sub(r"why: .*", lambda _: f"why: {why}", site.request("read file prod/db")["order"]).replace("read-all: yes", wish)
+    def submit(self, why, operation):
+        """Sends an order that was written by hand. Returns the server's response."""
+        order = re.sub(r"why: .*", lambda _: f"why: {why}", site.request("read file prod/db")["order"]).replace("read-all: yes", operation)
         signature = subprocess.check_output(["ssh-keygen", "-q", "-Y", "sign", "-n", "request@secret-broker",
                                              "-f", site.own_file("developer", "keys/sbctl")], input=order, text=True)
         return site.post_again("/requests/signed", {"order": order, "signature": signature})
@@ -513,7 +513,7 @@ class DishonestServer(LockedTest):
         lies = {"kind": {"type": "read"}, "requester": {"requester_email": "ana@example.org"}, "reason": {"justification": "other"},
                 "store": {"cluster_name": "test"}, "time": {"not_before": "2099-01-01T00:00:00Z"}}
         for part, fields in lies.items():
-            self.lie_about(request, lambda told: told | fields)
+            self.lie_about(request, lambda response: response | fields)
             self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 1, f"order in its {part}.")
         self.assertEqual(site.sent("/approve"), [])
 
@@ -561,7 +561,7 @@ class DishonestServer(LockedTest):
             self.lie_about(self.open, lambda request: request | {"status": "Executed"} | words)
             self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server says: {CONFIRMED}")
 
-    def test_no_receipt_in_the_answer_to_a_submission(self):
+    def test_no_receipt_in_the_response_to_a_submission(self):
         site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
         line = "request patch file prod/quick --generate A --justification quick --yes"
         for run in (site.attempt("developer", line), site.attempt("developer", f"{line} --also prod/b"), site.at_terminal("developer", line)):
@@ -605,14 +605,14 @@ class DishonestServer(LockedTest):
 
     def test_a_plain_revealed_value(self):
         request = site.execute("read file prod/db --key A")
-        self.lie_about(request, lambda told: moved_to("dev/db", without_order(told)))
+        self.lie_about(request, lambda response: moved_to("dev/db", without_order(response)))
         self.offer(request, {})
         self.check_not_revealed(request, "not sealed for this order and key")
 
     def test_the_value_of_another_key(self):
         request = site.execute("read file prod/db --key A --key B")
         site.sbctl("developer", "reveal", request["id"], "--key", "B")
-        self.offer(request, next(json.loads(call.answer) for call in site.proxy.calls if call.name.endswith("/consume")))
+        self.offer(request, next(json.loads(call.response) for call in site.proxy.calls if call.name.endswith("/consume")))
         self.check_not_revealed(request, "not sealed for this order and key")
 
     def test_a_withheld_value(self):

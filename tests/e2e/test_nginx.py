@@ -111,10 +111,10 @@ class BehindNginx(programs.ProgramTest):
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as export:
             self.assertIn("position", export.stdout.readline())
             self.sql("ALTER TABLE audit_events RENAME TO lost_events")
-            rows, said = export.stdout.read(), export.stderr.read()
+            rows, stderr = export.stdout.read(), export.stderr.read()
         self.assertLess(len(rows.splitlines()), AUDIT_ROWS - 1)
-        self.assertEqual(export.returncode, 7, said)
-        self.assertIn("--cursor", said)
+        self.assertEqual(export.returncode, 7, stderr)
+        self.assertIn("--cursor", stderr)
 
     def test_with_its_defaults(self):
         self.start_bare()

@@ -119,7 +119,7 @@ class ScriptPromise(unittest.TestCase):
             ended = (subprocess.CompletedProcess([], 0, output) for output in (old, new))
             self.assertEqual(not list(differences(Step("", ".", ""), *ended)), is_same, new)
 
-    def test_both_versions_answer_alike(self):
+    def test_both_versions_behave_alike(self):
         found = set()
         for options in ("", "-o json"):
             before = Installation().play(RELEASED, options)

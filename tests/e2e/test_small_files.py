@@ -52,18 +52,18 @@ def write_private(path, content):
 
 
 def measure(command, environment, last_words):
-    """Runs a program until it ends or has said these words. Returns its output and its most memory in bytes."""
+    """Runs a program until it ends or has printed `last_words`. Returns its output and its most memory in bytes."""
     def limit():
         # The cap protects the machine. It is higher than the limit, because it also counts the unused stacks of threads.
         resource.setrlimit(resource.RLIMIT_DATA, (200 * MIB, 200 * MIB))
 
     with subprocess.Popen(command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           errors="replace", preexec_fn=limit) as process:
-        told = ""
-        while last_words not in told and (line := process.stdout.readline()):
-            told += line
+        output = ""
+        while last_words not in output and (line := process.stdout.readline()):
+            output += line
         os.kill(process.pid, signal.SIGKILL)
-        return told, os.wait4(process.pid, 0)[2].ru_maxrss * 1024
+        return output, os.wait4(process.pid, 0)[2].ru_maxrss * 1024
 
 
 class SmallFiles(ProgramTest):
@@ -75,22 +75,22 @@ class SmallFiles(ProgramTest):
         self.url = f"http://127.0.0.1:{closed.getsockname()[1]}"
         self.file = f"{self.folder}/small"
 
-    def check(self, program, *arguments, says, person="somebody", **settings):
-        """`says` is a part of each refusal. It shows that the program has come to the file."""
+    def check(self, program, *arguments, message, person="somebody", **settings):
+        """Each error must contain `message`, which shows that the program got as far as the file."""
         for name, content in FILES.items():
             with self.subTest(name, arguments=arguments):
                 write_private(self.file, content)
-                told, used = measure([f"{BIN}/{program}", *arguments], self.home_of(person, **settings), says)
-                self.assertLess(used, 100 * MIB, told[:500])
-                self.assertIn(says, told)
-                self.assertNotIn("bad_alloc", told)
+                output, used = measure([f"{BIN}/{program}", *arguments], self.home_of(person, **settings), message)
+                self.assertLess(used, 100 * MIB, output[:500])
+                self.assertIn(message, output)
+                self.assertNotIn("bad_alloc", output)
 
-    def check_sbctl(self, *arguments, says="small"):
+    def check_sbctl(self, *arguments, message="small"):
         write_private(f"{self.folder}/token", b"sbt_" + b"a" * 43)
-        self.check("sbctl", *arguments, says=says, SB_SERVER=self.url, SB_TOKEN_FILE=f"{self.folder}/token")
+        self.check("sbctl", *arguments, message=message, SB_SERVER=self.url, SB_TOKEN_FILE=f"{self.folder}/token")
 
-    def check_agent(self, *arguments, says, **settings):
-        self.check("sb-agent", *arguments, says=says, SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_LOCAL_ADDR="127.0.0.1:0",
+    def check_agent(self, *arguments, message, **settings):
+        self.check("sb-agent", *arguments, message=message, SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_LOCAL_ADDR="127.0.0.1:0",
                    SB_AGENT_PRIVATE_KEY=base64.b64encode(bytes(range(32))).decode(), **settings)
 
     def test_configuration(self):
@@ -106,21 +106,21 @@ class SmallFiles(ProgramTest):
         self.start_server()
         self.log_in("admin")
         self.sbctl("admin", "user", "add", "ci@example.org", "--service")
-        self.check("sbctl", "audit", "mirror", self.file, says="small", person="admin", SB_SERVER=self.url)
+        self.check("sbctl", "audit", "mirror", self.file, message="small", person="admin", SB_SERVER=self.url)
         self.check("sbctl", "trust", "add", "ci@example.org", "deploy", "--issuer", "https://issuer.example", "--claim", "repository_id=1",
-                   "--keys-file", self.file, says="key", person="admin", SB_SERVER=self.url)
+                   "--keys-file", self.file, message="key", person="admin", SB_SERVER=self.url)
 
     def test_stores_file(self):
-        self.check_agent(says="SB_STORES_FILE", SB_STORES_FILE=self.file, **IDENTITY)
+        self.check_agent(message="SB_STORES_FILE", SB_STORES_FILE=self.file, **IDENTITY)
 
     def test_kubeconfig(self):
-        self.check_agent(says="The kubeconfig", SB_KUBERNETES_CONFIG=self.file, **IDENTITY)
+        self.check_agent(message="The kubeconfig", SB_KUBERNETES_CONFIG=self.file, **IDENTITY)
 
     def test_identity(self):
-        self.check_agent(says="SB_IDENTITY_FILE", SB_IDENTITY_FILE=self.file)
+        self.check_agent(message="SB_IDENTITY_FILE", SB_IDENTITY_FILE=self.file)
 
     def test_certificates(self):
-        self.check_agent(says="SB_CP_CA_FILE", SB_CP_CA_FILE=self.file, **IDENTITY)
+        self.check_agent(message="SB_CP_CA_FILE", SB_CP_CA_FILE=self.file, **IDENTITY)
 
 
 if __name__ == "__main__":

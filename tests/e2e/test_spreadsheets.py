@@ -8,9 +8,8 @@ import urllib.request
 from xml.etree import ElementTree
 
 import programs
-from harness import BIN, DEADLINE_SECONDS
+from harness import BIN, DEADLINE_SECONDS, SOURCE
 
-SOURCE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../..")
 TABLE = "{urn:oasis:names:tc:opendocument:xmlns:table:1.0}"
 TEXTS = ["=1+1", "+1+1", "-1+1", "@SUM(1)", "\t=1+1", "\r=1+1", '=HYPERLINK("#A1","x")', 'a",=1+1,"', "a;=1+1;", 'a;"=1+1";', "a\n=1+1", "a; =1+1;",
          " =1+1", "Größe"]
@@ -38,8 +37,8 @@ class Spreadsheets(programs.ProgramTest):
 
     def post(self, path, body, **headers):
         call = urllib.request.Request(f"{self.url}/api/v1/{path}", json.dumps(body).encode(), {"Content-Type": "application/json", **headers})
-        with urllib.request.urlopen(call, timeout=DEADLINE_SECONDS) as answer:
-            return json.load(answer)
+        with urllib.request.urlopen(call, timeout=DEADLINE_SECONDS) as response:
+            return json.load(response)
 
     def fill(self):
         self.start_server()

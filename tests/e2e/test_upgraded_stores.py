@@ -62,10 +62,10 @@ class Shapes:
         return agent
 
     def upgrade(self):
-        said = self.migrate(NEW)
+        output = self.migrate(NEW)
         keys = json.loads(released_file("keys.json")) if self.version == "0.1.0" else {}
         self.start(NEW, **{name: keys[name] for name in keys.keys() & {"SB_JWT_SECRET", "SB_WRAP_MASTER_KEY"}})
-        return said
+        return output
 
     def claimed_by(self, kind, agent, name):
         """Returns the request and the store's name of each job that the agent gets."""
@@ -95,8 +95,8 @@ class Shapes:
     def test_that_store_named_later(self):
         for kind, agent in self.agents.items():
             self.has_reported(kind, agent, "prod")
-        said = self.upgrade()
-        self.assertEqual("The two are one store now" in said, self.version == "0.4.0")
+        output = self.upgrade()
+        self.assertEqual("The two are one store now" in output, self.version == "0.4.0")
         self.assert_all_belongs_to("prod", ["prod"])
         self.assertEqual(self.sql("SELECT FROM secrets WHERE merged_into IS NULL GROUP BY provider_type, secret_ref HAVING count(*) > 1"), "")
 

@@ -243,9 +243,9 @@ class WaitingWork(DatabaseTest):
         self.assertEqual(self.do_next_job(facts, report, undo, version_before="5", version_after="6"), place)
         self.wait_until_executed(facts["undo"], facts["pending"], newer, undo)
 
-        look = self.ask(201, "developer", f"POST /requests/{facts['access']}/reveal-again", {})
-        self.assertEqual((look["status"], look["access_request_id"]), ("approved", facts["access"]))
-        self.assertEqual(self.do_next_job(facts, report, look["id"], status="failed", error="sealed"), place)
+        repeat_reveal = self.ask(201, "developer", f"POST /requests/{facts['access']}/reveal-again", {})
+        self.assertEqual((repeat_reveal["status"], repeat_reveal["access_request_id"]), ("approved", facts["access"]))
+        self.assertEqual(self.do_next_job(facts, report, repeat_reveal["id"], status="failed", error="sealed"), place)
 
         self.assertEqual(self.sql(f"""SELECT DISTINCT num_nonnulls(kv_mount) FROM access_requests
                                       WHERE id IN ('{facts['undo']}', '{facts['pending']}', '{facts['access']}')"""), "0")

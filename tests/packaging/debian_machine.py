@@ -58,10 +58,10 @@ exec /lib/systemd/systemd </dev/null >/dev/null 2>&1
 
 def mirror_of_this_machine():
     """Returns the URI of the main Debian archive in this machine's apt configuration."""
-    said = subprocess.run(
+    uris = subprocess.run(
         ["apt-get", "indextargets", "--format", "$(REPO_URI)", "Created-By: Packages", "Origin: Debian", "Component: main"],
         check=True, capture_output=True, text=True).stdout.split()
-    found = [uri for uri in said if "security" not in uri]
+    found = [uri for uri in uris if "security" not in uri]
     return found[0] if found else "http://deb.debian.org/debian/"
 
 
@@ -75,15 +75,15 @@ def in_tree(tree, script):
     mounts = ('mount -t proc proc "$0/proc" && mount -t tmpfs tmpfs "$0/dev/shm" && '
               'mount -t devpts -o newinstance,ptmxmode=0666 devpts "$0/dev/pts" && mount --bind "$0/dev/pts/ptmx" "$0/dev/ptmx" && '
               'mount --bind "$1" "$0/var/cache/apt/archives" && shift && exec chroot "$0" "$@"')
-    return told("unshare", "--mount", "--pid", "--fork", "--kill-child", "--", "bash", "-c", mounts, tree, f"{CACHE}/apt", *ENVIRONMENT,
-                "bash", "-euc", script)
+    return output_of("unshare", "--mount", "--pid", "--fork", "--kill-child", "--", "bash", "-c", mounts, tree, f"{CACHE}/apt", *ENVIRONMENT,
+                     "bash", "-euc", script)
 
 
-def told(*command):
-    answer = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    if answer.returncode != 0:
-        raise AssertionError(f"exit {answer.returncode} of {command[-1]}:\n{answer.stdout}")
-    return answer.stdout
+def output_of(*command):
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    if done.returncode != 0:
+        raise AssertionError(f"exit {done.returncode} of {command[-1]}:\n{done.stdout}")
+    return done.stdout
 
 
 def start_no_services(tree):
@@ -102,7 +102,7 @@ def tarball(suite):
     with tempfile.TemporaryDirectory(dir=CACHE) as tree:
         # Other users than root need access to the root directory of the tree.
         os.chmod(tree, 0o755)
-        told("debootstrap", "--variant=minbase", "--force-check-gpg", suite, tree, mirror_of_this_machine())
+        output_of("debootstrap", "--variant=minbase", "--force-check-gpg", suite, tree, mirror_of_this_machine())
         start_no_services(tree)
         # A tree is thrown away, so dpkg need not wait for the disk.
         with open(f"{tree}/etc/dpkg/dpkg.cfg.d/unsafe-io", "w", encoding="ascii") as setting:
@@ -114,7 +114,7 @@ def tarball(suite):
         in_tree(tree, f"apt-get update && apt-get install --yes --no-install-recommends {' '.join(BASE_PACKAGES)} && "
                       f"systemctl mask {' '.join(MASKED)}")
         os.remove(f"{tree}/usr/sbin/policy-rc.d")
-        told("tar", "--create", "--directory", tree, "--file", f"{path}.new", ".")
+        output_of("tar", "--create", "--directory", tree, "--file", f"{path}.new", ".")
     os.rename(f"{path}.new", path)
     return path
 
@@ -130,7 +130,7 @@ class DebianMachine:
         suite = suite or release_here()
         source = tarball(suite)
         self.tree = tempfile.mkdtemp(prefix=f"{suite}-", dir=CACHE)
-        told("tar", "--extract", "--directory", self.tree, "--file", source)
+        output_of("tar", "--extract", "--directory", self.tree, "--file", source)
         self._suite = suite
         self._outer = None
         self._init = None
@@ -174,20 +174,20 @@ class DebianMachine:
 
         Raises AssertionError if the script fails.
         """
-        return told(*self._entering(), "bash", "-euo", "pipefail", "-c", script)
+        return output_of(*self._entering(), "bash", "-euo", "pipefail", "-c", script)
 
     def fails(self, script):
         """Runs a script that must fail and returns its output."""
-        answer = subprocess.run([*self._entering(), "bash", "-euo", "pipefail", "-c", script], stdout=subprocess.PIPE,
-                                stderr=subprocess.STDOUT, text=True, check=False)
-        if answer.returncode == 0:
-            raise AssertionError(f"this worked: {script}\n{answer.stdout}")
-        return answer.stdout
+        done = subprocess.run([*self._entering(), "bash", "-euo", "pipefail", "-c", script], stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, text=True, check=False)
+        if done.returncode == 0:
+            raise AssertionError(f"this worked: {script}\n{done.stdout}")
+        return done.stdout
 
-    def run_at_terminal(self, script, answers):
+    def run_at_terminal(self, script, typed_answers):
         """Runs a script that asks questions at its terminal.
 
-        `answers` holds pairs of a question and the text to type, in order. In place of the text, a function can get the output so far.
+        `typed_answers` holds pairs of a question and the text to type, in order. In place of the text, a function can get the output so far.
         If it returns None, nothing is typed. Returns the output.
         """
         ours, theirs = pty.openpty()
@@ -195,23 +195,23 @@ class DebianMachine:
             [*self._entering(), "bash", "-euo", "pipefail", "-c", script], stdin=theirs, stdout=theirs, stderr=theirs,
             start_new_session=True, preexec_fn=lambda: fcntl.ioctl(0, termios.TIOCSCTTY, 0))
         os.close(theirs)
-        said, heard, open_answers = "", 0, list(answers)
+        output, consumed, remaining = "", 0, list(typed_answers)
         with os.fdopen(ours, "r+b", buffering=0) as terminal:
             while True:
                 try:
-                    said += terminal.read(4096).decode(errors="replace")
+                    output += terminal.read(4096).decode(errors="replace")
                 except OSError:
                     # The script has closed the terminal.
                     break
-                if open_answers and open_answers[0][0] in said[heard:]:
-                    heard = len(said)
-                    answer = open_answers.pop(0)[1]
-                    typed = answer(said) if callable(answer) else answer
+                if remaining and remaining[0][0] in output[consumed:]:
+                    consumed = len(output)
+                    typed_answer = remaining.pop(0)[1]
+                    typed = typed_answer(output) if callable(typed_answer) else typed_answer
                     if typed is not None:
                         terminal.write(f"{typed}\n".encode())
-        if process.wait() != 0 or open_answers:
-            raise AssertionError(f"exit {process.returncode} of {script}, {len(open_answers)} questions did not come:\n{said}")
-        return said
+        if process.wait() != 0 or remaining:
+            raise AssertionError(f"exit {process.returncode} of {script}, {len(remaining)} questions did not come:\n{output}")
+        return output
 
     def put(self, path, target):
         """Copies a file into the tree."""

@@ -11,7 +11,7 @@ import sys
 import tempfile
 import unittest
 
-from debian_machine import CACHE, in_tree, release_here, start_no_services, tarball, told
+from debian_machine import CACHE, in_tree, release_here, start_no_services, tarball, output_of
 from harness import SOURCE
 from trial_steps import try_out
 
@@ -29,18 +29,18 @@ class OtherDebian(unittest.TestCase):
         source = tarball(self.suite)
         self.tree = tempfile.mkdtemp(prefix=f"{self.suite}-", dir=CACHE)
         self.addCleanup(shutil.rmtree, self.tree)
-        told("tar", "--extract", "--directory", self.tree, "--file", source)
+        output_of("tar", "--extract", "--directory", self.tree, "--file", source)
         start_no_services(self.tree)
         shutil.copytree(SOURCE, f"{self.tree}{PLACE}", ignore=lambda path, names: {"build", ".git"} if path == SOURCE else set())
 
     def run_there(self, script):
-        said = in_tree(self.tree, script)
-        print(said, file=sys.stderr, flush=True)
-        return said
+        output = in_tree(self.tree, script)
+        print(output, file=sys.stderr, flush=True)
+        return output
 
     def pass_tests(self, options):
-        said = self.run_there(f"{PLACE}/scripts/test {options}")
-        self.assertIn("== passed after", said)
+        output = self.run_there(f"{PLACE}/scripts/test {options}")
+        self.assertIn("== passed after", output)
 
     def test_it_builds_passes_and_packs(self):
         # The tarball can be older than the archive.

@@ -21,8 +21,8 @@ def run(*command, **more):
     CalledProcessError contains the text of both streams.
     """
     more.setdefault("check", True)
-    answer = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
-    return answer.stdout
+    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **more)
+    return done.stdout
 
 
 def cached(name):

@@ -67,9 +67,9 @@ class AptRepository(unittest.TestCase):
 
     def test_it_refuses_an_empty_directory(self):
         os.makedirs(f"{self.directory}/empty", exist_ok=True)
-        answer = subprocess.run([f"{SOURCE}/scripts/apt-repository", f"{self.directory}/empty", "packages@example.org"],
-                                env=self.environment, capture_output=True, text=True, check=False)
-        self.assertEqual(answer.returncode, 1)
+        done = subprocess.run([f"{SOURCE}/scripts/apt-repository", f"{self.directory}/empty", "packages@example.org"],
+                              env=self.environment, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 1)
         self.assertEqual(os.listdir(f"{self.directory}/empty"), [])
 
 

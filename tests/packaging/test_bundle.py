@@ -112,8 +112,8 @@ class Bundle(unittest.TestCase):
         libraries = glob.glob(f"{self.unpacked}/lib/secret-broker-*/**/*.so*", recursive=True)
         self.assertIn("libqwayland.so", map(os.path.basename, libraries))
         for path in libraries:
-            said = run(f"{ALMA_GLIBC}/lib64/ld-2.28.so", "--inhibit-cache", "--library-path", f"{ALMA_GLIBC}/lib64", "--list", path)
-            for line in said.splitlines():
+            output = run(f"{ALMA_GLIBC}/lib64/ld-2.28.so", "--inhibit-cache", "--library-path", f"{ALMA_GLIBC}/lib64", "--list", path)
+            for line in output.splitlines():
                 self.assertTrue(any(place in line for place in (self.unpacked, ALMA_GLIBC, "linux-vdso", "statically linked")), f"{path}: {line}")
 
     def test_no_file_names_the_directory_of_the_build(self):
@@ -134,7 +134,7 @@ class Bundle(unittest.TestCase):
         for path in self.rpms.values():
             machine.put(path, f"/root/rpms/{os.path.basename(path)}")
         self.assertIn("libc.so.6(GLIBC_2.28)(64bit) is needed", machine.fails(f"{RPM} --install /root/rpms/*.rpm"))
-        self.tell_rpm_about_the_base()
+        self.register_the_base_with_rpm()
         # rpm would print a warning here if it unpacked files before their user exists.
         self.assertEqual(machine.run(f"{RPM} --install /root/rpms/*.rpm"), "")
         self.assertEqual(machine.run(f"{RPM} --verify --all 'secret-broker-*'"), "")
@@ -180,7 +180,7 @@ class Bundle(unittest.TestCase):
         self.addCleanup(machine.run, f"cat /root/alma-agent.log && kill {agent}")
         self.change_a_secret("alma", there)
 
-    def tell_rpm_about_the_base(self):
+    def register_the_base_with_rpm(self):
         """Installs an empty package that offers the same. rpm knows nothing of Debian's packages."""
         offers = " ".join(offers_of_the_base())
         with open(f"{self.directory}/base.spec", "w", encoding="utf-8") as spec:
@@ -215,8 +215,8 @@ class Bundle(unittest.TestCase):
         ended = self.broker.ended(request)
         self.assertEqual(ended["status"], "executed", ended)
         call = urllib.request.Request(f"{VAULT}/v1/secret/data/{name}/db", headers={"X-Vault-Token": "root"})
-        with urllib.request.urlopen(call, context=ssl.create_default_context(cafile=self.issuer)) as answer:
-            self.assertEqual(json.load(answer)["data"]["data"], {"PASSWORD": "tülip"})
+        with urllib.request.urlopen(call, context=ssl.create_default_context(cafile=self.issuer)) as response:
+            self.assertEqual(json.load(response)["data"]["data"], {"PASSWORD": "tülip"})
 
     def approve_in_the_console(self, request, name, there):
         def is_active(title):

@@ -190,9 +190,9 @@ class Chart(unittest.TestCase):
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def accepted(self, objects):
-        said = self.cluster.kubectl("create", "--dry-run=server", "--validate=strict", "--filename", "-", given=objects)
-        self.assertEqual(said.count("created (server dry run)\n"), objects.count("\nkind: "), said)
-        self.assertNotIn("Warning", said)
+        output = self.cluster.kubectl("create", "--dry-run=server", "--validate=strict", "--filename", "-", given=objects)
+        self.assertEqual(output.count("created (server dry run)\n"), objects.count("\nkind: "), output)
+        self.assertNotIn("Warning", output)
 
     def test_the_api_server_accepts_every_object(self):
         for values in (SERVER, AGENT, EVERYTHING, USUAL, KEY_FILE):
@@ -214,14 +214,14 @@ class Chart(unittest.TestCase):
         self.cluster.kubectl("--namespace", "limited", "patch", "quota", "all", "--subresource", "status", "--type", "merge",
                              "--patch", json.dumps({"status": {"hard": hard, "used": dict.fromkeys(hard, "0")}}))
 
-        def answer_to(spec):
+        def dry_run(spec):
             return self.cluster.call("POST", "/api/v1/namespaces/limited/pods?dryRun=All", {"metadata": {"name": "pod"}, "spec": spec})
 
-        wait_for(lambda: "must specify" in str(answer_to({"containers": [{"name": "a", "image": "a"}]})), "the quota counts")
+        wait_for(lambda: "must specify" in str(dry_run({"containers": [{"name": "a", "image": "a"}]})), "the quota counts")
         objects = self.objects({**SERVER, "agent": AGENT["agent"]})
         for name in ("Deployment/trial-server", "Deployment/trial-agent", "Job/trial-migration"):
-            status, said = answer_to(pod_of(objects[name])["spec"])
-            self.assertEqual(status, 201, said)
+            status, response = dry_run(pod_of(objects[name])["spec"])
+            self.assertEqual(status, 201, response)
 
     def test_inside_another_chart(self):
         outer = f"{self.place.name}/outer"
@@ -370,10 +370,10 @@ class Chart(unittest.TestCase):
             for image in images:
                 with self.subTest(image=image, chosen=chosen):
                     values = changed(changed(SERVER, "image", image), "server/readinessPath", chosen)
-                    said = self.helm(values, "install", "probed", CHART, "--dry-run=client").stdout
-                    self.assertEqual(re.findall(r"path: (/r\w+z)", said), [path])
-                    self.assertEqual("checked with /readyz" in said.partition("NOTES:")[2], images is older)
-                    self.assertEqual("set server.readinessPath to /readyz" in said.partition("NOTES:")[2], images is unknown)
+                    output = self.helm(values, "install", "probed", CHART, "--dry-run=client").stdout
+                    self.assertEqual(re.findall(r"path: (/r\w+z)", output), [path])
+                    self.assertEqual("checked with /readyz" in output.partition("NOTES:")[2], images is older)
+                    self.assertEqual("set server.readinessPath to /readyz" in output.partition("NOTES:")[2], images is unknown)
 
     def test_the_alerts_get_their_series(self):
         objects = self.objects(USUAL)
@@ -403,9 +403,9 @@ class Chart(unittest.TestCase):
         return done.stdout.partition("NOTES:")[2]
 
     def test_notes(self):
-        said = self.notes(USUAL)
+        output = self.notes(USUAL)
         for words in ("at https://broker.example.org.", "https://sb-server.broker.svc", "sbctl agent create NAME --store eu "):
-            self.assertIn(words, said)
+            self.assertIn(words, output)
         self.assertIn("Set server.settings.SB_PUBLIC_URL", self.notes(SERVER))
         self.assertIn("Warning: The agent's store has no name", self.notes(AGENT))
 
@@ -452,9 +452,9 @@ class Chart(unittest.TestCase):
         self.apply_the_manual("restored", *container_blocks("Kubernetes", "yaml"))
         server = self.get("restored", "deployment/secret-broker-server")
         (backup,), (stop, _, start, _) = container_blocks("Backup and restore"), container_blocks("Restore")
-        said = self.type("restored", backup + stop)
-        self.assertIn('"backup-now" deleted', said)
-        self.assertNotIn("Warning", said)
+        output = self.type("restored", backup + stop)
+        self.assertIn('"backup-now" deleted', output)
+        self.assertNotIn("Warning", output)
         self.assertEqual(self.get("restored", "deployment/secret-broker-server")["spec"]["replicas"], 0)
         awaited = dict(label.split("=") for label in re.search(r"--selector (\S+)", stop)[1].split(","))
         self.assertLessEqual(awaited.items(), pod_of(server)["metadata"]["labels"].items())
@@ -498,8 +498,8 @@ class Chart(unittest.TestCase):
 
         def login(account):
             token = self.cluster.kubectl("--namespace", "vault", "create", "token", account).strip()
-            status, answer = bao.call("POST", "auth/kubernetes/login", {"role": settings["SB_VAULT_KUBERNETES_ROLE"], "jwt": token})
-            return status == 200 and answer["auth"]["client_token"]
+            status, response = bao.call("POST", "auth/kubernetes/login", {"role": settings["SB_VAULT_KUBERNETES_ROLE"], "jwt": token})
+            return status == 200 and response["auth"]["client_token"]
 
         token = wait_for(lambda: login(pod["serviceAccountName"]), "the pod's account logs in")
         wait_for(lambda: bao.call("POST", f"{settings['SB_VAULT_KV_MOUNT']}/data/app/db", {"data": {"A": "1"}}, token)[0] == 200, "it may write")
@@ -606,19 +606,19 @@ class Chart(unittest.TestCase):
                              "--patch", json.dumps({"status": status}))
 
     def released(self, command, values, image, condition="Complete", options=(CHART,)):
-        """Installs or upgrades. Returns the image of the servers during the migration, and what helm said."""
+        """Installs or upgrades. Returns the image of the servers during the migration, and helm's output."""
         process = subprocess.Popen(self.helm_command(changed(values, "image", image), command, "trial", *options, "--timeout", "60s"),
                                    env=self.environment(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         try:
             self.wait_for_migration(image)
             during = self.deployed_image()
             self.end_migration(condition)
-            said = process.communicate()[0]
+            output = process.communicate()[0]
         finally:
             process.kill()
             process.wait()
-        self.assertEqual(process.returncode == 0, condition == "Complete", said)
-        return during, said
+        self.assertEqual(process.returncode == 0, condition == "Complete", output)
+        return during, output
 
     def uninstall(self):
         run(f"{HELM}/helm", "uninstall", "trial", env=self.environment())
@@ -668,10 +668,10 @@ class Chart(unittest.TestCase):
 
     def test_migrations_come_before_servers(self):
         one, two, three = (f"registry.example.org/secret-broker:{number}" for number in (1, 2, 3))
-        before, said = self.released("install", SERVER, one)
+        before, output = self.released("install", SERVER, one)
         self.addCleanup(self.uninstall)
         self.assertEqual(before, "")
-        self.assertIn("--namespace broker exec deploy/trial-server -- sb-server user add", said)
+        self.assertIn("--namespace broker exec deploy/trial-server -- sb-server user add", output)
         self.assertEqual(self.deployed_image(), one)
         self.assertEqual(self.released("upgrade", changed(SERVER, "server/replicas", 5), two)[0], one)
         self.assertEqual(self.deployed_image(), two)

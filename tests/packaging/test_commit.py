@@ -42,7 +42,7 @@ class Commit(unittest.TestCase):
         # So nothing is compiled again.
         self.assertEqual(os.path.getmtime(f"{self.directory}/commit.cpp"), 1)
 
-    def test_changed_files_are_told(self):
+    def test_changed_files_are_reported(self):
         os.remove(f"{self.clone}/.gitattributes")
         self.assertEqual(self.commit_of(self.clone), self.git("rev-parse", "HEAD")[:12] + "-dirty")
 

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 import urllib.request
 
-from debian_machine import tarball, told
+from debian_machine import tarball, output_of
 from harness import DEADLINE_SECONDS, SOURCE, free_port, wait_for
 
 # With slirp4netns, the host gets no bridge and no firewall rule. podman's own limits can be above those of the host.
@@ -24,8 +24,8 @@ OPTIONS = "--pull never --network slirp4netns --ulimit nofile=4096:4096 --ulimit
 def call(url, body=None, token=None):
     headers = {"Content-Type": "application/json"} | ({"Authorization": f"Bearer {token}"} if token else {})
     request = urllib.request.Request(url, None if body is None else json.dumps(body).encode(), headers)
-    with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
-        return json.load(answer)
+    with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as response:
+        return json.load(response)
 
 
 class DemoContainer(unittest.TestCase):
@@ -35,8 +35,8 @@ class DemoContainer(unittest.TestCase):
         self.addCleanup(shutil.rmtree, directory)
         shutil.copytree(SOURCE, f"{directory}/clone", symlinks=True, ignore=lambda path, names: {"build"} if path == SOURCE else set())
         podman = "podman", "--root", f"{directory}/storage", "--runroot", f"{directory}/run", "--runtime", "/usr/sbin/runc"
-        told(*podman, "import", tarball("trixie"), "debian:13")
-        self.addCleanup(told, *podman, "rm", "--force", "--ignore", "demo")
+        output_of(*podman, "import", tarball("trixie"), "debian:13")
+        self.addCleanup(output_of, *podman, "rm", "--force", "--ignore", "demo")
         with open(f"{SOURCE}/README.md", encoding="utf-8") as readme:
             line = re.search(r"(?s)\n    docker run (.*?)\n\n", readme.read())[1].replace("8080", str(port))
         ours, theirs = pty.openpty()
@@ -50,20 +50,20 @@ class DemoContainer(unittest.TestCase):
     def test_ben_approves_from_the_host(self):
         port = free_port()
         process, terminal = self.type_the_line(port)
-        said = ""
-        while "Ctrl+C" not in said:
+        output = ""
+        while "Ctrl+C" not in output:
             line = process.stdout.readline()
             self.assertTrue(line, "the demo has ended")
             print(line, end="", flush=True)
-            said += line
-        url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", said).groups()
+            output += line
+        url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", output).groups()
         self.assertEqual(url, f"http://127.0.0.1:{port}")
         # A port that is open for all of the host's addresses would answer here, too.
         with self.assertRaises(ConnectionRefusedError):
             socket.create_connection(("127.0.0.2", port)).close()
 
         token = call(f"{url}/api/v1/auth/login", {"email": "ben@example.org", "password": password})["token"]
-        request = f"{url}/api/v1" + re.search(rf"completes this request: {url}(\S+)", said)[1]
+        request = f"{url}/api/v1" + re.search(rf"completes this request: {url}(\S+)", output)[1]
         call(f"{request}/approve", {}, token)
         wait_for(lambda: call(request, token=token)["status"] == "executed", "the agent has written", pause=1)
         os.write(terminal, b"\x03")

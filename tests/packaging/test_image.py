@@ -226,9 +226,9 @@ class Image(unittest.TestCase):
         made, kept = self.execute(pod, stop).split()
         self.assertEqual(kept, "kept.dump")
         self.sql("postgres", "ALTER ROLE sb_owner CREATEDB")
-        said = self.execute(pod, restore.replace("/FILE", f"/{made}"))
-        self.assertIn("The old database secret_broker is now called", said)
-        self.assertIn("Ended all that was open", said)
+        output = self.execute(pod, restore.replace("/FILE", f"/{made}"))
+        self.assertIn("The old database secret_broker is now called", output)
+        self.assertIn("Ended all that was open", output)
         self.assertEqual(self.sql("secret_broker", "SELECT email FROM users").split(), [PEOPLE["admin"]])
         self.assertIn("Ended all that was open", self.execute(pod, recover))
 

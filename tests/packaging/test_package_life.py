@@ -111,9 +111,9 @@ class PackageLife(unittest.TestCase):
 
         Returns apt's output.
         """
-        said = self.machine.run(f"apt-get install --yes --no-install-recommends {packages} </dev/null")
-        self.assertNotIn("conffile", said)
-        return said
+        output = self.machine.run(f"apt-get install --yes --no-install-recommends {packages} </dev/null")
+        self.assertNotIn("conffile", output)
+        return output
 
     def install(self):
         self.machine.run("apt-get install --yes --no-install-recommends /root/old/*.deb")
@@ -238,25 +238,25 @@ class PackageLife(unittest.TestCase):
         init, login = commands_of("tutorial", "3. The server")
         init = init.replace("https://vault.example.org:8200", "http://127.0.0.1:8200")
         # The key service accepts only the token that `vault` creates, not that of its administrator.
-        said = self.machine.run(
+        output = self.machine.run(
             "export VAULT_TOKEN=s.administrator VAULT_ADDR=http://127.0.0.1:8200; vault() { printf s.token; }; cd /root/second\n"
             f"for at in $(seq 60); do (exec 3<>/dev/tcp/127.0.0.1/8200) 2>/dev/null && break; sleep 0.5; done\n{token}{trial}{init}")
-        once = re.search(r"at the first login: (\S+)", said).group(1)
+        once = re.search(r"at the first login: (\S+)", output).group(1)
         self.assertEqual(self.machine.run("stat -c %a:%U /etc/secret-broker/server.env").strip(), "600:root")
-        said = self.machine.run("sb-server doctor")
+        output = self.machine.run("sb-server doctor")
         for check in ("settings", "configuration", "certificate", "database", "clock", "schema", "sweepers", "agents", "kms", "disk"):
-            self.assertRegex(said, rf"(ok|warn) +{check}")
+            self.assertRegex(output, rf"(ok|warn) +{check}")
         self.assertNotIn("SB_ENV", self.machine.run("cat /etc/secret-broker/server.env"))
         self.machine.run("echo 127.0.0.1 broker.example.org >>/etc/hosts; cp /etc/ssl/broker.crt /root/company-ca.crt")
         self.server = "SB_CA_FILE=/root/company-ca.crt"
         people = "".join(f"sbctl user add {PEOPLE[role]}@example.org; sbctl grant add {PEOPLE[role]}@example.org {role}\n"
                          for role in ("approver", "developer"))
-        said = self.machine.run_at_terminal(
+        output = self.machine.run_at_terminal(
             self.script_of("admin", login + people),
             (("Password of ada@example.org: ", once), ("Current password: ", once), ("New password: ", PASSWORD),
              ("New password again: ", PASSWORD), ("Password of ada@example.org: ", PASSWORD)))
         self.server = "SB_SERVER=https://broker.example.org:8443 SB_CA_FILE=/etc/ssl/broker.crt"
-        for role, made in zip(("approver", "developer"), re.findall(r"(?m)^password +(\S+)", said)):
+        for role, made in zip(("approver", "developer"), re.findall(r"(?m)^password +(\S+)", output)):
             self.run_as(role, f"sbctl login {PEOPLE[role]}@example.org --password-stdin <<<'{made}'")
             self.run_as(role, f"printf '%s\\n%s\\n' '{made}' '{PASSWORD}' | sbctl passwd --password-stdin")
             self.log_in(role)
@@ -271,13 +271,13 @@ class PackageLife(unittest.TestCase):
         request = self.ask("read", "first --key PASSWORD")
         pids = {name: self.unit(name, "MainPID") for name in ("server", "agent")}
         settings = self.machine.run("sha256sum /etc/secret-broker/*.env")
-        said = self.unattended_upgrade(f"--only-upgrade /root/new/secret-broker-*_{NEXT_VERSION}*.deb")
-        self.assertIn(f"({NEXT_VERSION})", said)
+        output = self.unattended_upgrade(f"--only-upgrade /root/new/secret-broker-*_{NEXT_VERSION}*.deb")
+        self.assertIn(f"({NEXT_VERSION})", output)
         self.machine.fails("dpkg-query --show secret-broker-console")
         self.assertIn("next version", self.machine.run("cat /etc/secret-broker/server.env.dpkg-dist"))
         # The server's role cannot change the schema, so the upgrade uses the owner's role.
-        self.assertIn("Applied 1 migrations", said)
-        self.assertIn("sb_app has access", said)
+        self.assertIn("Applied 1 migrations", output)
+        self.assertIn("sb_app has access", output)
         self.assertEqual(self.unit("server", "NRestarts"), "0")
         # Run by hand as root.
         (migrate,) = commands_of("operations", "Upgrade")

@@ -119,17 +119,17 @@ class Packages(unittest.TestCase):
             file.write(text.replace("/etc/haproxy/", f"{self.directory}/"))
         run("haproxy", "-c", "-f", f"{self.directory}/haproxy.cfg", env={**os.environ, "PATH": f"{os.environ['PATH']}:/usr/sbin"})
 
-    def test_settings_file_tells_every_setting_and_sets_none_that_is_not_told(self):
+    def test_settings_file_lists_every_setting_and_sets_no_undocumented_value(self):
         with open(f"{SOURCE}/docs/configuration.md", encoding="utf-8") as page:
             page = page.read()
         for name in DAEMONS:
             with open(f"{self.trees[name]}/usr/share/secret-broker/{name}.env", encoding="utf-8") as file:
                 lines = file.read().splitlines()
-            told = [line.lstrip("#").split("=", 1) for line in lines if re.match(r"#?[A-Z0-9_]+=", line)]
+            listed = [line.lstrip("#").split("=", 1) for line in lines if re.match(r"#?[A-Z0-9_]+=", line)]
             settings = settings_of(page, f"sb-{name}")
-            self.assertEqual([setting for setting, _ in told], [setting.name for setting in settings])
+            self.assertEqual([setting for setting, _ in listed], [setting.name for setting in settings])
             defaults = {setting.name: setting.default.strip("`") for setting in settings if setting.has_literal_default}
-            for setting, value in told:
+            for setting, value in listed:
                 if f"#{setting}={value}" in lines:
                     self.assertEqual(value, defaults.get(setting, ""), setting)
             chosen = [line for line in lines if line and not line.startswith("#")]
@@ -137,10 +137,10 @@ class Packages(unittest.TestCase):
                 "SB_AGENT_PRIVATE_KEY_FILE=/var/lib/secret-broker-agent/agent.key"]}[name])
 
     def test_server_refuses_to_start_as_it_is_delivered_and_says_why(self):
-        answer = subprocess.run([f"{self.trees['server']}/usr/bin/sb-server", "check-config"], env={}, capture_output=True,
-                                text=True, check=False)
-        self.assertEqual(answer.returncode, 2)
-        self.assertIn("SB_JWT_SECRET", answer.stderr)
+        done = subprocess.run([f"{self.trees['server']}/usr/bin/sb-server", "check-config"], env={}, capture_output=True,
+                              text=True, check=False)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("SB_JWT_SECRET", done.stderr)
 
     def test_dependencies(self):
         for name in self.packages:
@@ -158,12 +158,12 @@ class Packages(unittest.TestCase):
         for name in DAEMONS:
             unit = f"{self.trees[name]}{cached('SB_UNIT_DIR')}/sb-{name}.service"
             # The programs are not installed here, so errors about missing programs are expected.
-            said = run("systemd-analyze", "verify", "--man=no", "--recursive-errors=no", unit, check=False)
-            faults = [line for line in said.splitlines()
+            output = run("systemd-analyze", "verify", "--man=no", "--recursive-errors=no", unit, check=False)
+            faults = [line for line in output.splitlines()
                       if f"sb-{name}" in line and "is not executable" not in line and "/usr/bin/sb-" not in line]
             self.assertEqual(faults, [])
-            said = run("systemd-analyze", "security", "--offline=true", f"--threshold={int(MOST_EXPOSURE * 10)}", unit)
-            level = float(re.search(r"Overall exposure level for \S+: ([0-9.]+)", said).group(1))
+            output = run("systemd-analyze", "security", "--offline=true", f"--threshold={int(MOST_EXPOSURE * 10)}", unit)
+            level = float(re.search(r"Overall exposure level for \S+: ([0-9.]+)", output).group(1))
             self.assertLessEqual(level, MOST_EXPOSURE)
             with open(unit, encoding="utf-8") as text:
                 text = text.read()
@@ -172,15 +172,15 @@ class Packages(unittest.TestCase):
             self.assertRegex(text, r"\nLimitMEMLOCK=\d+M\n")
             self.assertIn(f"User=secret-broker{'-agent' if name == 'agent' else ''}\n", text)
 
-    def test_pages_say_what_help_says(self):
+    def test_pages_match_the_help(self):
         sections = {"server": 8, "agent": 8, "cli": 1, "console": 1}
         pages = {}
         for name, program in PROGRAMS.items():
             path = f"{self.trees[name]}/usr/share/man/man{sections[name]}/{program}.{sections[name]}.gz"
             with gzip.open(path, "rt", encoding="utf-8") as page:
                 page = page.read()
-            told = ("NAME", "SYNOPSIS", "DESCRIPTION", "SEE ALSO")
-            for section in told + (("ENVIRONMENT", "EXIT STATUS") if name in WITH_SETTINGS else ()):
+            required = ("NAME", "SYNOPSIS", "DESCRIPTION", "SEE ALSO")
+            for section in required + (("ENVIRONMENT", "EXIT STATUS") if name in WITH_SETTINGS else ()):
                 self.assertIn(f"\n.SH {section}\n", page)
             pages[name] = words = page.replace("\\-", "-").replace("\\e", "\\")
             shown = run(f"{BUILD}/bin/{program}", "--help", env={**os.environ, "QT_QPA_PLATFORM": "offscreen"})
@@ -195,8 +195,8 @@ class Packages(unittest.TestCase):
     def test_the_desktop_knows_the_console(self):
         share = f"{self.trees['console']}/usr/share"
         self.assertEqual(run("desktop-file-validate", f"{share}/applications/sb-console.desktop"), "")
-        said = run("appstreamcli", "validate", "--no-net", f"{share}/metainfo/org.secret_broker.console.metainfo.xml")
-        self.assertIn("successful", said)
+        output = run("appstreamcli", "validate", "--no-net", f"{share}/metainfo/org.secret_broker.console.metainfo.xml")
+        self.assertIn("successful", output)
         with open(f"{share}/applications/sb-console.desktop", encoding="utf-8") as entry:
             icon = re.search(r"^Icon=(.*)$", entry.read(), re.M).group(1)
         self.assertTrue(os.path.exists(f"{share}/icons/hicolor/scalable/apps/{icon}.svg"))
@@ -209,8 +209,8 @@ class Packages(unittest.TestCase):
         self.assertRegex(run(f"{tree}/bin/sb-console", "--version", env=surroundings), r"^sb-console \d")
         # --help must also work in a login without a display.
         self.assertIn("--server", run(f"{tree}/bin/sb-console", "--help", env={"HOME": place, "LC_ALL": "C.UTF-8"}))
-        said = run(f"{tree}/bin/sb-console", env={"HOME": place, "LC_ALL": "C.UTF-8"}, check=False)
-        self.assertIn("no display found", said)
+        output = run(f"{tree}/bin/sb-console", env={"HOME": place, "LC_ALL": "C.UTF-8"}, check=False)
+        self.assertIn("no display found", output)
         command = [f"{tree}/bin/sb-console", "--settings", f"{place}/console.ini"]
         with subprocess.Popen(command, env=surroundings) as console:
             try:
@@ -226,13 +226,13 @@ class Packages(unittest.TestCase):
         share = f"{self.trees['cli']}/usr/share"
         surroundings = {"PATH": f"{self.trees['cli']}/usr/bin:{os.environ['PATH']}", "HOME": self.directory, "LC_ALL": "C.UTF-8"}
         path = f"{share}/bash-completion/completions/sbctl"
-        said = run("bash", "-c", f"source {path} && complete -p sbctl && COMP_WORDS=(sbctl request '') COMP_CWORD=2 "
-                                 "COMP_LINE='sbctl request ' COMP_POINT=14 && _sbctl sbctl '' request && echo ${COMPREPLY[*]}", env=surroundings)
-        self.assertIn("-F _sbctl sbctl", said)
-        self.assertIn("patch", said)
+        output = run("bash", "-c", f"source {path} && complete -p sbctl && COMP_WORDS=(sbctl request '') COMP_CWORD=2 "
+                     "COMP_LINE='sbctl request ' COMP_POINT=14 && _sbctl sbctl '' request && echo ${COMPREPLY[*]}", env=surroundings)
+        self.assertIn("-F _sbctl sbctl", output)
+        self.assertIn("patch", output)
         path = f"{share}/zsh/vendor-completions"
-        said = run("zsh", "-f", "-c", f"fpath=({path} $fpath); autoload -Uz compinit; compinit -u -D; echo $_comps[sbctl]", env=surroundings)
-        self.assertEqual(said.strip(), "_sbctl")
+        output = run("zsh", "-f", "-c", f"fpath=({path} $fpath); autoload -Uz compinit; compinit -u -D; echo $_comps[sbctl]", env=surroundings)
+        self.assertEqual(output.strip(), "_sbctl")
         path = f"{share}/fish/vendor_completions.d/sbctl.fish"
         self.assertIn("patch", run("fish", "-c", f"source {path}; complete -C 'sbctl request '", env=surroundings))
 
@@ -263,10 +263,10 @@ class Packages(unittest.TestCase):
         # Tests may run as root, which lintian rejects by default.
         # The server's package has everything that lintian checks: a service, scripts, a user and a manual page.
         packages = self.packages.values() if IS_LONG_RUN else [self.packages["server"]]
-        said = run("lintian", "--allow-root", "--fail-on", "error", "--display-info", *packages, check=False)
-        errors = [line for line in said.splitlines() if line.startswith("E:")]
+        output = run("lintian", "--allow-root", "--fail-on", "error", "--display-info", *packages, check=False)
+        errors = [line for line in output.splitlines() if line.startswith("E:")]
         self.assertEqual(errors, [])
-        self.assertNotIn("internal error", said)
+        self.assertNotIn("internal error", output)
 
     def test_the_same_build_packs_to_the_same_bytes(self):
         again = make_packages("DEB", f"{self.directory}/again", *ONE_PACKAGE, *QUICKLY_PACKED)
@@ -274,7 +274,7 @@ class Packages(unittest.TestCase):
         for name, path in again.items():
             self.assertEqual(run("sha256sum", path).split()[0], run("sha256sum", self.packages[name]).split()[0], name)
 
-    def test_no_build_path_is_told(self):
+    def test_no_build_path_is_leaked(self):
         for name, program in PROGRAMS.items():
             with open(f"{self.trees[name]}/usr/bin/{program}", "rb") as binary:
                 content = binary.read()

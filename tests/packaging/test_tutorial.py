@@ -120,34 +120,34 @@ class Tutorial(unittest.TestCase):
         self.machine.run(f"systemd-run --unit mail python3 /root/mail_server.py broker {MAIL_PASSWORD} /root/mail.crt /root/mail.key /root/mails; "
                          f"echo {MAIL_PASSWORD} >/root/packages/smtp-password")
 
-    def at_terminal(self, person, commands, *answers):
+    def at_terminal(self, person, commands, *typed_answers):
         """Each person has a login of their own, and a shell that keeps its variables."""
         for example, real in self.replaced.items():
             commands = commands.replace(example, real)
         shell = f"/root/{person}.env"
         return self.machine.run_at_terminal(
             f"mkdir -p --mode 0700 /run/{person}; export XDG_RUNTIME_DIR=/run/{person}; touch {shell}; . {shell}; cd /root/packages\n"
-            f"{commands}\nexport -p >{shell}", answers).replace("\r", "")
+            f"{commands}\nexport -p >{shell}", typed_answers).replace("\r", "")
 
-    def type_next(self, person, *answers):
+    def type_next(self, person, *typed_answers):
         commands, shown = self.blocks.pop(0)
-        said = re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", self.at_terminal(person, commands, *answers))
-        print(said, flush=True)
-        self.expect(shown, said)
-        return said
+        output = re.sub(r"\x1b\[[0-9;?]*[A-Za-z]", "", self.at_terminal(person, commands, *typed_answers))
+        print(output, flush=True)
+        self.expect(shown, output)
+        return output
 
-    def expect(self, shown, said):
+    def expect(self, shown, output):
         for example, real in self.replaced.items():
-            said = said.replace(real, example)
+            output = output.replace(real, example)
         # At a terminal, sbctl wraps a long message.
-        said = re.sub(r"\n {7}(?=\S)", " ", said)
+        output = re.sub(r"\n {7}(?=\S)", " ", output)
         for line in shown:
-            self.assertRegex(said, pattern_of(line))
+            self.assertRegex(output, pattern_of(line))
 
     def in_browser(self, person):
         """Returns the answer to `sbctl login --sso` without a desktop: the code from the last page."""
-        def code(said):
-            address = re.search(r"https://\S+", said).group()
+        def code(output):
+            address = re.search(r"https://\S+", output).group()
             browser = self.provider.browser_of(person, PASSWORD)
             return re.search("<code>(.+)</code>", browser.call("GET", browser.visit(address))[2]).group(1)
         return "Code from the last page: ", code
@@ -162,9 +162,9 @@ class Tutorial(unittest.TestCase):
     def set_up_as_ada(self):
         self.type_next("ada", ("[Y/n] ", ""))
         self.type_next("ada")
-        said = self.type_next("ada")
-        self.assertIn(f"export SB_SERVER={SERVER}\n", said)
-        once = re.search(r"at the first login: (\S+)", said).group(1)
+        output = self.type_next("ada")
+        self.assertIn(f"export SB_SERVER={SERVER}\n", output)
+        once = re.search(r"at the first login: (\S+)", output).group(1)
         self.type_next("ada", ("Password of ada@example.org: ", once), ("Current password: ", once), *NEW_PASSWORD,
                        ("Password of ada@example.org: ", PASSWORD))
         self.type_next("ada")
@@ -180,11 +180,11 @@ class Tutorial(unittest.TestCase):
         for person in ("dora", "emil"):
             self.at_terminal(person, login, self.in_browser(person))
         self.at_terminal("ada", "sbctl policy lint")
-        said = self.at_terminal("dora", self.blocks[0][0], ("PASSWORD: ", VALUE), ("PASSWORD again: ", VALUE))
-        print(said, flush=True)
-        request = re.search(r"Requested ([0-9a-f]{8})", said).group(1)
+        output = self.at_terminal("dora", self.blocks[0][0], ("PASSWORD: ", VALUE), ("PASSWORD again: ", VALUE))
+        print(output, flush=True)
+        request = re.search(r"Requested ([0-9a-f]{8})", output).group(1)
         self.replaced[REQUEST_IN_PAGE] = request
-        self.expect(self.blocks.pop(0)[1], said)
+        self.expect(self.blocks.pop(0)[1], output)
 
         (mail,) = wait_for(lambda: self.mails_to("ben"), "Ben gets a mail")
         print(mail, flush=True)

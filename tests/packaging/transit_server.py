@@ -39,23 +39,23 @@ ROUTES = {
 class Transit(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
-    def answer(self):
+    def respond(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         route = ROUTES.get((self.command, self.path))
-        status, said = 404, {"errors": []}
+        status, response = 404, {"errors": []}
         if self.headers.get("X-Vault-Token") != TOKEN:
-            status, said = 403, {"errors": ["permission denied"]}
+            status, response = 403, {"errors": ["permission denied"]}
         elif route:
             known = route(body)
-            status, said = (200, known) if known else (400, {"errors": ["cipher: message authentication failed"]})
-        text = json.dumps(said).encode()
+            status, response = (200, known) if known else (400, {"errors": ["cipher: message authentication failed"]})
+        text = json.dumps(response).encode()
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
         self.wfile.write(text)
 
-    do_GET = do_PUT = answer
+    do_GET = do_PUT = respond
 
 
 http.server.ThreadingHTTPServer(("127.0.0.1", 8200), Transit).serve_forever()

@@ -34,13 +34,13 @@ def clean_machine(suite, packages, *installed):
 def first_request(test, machine):
     change, approve, read = commands_of("install", "A first request")
 
-    def request_in(said):
-        return re.search(r"Requested ([0-9a-f]{8})", said).group(1)
+    def request_in(output):
+        return re.search(r"Requested ([0-9a-f]{8})", output).group(1)
 
-    def approve_elsewhere(said):
+    def approve_elsewhere(output):
         """Ben has a login of his own, as in the browser, because Ada's command still waits."""
         machine.run(f"export XDG_RUNTIME_DIR=$(mktemp -d); printf %s '{PASSWORD}' | sbctl login ben@example.org --password-stdin; "
-                    f"sbctl approve {request_in(said)} --yes")
+                    f"sbctl approve {request_in(output)} --yes")
 
     # A name needs the store, which the agent reports with its first heartbeat.
     machine.run("""timeout 60 sh -c 'until sbctl store list -o json | grep -q \\"file\\"; do sleep 0.2; done'""")
@@ -55,8 +55,8 @@ def try_out(test, suite, packages):
     machine = clean_machine(suite, packages)
     test.addCleanup(machine.end)
     (commands,) = commands_of("install", "First run")
-    said = machine.run_at_terminal(f"cd /root/packages; {commands}", (("[Y/n] ", ""), *NEW_PASSWORD, ADA))
-    print(said[said.index("ok: "):], flush=True)
+    output = machine.run_at_terminal(f"cd /root/packages; {commands}", (("[Y/n] ", ""), *NEW_PASSWORD, ADA))
+    print(output[output.index("ok: "):], flush=True)
     test.assertIn("ada@example.org", machine.run("sbctl whoami"))
     test.assertEqual(machine.run("systemctl is-enabled sb-server sb-agent").split(), ["enabled", "enabled"])
     test.assertNotIn("FAIL", machine.run("sb-server doctor"))

@@ -9,15 +9,15 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from company_rows import KEYS, MOUNT, id_of
-from daily_calls import Scene, stories
+from daily_calls import Scene, scenarios
 from large_company import ABILITIES, approval
 from stage import once, repeated
 
 
 @repeated
 def daily_calls(stage):
-    for story in stories():
-        story.play(stage)
+    for scenario in scenarios():
+        scenario.play(stage)
     stage.finish_jobs(stage.company.agents[0])
     # As autovacuum would. The table was empty, and no mail is sent yet.
     stage.sql("ANALYZE notification_outbox")

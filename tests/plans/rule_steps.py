@@ -10,9 +10,9 @@ SERIES = 100
 
 
 def try_series(stage, calls):
-    answers = stage.api("POST dry-run", {"calls": calls}, Prefer="lint-once")["answers"]
-    if len(answers) != len(calls) or any(answer["status"] >= 400 for answer in answers):
-        raise ProgramError(f"The dry run of {len(calls)} calls has {len(answers)} answers. The last: {answers[-1:]}")
+    responses = stage.api("POST dry-run", {"calls": calls}, Prefer="lint-once")["answers"]
+    if len(responses) != len(calls) or any(response["status"] >= 400 for response in responses):
+        raise ProgramError(f"The dry run of {len(calls)} calls has {len(responses)} answers. The last: {responses[-1:]}")
 
 
 def add_and_remove(stage, collection, bodies):

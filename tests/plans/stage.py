@@ -47,13 +47,13 @@ def bearer(token):
 
 
 class Stage(Visit):
-    """As a Visit, it also plays the daily stories of the benchmarks, but measures no time."""
+    """As a Visit, it also plays the daily scenarios of the benchmarks, but measures no time."""
 
     def __init__(self, company, provider, crowd=CROWD):
         super().__init__(company)
         self.server, self.provider = company.server, provider
         self.admin = company.staff["admin"].headers
-        # The daily stories have the first store.
+        # The daily scenarios have the first store.
         self.team = company.teams[company_rows.TEAMS_PER_STORE + 1]
         # The method and path of each call that has succeeded.
         self.calls = set()
@@ -126,7 +126,7 @@ class Stage(Visit):
 
     def call(self, name, call):
         if name is not None:
-            # A story may take its last sample back.
+            # A scenario may take its last sample back.
             self.samples[name].add((0, 0), (0, 0), 0)
         return self.exchange(call)[1]
 
@@ -155,9 +155,9 @@ class Stage(Visit):
     def finish_jobs(self, agent):
         """Lets the agent do all jobs that wait for it."""
         while self.sql(f"SELECT 1 FROM sync_jobs WHERE status = 'queued' AND store_id = '{agent.store_id}' LIMIT 1"):
-            work, answer = agent.work(self.claim(agent)), None
-            while b"/complete " not in (call := work.send(answer)):
-                answer = json.dumps(self.call(None, call)).encode()
+            work, response = agent.work(self.claim(agent)), None
+            while b"/complete " not in (call := work.send(response)):
+                response = json.dumps(self.call(None, call)).encode()
             self.call(None, call)
 
     def claim(self, agent):

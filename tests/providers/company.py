@@ -30,7 +30,7 @@ class Company:
         return home(f"{self.directory}/home-{name}", SB_SERVER=self.broker.url, DISPLAY=":0", PATH=f"{self.directory}:{os.environ['PATH']}")
 
     def browse(self, name, visit, *command):
-        """Runs a command of `sbctl` that opens a browser. Returns its exit code, what it said, and what `visit` returned."""
+        """Runs a command of `sbctl` that opens a browser. Returns its exit code, its output, and what `visit` returned."""
         environment = self.person(name)
         opened = f"{environment['XDG_RUNTIME_DIR']}/opened"
         if os.path.exists(opened):
@@ -41,8 +41,8 @@ class Company:
             raise AssertionError(program.communicate()[0])
         with open(opened, encoding="utf-8") as file:
             page = visit(file.read().strip())
-        said, _ = program.communicate(timeout=DEADLINE_SECONDS)
-        return program.returncode, said, page
+        output, _ = program.communicate(timeout=DEADLINE_SECONDS)
+        return program.returncode, output, page
 
     def whoami(self, name):
         """Returns the person's account, or None after the end of the login."""

@@ -47,8 +47,8 @@ class Browser:
         request = urllib.request.Request(url, method=method, data=None if body is None else json.dumps(body).encode(),
                                          headers={"Content-Type": "application/json"})
         try:
-            with self.opener.open(request, timeout=DEADLINE_SECONDS) as answer:
-                return answer.status, answer.url, answer.read().decode()
+            with self.opener.open(request, timeout=DEADLINE_SECONDS) as response:
+                return response.status, response.url, response.read().decode()
         except urllib.error.HTTPError as refusal:
             return refusal.code, refusal.url, refusal.read().decode()
 

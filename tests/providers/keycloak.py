@@ -49,8 +49,8 @@ class Browser:
     def open(self, address, form=None):
         """Returns the address and the text of the last page, also for errors."""
         try:
-            with self.opener.open(address, form and urllib.parse.urlencode(form).encode(), timeout=DEADLINE_SECONDS) as answer:
-                return answer.url, answer.read().decode()
+            with self.opener.open(address, form and urllib.parse.urlencode(form).encode(), timeout=DEADLINE_SECONDS) as response:
+                return response.url, response.read().decode()
         except urllib.error.HTTPError as refusal:
             return refusal.url, refusal.read().decode()
 
@@ -77,7 +77,7 @@ class Keycloak:
         shutil.copytree(place, home)
         self.process = start([f"{home}/bin/kc.sh", "start-dev", "--http-host=127.0.0.1", f"--http-port={self.port}"], environment, f"{directory}/log")
         with stopped_on_error(self):
-            wait_for(self.answers, "Keycloak answers", 600)
+            wait_for(self.is_ready, "Keycloak answers", 600)
             self.add_realm(client, secret, broker)
 
     def add_realm(self, client, secret, broker):
@@ -93,7 +93,7 @@ class Keycloak:
         """Without a configured host name, Keycloak has the one with which it is called."""
         return f"http://{host}:{self.port}/realms/main"
 
-    def answers(self):
+    def is_ready(self):
         if self.process.poll() is not None:
             raise AssertionError("Keycloak has ended")
         return call("GET", self.issuer().replace("main", "master"))[0] == 200
@@ -104,8 +104,8 @@ class Keycloak:
     def call(self, method, path, body, content, headers=None):
         request = urllib.request.Request(f"http://127.0.0.1:{self.port}/{path}", method=method, data=body,
                                          headers={"Content-Type": content, **(headers or {})})
-        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
-            text = answer.read()
+        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as response:
+            text = response.read()
             return json.loads(text) if text else None
 
     def admin(self, method, path, body=None):
@@ -125,8 +125,8 @@ class Keycloak:
                                  "config": {"included.custom.audience": audience, "access.token.claim": "true"}}]})
         client = self.admin("GET", f"main/clients?clientId={name}")[0]["id"]
         form = urllib.parse.urlencode({"grant_type": "client_credentials", "client_id": name, "client_secret": PASSWORD})
-        answer = self.call("POST", "realms/main/protocol/openid-connect/token", form.encode(), "application/x-www-form-urlencoded")
-        return self.admin("GET", f"main/clients/{client}/service-account-user")["id"], answer["access_token"]
+        response = self.call("POST", "realms/main/protocol/openid-connect/token", form.encode(), "application/x-www-form-urlencoded")
+        return self.admin("GET", f"main/clients/{client}/service-account-user")["id"], response["access_token"]
 
     def add_person(self, name, *groups):
         """Creates a person and the groups. Returns the person's browser."""

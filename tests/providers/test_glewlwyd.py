@@ -33,9 +33,9 @@ class BesideGlewlwyd(unittest.TestCase):
         for key in ("RS256", "PS256", "ES256", "EdDSA"):
             with self.subTest(key):
                 self.provider.sign_with(key)
-                code, said, page = self.company.browse("ada", browser.visit, "login", "--sso")
-                self.assertEqual(code, 0, said)
-                self.assertIn("logged in as ada@corp.example", said)
+                code, output, page = self.company.browse("ada", browser.visit, "login", "--sso")
+                self.assertEqual(code, 0, output)
+                self.assertIn("logged in as ada@corp.example", output)
                 self.assertTrue(page.endswith("/api/v1/auth/oidc/result?outcome=ok"), page)
         self.assertEqual(self.company.whoami("ada")["email"], "ada@corp.example")
         # The provider reports the logout to the server.

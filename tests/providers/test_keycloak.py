@@ -38,8 +38,8 @@ class BesideKeycloak(unittest.TestCase):
         return company
 
     def log_in(self, browser):
-        code, said, page = self.company.browse(browser.name, browser.visit, "login", "--sso")
-        self.assertEqual(code, 0, f"{said} {page}")
+        code, output, page = self.company.browse(browser.name, browser.visit, "login", "--sso")
+        self.assertEqual(code, 0, f"{output} {page}")
 
     def test_groups_give_and_take_roles(self):
         with open(f"{self.place}/groups.yaml", "w", encoding="utf-8") as file:
@@ -91,8 +91,8 @@ class BesideKeycloak(unittest.TestCase):
                                          given="v"))["id"]
         time.sleep(FRESH_SECONDS + 1)
         self.assertEqual(eve.logins, 1)
-        code, said, _ = self.company.browse("eve", eve.visit, "request", "approve", number)
-        self.assertEqual((code, eve.logins), (0, 2), said)
+        code, output, _ = self.company.browse("eve", eve.visit, "request", "approve", number)
+        self.assertEqual((code, eve.logins), (0, 2), output)
 
     def test_new_address(self):
         kim = self.provider.add_person("kim")
@@ -100,9 +100,9 @@ class BesideKeycloak(unittest.TestCase):
         account = self.company.whoami("kim")["id"]
         self.company.stop()
         self.company = self.start(self.provider.issuer("localhost"))
-        code, said, _ = self.company.browse("kim", kim.visit, "login", "--sso")
+        code, output, _ = self.company.browse("kim", kim.visit, "login", "--sso")
         self.assertEqual(code, 1)
-        self.assertIn("Another account has your e-mail address.", said)
+        self.assertIn("Another account has your e-mail address.", output)
         run([f"{BIN}/sb-server", "move-identities", "--from", self.provider.issuer()],
             {**self.company.settings, "SB_ENV": "dev", "DATABASE_URL": self.company.broker.server.database_url})
         self.log_in(kim)

@@ -33,7 +33,7 @@ class Aws:
         stop(self.process)
 
     def call(self, operation, **body):
-        """Returns status and answer, also for errors. The status is 0 if there is no answer."""
+        """Returns the status and the body, even for errors. The status is 0 if there is no response."""
         scope = "x/20260101/eu-central-1/secretsmanager/aws4_request"
         status, text = call("POST", f"{self.url}/", body, {
             "Authorization": f"AWS4-HMAC-SHA256 Credential={scope}, SignedHeaders=host, Signature=x",
@@ -41,10 +41,10 @@ class Aws:
         return status, json.loads(text) if status else {}
 
     def must(self, operation, **body):
-        status, answer = self.call(operation, **body)
+        status, response = self.call(operation, **body)
         if status != 200:
-            raise AssertionError(f"{operation}: {status} {answer}")
-        return answer
+            raise AssertionError(f"{operation}: {status} {response}")
+        return response
 
     def value(self, name):
         return self.must("GetSecretValue", SecretId=name, VersionStage="AWSCURRENT")["SecretString"]

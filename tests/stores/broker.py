@@ -74,7 +74,7 @@ class Broker:
         return refusal.get("claim", refusal)
 
     def call(self, role, route, body=None, status=None):
-        """Calls a route such as `GET /stores` and returns the answer. It must have this status, or else one of success."""
+        """Calls a route such as `GET /stores` and returns the response. It must have this status, or else one of success."""
         if role and role not in self.tokens:
             self.tokens[role] = self.call(None, "POST /auth/login", {part: self.users[role][part] for part in ("email", "password")})["token"]
         method, path = route.split()

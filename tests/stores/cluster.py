@@ -100,13 +100,13 @@ class Kubernetes:
         return done.stdout + done.stderr
 
     def call(self, method, path, body=None, content="application/json"):
-        """Returns status and answer, also for errors. The status is 0 if there is no answer."""
+        """Returns the status and the body, even for errors. The status is 0 if there is no response."""
         request = urllib.request.Request(self.url + path, method=method, headers={"Content-Type": content},
                                          data=None if body is None else json.dumps(body).encode())
         try:
-            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS, context=self.tls) as answer:
-                text = answer.read().decode()
-                return answer.status, json.loads(text) if text.startswith("{") else text
+            with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS, context=self.tls) as response:
+                text = response.read().decode()
+                return response.status, json.loads(text) if text.startswith("{") else text
         except urllib.error.HTTPError as refusal:
             return refusal.code, refusal.read().decode()
         except OSError:
@@ -139,7 +139,7 @@ class Kubernetes:
 class Webhook:
     """An admission webhook for changes of the Secrets with the label `webhook=NAME`.
 
-    It calls `admit` and then allows the change. If `admit` returns false, the connection closes without an answer, like that of a pod that
+    It calls `admit` and then allows the change. If `admit` returns false, the connection closes without a response, like that of a pod that
     crashes.
     """
 
@@ -165,13 +165,13 @@ class Webhook:
                 asked = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
                 if not webhook.admit():
                     return
-                answer = json.dumps({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+                review = json.dumps({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
                                      "response": {"uid": asked["request"]["uid"], "allowed": True}}).encode()
                 self.send_response(200)
                 self.send_header("Content-Type", "application/json")
-                self.send_header("Content-Length", str(len(answer)))
+                self.send_header("Content-Length", str(len(review)))
                 self.end_headers()
-                self.wfile.write(answer)
+                self.wfile.write(review)
 
             def log_message(self, *_):
                 pass

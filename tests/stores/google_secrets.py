@@ -51,14 +51,14 @@ class Google:
         self.url = f"{settings['SB_GCP_ENDPOINT']}/v1/projects/{settings['SB_GCP_PROJECT']}/secrets"
         login = urllib.request.Request(f"http://{settings['GCE_METADATA_HOST']}/computeMetadata/v1/instance/service-accounts/default/token",
                                        headers={"Metadata-Flavor": "Google"})
-        with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS) as answer:
-            self.token = json.load(answer)["access_token"]
+        with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS) as response:
+            self.token = json.load(response)["access_token"]
 
     def call(self, path, body=None):
         request = urllib.request.Request(self.url + path, None if body is None else json.dumps(body).encode(),
                                          {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"})
-        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as answer:
-            return json.load(answer)
+        with urllib.request.urlopen(request, timeout=DEADLINE_SECONDS) as response:
+            return json.load(response)
 
     def create(self, name, value=None, **members):
         self.call(f"?secretId={name}", {"replication": {"automatic": {}}, **members})
@@ -70,5 +70,5 @@ class Google:
 
     def newest(self, name):
         """Returns the number and the value of the newest version."""
-        answer = self.call(f"/{name}/versions/latest:access")
-        return int(answer["name"].rpartition("/")[2]), base64.b64decode(answer["payload"]["data"])
+        response = self.call(f"/{name}/versions/latest:access")
+        return int(response["name"].rpartition("/")[2]), base64.b64decode(response["payload"]["data"])

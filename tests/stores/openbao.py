@@ -58,7 +58,7 @@ class OpenBao:
         stop(self.process)
 
     def call(self, method, path, body=None, token=None):
-        """Returns status and answer, also for errors. The status is 0 if there is no answer."""
+        """Returns the status and the body, even for errors. The status is 0 if there is no response."""
         headers = {"X-Vault-Token": token or self.token}
         if method == "PATCH":
             headers["Content-Type"] = "application/merge-patch+json"
@@ -66,10 +66,10 @@ class OpenBao:
         return status, json.loads(text or b"{}") if 200 <= status < 300 else text.decode()
 
     def must(self, method, path, body=None):
-        status, answer = self.call(method, path, body)
+        status, response = self.call(method, path, body)
         if status not in (200, 204):
-            raise AssertionError(f"{method} {path}: {status} {answer}")
-        return answer
+            raise AssertionError(f"{method} {path}: {status} {response}")
+        return response
 
     def seal(self):
         self.must("PUT", "sys/seal")

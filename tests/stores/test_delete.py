@@ -155,9 +155,9 @@ class InOpenBao(Delete, unittest.TestCase):
         self.bao.must("POST", f"kv/data/{ref}", {"data": values})
 
     def read(self, ref):
-        status, answer = self.bao.call("GET", f"kv/data/{ref}")
+        status, response = self.bao.call("GET", f"kv/data/{ref}")
         self.assertIn(status, (200, 404))
-        return answer["data"]["data"] if status == 200 else None
+        return response["data"]["data"] if status == 200 else None
 
     def test_each_right_is_needed_and_named(self):
         self.addCleanup(self.allow, self.policy)
@@ -232,8 +232,8 @@ class GateCall(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
         operation, body = self.headers["X-Amz-Target"].partition(".")[2], json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         is_allowed = self.server.allows(operation, body)
-        status, answer = self.server.aws.call(operation, **body) if is_allowed else (400, {"__type": "AccessDeniedException"})
-        text = json.dumps(answer).encode()
+        status, response = self.server.aws.call(operation, **body) if is_allowed else (400, {"__type": "AccessDeniedException"})
+        text = json.dumps(response).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
@@ -262,9 +262,9 @@ class InAws(Delete, unittest.TestCase):
             self.aws.must("PutSecretValue", SecretId=ref, SecretString=json.dumps(values))
 
     def read(self, ref):
-        status, answer = self.aws.call("GetSecretValue", SecretId=ref)
+        status, response = self.aws.call("GetSecretValue", SecretId=ref)
         self.assertIn(status, (200, 400))
-        return json.loads(answer["SecretString"]) if status == 200 else None
+        return json.loads(response["SecretString"]) if status == 200 else None
 
     def test_a_missing_right_is_named(self):
         self.addCleanup(setattr, self.gate, "statements", self.gate.statements)

@@ -254,8 +254,8 @@ class InOpenBao(BusyLife, unittest.TestCase):
         cls.bao.must("POST", f"team/data/{ref}", {"data": values})
 
     def values(self, ref):
-        status, answer = self.bao.call("GET", f"team/data/{ref}")
-        return None if status == 404 else answer["data"]["data"]
+        status, response = self.bao.call("GET", f"team/data/{ref}")
+        return None if status == 404 else response["data"]["data"]
 
     def delete(self, ref):
         self.bao.must("DELETE", f"team/data/{ref}")
@@ -296,8 +296,8 @@ class InAws(BusyLife, unittest.TestCase):
         self.aws.must("UpdateSecretVersionStage", SecretId=ref, VersionStage="AWSCURRENT", MoveToVersionId=new, RemoveFromVersionId=current)
 
     def values(self, ref):
-        status, answer = self.aws.call("GetSecretValue", SecretId=ref)
-        return json.loads(answer["SecretString"]) if status == 200 else None
+        status, response = self.aws.call("GetSecretValue", SecretId=ref)
+        return json.loads(response["SecretString"]) if status == 200 else None
 
     def delete(self, ref):
         self.aws.must("DeleteSecret", SecretId=ref, ForceDeleteWithoutRecovery=True)

@@ -18,7 +18,7 @@ with open(f"{SOURCE}/docs/locked.md", encoding="utf-8") as page:
     PAGE = page.read()
 COMMANDS = re.findall(r"^    (\S.*)", re.sub(r"(?s)```.*?```", "", PAGE), re.M)
 CARL, ANA = "developer", "approver"
-ANSWERS = {"passphrase": "", "[y/N]": "y", "Value of PASSWORD": "the-new-one", "Repeat": "the-new-one"}
+REPLIES = {"passphrase": "", "[y/N]": "y", "Value of PASSWORD": "the-new-one", "Repeat": "the-new-one"}
 
 
 class LockedLife(unittest.TestCase):
@@ -67,7 +67,7 @@ class LockedLife(unittest.TestCase):
                     when_requested = None
                 last = shown.rsplit("\n", 1)[-1]
                 if last.endswith(" "):
-                    os.write(terminal, "".join([f"{answer}\n" for question, answer in ANSWERS.items() if question in last][:1]).encode())
+                    os.write(terminal, "".join([f"{reply}\n" for question, reply in REPLIES.items() if question in last][:1]).encode())
         except OSError:
             pass  # The command has closed the terminal.
         os.close(terminal)
@@ -77,11 +77,11 @@ class LockedLife(unittest.TestCase):
 
     def follow(self, person, beginning):
         """Types a command, and compares the output below it in the page, where “…” stands for any text."""
-        said = " ".join(self.type(person, beginning).split())
+        output = " ".join(self.type(person, beginning).split())
         shown = re.search(rf"(?m)^    {re.escape(beginning)}.*\n\n```text\n((?s:.*?))```", PAGE)[1]
         for line in shown.replace("ssh-ed25519 AAAA…", "ssh-ed25519 …").replace("d68d11b5", "…").splitlines():
-            self.assertRegex(said, ".*".join(map(re.escape, " ".join(self.here(line).split()).split("…"))))
-        return said
+            self.assertRegex(output, ".*".join(map(re.escape, " ".join(self.here(line).split()).split("…"))))
+        return output
 
     def newest(self):
         return self.broker.call(CARL, "GET /requests")[0]

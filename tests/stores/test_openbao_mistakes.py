@@ -62,11 +62,11 @@ class Mistakes(unittest.TestCase):
         self.assertIn("set SB_VAULT_NAMESPACE", self.fault_of("team-role", **self.role("team/")))
         self.start("team-role", "working", SB_VAULT_NAMESPACE="team", **self.role("team/"))
         for space in ("", "team"):
-            said = run([f"{BIN}/sb-server", "doctor"], code=None, env={
+            output = run([f"{BIN}/sb-server", "doctor"], code=None, env={
                 "DATABASE_URL": self.broker.server.database_url, "API_ADDR": "127.0.0.1:0", "SB_KMS_BACKEND": "vault-transit",
                 "SB_KMS_VAULT_KEY": "broker", "SB_KMS_VAULT_ADDR": self.bao.url, "SB_KMS_VAULT_TOKEN": token,
                 "SB_KMS_VAULT_NAMESPACE": space}).stdout
-            self.assertRegex(said, r"FAIL +kms .*update there\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
+            self.assertRegex(output, r"FAIL +kms .*update there\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
 
     def test_a_token_that_only_reads(self):
         self.start("reader", "working", SB_VAULT_TOKEN=self.bao.new_token("reader"))

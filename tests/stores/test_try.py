@@ -48,10 +48,10 @@ class Promises:
         self.prepare()
         self.earlier_calls = len(self.all_calls())
 
-    def imitate(self, name, answers):
+    def imitate(self, name, commands):
         """Writes a program that runs a command for each pattern of arguments, and notes its calls."""
         path = Path(f"{self.directory}/bin/{name}")
-        cases = "".join(pattern.replace(" ", r"\ ") + f") {command} ;;\n" for pattern, command in answers.items())
+        cases = "".join(pattern.replace(" ", r"\ ") + f") {command} ;;\n" for pattern, command in commands.items())
         path.write_text(f'#!/bin/sh\necho "$*" >>{self.directory}/commands\ncase "$*" in\n{cases}*) exit 1 ;;\nesac\n', encoding="utf-8")
         path.chmod(0o755)
 
@@ -73,11 +73,11 @@ class Promises:
 
     def ends_with(self, message, *arguments):
         trial = self.start("--yes", *(arguments or self.arguments))
-        self.assertEqual(trial.end(), 1, trial.said)
-        self.assertRegex(trial.said, rf"(?s){message}.*Nothing was changed\.\n$")
-        self.assertNotIn(self.credential, trial.said)
+        self.assertEqual(trial.end(), 1, trial.output)
+        self.assertRegex(trial.output, rf"(?s){message}.*Nothing was changed\.\n$")
+        self.assertNotIn(self.credential, trial.output)
         self.assertEqual(trial.files() + self.calls(self.writes), [])
-        print(trial.said)
+        print(trial.output)
 
     def switch_login(self):
         """Changes the login of the command line while a trial runs."""
@@ -95,7 +95,7 @@ class Promises:
 
     def test_after_no_it_fetches_and_calls_nothing(self):
         trial = self.start()
-        trial.says(QUESTION)
+        trial.wait_for_output(QUESTION)
         trial.type("\n")
         self.assertEqual(trial.end(), 1)
         piped = subprocess.run([TRY, "--port", "0", *self.arguments], env=self.shell, cwd=self.directory, input="y\n", capture_output=True, text=True,
@@ -109,7 +109,7 @@ class Promises:
     def test_one_approval_makes_one_write(self):
         self.shell |= self.inherited
         trial = self.start()
-        trial.says(QUESTION)
+        trial.wait_for_output(QUESTION)
         trial.type("y\n")
         began = time.monotonic()
         trial.await_request()
@@ -131,12 +131,12 @@ class Promises:
 
         self.assertEqual(trial.sbctl("ben", "request", "show", trial.request)["status"], "pending")
         trial.sbctl("ben", "approve", trial.request)
-        see = trial.says(r"(?s)Written\. See it: (.*?)\n.*Ctrl\+C")[1]
+        see = trial.wait_for_output(r"(?s)Written\. See it: (.*?)\n.*Ctrl\+C")[1]
         trial.type("\x03")
         self.assertEqual(trial.end(), 130)
-        print(trial.said)
-        self.assertTrue(trial.said.endswith(f"stay in your store:\n    wrote {trial.secret}\n"))
-        self.assertNotIn(self.credential, trial.said)
+        print(trial.output)
+        self.assertTrue(trial.output.endswith(f"stay in your store:\n    wrote {trial.secret}\n"))
+        self.assertNotIn(self.credential, trial.output)
         self.assertEqual(len(self.calls(self.writes)), self.calls_of_a_write, self.calls())
         self.assertEqual([call for call in self.calls(self.reads) if "/db" in call], [])
         self.assertEqual(trial.files() + [process for process in running if fact_of(process, "cmdline")], [])
@@ -160,9 +160,9 @@ class VaultPromises(Promises):
 
     def test_an_empty_place_needs_a_second_yes(self):
         trial = self.start("vault", "/team/other/shop/")
-        trial.says(QUESTION)
+        trial.wait_for_output(QUESTION)
         trial.type("Yes\n")
-        trial.says(r"Found no secret.*\nGo on\?")
+        trial.wait_for_output(r"Found no secret.*\nGo on\?")
         trial.type("n\n")
         self.assertEqual((trial.end(), trial.files()), (1, []))
 
@@ -201,7 +201,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
     def test_the_agent_ca_setting_is_the_fallback(self):
         for name in ("SB_VAULT_CA_FILE", "VAULT_CACERT"):
             self.shell[name] = f"{name}.pem"
-            self.assertIn(f"CA {name}.pem", self.start().says("Store .*\n")[0])
+            self.assertIn(f"CA {name}.pem", self.start().wait_for_output("Store .*\n")[0])
 
     def test_a_busy_port_is_named(self):
         with socket.create_server(("127.0.0.1", 0)) as other:
@@ -230,9 +230,9 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
         trial.sbctl("ben", "reject", trial.request, "--reason", "Not today")
-        trial.says(r"(?si)rejected.*Ctrl\+C")
+        trial.wait_for_output(r"(?si)rejected.*Ctrl\+C")
         trial.type("\x03")
-        trial.says("It has changed nothing")
+        trial.wait_for_output("It has changed nothing")
         self.assertEqual(self.calls(self.reads) + self.calls(self.writes), [])
 
 
@@ -269,9 +269,9 @@ class InOpenBao(VaultPromises, unittest.TestCase):
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
         trial.sbctl("ben", "approve", trial.request)
-        trial.says(r"(?s)policy in Vault.*Ctrl\+C")
+        trial.wait_for_output(r"(?s)policy in Vault.*Ctrl\+C")
         trial.type("\x03")
-        trial.says("It has changed nothing")
+        trial.wait_for_output("It has changed nothing")
 
 
 class InKubernetes(Promises, unittest.TestCase):
@@ -335,12 +335,12 @@ class InAws(Promises, unittest.TestCase):
     def stored(self, secret, _):
         return self.aws.value(secret)
 
-    def log_in_temporarily(self, account="111122223333", condition="true", answers=None):
+    def log_in_temporarily(self, account="111122223333", condition="true", commands=None):
         """The keys have always expired, so the agent renews them for every call. The fake store still accepts them."""
         keys = json.dumps({"Version": 1, "AccessKeyId": "ASIAEXAMPLE", "SecretAccessKey": self.credential, "Expiration": "2020-01-01T00:00:00+00:00"})
         self.shell["AWS_PROFILE"] = "shop"
         has_settings = f"[ $AWS_PROFILE,$HOME,$AWS_EC2_METADATA_DISABLED = shop,{self.shell['HOME']},true ]"
-        self.imitate("aws", {"configure get region": "echo eu-central-1", "sts get-caller-identity *": f"echo {account}", **(answers or {}),
+        self.imitate("aws", {"configure get region": "echo eu-central-1", "sts get-caller-identity *": f"echo {account}", **(commands or {}),
                              self.export: f"{has_settings} && {condition} && echo '{keys}'"})
 
     def test_temporary_keys_are_renewed_for_the_same_account_only(self):
@@ -349,35 +349,35 @@ class InAws(Promises, unittest.TestCase):
         trial.await_request()
         self.log_in_temporarily(account="444455556666")
         trial.sbctl("ben", "approve", trial.request)
-        trial.says("Written|Log in to account 111122223333 again")
+        trial.wait_for_output("Written|Log in to account 111122223333 again")
         self.assertEqual(self.calls(self.writes), [])
-        self.assertRegex(trial.said, "works again.*\n.*no AWS credentials")
+        self.assertRegex(trial.output, "works again.*\n.*no AWS credentials")
         self.log_in_temporarily()
-        trial.says("Written")
-        self.assertNotIn(self.credential, trial.said)
-        print(trial.said)
+        trial.wait_for_output("Written")
+        self.assertNotIn(self.credential, trial.output)
+        print(trial.output)
 
     def test_keys_that_cannot_be_renewed_are_copied(self):
         for login in ({"answers": {"configure get mfa_serial": "echo phone"}}, {"condition": '[ -n "$ANYTHING" ]'}):
             self.log_in_temporarily(**login)
             trial = self.start("--yes", "aws")
             trial.await_request()
-            self.assertIn("cannot renew them", trial.said)
+            self.assertIn("cannot renew them", trial.output)
 
     def test_container_credentials_are_used_and_renewed(self):
         self.shell |= {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"{self.aws.url}/container", "AWS_CONTAINER_AUTHORIZATION_TOKEN": "canary"}
         self.log_in_temporarily(condition="[ $(env | grep -c ^AWS_CONTAINER_) = 2 ]")
         trial = self.start("--yes", "aws")
         trial.await_request()
-        self.assertNotRegex(trial.said, "cannot renew|canary")
+        self.assertNotRegex(trial.output, "cannot renew|canary")
 
     def test_the_prompt_names_the_login_that_takes_precedence(self):
         self.shell |= {"AWS_CONTAINER_CREDENTIALS_FULL_URI": f"{self.aws.url}/container", "AWS_ROLE_ARN": "deploy"}
         for token_file, settings, expected in (("", "output", "this container"), ("", "sso_role_name", "the profile “shop”"),
                                                ("jwt", "sso_role_name", "the role deploy"), ("jwt", "role_arn source_profile", "the profile “shop”")):
             self.shell["AWS_WEB_IDENTITY_TOKEN_FILE"] = token_file
-            self.log_in_temporarily(answers={f"configure get {name}": "echo set" for name in settings.split()})
-            self.assertIn(expected, self.start().says("Login .*\n")[0])
+            self.log_in_temporarily(commands={f"configure get {name}": "echo set" for name in settings.split()})
+            self.assertIn(expected, self.start().wait_for_output("Login .*\n")[0])
 
     def test_the_services_section_overrides_the_profile_endpoint(self):
         url = self.shell.pop("AWS_ENDPOINT_URL")
@@ -387,12 +387,12 @@ class InAws(Promises, unittest.TestCase):
                           f"[services  'local'] # note\ns3 =\n  endpoint_url = {url}/s3\nsecrets_manager = \n#old:\n\tendpoint_url={url}/right\n"
                           f"sts =\n  endpoint_url = {url}/sts\n[services empty]\n", encoding="utf-8", newline="\r\n")
         for section, expected in (("local", f"at {url}/right\nLogin"), ("empty", f"at {url}/profile\nLogin"), ("missing", "which is not in")):
-            self.log_in_temporarily(answers={"configure get services": f"echo {section}", "configure get endpoint_url": f"echo {url}/profile"})
+            self.log_in_temporarily(commands={"configure get services": f"echo {section}", "configure get endpoint_url": f"echo {url}/profile"})
             trial = self.start()
-            trial.says(f"{QUESTION}|Nothing was changed")
-            self.assertIn(expected, trial.said)
+            trial.wait_for_output(f"{QUESTION}|Nothing was changed")
+            self.assertIn(expected, trial.output)
         self.shell["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "True"
-        self.start().says("all of eu-central-1\nLogin")
+        self.start().wait_for_output("all of eu-central-1\nLogin")
 
 
 class CloudPromises(Promises):
@@ -403,7 +403,7 @@ class CloudPromises(Promises):
         self.addCleanup(self.clouds.stop)
         self.clouds.order(self.cloud, "put", "db", '{"K": "old"}')
         self.log_in(self.clouds.facts[self.cloud])
-        self.imitate(self.tool, self.answers | {self.token_command: f'[ -z "$ANYTHING" ] && echo {self.credential}'})
+        self.imitate(self.tool, self.commands | {self.token_command: f'[ -z "$ANYTHING" ] && echo {self.credential}'})
 
     def all_calls(self):
         return [f"{call['target']} {call['body']}" for call in self.clouds.calls(self.cloud)]
@@ -412,7 +412,7 @@ class CloudPromises(Promises):
         return self.clouds.order(self.cloud, "get", secret)[0]
 
     def test_an_expired_login_is_named(self):
-        self.imitate(self.tool, self.answers | {self.token_command: "echo Please log in again >&2; exit 1"})
+        self.imitate(self.tool, self.commands | {self.token_command: "echo Please log in again >&2; exit 1"})
         self.ends_with("Please log in again.*returns no token")
 
 
@@ -421,8 +421,8 @@ class InAzure(CloudPromises, unittest.TestCase):
     inherited = {"SB_AZURE_NEW_SECRETS_VALID": "24h", "AZURE_CORE_COLLECT_TELEMETRY": "false"}
     reads, writes = r"/secrets/(?!secret-broker-probe)[\w-]+(?!/versions)[/?]", '"value"'
     token_command = "account get-access-token --subscription 4711 --resource https://vault.azure.net --query accessToken --output tsv"
-    answers = {"account show *": """echo '{"id": "4711", "name": "Shop", "user": {"name": "me@example.org"}}'""",
-               "cloud show *": """echo '{"suffixes": {"keyvaultDns": ".vault.azure.net"}}'"""}
+    commands = {"account show *": """echo '{"id": "4711", "name": "Shop", "user": {"name": "me@example.org"}}'""",
+                "cloud show *": """echo '{"suffixes": {"keyvaultDns": ".vault.azure.net"}}'"""}
 
     def log_in(self, facts):
         url = facts["settings"]["SB_AZURE_VAULT_URL"]
@@ -433,15 +433,15 @@ class InAzure(CloudPromises, unittest.TestCase):
                                        headers={"X-Identity-Header": "header"})
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.load_verify_locations(cadata=facts["certificate"])
-        with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS, context=tls) as answer:
-            self.credential = json.load(answer)["access_token"]
+        with urllib.request.urlopen(login, timeout=DEADLINE_SECONDS, context=tls) as response:
+            self.credential = json.load(response)["access_token"]
 
     def test_the_agent_ca_setting_is_the_fallback(self):
         self.shell["SB_AZURE_CA_FILE"] = self.shell.pop("REQUESTS_CA_BUNDLE")
-        self.assertIn("CA ca.pem", self.start().says("Store .*\n")[0])
+        self.assertIn("CA ca.pem", self.start().wait_for_output("Store .*\n")[0])
 
     def test_a_name_becomes_an_address(self):
-        self.start("azure", "shop").says(r"Store +https://shop\.vault\.azure\.net,")
+        self.start("azure", "shop").wait_for_output(r"Store +https://shop\.vault\.azure\.net,")
 
 
 class InGoogle(CloudPromises, unittest.TestCase):
@@ -456,7 +456,7 @@ class InGoogle(CloudPromises, unittest.TestCase):
     def log_in(self, facts):
         self.credential = Google(facts["settings"]).token
         config = {"core": {"account": "me@example.org"}, "api_endpoint_overrides": {"secretmanager": f"{facts['settings']['SB_GCP_ENDPOINT']}/"}}
-        self.answers = {"config list *": f"echo '{json.dumps(config)}'"}
+        self.commands = {"config list *": f"echo '{json.dumps(config)}'"}
 
 
 if __name__ == "__main__":

@@ -42,10 +42,10 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
         del self.headers["Accept-Encoding"]
         with contextlib.closing(store):
             store.request(self.command, self.path, self.rfile.read(int(self.headers.get("Content-Length", 0))), dict(self.headers))
-            answer = store.getresponse()
-            body = answer.read()
-        self.send_response(answer.status)
-        self.send_header("Content-Type", answer.getheader("Content-Type", "application/json"))
+            response = store.getresponse()
+            body = response.read()
+        self.send_response(response.status)
+        self.send_header("Content-Type", response.getheader("Content-Type", "application/json"))
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
@@ -59,7 +59,7 @@ class Forwarding(http.server.BaseHTTPRequestHandler):
 class Trial:
     def __init__(self, directory, shell, arguments):
         self.directory = directory
-        self.said = ""
+        self.output = ""
         self.terminal, theirs = pty.openpty()
         # A test that runs in the background would hand down that it ignores Ctrl+C.
         self.process = subprocess.Popen(["setsid", "--ctty", "env", "--default-signal", TRY, "--port", "0", *arguments], env=shell, cwd=directory,
@@ -74,17 +74,17 @@ class Trial:
     def read(self):
         """Returns false once the script has closed the terminal."""
         if not select.select([self.terminal], [], [], DEADLINE_SECONDS)[0]:
-            raise AssertionError(f"the trial hangs after:\n{self.said}")
+            raise AssertionError(f"the trial hangs after:\n{self.output}")
         try:
-            self.said += os.read(self.terminal, 65536).decode(errors="replace").replace("\r", "")
+            self.output += os.read(self.terminal, 65536).decode(errors="replace").replace("\r", "")
         except OSError:
             return False
         return True
 
-    def says(self, pattern):
-        while not (found := re.search(pattern, self.said)):
+    def wait_for_output(self, pattern):
+        while not (found := re.search(pattern, self.output)):
             if not self.read():
-                raise AssertionError(f"the trial has ended without “{pattern}”:\n{self.said}")
+                raise AssertionError(f"the trial has ended without “{pattern}”:\n{self.output}")
         return found
 
     def type(self, keys):
@@ -96,7 +96,8 @@ class Trial:
         return self.process.wait(DEADLINE_SECONDS)
 
     def await_request(self):
-        self.secret, self.password, self.url, self.request = self.says(r"create (\S+),.*\n.*password (\S+):\n +(\S+)/requests/(\S+)\n").groups()
+        found = self.wait_for_output(r"create (\S+),.*\n.*password (\S+):\n +(\S+)/requests/(\S+)\n")
+        self.secret, self.password, self.url, self.request = found.groups()
 
     def sbctl(self, person, *words):
         """Uses only what the trial has printed. Returns the JSON of a success, or else the text."""

@@ -207,9 +207,9 @@ namespace {
 const std::vector<Fault> &allFaults()
 {
     static const std::vector<Fault> faults{
-        {"refuses a value whose hash is another", R"(!= answer["content_hash"])", "== 0"},
-        {"refuses a value in the clear", R"(    if "value" in answer: raise)",
-         R"(    if "value" in answer: return base64.b64decode(answer["value"]).decode()
+        {"refuses a value whose hash is another", R"(!= response["content_hash"])", "== 0"},
+        {"refuses a value in the clear", R"(    if "value" in response: raise)",
+         R"(    if "value" in response: return base64.b64decode(response["value"]).decode()
     if 0: raise)"},
         {"keeps the keys that were not named", " | new\n", " and new or new\n"},
         {"tells exactly which keys are unchanged", "old.get(key) == new[key]", "False"},
@@ -234,7 +234,7 @@ const std::vector<Fault> &allFaults()
          R"(f"/jobs/{claimed['id']}/write", {"version": before})", R"("/heartbeat", {})"},
         {"does not write again if the secret has changed since", R"(earlier["version"] != before)",
          "0"},
-        {"makes it as long as wanted, from the wanted characters", R"(range(wish["length"]))",
+        {"makes it as long as wanted, from the wanted characters", R"(range(spec["length"]))",
          "range(9)"},
         {"goes on after 503", "    except Exception as fault: print",
          "    except KeyError as fault: print"},

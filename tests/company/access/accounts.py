@@ -37,7 +37,7 @@ def link_without_password(scene, person):
     """Whoever had the account before must not get the person's groups."""
     person.end(*LOGINS, *TOKENS)
     if person.has_password:
-        judges.login_answered(person, PASSWORD_LOGIN, scene.log_in_by_password(person), has_way=False)
+        judges.check_login(person, PASSWORD_LOGIN, scene.log_in_by_password(person), has_way=False)
     person.is_linked, person.has_password = True, False
 
 
@@ -56,7 +56,7 @@ class LogIn(PersonStep):
 
     def act(self, scene, person):
         labels = scene.model.claim_of(person) if self.has_claim else None
-        scene.tell(f"{self.name} logs in through the provider, " + (f"with the groups {labels}." if self.has_claim else "without the claim."))
+        scene.note(f"{self.name} logs in through the provider, " + (f"with the groups {labels}." if self.has_claim else "without the claim."))
         has_way = bool(not person.has_account or person.is_linked or person.has_password or person.scim_id)
         outcome = scene.log_in_by_provider(person, labels)
         if outcome[0]:
@@ -64,7 +64,7 @@ class LogIn(PersonStep):
                 link_without_password(scene, person)
             person.has_account = person.is_linked = True
             person.reported = person.reported.after_login(labels, scene.model.scim_token)
-        judges.login_answered(person, PROVIDER_LOGIN, outcome, has_way)
+        judges.check_login(person, PROVIDER_LOGIN, outcome, has_way)
 
 
 class Link(PersonStep):
@@ -104,10 +104,10 @@ class Enable(Disable):
 
     def act(self, scene, person):
         is_shut_out = "SCIM" in person.disabled_by and bool(scene.model.scim_token)
-        answer = scene.sbctl("user", "enable", address(self.name), may_refuse=is_shut_out)
-        judges.require(not is_shut_out or judges.says(answer, "identity provider"), "login",
+        result = scene.sbctl("user", "enable", address(self.name), may_refuse=is_shut_out)
+        judges.require(not is_shut_out or judges.has_line(result, "identity provider"), "login",
                        f"The answer does not say that the provider has deactivated {self.name}.")
-        if answer.is_done:
+        if result.is_done:
             person.disabled_by = {"SCIM"} if is_shut_out else set()
 
 
@@ -123,8 +123,8 @@ class SetPassword(PersonStep):
         cheapen_passwords(scene.server.database)
         person.end(*LOGINS, *TOKENS)
         person.has_account = person.has_password = True
-        judges.login_answered(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
-        scene.tell(f"{self.name} chooses another password.")
+        judges.check_login(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
+        scene.note(f"{self.name} chooses another password.")
         scene.call(bearer(person.login), "POST /auth/password", {"current_password": PASSWORD, "new_password": PASSWORD[::-1]})
         cheapen_passwords(scene.server.database)
         person.end(*LOGINS)
@@ -144,14 +144,14 @@ class Invite(PersonStep):
         return not model.has_provider and not person.has_account and self.role in model.roles
 
     def act(self, scene, person):
-        answer = scene.sbctl("user", "invite", address(self.name), "--role", self.role)
-        scene.tell(f"{self.name} accepts.")
-        scene.call({}, "POST /invitations/accept", {"token": re.search(r"#([\w-]+)", answer.output)[1], "password": PASSWORD})
+        result = scene.sbctl("user", "invite", address(self.name), "--role", self.role)
+        scene.note(f"{self.name} accepts.")
+        scene.call({}, "POST /invitations/accept", {"token": re.search(r"#([\w-]+)", result.output)[1], "password": PASSWORD})
         cheapen_passwords(scene.server.database)
         person.has_account = person.has_password = True
         grant = Grant(self.name, self.role, "everywhere")
         scene.model.grants[grant] = False
-        judges.grant_answered(scene.model, grant, answer)
+        judges.check_grant(scene.model, grant, result)
 
 
 @dataclass
@@ -169,14 +169,14 @@ class EndLogins(PersonStep):
         if self.by == "admin":
             scene.sbctl("session", "end", "--others", "--user", address(self.name))
         elif self.by == "provider":
-            scene.tell(f"The provider reports that {self.name} has logged out.")
+            scene.note(f"The provider reports that {self.name} has logged out.")
             token = scene.provider.sign({"sub": self.name, "events": {"http://schemas.openid.net/event/backchannel-logout": {}}})
             status, text = call("POST", f"{scene.server.url}/api/v1/auth/oidc/logout", f"logout_token={token}".encode(),
                                 {"Content-Type": "application/x-www-form-urlencoded"})
             if status != 200:
                 raise ProgramError(f"The logout was refused: {text.decode()}")
         else:
-            scene.tell(f"{self.name} logs out.")
+            scene.note(f"{self.name} logs out.")
             for kind in person.credentials.keys() & LOGINS:
                 scene.call(bearer(person.credentials[kind].secret), "POST /auth/logout")
         person.end(*LOGINS)

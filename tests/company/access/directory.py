@@ -23,7 +23,7 @@ class Join(MemberStep):
         return model.has_provider and self.group not in person.groups
 
     def act(self, scene, person):
-        scene.tell(f"{self.name} joins {self.group} at the provider.")
+        scene.note(f"{self.name} joins {self.group} at the provider.")
         person.groups.add(self.group)
 
 
@@ -34,7 +34,7 @@ class Leave(MemberStep):
         return self.group in person.groups
 
     def act(self, scene, person):
-        scene.tell(f"{self.name} leaves {self.group} at the provider.")
+        scene.note(f"{self.name} leaves {self.group} at the provider.")
         person.groups.remove(self.group)
 
 
@@ -79,7 +79,7 @@ class PushUser(PersonStep):
         return model.scim_token and (not person.has_account or person.is_linked or person.scim_id) and (person.is_in_scim or not self.by_patch)
 
     def act(self, scene, person):
-        scene.tell(f"SCIM sends {self.name} as {'active' if self.is_active else 'deactivated'}.")
+        scene.note(f"SCIM sends {self.name} as {'active' if self.is_active else 'deactivated'}.")
         user = {"schemas": ["urn:ietf:params:scim:schemas:core:2.0:User"], "userName": address(self.name), "externalId": self.name,
                 "active": self.is_active}
         if self.by_patch:
@@ -107,7 +107,7 @@ class DeleteUser(PersonStep):
         return model.scim_token and person.is_in_scim
 
     def act(self, scene, person):
-        scene.tell(f"SCIM deletes {self.name}.")
+        scene.note(f"SCIM deletes {self.name}.")
         scene.scim("DELETE", f"Users/{person.scim_id}")
         person.is_active, person.is_deleted, person.groups, person.reported = False, True, set(), Reported()
         person.disable("SCIM")
@@ -121,7 +121,7 @@ class PushMember(MemberStep):
 
     def act(self, scene, person):
         is_member = self.group in person.groups
-        scene.tell(f"SCIM {f'adds {self.name} to' if is_member else f'removes {self.name} from'} {self.group}.")
+        scene.note(f"SCIM {f'adds {self.name} to' if is_member else f'removes {self.name} from'} {self.group}.")
         scene.scim_patch(f"Groups/{scene.model.scim_groups[self.group]}",
                          {"op": "add" if is_member else "remove", "path": "members", "value": [{"value": person.scim_id}]})
         person.reported = person.reported.after_push(self.group, is_member)
@@ -148,7 +148,7 @@ class PushGroup(GroupStep):
     def run(self, scene):
         model, body = scene.model, scene.scim_group(self.group)
         members = [person for person in model.scim_users if self.group in person.groups]
-        scene.tell(f"SCIM sends {self.group} with the externalId {body.get('externalId')} and the members {[each.name for each in members]}.")
+        scene.note(f"SCIM sends {self.group} with the externalId {body.get('externalId')} and the members {[each.name for each in members]}.")
         is_new = self.group not in model.scim_groups
         if is_new:
             model.scim_groups[self.group] = scene.scim("POST", "Groups", body)["id"]
@@ -163,7 +163,7 @@ class RenameGroup(GroupStep):
     def run(self, scene):
         model, old = scene.model, scene.model.group_names[self.group]
         new = model.group_names[self.group] = f"{old}-new"
-        scene.tell(f"SCIM renames {old} to {new}.")
+        scene.note(f"SCIM renames {old} to {new}.")
         scene.scim_patch(f"Groups/{model.scim_groups[self.group]}", {"op": "replace", "path": "displayName", "value": new})
         if model.style == NAMES:
             model.group_roles = {grant._replace(holder=new) if grant.holder == old else grant for grant in model.group_roles}
@@ -173,7 +173,7 @@ class DeleteGroup(GroupStep):
     weight = 0.6
 
     def run(self, scene):
-        scene.tell(f"SCIM deletes {self.group}.")
+        scene.note(f"SCIM deletes {self.group}.")
         scene.scim("DELETE", f"Groups/{scene.model.scim_groups.pop(self.group)}")
         for person in scene.model.people.values():
             person.groups.discard(self.group)
@@ -196,11 +196,11 @@ class Return(MemberStep):
 
     def act(self, scene, person):
         PushUser(self.name, is_active=False, by_patch=True).run(scene)
-        scene.tell(f"{self.name} is now only in {self.group} at the provider.")
-        is_news, person.groups = self.group not in person.groups, {self.group}
+        scene.note(f"{self.name} is now only in {self.group} at the provider.")
+        is_change, person.groups = self.group not in person.groups, {self.group}
         PushUser(self.name, by_patch=True).run(scene)
         # Entra ID may not send an unchanged member again.
-        if is_news:
+        if is_change:
             (PushMember(self.name, self.group) if self.group in scene.model.scim_groups else PushGroup(self.group)).run(scene)
         LogIn(self.name, self.has_claim).run(scene)
 

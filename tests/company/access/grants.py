@@ -64,22 +64,23 @@ class AddGrant(GrantStep):
         return self.until == "end" if self.until else model.grants.get(self.grant, False)
 
     def is_possible(self, model):
-        is_news = model.grants.get(self.grant) != self.has_end(model)
-        return self.can_be_given(model) and model.people[self.holder].has_account and (is_news or not self.by_file)
+        is_change = model.grants.get(self.grant) != self.has_end(model)
+        return self.can_be_given(model) and model.people[self.holder].has_account and (is_change or not self.by_file)
 
     def run(self, scene):
         model = scene.model
         grants = model.grants | {self.grant: self.has_end(model)}
         may_refuse = self.until == "end" and self.may_come_from_group(model)
         if self.by_file:
-            answer = apply_grants(scene, grants, may_refuse)
+            result = apply_grants(scene, grants, may_refuse)
         else:
-            answer = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
+            result = scene.sbctl("grant", "add", address(self.holder), self.role, *repeated("--scope", map("=".join, SCOPES[self.scope].items())),
                                  *{None: [], "end": ["--until", END], "never": ["--until", "never"]}[self.until], may_refuse=may_refuse)
-        judges.require(answer.is_done or judges.says(answer, "an end would have no effect"), "limit", "The refusal has another reason than the end.")
-        if answer.is_done:
+        judges.require(result.is_done or judges.has_line(result, "an end would have no effect"), "limit",
+                       "The refusal has another reason than the end.")
+        if result.is_done:
             model.grants = grants
-            judges.grant_answered(model, self.grant, answer)
+            judges.check_grant(model, self.grant, result)
 
 
 @dataclass
@@ -102,14 +103,14 @@ class RemoveGrant(GrantStep):
         model = scene.model
         was_by_hand = model.grants.pop(self.grant, None) is not None
         if self.by_file:
-            answer = apply_grants(scene, model.grants)
+            result = apply_grants(scene, model.grants)
         else:
             rows = {key: row for key, row in judges.read_report(scene).items() if (row.person, row.role) == (self.holder, self.role)}
             # A grant with an end can stand beside an equal one from a group.
             key = max(rows, key=lambda each: (rows[each].scope == self.scope, rows[each].has_end))
-            answer = scene.sbctl("grant", "remove", *([address(self.holder), self.role] if len(rows) == 1 else [key]), may_refuse=not was_by_hand)
-        if answer.is_done:
-            judges.removal_answered(model, self.grant, answer)
+            result = scene.sbctl("grant", "remove", *([address(self.holder), self.role] if len(rows) == 1 else [key]), may_refuse=not was_by_hand)
+        if result.is_done:
+            judges.check_removal(model, self.grant, result)
 
 
 @dataclass
@@ -120,7 +121,7 @@ class ReachEnd(Step):
         return any(model.grants.values())
 
     def run(self, scene):
-        scene.tell("The end of the grants has come.")
+        scene.note("The end of the grants has come.")
         scene.server.database.sql("UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL")
         scene.model.grants = {grant: False for grant, has_end in scene.model.grants.items() if not has_end}
 
@@ -137,7 +138,7 @@ class MapGroup(GrantStep):
 
     def run(self, scene):
         scene.model.group_roles.add(self.grant)
-        judges.grant_answered(scene.model, self.grant, apply_group_roles(scene))
+        judges.check_grant(scene.model, self.grant, apply_group_roles(scene))
 
 
 class UnmapGroup(GrantStep):
@@ -173,10 +174,10 @@ class Protect(Step):
         model = scene.model
         own, groups = (Grant(holder, FOLDER_ROLE, model.scope_of_protection) for holder in (self.person, self.group))
         dropped = [grant for grant in [*model.grants, *model.group_roles] if grant.role == FOLDER_ROLE and grant not in (own, groups)]
-        answer = scene.sbctl("protect", SHOP, *(["--approver", address(self.person)] if self.person else []),
+        result = scene.sbctl("protect", SHOP, *(["--approver", address(self.person)] if self.person else []),
                              *(["--approver-group", self.group] if self.group else []), "--approvals", str(self.approvals), "--anyway", "--weaken",
                              may_refuse=bool(dropped) or model.is_protection_edited)
-        if not answer.is_done:
+        if not result.is_done:
             return
         # After a rename of the store, a new grant takes the place of the former one.
         ends = [model.grants[grant] for grant in dropped if grant.holder == self.person]
@@ -187,11 +188,11 @@ class Protect(Step):
             model.grants[own] = has_end
         if self.group:
             model.group_roles.add(groups)
-        judges.require(not has_end or judges.says(answer, self.person, END[:4]), "given", f"The answer does not say that {own} ends.")
+        judges.require(not has_end or judges.has_line(result, self.person, END[:4]), "given", f"The answer does not say that {own} ends.")
         for grant in dropped:
             if grant.holder in model.people and grant.holder != self.person:
-                judges.removal_answered(model, grant, answer)
-        rule_judge.changed(scene, answer)
+                judges.check_removal(model, grant, result)
+        rule_judge.changed(scene, result)
 
 
 @dataclass
@@ -229,11 +230,11 @@ class DeleteRole(Step):
     def run(self, scene):
         model = scene.model
         if self.by_file:
-            answer = apply(scene, roles=[{key: role[key] for key in ("name", "description", "permissions")}
+            result = apply(scene, roles=[{key: role[key] for key in ("name", "description", "permissions")}
                                          for role in scene.admin("GET /roles") if role["name"] in (FOLDER_ROLE, SECURITY, ON_CALL)])
             losers = [name for name, each in model.people.items()
                       if not each.disabled_by and any(grant.role == OWN_ROLE for grant in model.due(each))]
-            judges.require(not losers or judges.says(answer, r"\bloses?\b"), "removal", f"The plan does not say that {losers} lose the role.")
+            judges.require(not losers or judges.has_line(result, r"\bloses?\b"), "removal", f"The plan does not say that {losers} lose the role.")
         else:
             scene.sbctl("role", "delete", OWN_ROLE)
         forget_role(model, OWN_ROLE)

@@ -1,4 +1,4 @@
-"""The first three judges. `look` runs after each step, and steps show their answers to the functions `…_answered`."""
+"""The first three judges. `check` runs after each step, and steps pass their results to the `check_…` functions."""
 
 import re
 from typing import NamedTuple
@@ -31,7 +31,7 @@ PROMISES = {
     "project": "Rules do as said: a project's access report has the grants that work in its environments, and no others.",
 }
 
-# The words by which an answer says that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
+# The words with which sbctl reports that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
 HOLDS_OTHERWISE = r"(still|also|already) holds?|no effect while a group gives"
 BEYOND_FOLDER = rf"Warning:.* meant for .*{SHOP}"
 
@@ -74,15 +74,15 @@ def read_report(scene):
             for row in scene.admin("GET /reports/access?limit=1000")["items"] if row["email"] not in (address("admin"), address(REQUESTER))}
 
 
-def look(scene):
+def check(scene):
     rows = set(read_report(scene).values())
-    said_is_done(scene, rows)
+    report_is_true(scene, rows)
     repeating_changes_nothing(scene, rows)
     for person in scene.model.people.values():
         intent_holds(scene.model, person, [row for row in rows if row.person == person.name])
 
 
-def said_is_done(scene, rows):
+def report_is_true(scene, rows):
     people = scene.model.people.values()
     users = {user["email"].split("@")[0]: user for user in scene.admin("GET /users")}
     for person in people:
@@ -98,21 +98,21 @@ def said_is_done(scene, rows):
         named = {each["user_id"] for each in explanation["eligible_approvers"]}
         roles = voting_roles(scene, folder, explanation["workflow"]["id"])
         for person in people:
-            said = rights_in_report(scene.model, rows, person, folder, roles)
+            reported = rights_in_report(scene.model, rows, person, folder, roles)
             for kind, credential in person.credentials.items():
                 for right, route, body in ((REQUEST, "POST /requests/read", read), (APPROVE, f"POST /requests/{request}/approve", {})):
-                    status, answer = scene.server.call(bearer(credential.secret), route, body)
+                    status, response = scene.server.call(bearer(credential.secret), route, body)
                     require(status != 401, "given", f"{person.name}'s {kind} has ended.")
                     # A person has one vote. Only a credential that may vote learns that it is cast.
-                    can = status < 300 or answer["error"] == "already_voted"
+                    can = status < 300 or response["error"] == "already_voted"
                     if not can and status not in (403, 404):
-                        raise ProgramError(f"{route} has answered: {answer}")
-                    require(can == (right in said and right in credential.permissions), "report",
-                            f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(said)}.")
-                    if right == APPROVE and answer.get("status") == "approved":
+                        raise ProgramError(f"{route} has answered: {response}")
+                    require(can == (right in reported and right in credential.permissions), "report",
+                            f"{person.name}'s {kind} {'can' if can else 'cannot'} use {right} in {folder}. The report gives {sorted(reported)}.")
+                    if right == APPROVE and response.get("status") == "approved":
                         request = scene.admin("POST /requests/read", read)["id"]
             is_named = person.has_account and users[person.name]["id"] in named
-            require(is_named == (APPROVE in said), "explain", f"For {folder}, it {'names' if is_named else 'leaves out'} {person.name}.")
+            require(is_named == (APPROVE in reported), "explain", f"For {folder}, it {'names' if is_named else 'leaves out'} {person.name}.")
 
 
 def voting_roles(scene, folder, workflow_id):
@@ -127,9 +127,9 @@ def voting_roles(scene, folder, workflow_id):
 def nobody_can_request(scene, read):
     for person in scene.model.people.values():
         for kind, credential in person.credentials.items():
-            status, answer = scene.server.call(bearer(credential.secret), "POST /requests/read", read)
-            require(status == 403 or (status >= 400 and "is archived" in str(answer)), "taken",
-                    f"In the archived project, a request with {person.name}'s {kind} gets: {answer}")
+            status, response = scene.server.call(bearer(credential.secret), "POST /requests/read", read)
+            require(status == 403 or (status >= 400 and "is archived" in str(response)), "taken",
+                    f"In the archived project, a request with {person.name}'s {kind} gets: {response}")
 
 
 def rights_in_report(model, rows, person, folder, roles):
@@ -144,15 +144,15 @@ def try_ways_in(scene, person, user_id):
     for kind, credential in person.ended.items():
         require(scene.server.call(bearer(credential.secret), "GET /roles")[0] == 401, "taken", f"{person.name}'s former {kind} still works.")
     if person.has_password:
-        login_answered(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
+        check_login(person, PASSWORD_LOGIN, scene.log_in_by_password(person))
         if person.disabled_by:
             # Otherwise the tries would lock the person out.
             scene.admin(f"POST /users/{user_id}/unlock")
     if person.trust is not None or PIPELINE_LOGIN in person.ended:
-        login_answered(person, PIPELINE_LOGIN, scene.log_in_as_pipeline(), has_way=person.trust is not None)
+        check_login(person, PIPELINE_LOGIN, scene.log_in_as_pipeline(), has_way=person.trust is not None)
 
 
-def login_answered(person, kind, outcome, has_way=True):
+def check_login(person, kind, outcome, has_way=True):
     """Keeps the older of two logins, because that one must follow the changes."""
     token, refusal = outcome
     require(bool(token) == (has_way and not person.disabled_by), "login",
@@ -167,7 +167,7 @@ def repeating_changes_nothing(scene, rows):
     for person in model.people.values():
         claim = model.claim_of(person)
         if person.is_linked and (person.disabled_by or person.reported.after_login(claim, model.scim_token) == person.reported):
-            login_answered(person, PROVIDER_LOGIN, scene.log_in_by_provider(person, claim))
+            check_login(person, PROVIDER_LOGIN, scene.log_in_by_provider(person, claim))
             repeated.append(f"{person.name}'s login")
     for group, group_id in model.scim_groups.items():
         if model.scim_token and all(each.reported.after_push(group, group in each.groups) == each.reported for each in model.scim_users):
@@ -196,11 +196,11 @@ def intent_holds(model, person, rows):
         require(model.grants.get(grant) or not all(row.has_end for row in same), "source", f"{person.name} has an end for {grant}.")
 
 
-def says(answer, *patterns):
-    return any(all(re.search(pattern, line) for pattern in patterns) for line in answer.text.splitlines())
+def has_line(result, *patterns):
+    return any(all(re.search(pattern, line) for pattern in patterns) for line in result.text.splitlines())
 
 
-def grant_answered(model, grant, answer):
+def check_grant(model, grant, result):
     """Somebody who gives an end or a narrower scope to a holder means to limit the role."""
     folders = model.folders_in(grant.scope)
     person = model.people.get(grant.holder)
@@ -209,27 +209,27 @@ def grant_answered(model, grant, answer):
         reach = model.folders_in(other.scope)
         outlasts = model.grants.get(grant) and not model.grants.get(other) and reach & folders
         if other.role == grant.role and (outlasts or folders < reach):
-            require(says(answer, HOLDS_OTHERWISE), "limit", f"The answer is silent about {other}, which stays.")
-            require(other.scope == grant.scope or says(answer, grant.holder, "Grants add up"), "limit", f"Nothing warns that {other} adds to it.")
+            require(has_line(result, HOLDS_OTHERWISE), "limit", f"The answer is silent about {other}, which stays.")
+            require(other.scope == grant.scope or has_line(result, grant.holder, "Grants add up"), "limit", f"Nothing warns that {other} adds to it.")
     if grant.role == FOLDER_ROLE and folders - {SHOP}:
-        require(says(answer, BEYOND_FOLDER), "limit", f"The role of {SHOP} now lets {grant.holder} approve elsewhere, without a warning.")
+        require(has_line(result, BEYOND_FOLDER), "limit", f"The role of {SHOP} now lets {grant.holder} approve elsewhere, without a warning.")
 
 
-def removal_answered(model, grant, answer):
+def check_removal(model, grant, result):
     person = model.people[grant.holder]
-    has_warned = says(answer, HOLDS_OTHERWISE, person.name)
+    has_warned = has_line(result, HOLDS_OTHERWISE, person.name)
     for other in sorted(model.due(person)):
         overlaps = model.folders_in(other.scope) & model.folders_in(grant.scope)
-        if other.role == grant.role and (overlaps or says(answer, "no longer holds")):
+        if other.role == grant.role and (overlaps or has_line(result, "no longer holds")):
             require(has_warned, "removal", f"The answer does not say that {person.name} keeps {other}.")
     require(not has_warned or any(other.role == grant.role for other in model.excused(person)), "removal",
             f"Nothing gives {person.name} the role any more, but the answer says so.")
 
 
-def plan_answered(model, lost_scopes, answer):
+def check_plan(model, lost_scopes, result):
     """The plan removes the project or environment through which these scopes have applied. It names their holders, and no bystander."""
     def is_named(name, role):
-        return says(answer, rf"“{name}”.* loses? the role “{role}”")
+        return has_line(result, rf"“{name}”.* loses? the role “{role}”")
 
     for grant in sorted(model.group_roles):
         require(grant.scope not in lost_scopes or is_named(grant.holder, grant.role), "removal", f"The plan is silent about {grant}.")

@@ -212,13 +212,13 @@ class Model:
 
     def due(self, person):
         """The grants that the person must hold: those by hand, and those of true groups that the provider has reported under that label."""
-        told = person.reported
-        labels = told.labels_of_login & set(self.claim_of(person))
-        labels |= set(map(self.label_in_scim, (told.groups_of_scim - told.denied) & person.groups))
+        reported = person.reported
+        labels = reported.labels_of_login & set(self.claim_of(person))
+        labels |= set(map(self.label_in_scim, (reported.groups_of_scim - reported.denied) & person.groups))
         return self.by_hand(person) | {grant for grant in self.group_roles if grant.holder in labels}
 
     def excused(self, person):
         """The grants that the person may hold. A former group counts until the provider next reports on it."""
-        told = person.reported
-        groups = set(map(group_of, told.labels_of_login)) | (told.groups_of_scim - told.denied)
+        reported = person.reported
+        groups = set(map(group_of, reported.labels_of_login)) | (reported.groups_of_scim - reported.denied)
         return self.by_hand(person) | {grant for grant in self.group_roles if group_of(grant.holder) in groups}

@@ -26,9 +26,9 @@ def apply_projects(scene, with_billing=True):
     shop = {"name": "shop", "environments": [environment("other", *model.folders_of_shop)]}
     projects = [shop, billing] if with_billing else [shop]
     plan = scene.trials and scene.sbctl("apply", "--dry-run", "--prune", "-f", "-", typed=json.dumps({"projects": projects}))
-    answer = apply(scene, projects=projects)
+    result = apply(scene, projects=projects)
     rule_judge.changed(scene, plan)
-    return answer
+    return result
 
 
 def set_targets(scene, name, *folders):
@@ -78,8 +78,8 @@ class DeleteEnvironment(ProjectStep):
 
     def run(self, scene):
         scopes = forget_environment(scene.model)
-        answer = apply_projects(scene) if self.by_file else change(scene, "environment", "delete", "billing/prod")
-        judges.plan_answered(scene.model, scopes, answer)
+        result = apply_projects(scene) if self.by_file else change(scene, "environment", "delete", "billing/prod")
+        judges.check_plan(scene.model, scopes, result)
 
 
 class CreateEnvironment(ProjectStep):
@@ -92,7 +92,7 @@ class CreateEnvironment(ProjectStep):
     def run(self, scene):
         scene.model.has_environment, scene.model.billing_type = True, "prod"
         if self.by_file:
-            judges.plan_answered(scene.model, [], apply_projects(scene))
+            judges.check_plan(scene.model, [], apply_projects(scene))
         else:
             change(scene, "environment", "create", "billing", "prod", "--type", "prod")
             set_targets(scene, "billing/prod", BILLING)
@@ -105,8 +105,8 @@ class ArchiveProject(ProjectStep):
     def run(self, scene):
         scopes = ["environment", *(scope for scope in SCOPES_OF_ENVIRONMENT if scene.model.folders_in(scope))]
         scene.model.is_archived = True
-        answer = apply_projects(scene) if self.by_file else change(scene, "project", "archive", "billing")
-        judges.plan_answered(scene.model, scopes, answer)
+        result = apply_projects(scene) if self.by_file else change(scene, "project", "archive", "billing")
+        judges.check_plan(scene.model, scopes, result)
 
 
 @dataclass
@@ -120,7 +120,7 @@ class PruneProject(Step):
     def run(self, scene):
         scopes = forget_environment(scene.model)
         scene.model.is_archived = True
-        judges.plan_answered(scene.model, scopes, apply_projects(scene, with_billing=False))
+        judges.check_plan(scene.model, scopes, apply_projects(scene, with_billing=False))
 
 
 class RestoreProject(ProjectStep):
@@ -132,7 +132,7 @@ class RestoreProject(ProjectStep):
     def run(self, scene):
         scene.model.is_archived = False
         if self.by_file:
-            judges.plan_answered(scene.model, [], apply_projects(scene))
+            judges.check_plan(scene.model, [], apply_projects(scene))
         else:
             change(scene, "project", "activate", "billing")
 

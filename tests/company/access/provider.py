@@ -26,15 +26,15 @@ def encoded(data):
 class Handler(BaseHTTPRequestHandler):
     def do_GET(self):
         issuer = self.server.issuer
-        self.answer(self.server.keys if self.path == "/keys" else
-                    {"issuer": issuer, "authorization_endpoint": f"{issuer}/login", "token_endpoint": f"{issuer}/token",
-                     "jwks_uri": f"{issuer}/keys"})
+        self.respond(self.server.keys if self.path == "/keys" else
+                     {"issuer": issuer, "authorization_endpoint": f"{issuer}/login", "token_endpoint": f"{issuer}/token",
+                      "jwks_uri": f"{issuer}/keys"})
 
     def do_POST(self):
         form = dict(parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
-        self.answer({"token_type": "Bearer", "access_token": "unused", "id_token": self.server.tokens.pop(form["code"])})
+        self.respond({"token_type": "Bearer", "access_token": "unused", "id_token": self.server.tokens.pop(form["code"])})
 
-    def answer(self, content):
+    def respond(self, content):
         body = json.dumps(content).encode()
         self.send_response(200)
         self.send_header("Content-Type", "application/json")
@@ -76,9 +76,9 @@ class Provider(ThreadingHTTPServer):
         outcome = wait_for(lambda: self.browse(server, claims), "the server has time for a login", pause=0.5)
         if "error" in outcome:
             return None, outcome["error_description"]
-        status, answer = server.call({}, "POST /auth/oidc/token",
-                                     {"code": outcome["code"], "verifier": VERIFIER} | ({"password": password} if password else {}))
-        return (answer["token"], None) if status == 200 else (None, str(answer))
+        status, response = server.call({}, "POST /auth/oidc/token",
+                                       {"code": outcome["code"], "verifier": VERIFIER} | ({"password": password} if password else {}))
+        return (response["token"], None) if status == 200 else (None, str(response))
 
 
 def redirect_of(server, page, query, cookie=""):
@@ -86,12 +86,12 @@ def redirect_of(server, page, query, cookie=""):
     connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=DEADLINE_SECONDS)
     try:
         connection.request("GET", f"/api/v1/auth/oidc/{page}?{urlencode(query)}", headers={"Cookie": cookie})
-        answer = connection.getresponse()
-        told = dict(parse_qsl(urlsplit(answer.headers.get("Location", "")).query))
-        if answer.status == 503 or told.get("error") == "busy":
+        response = connection.getresponse()
+        parameters = dict(parse_qsl(urlsplit(response.headers.get("Location", "")).query))
+        if response.status == 503 or parameters.get("error") == "busy":
             return None, None
-        if answer.status != 303:
-            raise ProgramError(f"The login's page “{page}” has answered {answer.status}: {answer.read().decode()}")
-        return told, answer.headers.get("Set-Cookie", "").split(";")[0]
+        if response.status != 303:
+            raise ProgramError(f"The login's page “{page}” has answered {response.status}: {response.read().decode()}")
+        return parameters, response.headers.get("Set-Cookie", "").split(";")[0]
     finally:
         connection.close()

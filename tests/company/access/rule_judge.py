@@ -2,14 +2,14 @@
 
 import re
 
-from access.judges import read_report, require, says
+from access.judges import read_report, require, has_line
 from access.model import APPROVE, KNOWN_SECRETS, ON_CALL, REQUEST, SCOPES
 from access.trials import CHANGE, READ, Trials, Way
 
 ROW_OF_EFFECT = re.compile(r"(?P<secrets>\d+) secrets? gets? (?P<verdict>[\w ]+): (?:\w+:)?(?P<folder>[\w/]*)(?P<words>.*)")
 
 
-def look(scene):
+def check(scene):
     """Trials cost much, so they are repeated only if rights or logins are new. `changed` does it for rules."""
     if scene.trials:
         rows = read_report(scene)
@@ -24,14 +24,14 @@ def begin(scene):
         judge(scene, read_report(scene))
 
 
-def changed(scene, answer):
-    """Each command that can change the rules shows its answer here. Returns it."""
+def changed(scene, result):
+    """Each command that can change the rules passes its result here. Returns that result."""
     if before := scene.trials:
         judge(scene, read_report(scene))
-        effect_is_true(before, scene.trials, answer)
+        effect_is_true(before, scene.trials, result)
         if before.rows == scene.trials.rows:
-            effect_names_grants(before, scene.trials, answer)
-    return answer
+            effect_names_grants(before, scene.trials, result)
+    return result
 
 
 def judge(scene, rows):
@@ -68,15 +68,15 @@ def coverage_is_true(trials, rows):
     require(all(homes) and all(row["secrets"] == homes.count(row) for row in rows), "coverage", f"The rows count other secrets: {rows}")
     for secret, row in zip(KNOWN_SECRETS, homes):
         for kind in (READ, CHANGE):
-            plain, said = Way(secret, kind), row["rules"][kind]
+            plain, reported = Way(secret, kind), row["rules"][kind]
             found = [trial for way, trial in trials.results.items() if way[:2] == plain[:2]]
-            seen = f"For {plain}, it has {said}. Requests get {[(each.rule, each.approvals) for each in found]}."
+            seen = f"For {plain}, it has {reported}. Requests get {[(each.rule, each.approvals) for each in found]}."
             require(bool(found) != ("refuses requests" in row.get("note", "")), "coverage", f"{seen} The note is: {row.get('note')}")
             if not found:
                 continue
-            require((said.get("policy"), said["approvals"]) in [(each.rule, each.approvals) for each in found]
-                    and said["approvals"] == min(each.approvals for each in found)
-                    and said["depends_on_environment"] == any(each.workflow != found[0].workflow for each in found), "coverage", seen)
+            require((reported.get("policy"), reported["approvals"]) in [(each.rule, each.approvals) for each in found]
+                    and reported["approvals"] == min(each.approvals for each in found)
+                    and reported["depends_on_environment"] == any(each.workflow != found[0].workflow for each in found), "coverage", seen)
             environment = trials.results[plain].environment
             require(row["rules"].get("environment") == environment, "coverage", f"{secret} is in {environment}, but its row is {row}.")
             require("In an emergency" in row.get("note", "") or not any(each.in_emergency for each in found), "coverage",
@@ -102,9 +102,9 @@ def lint_knows_reach(scene, rule, findings, notes):
             f"“{name}” decides only for new secrets, and has no note.")
 
 
-def rule_answered(scene, name, answer):
+def check_rule(scene, name, result):
     rule = next(each for each in scene.trials.rules.values() if each["name"] == name)
-    require(not is_useless(scene, rule) or says(answer, "Warning", f"“{name}”", "rank higher|matches no request|never decides"), "shadow",
+    require(not is_useless(scene, rule) or has_line(result, "Warning", f"“{name}”", "rank higher|matches no request|never decides"), "shadow",
             f"“{name}” decides no request, and the answer does not say so.")
 
 
@@ -182,8 +182,8 @@ def outcome(trials, way):
     return trial and (trial.environment, trial.approvals, *map(trial.workflow.get, ("id", "further_groups", "emergency_role_id")))
 
 
-def effect_is_true(before, after, answer):
-    rows = list(ROW_OF_EFFECT.finditer(answer.text))
+def effect_is_true(before, after, result):
+    rows = list(ROW_OF_EFFECT.finditer(result.text))
     ways = sorted((way for way in before.results | after.results if way.secret in KNOWN_SECRETS and outcome(before, way) != outcome(after, way)),
                   key=str)
     certain = [way for way in ways if way in before.results and way in after.results]
@@ -204,7 +204,7 @@ def effect_is_true(before, after, answer):
             require(sum(map(int, re.findall(r"\d+", needs))) in real, "effect", f"Requests for {way.secret} need {real}, but: {row[0]}")
 
 
-def effect_names_grants(before, after, answer):
+def effect_names_grants(before, after, result):
     """No grant has changed, so only a move can let other people request a secret, or vote under the same workflow."""
     for way in (Way(secret, READ) for secret in KNOWN_SECRETS):
         old, new = before.results.get(way), after.results.get(way)
@@ -215,5 +215,5 @@ def effect_names_grants(before, after, answer):
             if old.workflow == new.workflow:
                 people |= (more.voters - fewer.voters) | (more.in_emergency - fewer.in_emergency)
             for name in sorted(people):
-                require(any(says(answer, f"“{row.role}”", rf"\b{verb}s?\b") for row in after.rows if row.person == name), "reach",
+                require(any(has_line(result, f"“{row.role}”", rf"\b{verb}s?\b") for row in after.rows if row.person == name), "reach",
                         f"{name} {verb}s {way.secret}, and the answer names no such grant.")

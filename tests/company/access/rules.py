@@ -28,7 +28,7 @@ def save_rule(scene, verb, name, priority, *options):
     scene.model.rules[name] = priority
     if priority == ABOVE_PROTECTION:
         scene.model.protection_decides = False
-    rule_judge.rule_answered(scene, name, change(scene, "policy", verb, name, "--priority", str(priority), *options))
+    rule_judge.check_rule(scene, name, change(scene, "policy", verb, name, "--priority", str(priority), *options))
 
 
 @dataclass
@@ -160,14 +160,14 @@ class CopyToNewServer(RuleStep):
 
     def act(self, scene):
         exported = scene.sbctl("export", "--stores").output
-        scene.tell("On a new server:")
-        with Scene(scene.foundation, NO_PROVIDER, scene.story) as copy:
+        scene.note("On a new server:")
+        with Scene(scene.foundation, NO_PROVIDER, scene.transcript) as copy:
             copy.open_empty()
             while copy.model.store_name != scene.model.store_name:
                 RenameStore().act(copy)
             copy.sbctl("apply", "--yes", "-f", copy.write("exported.yaml", exported))
             rule_judge.copy_has_same_rules(scene, copy)
-        scene.tell("Back on the first server.")
+        scene.note("Back on the first server.")
 
 
 KINDS = [CreateRule, MoveRule, RemoveRule, SetFurtherGroup, SetEmergencyRole, Appoint, RenameStore, MoveFolder, CopyToNewServer]

@@ -59,8 +59,8 @@ class AccessSimulation(Simulation):
                         run.steps.append(step)
                         step.run(scene)
                         if step.reaches_server:
-                            judges.look(scene)
-                            rule_judge.look(scene)
+                            judges.check(scene)
+                            rule_judge.check(scene)
             except judges.Violation as violation:
                 run.broken, run.text = violation.promise, str(violation)
             except ProgramError as trouble:

@@ -61,9 +61,9 @@ def connect_store(server):
     agent = server.ask("admin", "POST /agents", {"name": "files"})
     secrets = {"provider_type": "file", "cluster_name": "", "items": [{"secret_ref": secret} for secret in KNOWN_SECRETS]}
     for route, body in (("heartbeat", {"stores": [{"provider_type": "file"}]}), ("secrets/bulk", secrets)):
-        status, answer = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
+        status, response = server.call({"X-Agent-Secret": agent["agent_secret"]}, f"POST /agents/{agent['id']}/{route}", body)
         if status >= 300:
-            raise ProgramError(f"The agent's {route} was refused: {answer}")
+            raise ProgramError(f"The agent's {route} was refused: {response}")
 
 
 class Foundation:
@@ -109,7 +109,7 @@ class Foundation:
             ask(f"PUT /environments/{environment['id']}/targets", {"targets": [{"provider_type": "file", "secret_ref_prefix": folder}]})
 
 
-class Answer(NamedTuple):
+class CommandResult(NamedTuple):
     is_done: bool
     output: str
     # Standard output and standard error.
@@ -117,11 +117,11 @@ class Answer(NamedTuple):
 
 
 class Scene(contextlib.ExitStack):
-    """Adds all that the steps do and hear to `story`."""
+    """Records the commands of the steps, and their output, in `transcript`."""
 
-    def __init__(self, foundation, style, story):
+    def __init__(self, foundation, style, transcript):
         super().__init__()
-        self.foundation, self.provider, self.model, self.story = foundation, foundation.provider, Model(style), story
+        self.foundation, self.provider, self.model, self.transcript = foundation, foundation.provider, Model(style), transcript
         self.folder = self.server = None
         # The latest trials of the fourth judge, once it works.
         self.trials = None
@@ -144,8 +144,8 @@ class Scene(contextlib.ExitStack):
         self.server.start()
         self.callback(self.server.kill)
 
-    def tell(self, text):
-        self.story.append(f"# {text}")
+    def note(self, text):
+        self.transcript.append(f"# {text}")
 
     def admin(self, route, body=None):
         return self.server.ask("admin", route, body)
@@ -167,24 +167,25 @@ class Scene(contextlib.ExitStack):
 
     def sbctl(self, *arguments, person=None, typed="", may_refuse=False, at_terminal=False):
         """Runs the command as the administrator, or with the login of `person`. With `may_refuse`, it may find an object in the wrong state."""
-        self.story.append(f"{person.name if person else 'admin'}$ sbctl {shlex.join(arguments)}" + (f" <<< {shlex.quote(typed)}" if typed else ""))
+        redirection = f" <<< {shlex.quote(typed)}" if typed else ""
+        self.transcript.append(f"{person.name if person else 'admin'}$ sbctl {shlex.join(arguments)}{redirection}")
         ended = self.run_sbctl(arguments, person, typed, at_terminal)
         text = (ended.stdout or "") + ended.stderr
-        self.story.extend(f"    {line}" for line in (ended.stderr if "json" in arguments else text).splitlines())
+        self.transcript.extend(f"    {line}" for line in (ended.stderr if "json" in arguments else text).splitlines())
         # For `apply`, that is an error in the file.
         refusal = 2 if arguments[0] == "apply" else 6
         if ended.returncode not in ((0, refusal) if may_refuse else (0,)):
             raise ProgramError(f"sbctl has exited with {ended.returncode}: {text}")
-        return Answer(ended.returncode == 0, ended.stdout, text)
+        return CommandResult(ended.returncode == 0, ended.stdout, text)
 
     def sbctl_json(self, *arguments, **options):
         return json.loads(self.sbctl(*arguments, "-o", "json", **options).output)
 
     def call(self, headers, route, body=None):
-        status, answer = self.server.call(headers, route, body)
+        status, response = self.server.call(headers, route, body)
         if status >= 300:
-            raise ProgramError(f"{route} was refused: {answer}")
-        return answer
+            raise ProgramError(f"{route} was refused: {response}")
+        return response
 
     def scim(self, method, path, body=None):
         return self.call(bearer(self.model.scim_token), f"{method} /scim/v2/{path}", body)
@@ -212,5 +213,5 @@ class Scene(contextlib.ExitStack):
         return self.provider.log_in(self.server, claims, PASSWORD if person.has_password and not person.is_linked else None)
 
     def log_in(self, route, body):
-        status, answer = self.server.call({}, f"POST /auth/{route}", body)
-        return (answer["token"], None) if status == 200 else (None, str(answer))
+        status, response = self.server.call({}, f"POST /auth/{route}", body)
+        return (response["token"], None) if status == 200 else (None, str(response))

@@ -79,10 +79,10 @@ class Trials:
         body = {"target_provider_type": "file", "target_secret_ref": way.secret, "justification": "a try",
                 "project_id": self.projects.get(way.project, ""), "environment": way.environment or ""}
         route, values = ("POST /requests/read", {}) if way.kind == READ else ("POST /requests", {"key_values": {"KEY": "new value"}})
-        status, answer = self.scene.server.call(bearer(token or self.scene.server.tokens[REQUESTER]), route, body | values)
-        if status >= 300 and not (token and status == 403) and "is archived" not in str(answer):
-            raise ProgramError(f"The server has refused {way}: {answer}")
-        return answer if status < 300 else None
+        status, response = self.scene.server.call(bearer(token or self.scene.server.tokens[REQUESTER]), route, body | values)
+        if status >= 300 and not (token and status == 403) and "is archived" not in str(response):
+            raise ProgramError(f"The server has refused {way}: {response}")
+        return response if status < 300 else None
 
     def attempt(self, way):
         if not (request := self.submit(way)):
@@ -105,16 +105,16 @@ class Trials:
             for name, login in (self.logins | {"admin": self.scene.server.tokens["admin"]}).items():
                 if request["status"] != "pending":
                     request = self.submit(way)
-                status, answer = self.scene.server.call(bearer(login), f"POST /requests/{request['id']}/{act}", body)
+                status, response = self.scene.server.call(bearer(login), f"POST /requests/{request['id']}/{act}", body)
                 # On a slow machine, a login gets too old for an emergency. Only a holder of the role is told so.
-                if status < 300 or answer["error"] == "fresh_login_required":
+                if status < 300 or response["error"] == "fresh_login_required":
                     able.add(name)
                 elif status not in (403, 404):
-                    raise ProgramError(f"For {way}, {name}'s “{act}” has got: {answer}")
+                    raise ProgramError(f"For {way}, {name}'s “{act}” has got: {response}")
                 if status != 404:
                     trial.viewers.add(name)
                 if status < 300:
-                    request = answer
+                    request = response
                 if act == "approve" and request["status"] == "approved":
                     trial.is_approved = True
 

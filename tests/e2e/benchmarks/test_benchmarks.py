@@ -25,7 +25,7 @@ class Runs(unittest.TestCase):
         self.assertRegex(done.stdout.splitlines()[-1], last_line, done.stdout)
         return done.stdout
 
-    def test_growth_gets_the_answers_that_it_expects(self):
+    def test_growth_gets_the_responses_that_it_expects(self):
         output = self.run_to(r"^(All \d{3} kept|Missed: \d+ of \d{3})", "growth.py", "--rounds", "1", *self.keep)
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
@@ -46,7 +46,7 @@ class Runs(unittest.TestCase):
         self.assertRegex(output, "Nothing failed|Failed at 1 ")
         self.assertNotIn("/explain", output)
 
-    def test_a_day_without_requests_tells_its_cores(self):
+    def test_a_day_without_requests_reports_its_cores(self):
         output = self.run_to(r"\S", "day.py", "--rate", "0", "--seconds", "1", *self.keep)
         self.assertRegex(output, r"Requests: 0 of 0 executed.*\nCPU in cores: server \d\.\d+, PostgreSQL \d\.\d+")
         self.assertRegex(output, "Nothing failed|Failed at 0 ")
@@ -63,7 +63,7 @@ class Runs(unittest.TestCase):
 
 
 class Verdicts(unittest.TestCase):
-    def test_a_call_is_judged_by_its_time_and_its_answer(self):
+    def test_a_call_is_judged_by_its_time_and_its_response(self):
         # The small company has needed 1 ms for 100 bytes.
         for expect, milliseconds, size, is_empty, fault in [
                 (Expect.SAME, 2, 110, False, ""), (Expect.SAME, 2.1, 100, False, "missed"), (Expect.SAME, 1, 200, False, "unequal answers"),

@@ -63,9 +63,9 @@ class Dev(DatabaseTest):
         """Returns standard error, unless that is a terminal."""
         first = dev.stdout.readline()
         dev.terminate()
-        said = dev.communicate(timeout=DEADLINE_SECONDS)[1]
-        self.assertIn("listens on", first, said)
-        return said
+        stderr = dev.communicate(timeout=DEADLINE_SECONDS)[1]
+        self.assertIn("listens on", first, stderr)
+        return stderr
 
     def wait_for_question(self):
         terminal, other_end = pty.openpty()
@@ -78,13 +78,13 @@ class Dev(DatabaseTest):
         self.assertIn(f"“{self.database.name}”", shown.decode())
         return dev, terminal
 
-    def test_a_script_is_told_and_warned_once(self):
+    def test_a_script_is_informed_and_warned_once(self):
         self.sql("CREATE TABLE orders ()")
         for is_foreign in (True, False):
-            said = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
-            self.assertIn(f"Using the database “{self.database.name}” at {self.database.host}, because DATABASE_URL is set.", said)
-            self.assertEqual("tables of another application" in said, is_foreign)
-            self.assertNotIn("hunter2", said)
+            stderr = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
+            self.assertIn(f"Using the database “{self.database.name}” at {self.database.host}, because DATABASE_URL is set.", stderr)
+            self.assertEqual("tables of another application" in stderr, is_foreign)
+            self.assertNotIn("hunter2", stderr)
 
     def test_a_person_is_asked(self):
         # Rails has a table with the name of one of ours.

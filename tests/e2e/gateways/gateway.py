@@ -47,21 +47,21 @@ class Relay(http.server.BaseHTTPRequestHandler):
         name = f"{self.command} {re.sub('[0-9a-f-]{36}', 'ID', self.path.removeprefix('/api/v1').split('?')[0])}"
         fault = self.server.fault_of(name)
         if not fault or fault.arrives:
-            status, headers, answer = self.forward(body)
+            status, headers, content = self.forward(body)
             if status == 201 and name in ("POST /requests", "POST /requests/read"):
-                self.server.on_request(json.loads(answer)["id"])
+                self.server.on_request(json.loads(content)["id"])
         if fault and callable(fault.body):
-            answer = fault.body(answer)
+            content = fault.body(content)
         elif fault:
-            status, headers, answer = fault.status, {"Content-Type": "text/html", **fault.headers}, fault.body
+            status, headers, content = fault.status, {"Content-Type": "text/html", **fault.headers}, fault.body
         if status:
             self.send_response_only(status)
             for key, value in headers.items():
                 if key.lower() not in ("transfer-encoding", "content-length", "connection"):
                     self.send_header(key, value)
-            self.send_header("Content-Length", len(answer))
+            self.send_header("Content-Length", len(content))
             self.end_headers()
-            self.wfile.write(answer)
+            self.wfile.write(content)
 
     do_GET = do_POST = do_PUT = do_DELETE = relay
 
@@ -133,9 +133,9 @@ class GatewayTest(programs.ProgramTest):
     def attempt(self, line, typed=""):
         return sbctl(*line.split(), env=self.home_of("admin", SB_SERVER=self.url), typed=typed, code=None)
 
-    def check(self, run, code, *said):
+    def check(self, run, code, *messages):
         self.assertEqual(run.returncode, code, run)
-        for text in said:
+        for text in messages:
             self.assertIn(text, run.stderr)
 
     def ready_read(self, *more):

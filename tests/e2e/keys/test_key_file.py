@@ -151,9 +151,9 @@ class KeyFile(KeyFileTest):
             for command in ("serve", "check-config"):
                 self.assertRegex(self.command(78, command, self.old), f"a key that the settings lack.*{PREVIOUS}")
             # If the new key is lost, there is still a way on.
-            said = self.command(0, "recover --new-key --yes", self.old)
-            self.assertRegex(said, f"a key that the settings lack.*{PREVIOUS}.*\n.*can still decrypt")
-            self.assertNotIn("does not decrypt", said)
+            output = self.command(0, "recover --new-key --yes", self.old)
+            self.assertRegex(output, f"a key that the settings lack.*{PREVIOUS}.*\n.*can still decrypt")
+            self.assertNotIn("does not decrypt", output)
             self.serve(self.old)
 
     def test_a_leaked_key_is_given_up_with_a_fresh_key_alone(self):
@@ -168,8 +168,8 @@ class KeyFile(KeyFileTest):
     def test_doctor_says_what_production_would_refuse(self):
         as_server = {"DATABASE_URL": self.database.url("upgraded_app")}
         self.assertNotRegex(self.command(0, "doctor", self.old, **as_server), "warn +production")
-        said = self.command(0, "doctor", self.old, SB_ENV="dev", SB_ALLOW_USER_ID_PARAM="true", **as_server)
-        self.assertRegex(said, "warn +production +: SB_ENV=dev .*\nwarn +production +: .*SB_ALLOW_USER_ID_PARAM")
+        output = self.command(0, "doctor", self.old, SB_ENV="dev", SB_ALLOW_USER_ID_PARAM="true", **as_server)
+        self.assertRegex(output, "warn +production +: SB_ENV=dev .*\nwarn +production +: .*SB_ALLOW_USER_ID_PARAM")
 
 
 if __name__ == "__main__":

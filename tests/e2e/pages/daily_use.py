@@ -24,7 +24,7 @@ class DailyUse(PageTest):
 
     def approve_when_asked(self):
         """Returns an answer for a command that waits for its approval."""
-        def approve(_said):
+        def approve(_output):
             self.sbctl("ben", "approve", self.newest())
         return ("1 approval is needed.", approve)
 

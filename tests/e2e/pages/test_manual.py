@@ -22,37 +22,37 @@ MAIL_PASSWORD = "the-password-for-mail"
 class MailSession(socketserver.StreamRequestHandler):
     """Takes mail only after STARTTLS and a login, and notes its recipient."""
 
-    def say(self, reply):
+    def send_line(self, reply):
         self.request.sendall(f"{reply}\r\n".encode())
 
     def handle(self):
-        self.say("220 mail")
+        self.send_line("220 mail")
         offer, is_known, recipient = "STARTTLS", False, None
         while line := self.rfile.readline().decode().strip():
             verb = line.split()[0]
             if verb == "EHLO":
-                self.say(f"250-mail\r\n250 {offer}")
+                self.send_line(f"250-mail\r\n250 {offer}")
             elif verb == "STARTTLS":
-                self.say("220 go on")
+                self.send_line("220 go on")
                 self.request = self.server.tls.wrap_socket(self.request, server_side=True)
                 self.rfile, offer = self.request.makefile("rb"), "AUTH PLAIN"
             elif verb == "AUTH":
-                self.say("334 ")
+                self.send_line("334 ")
                 is_known = base64.b64decode(self.rfile.readline()).decode().split("\0")[1:] == ["broker", MAIL_PASSWORD]
-                self.say("235 welcome" if is_known else "535 5.7.8 wrong password")
+                self.send_line("235 welcome" if is_known else "535 5.7.8 wrong password")
             elif verb == "QUIT":
-                self.say("221 bye")
+                self.send_line("221 bye")
             elif not is_known:
-                self.say("530 5.7.0 log in first")
+                self.send_line("530 5.7.0 log in first")
             elif verb == "DATA":
-                self.say("354 go on")
+                self.send_line("354 go on")
                 while self.rfile.readline() not in (b".\r\n", b""):
                     pass
                 self.server.recipients.append(recipient)
-                self.say("250 kept")
+                self.send_line("250 kept")
             else:
                 recipient = re.search("<(.*)>", line).group(1)
-                self.say("550 5.1.1 no such mailbox" if recipient.startswith("mistyped@") else "250 ok")
+                self.send_line("550 5.1.1 no such mailbox" if recipient.startswith("mistyped@") else "250 ok")
         self.request.close()
 
 
@@ -85,11 +85,11 @@ class Manual(TrialTest):
         request = self.ask("app/db")
         backup = self.back_up_before_and_after("later")
         self.type("sbctl project create lost")
-        said = self.type("".join(blocks_of("operations", "Restore")))
+        output = self.type("".join(blocks_of("operations", "Restore")))
         self.log_in()
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["later"])
-        assert_shows(blocks_of("operations", "Restore", "text")[0].splitlines(), said)
-        self.assertNotIn("Warning", said)
+        assert_shows(blocks_of("operations", "Restore", "text")[0].splitlines(), output)
+        self.assertNotIn("Warning", output)
         self.assertEqual(json.loads(self.type(f"sbctl request show {request['id']} -o json"))["status"], "expired")
         self.carry_out(self.ask("app/db"))
         # The nightly line has not taken the name.
@@ -100,9 +100,9 @@ class Manual(TrialTest):
         # As after a copy to another machine, the times of the files say nothing.
         self.type("touch /var/backups/secret-broker/before-upgrade.dump; echo text >/var/backups/secret-broker/other.dump; "
                   "touch --date yesterday /var/backups/secret-broker/other.dump")
-        said = self.type(blocks_of("operations", "Restore")[0])
-        self.assertRegex(said, r"restore: /var/backups/secret-broker/before-upgrade.dump was made at \d{4}-")
-        self.assertRegex(said, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was made at")
+        output = self.type(blocks_of("operations", "Restore")[0])
+        self.assertRegex(output, r"restore: /var/backups/secret-broker/before-upgrade.dump was made at \d{4}-")
+        self.assertRegex(output, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was made at")
         self.assertNotIn("sb-server", self.services)
 
     def test_a_restore_replaces_the_database_of_the_settings(self):
@@ -111,10 +111,10 @@ class Manual(TrialTest):
         self.sql("CREATE DATABASE restored TEMPLATE secret_broker OWNER sb_owner")
         self.type("sed --in-place '/^DATABASE_URL/s/secret_broker/restored/' /etc/secret-broker/server.env; systemctl start sb-server")
         self.type(blocks_of("operations", "Backup and restore")[0] + "sbctl project create lost")
-        said = self.type("".join(blocks_of("operations", "Restore")))
+        output = self.type("".join(blocks_of("operations", "Restore")))
         self.log_in()
         self.assertEqual(json.loads(self.type("sbctl project list -o json")), [])
-        aside = re.search(r"The old database restored is now called (\w+)", said).group(1)
+        aside = re.search(r"The old database restored is now called (\w+)", output).group(1)
         self.assertEqual(self.sql("SELECT name FROM projects", aside), "lost\n")
         self.assertEqual(self.sql("SELECT count(*) FROM users", "secret_broker"), "2\n")
         self.carry_out(self.ask("app/db"))
@@ -134,9 +134,9 @@ class Manual(TrialTest):
         self.assertIn("stop all servers", self.type(f"{restore} refused.dump", exit_code=1))
         self.systemctl("stop", "sb-server")
         for file in ("cut.dump", "refused.dump"):
-            said = self.type(f"{restore} {file}", exit_code=1)
+            output = self.type(f"{restore} {file}", exit_code=1)
             self.assertEqual(self.databases(), ["secret_broker"])
-            self.assertIn(f"{file} could not be loaded. Nothing was restored, and the database secret_broker is unchanged.", said)
+            self.assertIn(f"{file} could not be loaded. Nothing was restored, and the database secret_broker is unchanged.", output)
         self.systemctl("start", "sb-server")
         self.carry_out(request)
 
@@ -199,15 +199,15 @@ class Manual(TrialTest):
         step = "5. Identity provider and mail"
         # test_tutorial.py has an identity provider.
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", step)[0])
-        said = self.type(f"touch oidc-secret; echo wrong >smtp-password\n{commands}", exit_code=1)
-        self.assertRegex(said, "FAIL +mail +: No mail can be sent through localhost.*Login denied")
+        output = self.type(f"touch oidc-secret; echo wrong >smtp-password\n{commands}", exit_code=1)
+        self.assertRegex(output, "FAIL +mail +: No mail can be sent through localhost.*Login denied")
         self.type(blocks_of("tutorial", "6. A rule for production")[0].splitlines()[-1])
         request = self.ask("app/db")
         wait_for(lambda: re.search("warn +messages +: 1 for the mail server failed.*Login denied", self.type("sb-server doctor", exit_code=1)),
                  "doctor names the mail that has failed")
 
-        said = self.type(f"echo {MAIL_PASSWORD} >/etc/secret-broker/smtp-password; systemctl restart sb-server; sb-server doctor")
-        assert_shows([line for line in blocks_of("tutorial", step, "text")[0].splitlines() if " mail " in line], said)
+        output = self.type(f"echo {MAIL_PASSWORD} >/etc/secret-broker/smtp-password; systemctl restart sb-server; sb-server doctor")
+        assert_shows([line for line in blocks_of("tutorial", step, "text")[0].splitlines() if " mail " in line], output)
         wait_for(lambda: recipients, "Ben gets a mail")
         self.assertEqual(recipients, ["ben@example.org"])
         self.carry_out(request)
@@ -219,8 +219,8 @@ class Manual(TrialTest):
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and mail")[0])
         self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
         # The trial already has Ben.
-        said = self.type(blocks_of("sign-in", "Invite people")[0].replace("ben@", "bea@"))
-        assert_shows(blocks_of("sign-in", "Invite people", "text")[0].replace("ben@", "bea@").splitlines(), said)
+        output = self.type(blocks_of("sign-in", "Invite people")[0].replace("ben@", "bea@"))
+        assert_shows(blocks_of("sign-in", "Invite people", "text")[0].replace("ben@", "bea@").splitlines(), output)
         self.assertEqual(sorted(recipients), ["bea@example.org", "carl@example.org"])
 
     def test_doctor_names_a_mail_to_an_unknown_mailbox(self):

@@ -15,8 +15,8 @@ VALUE = [("PASSWORD: ", "new"), ("PASSWORD again: ", "new")]
 
 
 class Agents(PageTest):
-    def carry_out(self, said):
-        request = re.search("Requested ([0-9a-f]{8})", said).group(1)
+    def carry_out(self, output):
+        request = re.search("Requested ([0-9a-f]{8})", output).group(1)
         self.sbctl("ben", "request", "approve", request)
         self.sbctl("ada", "request", "watch", request)
 
@@ -36,10 +36,10 @@ class Agents(PageTest):
     def first_request(self):
         change, approve, _ = recipes_of("install", "A first request")
         # Whether sbctl asks about the new secret depends on when the agent has looked for it.
-        said = self.follow(change._replace(commands=f"{change.commands.strip()} --yes"), answers=VALUE)
-        request = re.search("Requested ([0-9a-f]{8})", said).group(1)
+        output = self.follow(change._replace(commands=f"{change.commands.strip()} --yes"), typed_answers=VALUE)
+        request = re.search("Requested ([0-9a-f]{8})", output).group(1)
         logins = [(f"Password of {person}@example.org: ", PASSWORD) for person in ("ben", "ada")]
-        self.follow(approve._replace(commands=approve.commands.replace("ID", f"{request} --yes")), answers=logins)
+        self.follow(approve._replace(commands=approve.commands.replace("ID", f"{request} --yes")), typed_answers=logins)
         self.sbctl("ada", "request", "watch", request)
         self.assertEqual(self.stored("app/db", "prod-eu"), {"PASSWORD": "new"})
 
@@ -58,7 +58,7 @@ class Agents(PageTest):
         self.type("sbctl job discover file --store prod-eu")
         for command in recipes_of("secrets", "The name of a secret")[0].commands.replace("eu", "prod-eu").splitlines():
             self.put("shop/db", old, "prod-eu")
-            self.carry_out(self.type(f"{command} --reason new --yes", answers=VALUE))
+            self.carry_out(self.type(f"{command} --reason new --yes", typed_answers=VALUE))
             self.assertEqual([self.stored("shop/db", store) for store in ("prod-eu", "prod-us")], [{"PASSWORD": "new"}, old])
 
         change = "sbctl change --generate PASSWORD --reason new --yes"
@@ -70,7 +70,7 @@ class Agents(PageTest):
         self.assertRegex(waits, "(?s)Pending.*warning: +No agent may carry this out")
 
     def another_machine(self):
-        said = self.type("sbctl change prod-eu:app/db PASSWORD --reason new --yes", answers=[(question, "moved") for question, _ in VALUE])
+        output = self.type("sbctl change prod-eu:app/db PASSWORD --reason new --yes", typed_answers=[(question, "moved") for question, _ in VALUE])
         self.sbctl("ada", "agent", "create", "files-2", "--provider", "file", "--store", "prod-eu", "--identity-file", f"{self.desk}/second.json")
         self.first_agent.terminate()
         self.first_agent.wait()
@@ -80,7 +80,7 @@ class Agents(PageTest):
             SB_AGENT_PRIVATE_KEY_FILE=f"{self.folder}/second/agent.key", SB_LOCAL_ADDR="127.0.0.1:0", SB_CLAIM_INTERVAL="200ms",
             SB_CLUSTER_NAME="prod-eu", SB_FILE_ROOT=f"{self.folder}/secrets/moved"))
         self.sbctl("ada", "agent", "revoke", "files-1")
-        self.carry_out(said)
+        self.carry_out(output)
         self.assertEqual(self.stored("app/db", "moved"), {"PASSWORD": "moved"})
         self.assertEqual(sorted(store["name"] for store in self.sbctl_json("ada", "store", "list")), ["prod-eu", "prod-us"])
 

@@ -39,8 +39,8 @@ class ArgoCd(http.server.BaseHTTPRequestHandler):
                        "status": {"health": {"status": "Healthy"}, "sync": {"status": "Synced", "revision": "4be1f07"}}}
         pod = {"kind": "Pod", "name": "checkout-1", "health": {"status": "Healthy"},
                "createdAt": datetime.datetime.now(datetime.timezone.utc).isoformat()}
-        answers = {"applications": {"items": [application]}, "checkout": application, "resource-tree": {"nodes": [pod]}}
-        body = json.dumps(answers[self.path.split("?")[0].split("/")[-1]]).encode()
+        responses = {"applications": {"items": [application]}, "checkout": application, "resource-tree": {"nodes": [pod]}}
+        body = json.dumps(responses[self.path.split("?")[0].split("/")[-1]]).encode()
         self.send_response(200 if self.headers["Authorization"] == "Bearer the-token" else 401)
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
@@ -63,11 +63,11 @@ class Site(PageTest):
 
     def approve(self, count=1):
         """Returns an answer with which Ben approves the requests of a command that waits."""
-        def answer(_):
+        def approve_all(_):
             wait_for(lambda: len(self.sbctl_json("ben", "inbox")) == count, "Ben has the requests")
             for request in self.sbctl_json("ben", "inbox"):
                 self.sbctl("ben", "request", "approve", request["id"])
-        return [("Pending", answer)]
+        return [("Pending", approve_all)]
 
     def write_script(self, name, text):
         with open(f"{self.desk}/{name}", "w", encoding="utf-8") as script:
@@ -106,8 +106,8 @@ class Pipelines(Site):
                   "workflow_ref": "acme/shop/.github/workflows/deploy.yml@refs/heads/main"}
         self.run_job("GitHub Actions", self.id_token(issuer, **claims))
         for claim, value in (("ref", "refs/heads/other"), ("event_name", "pull_request_target")):
-            said = self.type(whoami.format(self.id_token(issuer, **{**claims, claim: value})), "stranger", exit_code=3)
-            self.assertNotIn(value, said)
+            output = self.type(whoami.format(self.id_token(issuer, **{**claims, claim: value})), "stranger", exit_code=3)
+            self.assertNotIn(value, output)
             self.assertIn(value, self.follow_section("pipelines", "If the login fails"))
 
         self.put("ci/deploy", {"TOKEN": "the-token"})
@@ -115,8 +115,8 @@ class Pipelines(Site):
         self.follow_section("pipelines", "A job that reads unattended")
         self.write_script("deploy", 'echo "deploy has $TOKEN"')
         step = blocks_of("pipelines", "A job that reads unattended", "yaml")[0].partition("run: ")[2]
-        said = self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={self.id_token(issuer, **claims)}\n{step}", "GitHub")
-        self.assertIn("deploy has the-token", said)
+        output = self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={self.id_token(issuer, **claims)}\n{step}", "GitHub")
+        self.assertIn("deploy has the-token", output)
 
         self.type("sbctl token revoke ci@example.org --all")
         self.follow_section("pipelines", "GitLab")
@@ -124,8 +124,8 @@ class Pipelines(Site):
 
         self.follow_section("pipelines", "Kubernetes")
         token = self.id_token("https://kubernetes.default.svc", sub="system:serviceaccount:shop:deploy")
-        said = self.type(f"umask 077; echo {token} >pod; SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN_FILE=pod sbctl whoami", "pod")
-        self.assertIn("ci@example.org", said)
+        output = self.type(f"umask 077; echo {token} >pod; SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN_FILE=pod sbctl whoami", "pod")
+        self.assertIn("ci@example.org", output)
 
         (create,) = recipes_of("pipelines", "Other systems")
         self.assertIn("ci@example.org", self.follow(Recipe(create.commands + "sbctl whoami", create.shown)))
@@ -161,7 +161,7 @@ class OtherPages(Site):
 
         self.start_argocd()
         add, applications, mapping = recipes_of("gitops", "Setup")
-        self.follow(add, answers=[("oken", "the-token")])
+        self.follow(add, typed_answers=[("oken", "the-token")])
         self.follow(applications)
         self.follow(mapping)
 
@@ -175,9 +175,9 @@ class OtherPages(Site):
 
         self.replaced.update({"sbctl events": f"sbctl events --last-id {position}", "1f0c9a77": request})
         self.follow(*recipes_of("events", "The event stream"), "ben", [("request.transition", CTRL_C)], exit_code=None)
-        said = self.type(f"grep --max-count 1 ^data:.*request.submit < <({stream} --header 'Last-Event-ID: {position}')", "dora")
+        output = self.type(f"grep --max-count 1 ^data:.*request.submit < <({stream} --header 'Last-Event-ID: {position}')", "dora")
         shown = blocks_of("events", "Reading the stream in your own program", "text")[0].replace("{…}", "{}")
-        self.assertEqual(*(json.loads(text.partition("data: ")[2]).keys() for text in (said, shown)))
+        self.assertEqual(*(json.loads(text.partition("data: ")[2]).keys() for text in (output, shown)))
 
         wait_for(lambda: "applied" in self.sbctl("dora", "request", "gitops", request), "the observation has a result")
         (result,) = recipes_of("gitops", "GitOps: checking applications after a change")

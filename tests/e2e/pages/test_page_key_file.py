@@ -19,9 +19,9 @@ class KeyFile(TrialTest):
         self.type("sb-server init --admin-email ada@example.org; systemctl start sb-server")
         # Typing the recipe again must not replace the key.
         self.type(recipe, exit_code=1)
-        said = self.type("sb-server doctor")
-        self.assertRegex(said, "ok +kms .*local:.*\nok +stored keys")
-        self.assertNotIn("SB_ENV=dev", said)
+        output = self.type("sb-server doctor")
+        self.assertRegex(output, "ok +kms .*local:.*\nok +stored keys")
+        self.assertNotIn("SB_ENV=dev", output)
 
 
 if __name__ == "__main__":

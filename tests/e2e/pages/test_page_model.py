@@ -12,7 +12,7 @@ class Model(PageTest):
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
         self.follow_section("model", "How Secret Broker works")
         change, explain, approve, watch = recipes_of("model", "One request, step by step")
-        self.follow(change, "dora", answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])
+        self.follow(change, "dora", typed_answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])
         self.follow(explain, "dora")
         self.assertNotIn("the new value", self.follow(approve, "ben"))
         self.follow(watch, "dora")

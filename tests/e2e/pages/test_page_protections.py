@@ -37,7 +37,7 @@ class Protections(DailyUse):
     def take_back(self):
         self.assertIn("pass --weaken", self.type("sbctl unprotect crm/prod/ --yes", exit_code=6))
         self.type("sbctl unprotect crm/prod/ --dry-run --weaken")
-        self.type("sbctl unprotect crm/prod/", answers=[("[y/N]", "n")], exit_code=1)
+        self.type("sbctl unprotect crm/prod/", typed_answers=[("[y/N]", "n")], exit_code=1)
         self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Take a protection back"))
         self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"))
         self.protect("crm/prod/")
@@ -63,9 +63,9 @@ class Protections(DailyUse):
         end(None, 2096)
         self.type("sbctl store rename vault eu west --yes")
         with self.subTest("the store has another name"):
-            said = self.protect("west:")
+            output = self.protect("west:")
             self.assertEqual(ends(), {None: "2096", "prod": "none"})
-            self.assertRegex(said, "ben@example.org” now holds .*west.* until .*2096-06")
+            self.assertRegex(output, "ben@example.org” now holds .*west.* until .*2096-06")
         end(None, 2096)
         end("prod", 2097)
         self.type("sbctl environment create eu lab --yes; "

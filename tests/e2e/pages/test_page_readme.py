@@ -10,9 +10,9 @@ class Readme(PageTest):
     def test_the_session_changes_the_password(self):
         self.open_site(ben="", carl="", dora="developer")
         self.add_store({"shop/prod/db": {"USER": "shop", "PASSWORD": "old"}}, provider="vault", name="eu")
-        self.type("sbctl protect shop/prod/ --approver ben@example.org --approver carl@example.org --production", answers=[(QUESTION, "y")])
+        self.type("sbctl protect shop/prod/ --approver ben@example.org --approver carl@example.org --production", typed_answers=[(QUESTION, "y")])
         change, approve = recipes_of("../README", "Secret Broker")
-        self.follow(change, "dora", answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])
+        self.follow(change, "dora", typed_answers=[("PASSWORD: ", "the new value"), ("PASSWORD again: ", "the new value")])
         self.assertNotIn("the new value", self.follow(approve, "ben"))
         # `type` puts the real ID in place of that of the page.
         self.type("sbctl request watch 1f0c9a77", "dora")

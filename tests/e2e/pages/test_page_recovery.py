@@ -32,11 +32,11 @@ class Recovery(TrialTest):
         request = urllib.request.Request(f"http://{self.address}/api/v1{path}", None if body is None else json.dumps(body).encode(),
                                          {"Content-Type": "application/json", **(headers or {})}, method=method)
         try:
-            answer = urllib.request.urlopen(request, timeout=DEADLINE_SECONDS)
+            response = urllib.request.urlopen(request, timeout=DEADLINE_SECONDS)
         except urllib.error.HTTPError as refusal:
-            answer = refusal
-        with answer:
-            return answer.status, json.loads(answer.read() or "null")
+            response = refusal
+        with response:
+            return response.status, json.loads(response.read() or "null")
 
     def attempt(self, route, body=None, person="ada"):
         if person not in self.tokens:
@@ -44,9 +44,9 @@ class Recovery(TrialTest):
         return self.send(route, body, {"Authorization": f"Bearer {self.tokens[person]}"})
 
     def call(self, route, body=None, person="ada"):
-        status, answer = self.attempt(route, body, person)
-        self.assertLess(status, 300, answer)
-        return answer
+        status, response = self.attempt(route, body, person)
+        self.assertLess(status, 300, response)
+        return response
 
     def start_and_log_in(self):
         self.tokens = {}
@@ -94,8 +94,9 @@ class Recovery(TrialTest):
         enrolment = {"token": self.call("POST /agents/enrollments", {"name": "late"})["token"], "secret_sha256": hashlib.sha256(b"x").hexdigest()}
         self.type("sb-server backup --file backup.dump")
 
-        said = self.type(RESTORE)
-        self.assertRegex(said, r"Ended all that was open: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
+        output = self.type(RESTORE)
+        self.assertRegex(output,
+                         r"Ended all that was open: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
         self.type("systemctl start sb-server sb-agent")
         self.assertEqual(self.attempt("GET /requests")[0], 401)
         self.start_and_log_in()
@@ -125,11 +126,11 @@ class Recovery(TrialTest):
         self.type("sbctl grant remove leaver@example.org approver; sbctl user disable leaver@example.org; sbctl agent revoke trial")
         self.type("sbctl report known-values ben@example.org")
 
-        said = self.type(RESTORE)
-        lost = re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  (.*)  by ada@example.org$", said)
+        output = self.type(RESTORE)
+        lost = re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  (.*)  by ada@example.org$", output)
         self.assertEqual([re.sub(r"\S+:app/db", "app/db", line) for line in lost],
                          ["wrap.retrieve  app/db PASSWORD", "scim_token.revoke  provisioning", "user_role.revoke  approver leaver@example.org",
-                          "user.disable  leaver@example.org", "agent.revoke  trial"], said)
+                          "user.disable  leaver@example.org", "agent.revoke  trial"], output)
         self.start_and_log_in()
         self.assertIn("A restore may have lost requests and reveals between", self.type("sbctl report known-values ben@example.org", exit_code=1))
         self.assertIn("A restore may have lost", self.call("GET /reports/requests")["archive_note"])
@@ -146,10 +147,10 @@ class Recovery(TrialTest):
         # This takes nothing away.
         self.type("sbctl grant add benno@example.org auditor")
 
-        said = self.type(RESTORE)
-        self.assertEqual(re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  ((?:user|store).*)  by ada@example.org$", said),
+        output = self.type(RESTORE)
+        self.assertEqual(re.findall(r"(?m)^  [\d-]+ [\d:]+ \S+  ((?:user|store).*)  by ada@example.org$", output),
                          ['user_role.grant  developer benno@example.org {"secret_ref_prefix": "app/"} until 2097-01-10T12:00:00Z',
-                          "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], said)
+                          "user.update  benno@example.org (was ben@example.org)", "store.rename  prod-eu (was eu)"], output)
 
     def test_a_restore_leaves_out_only_what_it_cannot_create(self):
         self.sql("""CREATE EXTENSION pg_stat_statements; CREATE EXTENSION citext; CREATE SCHEMA watch;
@@ -163,9 +164,9 @@ class Recovery(TrialTest):
         self.sql("""CREATE TABLE plans AS SELECT 1 AS id; GRANT SELECT ON plans TO PUBLIC; ALTER EXTENSION pg_stat_statements ADD TABLE plans;
                     UPDATE pg_extension SET extconfig = ARRAY['plans'::regclass], extcondition = ARRAY[''] WHERE extname = 'pg_stat_statements'""",
                  "secret_broker")
-        said = self.type(f"sb-server backup --file backup.dump; {RESTORE}")
+        output = self.type(f"sb-server backup --file backup.dump; {RESTORE}")
         for name in ("EXTENSION - pg_stat_statements: permission denied", "watch statements()", "public slow", "watch samples", "public plans"):
-            self.assertIn(name, said)
+            self.assertIn(name, output)
         self.assertEqual(self.sql("SELECT note FROM watch.notes WHERE note = 'KEPT'", "secret_broker"), "kept\n")
         self.start_and_log_in()
         self.change("restored")
@@ -236,9 +237,9 @@ class Recovery(TrialTest):
         self.type(f"cp before.env {SETTINGS}")
         self.append(SETTINGS, f"SB_WRAP_MASTER_KEY={ANOTHER_KEY}\n")
         self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. .*Only if .*{new_key}")
-        said = self.type(f"echo yes | {new_key}", exit_code=1)
+        output = self.type(f"echo yes | {new_key}", exit_code=1)
         for loss in ("the second factor of ben@example.org", "the Argo CD server “argo”", "add --yes"):
-            self.assertIn(loss, said)
+            self.assertIn(loss, output)
         at_terminal = f"script --quiet --return --command '{new_key} --env-file {SETTINGS} --service-user root' /dev/null"
         self.assertIn("Nothing was changed", self.type(f"echo no | {at_terminal}", exit_code=1))
         self.assertEqual(self.sql("SELECT count(*) FROM fingerprint_keys", "secret_broker"), "1\n")
@@ -261,9 +262,9 @@ class Recovery(TrialTest):
         self.type(f"cp before.env {SETTINGS}; {as_owner} {new_key} --yes; systemctl start sb-server")
 
     def test_doctor_warns_of_a_replica_that_may_lag(self):
-        said = self.type("sb-server doctor")
-        self.assertNotIn("replication", said)
-        self.assertRegex(said, "disk .*The database’s disk was (not checked|checked only if)")
+        output = self.type("sb-server doctor")
+        self.assertNotIn("replication", output)
+        self.assertRegex(output, "disk .*The database’s disk was (not checked|checked only if)")
         warning = "warn +replication *: .*an old value can overwrite a newer one"
         self.sql("SELECT pg_create_physical_replication_slot('replica')")
         self.assertRegex(self.type("sb-server doctor"), warning)
@@ -296,8 +297,8 @@ class Recovery(TrialTest):
 
     def test_a_backup_with_an_older_client(self):
         self.append("/root/pg_dump", '#!/bin/sh\n[ "$1" = --version ] && echo "pg_dump (PostgreSQL) 14.9 (Debian 14.9-1)"\n')
-        said = self.type("chmod +x pg_dump; PATH=$PWD:$PATH sb-server backup --file backup.dump", exit_code=1)
-        self.assertRegex(said, r"No backup was written. pg_dump 14 is older than the database. Install postgresql-client-\d\d from")
+        output = self.type("chmod +x pg_dump; PATH=$PWD:$PATH sb-server backup --file backup.dump", exit_code=1)
+        self.assertRegex(output, r"No backup was written. pg_dump 14 is older than the database. Install postgresql-client-\d\d from")
 
 
 if __name__ == "__main__":

@@ -90,7 +90,7 @@ class Rules(PageTest):
         self.write("config/more.yaml", "roles: [{name: second}]")
         self.assertIn("Not allowed: grant first to ben@example.org", self.type(f"SB_TOKEN_FILE=token {by_pipeline}", exit_code=4))
         self.assertIn("second", self.sbctl("ada", "role", "list"))
-        self.assertIn("+ grant first to ben@example.org", self.type(by_administrator, answers=[("[y/N]", "y")]))
+        self.assertIn("+ grant first to ben@example.org", self.type(by_administrator, typed_answers=[("[y/N]", "y")]))
         self.type("sbctl diff -f config/")
 
     def watches(self):

@@ -14,7 +14,7 @@ class Sbctl(DailyUse):
         self.protect_production()
         login, daily = recipes_of("sbctl", "Every day")
         self.replaced["https://broker.example.org"] = self.url
-        self.follow(login, answers=[("assword", PASSWORD)])
+        self.follow(login, typed_answers=[("assword", PASSWORD)])
 
         find, show, change, read, run = daily.commands.splitlines()
         reason = ("Reason, for the approvers: ", "rotation")

@@ -30,7 +30,7 @@ class SignIn(PageTest):
 
     def forgotten_password(self):
         (reset,) = recipes_of("sign-in", "A forgotten password")
-        self.follow(reset, answers=twice(TEMPORARY))
+        self.follow(reset, typed_answers=twice(TEMPORARY))
         self.replace_temporary_password("ben")
 
     def locked_out(self):

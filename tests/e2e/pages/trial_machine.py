@@ -129,6 +129,6 @@ class TrialTest(unittest.TestCase):
                 ours.sendall(b"\n")
             shell.wait()
             output.seek(0)
-            said = output.read().replace(self.machine, "")
-        self.assertEqual(shell.returncode, exit_code, f"{commands}\n{said}")
-        return said
+            printed = output.read().replace(self.machine, "")
+        self.assertEqual(shell.returncode, exit_code, f"{commands}\n{printed}")
+        return printed

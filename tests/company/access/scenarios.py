@@ -9,7 +9,7 @@ from access.rules import Appoint, CopyToNewServer, CreateRule, MoveFolder, MoveR
 MEMBER = [Join("ana"), LogIn("ana"), MapGroup("leads", "approver")]
 SCIM = [StartScim(), PushUser("ana"), PushGroup()]
 
-STORIES = [
+SCENARIOS = [
     # A scope narrowed nothing, without a warning.
     ("ids", [AddGrant("ben", "approver", until="end"), AddGrant("ben", "approver", scope="folder", until="end")]),
     # The same happened in a file, for a person and for a group.
@@ -19,7 +19,7 @@ STORIES = [
     ("names", [Protect("ben"), AddGrant("ben", "shop/prod approvers", until="end"), ReachEnd()]),
     # An invitation gave a folder's role everywhere, without a warning.
     ("no provider", [Protect("ben"), Invite("kim", "shop/prod approvers")]),
-    # Once SCIM was stopped, nothing ended its memberships. The rest of the story brings one back in both ways.
+    # Once SCIM was stopped, nothing ended its memberships. The rest of the scenario brings one back in both ways.
     ("names", [Join("kim"), StartScim(), PushUser("kim"), PushGroup(), Leave("kim"), StopScim(), LogIn("kim"), Protect("ben", group="leads"),
                Join("kim"), LogIn("kim"), LogIn("kim", has_claim=False), Leave("kim"), LogIn("kim"), Join("kim"), StartScim(), PushMember("kim")]),
     # SCIM removed a member from a group with an externalId, and her login and token kept its role.

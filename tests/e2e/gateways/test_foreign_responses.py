@@ -1,4 +1,4 @@
-"""What the programs make of a gateway's own answers, and what `--out` keeps of a failed reveal."""
+"""How the programs handle a gateway's own responses, and what `--out` keeps of a failed reveal."""
 
 import json
 import os
@@ -10,7 +10,7 @@ from pathlib import Path
 from gateway import BLOCKED, CONSUME, FOREIGN, JSON, LINES, LOST, NOTICE, OUTAGE, PAGE, Call, Fault, GatewayTest
 
 
-class ForeignAnswers(GatewayTest):
+class ForeignResponses(GatewayTest):
     def test_sbctl_names_the_gateway(self):
         moved = Fault(302, headers={"Location": "https://login.example.org/start?state=canary"})
         for fault in (PAGE, moved, Fault(401, headers=JSON, body=b'{"error":"unauthenticated"}'), BLOCKED, Fault(404), Fault(413)):
