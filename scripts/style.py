@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Checks the rules of style that no linter knows. Standard input has the paths of the repository's files, one on each line."""
 import collections
+import functools
 import re
 import sys
 from collections.abc import Iterator
@@ -25,6 +26,70 @@ REFERENCE = re.compile(
     r"|[Tt]heContract\w*")
 # Migrations 0001 to 0012 have references. Databases store their checksums, so these files can never change.
 EXCUSED = re.compile(r"sql/migrations/00(0\d|1[0-2])_")
+
+# Words that identifiers must not contain, with what to use instead. Each has a standard term, or could mean several things.
+BANNED = {word: advice for words, advice in {
+    "told untold": "metadata, report, status, text or notified, or unverified for what the server only claims",
+    "tell tells telling teller": "show, notify, print, report or describe",
+    "say said saying unsaid": "print, show, message or output",
+    "look looks looked looking": "check, poll, query, style, theme or repeatReveal",
+    "answer answers answered answering answerer unanswered": "response or result, or typedAnswer for what a person enters at a prompt",
+    "complain complains complained complaint": "printError, reportError or errorMessage",
+    "harmless": "terminalSafe",
+    "nonsense": "invalidResponse or malformed",
+    "story stories": "content, detail or view",
+    "outlook": "previewResult",
+    "stress stressed": "emphasis",
+    "fate": "outcome",
+    "aftermath": "writeRace",
+    "knower knowers": "exposedUsers",
+    "hear hears heard": "receive",
+    "news": "change, update or message",
+    "deed deeds": "action or summary",
+    "wish wishes wished": "requested or options",
+    "meant": "intended, resolved or effective",
+    "sight": "visibility or view",
+    "patience": "timeout",
+}.items() for word in words.split()}
+# Standard terms, and two names that mirror released ones: the JSON member nobody_is_told and the notification event "answered".
+ALLOWED_PHRASES = re.compile(r"\b(look(s|ed|ing)? (up|a?likes?)|typed answers?)\b")
+ALLOWED_IDENTIFIERS = {"nobodyIsTold", "Answered"}
+# Python's files and RapidJSON's streams have this method.
+STREAM_POSITION = r"\.[Tt]ell\(\)"
+
+
+def token_pattern(*skipped: str) -> re.Pattern[str]:
+    """Returns a pattern whose group "identifier" matches only outside numbers, quotes and the skipped patterns."""
+    quoted = [rf"{quote}(?:[^{quote}\\\n]|\\.)*{quote}" for quote in "\"'"]
+    return re.compile("|".join([*skipped, *quoted, r"\d[\w']*", STREAM_POSITION, r"(?P<identifier>\w+)"]), re.DOTALL)
+
+
+SLASH_COMMENT = r"//[^\n]*|/\*.*?\*/"
+RAW_STRING = r'\w*R"(\w*)\(.*?\)\1"'
+TEMPLATE_LITERAL = r"`(?:\$\{(?:`[^`]*`|[^}`])*\}|\\.|[^`])*`"
+REGEX_LITERAL = r"(?:[(=,:?!&|>]|return) ?/(?![/*])(?:\\.|[^/\\\n])+/"
+TOKENS = {
+    **dict.fromkeys(CPP, token_pattern(SLASH_COMMENT, RAW_STRING)),
+    **dict.fromkeys((".js", ".ts"), token_pattern(SLASH_COMMENT, TEMPLATE_LITERAL, REGEX_LITERAL)),
+    ".py": token_pattern(r"#[^\n]*", r"""("{3}|'{3}).*?\1"""),
+}
+
+
+@functools.cache
+def banned_words_in(identifier: str) -> list[str]:
+    if identifier in ALLOWED_IDENTIFIERS:
+        return []
+    words = " ".join(re.findall(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+", identifier)).lower()
+    return [word for word in ALLOWED_PHRASES.sub("", words).split() if word in BANNED]
+
+
+def findings_of_names(path: Path, text: str) -> Iterator[str]:
+    for word in banned_words_in(path.stem):
+        yield f"{path}: replace “{word}” in the file name. Use {BANNED[word]}"
+    for match in TOKENS[path.suffix].finditer(text):
+        for word in banned_words_in(match["identifier"] or ""):
+            line = text.count("\n", 0, match.start()) + 1
+            yield f"{path}:{line}: replace “{word}” in {match['identifier']}. Use {BANNED[word]}"
 
 
 def findings_of_file(path: Path, text: str) -> Iterator[str]:
@@ -55,6 +120,8 @@ def main() -> None:
     for path in paths:
         if path.suffix in TEXTS:
             findings += findings_of_file(path, path.read_text(encoding="utf-8", errors="replace"))
+        if path.suffix in TOKENS:
+            findings += findings_of_names(path, path.read_text(encoding="utf-8"))
     if findings:
         sys.exit("\n".join(findings))
 

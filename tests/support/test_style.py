@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""scripts/style.py finds long files, full folders, empty names, and references that no reader can open."""
+"""scripts/style.py finds long files, full folders, vague names, and references that no reader can open."""
 
 import subprocess
 import sys
@@ -19,13 +19,31 @@ OUTSIDE = [("contract", "// Body limit per route ({} B17)."),
            ("section", "/// Keys of {} B3."),
            ("section", "// See {} 4.1."),
            ("Contract", "void rowsAreAsThe{}Says()")]
-HARMLESS = [("section", "// RFC 9112, {} 7.1: chunked bodies."),
+ACCEPTED = [("section", "// RFC 9112, {} 7.1: chunked bodies."),
             ("section", "// Chunked bodies (RFC 9112,\n// {} 7.1)."),
             ("section", "// The {} of the page that describes the program."),
             ("section", "name.{}(u'=', 0, 0)"),
             ("contract", '#include "shared/{}/routes.h"'),
             ("contract", "{}::pathOf(route)"),
             ("invariant", "// Agents get only their own jobs ({} S8).")]
+BANNED_NAMES = {"cli/local.cpp": "const auto told = fetch();",
+                "cli/member.h": "QTimer m_lookPause;",
+                "cli/type.h": "struct HTTPAnswer;",
+                "cli/macro.h": "#define SB_COMES_TO_SAY(text)",
+                "cli/after_literals.cpp": """f(1'000, '"', R"x(")x", "\\"", said); // it's""",
+                "cli/beside_allowed.cpp": "lookUpStory();",
+                "cli/longer_than_released.cpp": "bool nobodyIsToldYet;",
+                "cli/request_story.h": "",
+                "resources/web/page.js": "const quote = /[`']/; tellTabs(`${quote}`);",
+                "tests/e2e/test_page.py": "def test_a_reset_is_told(): pass"}
+ACCEPTED_NAMES = {"cli/comments.cpp": "// told\n/* an\nanswer */",
+                  "cli/literals.cpp": 'f(u"told \\" said"_s, uR"sql(SELECT "a",\n answer)sql"_s);',
+                  "cli/other_words.cpp": "history, repository, storyboard, essay, lookup;",
+                  "cli/standard_terms.cpp": "lookUpUser(), m_lookedUp, looksLikeJson(), typedAnswer;",
+                  "cli/released.cpp": "comment.nobodyIsTold, NotificationEvent::Answered;",
+                  "resources/web/texts.js": "show('told', `an answer ${ok ? `told` : `said`}`);",
+                  "tests/e2e/test_texts.py": '"""The\nanswer."""\nlog.tell()  # told',
+                  "sql/migrations/0035_looks_passed_on.sql": "SELECT told;"}
 
 
 def files_of(examples):
@@ -41,6 +59,7 @@ class Style(unittest.TestCase):
             done = subprocess.run([sys.executable, STYLE], input="\n".join(files), cwd=folder, capture_output=True, text=True, check=False)
         self.assertEqual({line.split(":")[0] for line in done.stderr.splitlines()}, set(expected))
         self.assertEqual(done.returncode, 1 if expected else 0)
+        return done.stderr
 
     def test_a_file_has_at_most_700_lines(self):
         self.assert_finds({"cli/fits.cpp": 700 * "\n", "cli/long.h": 701 * "\n"}, ["cli/long.h"])
@@ -51,9 +70,17 @@ class Style(unittest.TestCase):
     def test_a_name_describes_the_content(self):
         self.assert_finds({"cli/text_utils.h": "", "cli/common/uncommon.h": ""}, ["cli/text_utils.h"])
 
+    def test_identifiers_have_no_banned_word(self):
+        self.assert_finds(BANNED_NAMES, BANNED_NAMES)
+        self.assert_finds(ACCEPTED_NAMES, [])
+
+    def test_a_banned_word_comes_with_its_line_and_replacement(self):
+        findings = self.assert_finds({"cli/text.h": "\nQString harmlessLines();"}, ["cli/text.h"])
+        self.assertEqual(findings, "cli/text.h:2: replace “harmless” in harmlessLines. Use terminalSafe\n")
+
     def test_a_reference_needs_a_document(self):
         self.assert_finds(files_of(OUTSIDE), files_of(OUTSIDE))
-        self.assert_finds(files_of(HARMLESS), [])
+        self.assert_finds(files_of(ACCEPTED), [])
 
     def test_only_old_migrations_are_excused(self):
         later = ["sql/migrations/0013_policy_names.sql", "sql/grants.sql", "server/app/route_table.cpp"]
