@@ -141,7 +141,7 @@ def read_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="benchmarks/run growth")
     add_options(parser)
     parser.add_argument("--only", metavar="WORD,…", type=lambda text: text.split(","), default=[""],
-                        help="runs the reads and stories with one of these words in their name")
+                        help="runs the reads and scenarios with one of these words in their name")
     parser.add_argument("--rounds", type=int, default=5)
     options = parser.parse_args()
     if options.rounds < 1:

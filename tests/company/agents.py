@@ -83,10 +83,10 @@ class Line(ThreadingHTTPServer):
         fields = json.loads(body or "{}")
         is_well = not any("trouble" in store for store in fields.get("stores", []))
         if not self.sends_stores and fields.pop("stores", None):
-            body = json.dumps(fields)
+            body = json.dumps(fields).encode()
         if "abilities" in fields:
             fields["abilities"] = [word for word in fields["abilities"] if word not in self.hidden_abilities]
-            body = json.dumps(fields)
+            body = json.dumps(fields).encode()
         if action == "claim":
             self.claim = fields
             try:

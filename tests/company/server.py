@@ -23,14 +23,19 @@ class CompanyServer(Server):
     def start(self):
         self.serve(self.database.url(), self.settings).wait_until_ready()
 
+    def send(self, method, path, body=None, headers=None):
+        """Returns the status and the bytes of the response. A server that is down counts as 503."""
+        status, text = call(method, self.url + path, body, headers)
+        return (status, text) if status else (503, b"")
+
     def call(self, headers, route, body=None):
         """Returns the status and the JSON of the response. Repeats the call while the server is too busy."""
         method, path = route.split(" ")
 
         def attempt():
             self.check_running()
-            response = call(method, f"{self.url}/api/v1{path}", body, headers)
-            return response[0] not in (0, 503) and response
+            response = self.send(method, f"/api/v1{path}", body, headers)
+            return response[0] != 503 and response
         status, text = wait_for(attempt, f"the server responds to {route}", pause=0.5)
         if status >= 500:
             raise ProgramError(f"{route} has failed with {status}: {text.decode()}")
@@ -54,7 +59,7 @@ class CompanyServer(Server):
     def await_store_sweep(self):
         """Returns when the periodic work on stores has begun anew, and ended."""
         def sweeps(task):
-            lines = call("GET", f"{self.url}/metrics")[1].decode().splitlines()
+            lines = self.send("GET", "/metrics")[1].decode().splitlines()
             return sum(float(line.split()[-1]) for line in lines if line.startswith("sb_sweeper_runs_total{") and f'task="{task}"' in line)
         enough = {task: sweeps(task) + 2 for task in ("stores", "requests-placed")}
         wait_for(lambda: all(sweeps(task) >= runs for task, runs in enough.items()), "the server has swept its stores", pause=0.35)

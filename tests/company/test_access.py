@@ -23,7 +23,7 @@ SCENES_AT_ONCE = 3
 
 
 def describe(run):
-    return "\n".join(["", *run.commands, "", run.text, "", "The same steps for access/stories.py:",
+    return "\n".join(["", *run.commands, "", run.text, "", "The same steps for access/scenarios.py:",
                       f'("{run.type}", [{", ".join(map(str, run.steps))}])', ""])
 
 

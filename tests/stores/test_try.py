@@ -358,7 +358,7 @@ class InAws(Promises, unittest.TestCase):
         print(trial.output)
 
     def test_keys_that_cannot_be_renewed_are_copied(self):
-        for login in ({"answers": {"configure get mfa_serial": "echo phone"}}, {"condition": '[ -n "$ANYTHING" ]'}):
+        for login in ({"commands": {"configure get mfa_serial": "echo phone"}}, {"condition": '[ -n "$ANYTHING" ]'}):
             self.log_in_temporarily(**login)
             trial = self.start("--yes", "aws")
             trial.await_request()

@@ -23,11 +23,11 @@ private Q_SLOTS:
     void eachSignInFailsWithAMessage()
     {
         const QTemporaryDir folder;
-        const QString sources = qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/e2e"_s;
+        const QString script =
+            qEnvironmentVariable("SB_SOURCE_DIR") + u"/tests/e2e/edge/peers.py"_s;
         QProcess peers;
         peers.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        peers.start(u"env"_s, {u"PYTHONPATH="_s + sources, u"python3"_s, u"-B"_s,
-                               sources + u"/edge/peers.py"_s, folder.path()});
+        peers.start(u"python3"_s, {u"-B"_s, script, folder.path()});
         const auto stop = qScopeGuard([&] {
             peers.closeWriteChannel();
             peers.waitForFinished(test::deadlineMs);

@@ -44,9 +44,9 @@ class Scripts(DatabaseTest):
         self.assertEqual(done.returncode, 0, done.stdout)
 
     def test_benchmarks(self):
-        """The benchmark prints what a server has written that does not start."""
+        """This server prints its own environment and the benchmark's. It does not start, so the benchmark shows that output."""
         with open(f"{self.folder}/sb-server", "w", encoding="utf-8") as server:
-            server.write("#!/bin/sh\nenv >&2\n")
+            server.write("#!/bin/sh\nenv >&2\nxargs --null --max-args=1 </proc/$PPID/environ >&2\n")
         os.chmod(server.name, 0o755)
         self.assert_clean(run_in_foreign_shell(f"{SOURCE}/benchmarks/run", "--alone", "--only", "read", "--programs", self.folder).stdout)
 

@@ -11,7 +11,8 @@ import subprocess
 import sys
 import tempfile
 
-SOURCE = os.environ["SB_SOURCE_DIR"]
+from harness import SOURCE
+
 CACHE = f"{SOURCE}/build/released-packages"
 # The preset is the one that builds the release fastest.
 Release = collections.namedtuple("Release", "commit preset")

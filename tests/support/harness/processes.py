@@ -10,7 +10,7 @@ from .deadline import DEADLINE_SECONDS
 from .errors import ProgramError
 
 # The only variables that programs inherit. The last one keeps them away from the metadata service of a cloud machine.
-INHERITED = re.compile(r"PATH|SB_TEST_\w+|\w+SAN_OPTIONS|AWS_EC2_METADATA_DISABLED")
+INHERITED = re.compile(r"PATH|\w+SAN_OPTIONS|AWS_EC2_METADATA_DISABLED")
 
 
 def clean_environment(env: Mapping[str, str] | None) -> dict[str, str]:
