@@ -93,7 +93,10 @@ RequestSet votable(const Session &session, const RequestSet &named, RequestSerie
         if (const QString why = api::whyNotTogether(waiting.front(), request); !why.isEmpty())
             stop(u"Request %1\n%2 Nothing was decided."_s.arg(requestTitle(request), why));
     }
-    return waiting.empty() ? waiting : api::alikeRequests(waiting.front(), waiting);
+    std::stable_sort(waiting.begin(), waiting.end(), [](const auto &left, const auto &right) {
+        return left.createdAt < right.createdAt;
+    });
+    return waiting;
 }
 
 QStringList confirmationLines(Session &session, const RequestSet &requests, bool isApproval)

@@ -96,6 +96,7 @@ QJsonObject objectSchemas()
         {u"SecretFolder"_s, responseSchema<api::SecretFolder>()},
         {u"Comment"_s, responseSchema<api::Comment>()},
         {u"CommentInput"_s, creationSchema<api::Comment>()},
+        {u"Correction"_s, responseSchema<api::Correction>()},
         {u"CreatedApiToken"_s, responseWithSecretSchema<api::ApiToken>()},
         {u"CreatedInvitation"_s, responseSchema<api::WithAccess<api::Invitation>>()},
         {u"CreatedScimToken"_s, responseWithSecretSchema<api::ScimToken>()},

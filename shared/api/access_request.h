@@ -91,6 +91,8 @@ struct Comment
 
     bool operator==(const Comment &) const = default;
 
+    static constexpr QLatin1StringView schemaName{"Comment"};
+
     static constexpr auto fields()
     {
         return FieldList{
@@ -102,6 +104,25 @@ struct Comment
             field("text", &Comment::text).readable().requiredToCreate().ofLength(1, 4000),
             field("created_at", &Comment::createdAt).readable(),
             field("nobody_is_told", &Comment::nobodyIsTold).readableIfSet().computed()};
+    }
+};
+
+/// How a request differs from the one that it corrects.
+struct Correction
+{
+    /// One sentence for each difference. They may contain times, see `withLocalTimes`.
+    QStringList changes = {};
+    /// The comments on the corrected request, oldest first.
+    std::vector<Comment> comments = {};
+
+    bool operator==(const Correction &) const = default;
+
+    static constexpr QLatin1StringView schemaName{"Correction"};
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("changes", &Correction::changes).readable(),
+                         field("comments", &Correction::comments).readable()};
     }
 };
 
@@ -240,7 +261,12 @@ struct AccessRequest
     /// The request that was withdrawn for this one, and the other way round.
     std::optional<QUuid> correctsId = {};
     std::optional<QUuid> correctedById = {};
+    /// Only for callers who may see the corrected request. Not set in lists.
+    std::optional<Correction> correction = {};
     int commentCount = 0;
+    /// For a pending request: the newest comment by somebody other than the requester or the
+    /// caller. Comments on approvals don't count. Lists only have it along with `summary`.
+    std::optional<Comment> colleagueComment = {};
     /// For a read: for how long after the first reveal the requester may look again.
     std::optional<std::int64_t> accessSeconds = {};
     /// For a repeat reveal: the request whose access it uses.
@@ -253,6 +279,9 @@ struct AccessRequest
     std::optional<bool> mayEndAccess = {};
     QString rejectReason = {};
     QString failureReason = {};
+    /// A sentence if the change was written but its rollout failed. Lists only have it along with
+    /// `summary`.
+    QString rolloutFailure = {};
     /// `unknown`: a patch has ended without a result, and an agent may have written its values.
     QString outcome = {};
     /// What users can check in the store if the outcome is unknown. Not set in lists.
@@ -434,7 +463,9 @@ struct AccessRequest
             field("not_before", &R::notBefore).readableIfSet().creatable(),
             field("corrects_id", &R::correctsId).readableIfSet().creatable(),
             field("corrected_by_id", &R::correctedById).readableIfSet(),
+            field("correction", &R::correction).readableIfSet().computed(),
             field("comment_count", &R::commentCount).readableIfSet(),
+            field("colleague_comment", &R::colleagueComment).readableIfSet().computed(),
             field("access_seconds", &R::accessSeconds).readableIfSet().creatable(),
             field("access_request_id", &R::accessRequestId).readableIfSet(),
             field("access_ends_at", &R::accessEndsAt).readableIfSet().computed(),
@@ -443,6 +474,7 @@ struct AccessRequest
             field("may_end_access", &R::mayEndAccess).readableIfSet().computed(),
             field("reject_reason", &R::rejectReason).readableIfSet(),
             field("failure_reason", &R::failureReason).readableIfSet(),
+            field("rollout_failure", &R::rolloutFailure).readableIfSet().computed(),
             field("outcome", &R::outcome).readableIfSet(),
             field("what_to_check", &R::whatToCheck).readableIfSet().computed(),
             field("version_before", &R::versionBefore).readableIfSet(),

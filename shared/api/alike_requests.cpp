@@ -52,10 +52,18 @@ QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
     return {};
 }
 
+QString whyNotProposed(const AccessRequest &first, const AccessRequest &request)
+{
+    QString reason = whyNotTogether(first, request);
+    if (reason.isEmpty() && request.colleagueComment)
+        reason = u"Requests with a colleague's comment are decided one by one."_s;
+    return reason;
+}
+
 std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
                                          const std::vector<AccessRequest> &others)
 {
-    if (!whyNotTogether(chosen, chosen).isEmpty())
+    if (!whyNotProposed(chosen, chosen).isEmpty())
         return {};
     const auto isOlder = [](const AccessRequest *left, const AccessRequest *right) {
         return left->createdAt < right->createdAt;
@@ -63,7 +71,7 @@ std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
     std::vector<const AccessRequest *> found;
     QSet<QUuid> seen{chosen.id};
     for (const AccessRequest &other : others) {
-        if (!seen.contains(other.id) && whyNotTogether(chosen, other).isEmpty()) {
+        if (!seen.contains(other.id) && whyNotProposed(chosen, other).isEmpty()) {
             seen.insert(other.id);
             found.push_back(&other);
         }

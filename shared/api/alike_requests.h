@@ -15,8 +15,13 @@ inline constexpr int maxAtOnce = 50;
 /// Empty if it can. `first` must pass this check with itself, too.
 [[nodiscard]] QString whyNotTogether(const AccessRequest &first, const AccessRequest &request);
 
-/// Returns `chosen` and the oldest of `others` that can be decided with it, each once. Empty if
-/// `chosen` must be decided alone. The oldest comes first, so that a newer value is written last.
+/// Like whyNotTogether(), for a batch that the client proposes. Such a batch also leaves out
+/// requests with a colleague's comment, which users can still name by ID.
+[[nodiscard]] QString whyNotProposed(const AccessRequest &first, const AccessRequest &request);
+
+/// Proposes a batch: `chosen` and the oldest of `others` that can be decided with it, each once.
+/// Empty if `chosen` must be decided alone. The oldest comes first, so that a newer value is
+/// written last.
 [[nodiscard]] std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
                                                        const std::vector<AccessRequest> &others);
 

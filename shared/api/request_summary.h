@@ -12,7 +12,8 @@ struct RequestTag
     /// `info`, `warning` for what needs a closer look, or `danger` for what is probably a mistake.
     /// Only `danger` is red. Clients show other words as `info`.
     QString level = {};
-    /// `production` or `later`. Only the tags that clients show in their own way have one.
+    /// `production`, `later`, `comment` or `rollout_failed`. Only the tags that clients show in
+    /// their own way have one.
     QString code = {};
 
     bool operator==(const RequestTag &) const = default;
@@ -36,7 +37,8 @@ struct RequestSummary
     std::vector<RequestTag> tags = {};
     /// An inbox shows higher numbers first, and the oldest request first among equal ones.
     int urgency = 0;
-    /// A write without a removal or a warning. Only such requests share a row of an inbox.
+    /// A write without a removal, a warning or a colleague's comment. Only such requests share a
+    /// row of an inbox.
     bool isRoutine = false;
 
     bool operator==(const RequestSummary &) const = default;

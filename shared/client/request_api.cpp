@@ -39,15 +39,18 @@ Query queryOf(const RequestFilter &filter)
 }
 
 constexpr QStringView seenApprovalsMember = u"approve_count";
+constexpr QStringView seenWarningsMember = u"seen_warnings";
+
+bool pointsAtMember(const ApiError &error, QStringView member)
+{
+    return std::ranges::count(error.error.details, QString(u'/' + member.toString()),
+                              &core::ErrorDetail::pointer) > 0;
+}
 
 /// True if the server rejected the body because it does not know this member.
 bool isUnknownMember(const ApiError &error, QStringView member)
 {
-    const auto &details = error.error.details;
-    return error.error.code == core::ErrorCode::InvalidField &&
-           std::any_of(details.begin(), details.end(), [member](const core::ErrorDetail &detail) {
-               return detail.pointer == u'/' + member.toString();
-           });
+    return error.error.code == core::ErrorCode::InvalidField && pointsAtMember(error, member);
 }
 
 /// True if JSON can carry the value as a string: UTF-8 without U+0000. Other values are sent in
@@ -218,14 +221,6 @@ ApiCall signedCall(const SignedDraft &draft, const KeyText &key)
     return creation(contract::pathOf(routes::requestsSigned), key, json.endObject().take());
 }
 
-ApiCall signedEmergencyCall(const QUuid &id, const QString &reason, const QString &signature,
-                            const KeyText &key)
-{
-    JsonWriter json;
-    json.beginObject().field(u"reason", reason).field(u"signature", signature).endObject();
-    return creation(contract::pathOf(routes::requestEmergency, id), key, json.take());
-}
-
 ApiCall callForApprovers(const QUuid &id)
 {
     return {.path = contract::pathOf(routes::request, id),
@@ -248,6 +243,12 @@ bool lacksSummaries(const ApiError &error)
 {
     return std::ranges::count(error.error.details, names::withSummary,
                               &core::ErrorDetail::pointer) > 0;
+}
+
+bool isUnseenWarning(const ApiError &error)
+{
+    return error.error.code == core::ErrorCode::PreconditionFailed &&
+           pointsAtMember(error, seenWarningsMember);
 }
 
 RequestApi::RequestApi(const BrokerClient &broker)
@@ -292,8 +293,6 @@ RequestApi::RequestApi(const BrokerClient &broker)
                                   api::creationBody(api::Comment{.text = text}));
               }),
       previewUndo(broker, callAt(routes::requestUndo)), undo(broker, undoCall),
-      approveInEmergency(broker, callWithText(routes::requestEmergency, u"reason")),
-      signInEmergency(broker, signedEmergencyCall),
       closeReview(broker, callWithText(routes::requestReview, u"comment")),
       remind(broker, postWithoutBody(routes::requestRemind)),
       callEmergency(broker, postWithoutBody(routes::requestCallEmergency)),
@@ -338,15 +337,44 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         json.field(seenApprovalsMember, *vote.seenApprovals);
     if (vote.deletesSecret)
         json.field(u"deletes_secret", true);
+    if (vote.seenWarnings)
+        json.field(seenWarningsMember, *vote.seenWarnings);
     json.endObject();
     auto take = [this, id, vote, key, context,
                  callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
-        if (response || !vote.seenApprovals ||
-            !isUnknownMember(response.error(), seenApprovalsMember))
+        // Older servers reject the members that they don't know, so retry without them.
+        ApprovalVote older = vote;
+        if (!response && vote.seenWarnings && isUnknownMember(response.error(), seenWarningsMember))
+            older.seenWarnings.reset();
+        else if (!response && vote.seenApprovals &&
+                 isUnknownMember(response.error(), seenApprovalsMember))
+            older.seenApprovals.reset();
+        else
             return callback(std::move(response));
-        approve(id, {.comment = vote.comment, .signature = vote.signature}, key, context, callback);
+        approve(id, older, key, context, callback);
     };
     m_broker.exchange(creation(contract::pathOf(routes::requestApprove, id), key, json.take()),
+                      context, converted<api::AccessRequest>(std::move(take)));
+}
+
+void RequestApi::approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
+                                    QObject *context,
+                                    ResponseCallback<api::AccessRequest> callback) const
+{
+    JsonWriter json;
+    json.beginObject().field(u"reason", vote.reason).fieldIfPresent(u"signature", vote.signature);
+    if (vote.seenWarnings)
+        json.field(seenWarningsMember, *vote.seenWarnings);
+    json.endObject();
+    auto take = [this, id, vote, key, context,
+                 callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
+        if (response || !vote.seenWarnings ||
+            !isUnknownMember(response.error(), seenWarningsMember))
+            return callback(std::move(response));
+        approveInEmergency(id, {.reason = vote.reason, .signature = vote.signature}, key, context,
+                           callback);
+    };
+    m_broker.exchange(creation(contract::pathOf(routes::requestEmergency, id), key, json.take()),
                       context, converted<api::AccessRequest>(std::move(take)));
 }
 

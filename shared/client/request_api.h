@@ -53,7 +53,21 @@ struct ApprovalVote
     QString signature = {};
     /// The voter was shown that the request deletes its secret. A delete takes no other approval.
     bool deletesSecret = false;
+    /// The `warnings` of the request that the voter saw. If it has a new one, the server casts no
+    /// vote and responds with PreconditionFailed. Servers up to version 0.8.0 don't check this.
+    std::optional<QStringList> seenWarnings = {};
 };
+
+struct EmergencyVote
+{
+    QString reason = {};
+    /// The next two are the same as in ApprovalVote.
+    QString signature = {};
+    std::optional<QStringList> seenWarnings = {};
+};
+
+/// Whether the server rejected a vote because of a warning that `seenWarnings` lacks.
+[[nodiscard]] bool isUnseenWarning(const ApiError &error);
 
 /// A request for a locked secret (shared/lock/new_order.h).
 struct SignedDraft
@@ -135,10 +149,8 @@ public:
     /// The id is that of the executed change. Both fail with the reason if it cannot be undone.
     const Method<api::UndoPreview, QUuid> previewUndo;
     const Method<api::AccessRequest, QUuid, UndoDraft, KeyText> undo;
-    /// The text is the reason.
-    const Method<api::AccessRequest, QUuid, QString, KeyText> approveInEmergency;
-    /// The same for a request with an order. The second text is the signature.
-    const Method<api::AccessRequest, QUuid, QString, QString, KeyText> signInEmergency;
+    void approveInEmergency(const QUuid &id, const EmergencyVote &vote, const KeyText &key,
+                            QObject *context, ResponseCallback<api::AccessRequest> callback) const;
     /// The text is the comment.
     const Method<api::AccessRequest, QUuid, QString, KeyText> closeReview;
     /// For the requester: tells the approvers again, or those who can approve in an emergency.

@@ -142,4 +142,11 @@ inline QString warningLevel(const QString &code)
     return QStringLiteral("warning");
 }
 
+/// Whether the warning only describes the queue: it delays the work, but doesn't change what an
+/// approval means. The table marks these warnings with the level `info`.
+inline bool isQueueWarning(const QString &code)
+{
+    return warningLevel(code) == u"info";
+}
+
 } // namespace sb::model

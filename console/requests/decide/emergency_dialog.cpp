@@ -122,11 +122,8 @@ void EmergencyDialog::send()
     if (m_isReview)
         return m_session.requests().closeReview(m_request.id, text, key().text(), context, done);
     m_order->sign(context, done, [this, text, context, done](const QString &signature) {
-        const client::RequestApi &requests = m_session.requests();
-        if (signature.isEmpty())
-            requests.approveInEmergency(m_request.id, text, key().text(), context, done);
-        else
-            requests.signInEmergency(m_request.id, text, signature, key().text(), context, done);
+        m_session.requests().approveInEmergency(
+            m_request.id, {.reason = text, .signature = signature}, key().text(), context, done);
     });
 }
 
