@@ -355,7 +355,7 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
         fixture.submit(u"developer"_s, u"shop/staging/legacy"_s, QJsonObject{{u"A"_s, u"v"_s}},
                        u"a long reason\n"_s.repeated(30));
     visit(u"approver"_s, u"/requests/"_s + id);
-    person.see(u"This is approval 1 of 2."_s);
+    person.see(u"One more approval is needed after yours"_s);
     const QString readToTheEnd = u"(scroller.scrollTop = 9999, scroller.scrollTop > 300)"_s;
     person.expect(readToTheEnd);
     person.press(u"Approve…"_s);

@@ -201,7 +201,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
     person.expect(
         u"performance.getEntriesByName(location.href.replace('/requests', '/api/v1/requests')).length > 4"_s);
     person.press(u"Approve…"_s);
-    person.see(u"This is the last approval."_s);
+    person.see(u"If you approve, "_s);
     store.work();
     const QString others = keyWithMarkup + u" replaced, DB_HOST new, "_s;
     const QString expected = u"DB_PASWORD new, "_s + others + u"SMTP_USER removed"_s;

@@ -184,7 +184,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.expect(u"await navigator.clipboard.readText() === '%1'"_s.arg(link));
     QCOMPARE(broker().statusOf(id), u"pending"_s);
     person.press(u"Approve…"_s);
-    person.see(u"This is the last approval. An agent reads 1 value for Sven Okafor ("_s);
+    person.see(u"If you approve, 1 value will be read for Sven Okafor ("_s);
     person.checkLayout(u"approve"_s);
     person.press(u"Approve"_s);
     person.see(u") can reveal each value once, until "_s);
@@ -307,11 +307,11 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     const QString id = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, oneValue);
     visit(u"approver"_s, u"/requests/"_s + id);
     person.press(u"Approve…"_s, 2);
-    person.see(u"This is approval 1 of 2."_s);
+    person.see(u"One more approval is needed after yours"_s);
     QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     person.press(u"Approve"_s);
     person.see(u"The approvals have changed meanwhile."_s);
-    person.see(u"This is the last approval."_s);
+    person.see(u"If you approve, "_s);
 
     broker().sql(
         "UPDATE sessions SET proven_at = now() - interval '1 hour' WHERE program = 'Chrome'");

@@ -251,7 +251,7 @@ private Q_SLOTS:
         broker().sql("UPDATE users SET enabled = false WHERE email = 'dora@example.org'");
         person.press(u"Approve"_s);
         person.see(u"The request has changed meanwhile."_s);
-        person.see(u"Nothing happens until the account of the requester is enabled again."_s);
+        person.see(u"but not until the requester's account is re-enabled."_s);
         QCOMPARE(broker().count("approvals WHERE request_id = '" + m_id.toLatin1() + "'"), 0);
     }
 };

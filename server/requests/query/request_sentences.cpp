@@ -15,6 +15,7 @@
 #include "shared/model/request_warning.h"
 
 #include <algorithm>
+#include <array>
 
 namespace sb::domain {
 
@@ -113,6 +114,14 @@ QString pendingText(const api::AccessRequest &request, SentenceReader reader)
     return text;
 }
 
+bool lacksCapableAgent(const api::AccessRequest &request)
+{
+    return std::ranges::any_of(
+        std::array{"no_generating_agent"_L1, "no_removing_agent"_L1, "no_undoing_agent"_L1,
+                   "no_deleting_agent"_L1, "no_agent_for_name"_L1},
+        [&](QLatin1StringView code) { return request.warnings.contains(code); });
+}
+
 /// Says what an agent does after the last approval, or why none can.
 QString executionText(const api::AccessRequest &request, SentenceReader reader)
 {
@@ -127,9 +136,7 @@ QString executionText(const api::AccessRequest &request, SentenceReader reader)
         return u"An agent %1 on %2."_s.arg(work, timePlaceholder(*time));
     if (warns("earlier_change_waits"_L1))
         return u"An agent %1 after the earlier change."_s.arg(work);
-    if (warns("no_generating_agent"_L1) || warns("no_removing_agent"_L1) ||
-        warns("no_undoing_agent"_L1) || warns("no_deleting_agent"_L1) ||
-        warns("no_agent_for_name"_L1))
+    if (lacksCapableAgent(request))
         return u"No online agent can do this yet. The first agent that can do it %1."_s.arg(work);
     if (warns("no_live_agent"_L1))
         return u"No agent is online. The first one that connects %1."_s.arg(work);
@@ -236,14 +243,55 @@ QString participleOf(const api::AccessRequest &request)
     return request.isPatch() ? u"written"_s : u"read"_s;
 }
 
+/// Returns e.g. `2 values will be written`.
+QString futureWorkText(const api::AccessRequest &request, SentenceReader reader)
+{
+    if (!request.isPatch())
+        return u"%1 will be read for %2"_s.arg(
+            valueCountText(request), reader.isRequester ? u"you"_s : requesterText(request));
+    if (request.deletesOrRestores())
+        return u"the secret will be "_s + participleOf(request);
+    const qsizetype removed = request.removedKeys.size();
+    const qsizetype written = request.targetKeys.size() - removed;
+    if (request.undoesId)
+        return u"a change to %1 will be undone"_s.arg(countText(written, u"key"_s));
+    if (api::isOfWholeSecret(request))
+        return u"the secret's entire content will be replaced"_s;
+    QStringList parts;
+    if (written > 0)
+        parts.append(countText(written, u"value"_s) + u" will be written"_s);
+    if (removed > 0)
+        parts.append(countText(removed, u"key"_s) + u" will be removed"_s);
+    return parts.join(u" and "_s);
+}
+
+QString finalApprovalEffect(const api::AccessRequest &request, SentenceReader reader)
+{
+    const QString effect = u"If you approve, "_s + futureWorkText(request, reader);
+    if (request.warnings.contains("requester_disabled"_L1))
+        return effect + u", but not until the requester's account is re-enabled."_s;
+    if (request.warnings.contains("no_agent_for_store"_L1))
+        return effect + u", but not until an agent serves this store."_s +
+               wrongStoreAdvice(request, reader);
+    if (const auto time = api::waitsUntil(request, reader.now))
+        return effect + u" on "_s + timePlaceholder(*time) + u'.';
+    if (lacksCapableAgent(request))
+        return effect + u" as soon as an agent that supports this request comes online."_s;
+    if (request.warnings.contains("no_live_agent"_L1))
+        return effect + u" as soon as an agent comes online."_s;
+    return effect + u" immediately."_s;
+}
+
 QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
 {
-    const int number = request.approveCount + 1;
     if (!api::needsCaller(request.quorum))
         return u"Your role has enough approvals. "_s + missingApprovalsText(request);
-    if (number >= request.requiredApprovals)
-        return u"This is the last approval. "_s + executionText(request, reader);
-    return u"This is approval %1 of %2. Nothing is %3 before the last one."_s.arg(
+    const int number = request.approveCount + 1;
+    const int remaining = request.requiredApprovals - number;
+    if (remaining <= 0)
+        return finalApprovalEffect(request, reader);
+    return u"%1 needed after yours (%2 of %3). Nothing will be %4 until then."_s.arg(
+        remaining == 1 ? u"One more approval is"_s : u"%1 more approvals are"_s.arg(remaining),
         QString::number(number), QString::number(request.requiredApprovals), participleOf(request));
 }
 

@@ -102,9 +102,9 @@ private Q_SLOTS:
         QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("[Production]"));
         QVERIFY2(first.contains("1 approval is needed.") &&
-                     first.contains("This is the last approval. An agent writes 1 value now."),
+                     first.contains("If you approve, 1 value will be written immediately."),
                  first.constData());
-        QVERIFY(!piped(u"approver"_s, show).contains("last approval"));
+        QVERIFY(!piped(u"approver"_s, show).contains("If you approve"));
         const QByteArray link = "https://broker.example.org/requests/" + id.toUtf8();
         QVERIFY(seen(u"approver"_s, show, 60).contains(link));
         QVERIFY(piped(u"approver"_s, show).contains(link + '\n'));
@@ -188,7 +188,7 @@ private Q_SLOTS:
         for (const char *text :
              {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
               "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
-              "This is the last approval.", "changes the same key", "In total: 5 changes.",
+              "If you approve, ", "changes the same key", "In total: 5 changes.",
               "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);

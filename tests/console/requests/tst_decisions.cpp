@@ -260,12 +260,12 @@ private Q_SLOTS:
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         auto *dialog = fixture.dialog<DecideRequestDialog>();
         const QPushButton *send = waitForSend(dialog);
-        QVERIFY2(effectIn(dialog).startsWith(u"This is approval 1 of 2."_s),
+        QVERIFY2(effectIn(dialog).startsWith(u"One more approval is needed after yours"_s),
                  qPrintable(effectIn(dialog)));
         QCOMPARE(fixture.broker.post(u"/api/v1/requests/"_s + id + u"/approve"_s, u"zoe"_s).status,
                  200);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return effectIn(dialog).startsWith(u"This is the last approval."_s); }));
+            [&] { return effectIn(dialog).startsWith(u"If you approve, "_s); }));
         // A click that was meant for the earlier effect is too early now.
         QVERIFY(!send->isEnabled());
         ConsoleFixture::click(waitForSend(dialog));

@@ -236,7 +236,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] {
             return ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)
                 ->text()
-                .startsWith(u"This is the last approval."_s);
+                .startsWith(u"If you approve, "_s);
         }));
         const QPointer<QDialog> open = dialog;
         ConsoleFixture::click(waitForSend(dialog));

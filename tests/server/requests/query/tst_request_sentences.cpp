@@ -53,6 +53,43 @@ auto warning(const QString &code)
     return [code](Request &request) { request.warnings.append(code); };
 }
 
+void addFinalApprovalRows()
+{
+    const auto add = [](const char *name, const auto &change, const QString &effect) {
+        const auto asFinal = [&](Request &r) {
+            r.approveCount = 1;
+            change(r);
+        };
+        row(name, Status::Pending, asFinal, u"If you approve, "_s + effect);
+    };
+    add("write", unchanged, u"2 values will be written immediately."_s);
+    add("read", asRead, u"2 values will be read for Dora immediately."_s);
+    add(
+        "write and remove", [](Request &r) { r.removedKeys = {u"A"_s}; },
+        u"1 value will be written and 1 key will be removed immediately."_s);
+    add(
+        "remove", [](Request &r) { r.removedKeys = r.targetKeys; },
+        u"2 keys will be removed immediately."_s);
+    add(
+        "undo", [](Request &r) { r.undoesId = dora; },
+        u"a change to 2 keys will be undone immediately."_s);
+    add(
+        "restore",
+        [](Request &r) {
+            r.undoesId = dora;
+            r.restoresSecret = true;
+        },
+        u"the secret will be restored immediately."_s);
+    add("requester disabled", warning(u"requester_disabled"_s),
+        u"2 values will be written, but not until the requester's account is re-enabled."_s);
+    add("unknown store", warning(u"no_agent_for_store"_s),
+        u"2 values will be written, but not until an agent serves this store."_s);
+    add("agent too old", warning(u"no_generating_agent"_s),
+        u"2 values will be written as soon as an agent that supports this request comes online."_s);
+    add("no agent", warning(u"no_live_agent"_s),
+        u"2 values will be written as soon as an agent comes online."_s);
+}
+
 void addPendingRows()
 {
     const Status status = Status::Pending;
@@ -246,22 +283,23 @@ private Q_SLOTS:
     {
         addColumns();
         const Status status = Status::Pending;
+        addFinalApprovalRows();
         row("first", status, unchanged,
-            u"This is approval 1 of 2. Nothing is written before the last one."_s);
+            u"One more approval is needed after yours (1 of 2). Nothing will be written until then."_s);
         row(
             "last", status,
             [](Request &r) {
                 r.approveCount = 1;
                 r.notBefore = evening;
             },
-            u"This is the last approval. An agent writes 2 values on %1."_s.arg(eveningText));
+            u"If you approve, 2 values will be written on %1."_s.arg(eveningText));
         row(
             "access", status,
             [](Request &r) {
                 asRead(r);
                 r.accessSeconds = 14'400;
             },
-            u"This is approval 1 of 2. Nothing is read before the last one."_s);
+            u"One more approval is needed after yours (1 of 2). Nothing will be read until then."_s);
         row(
             "own group is complete", status,
             [](Request &r) {
@@ -331,7 +369,8 @@ private Q_SLOTS:
                  u"More approvals are missing than people can give."_s);
         const auto abe = fixture.as(fixture.abe);
         QVERIFY(fixture.query.get(abe, made->id)
-                    ->approvalEffect.startsWith(u"This is approval 1 of 20."_s));
+                    ->approvalEffect.startsWith(
+                        u"19 more approvals are needed after yours (1 of 20)."_s));
         // A list has no warnings, so its sentences could be wrong.
         QCOMPARE(fixture.query.list(abe, {}, {})->items.at(0).progressText, QString());
         QCOMPARE(fixture.decision.approve(abe, made->id, {})->progressText,

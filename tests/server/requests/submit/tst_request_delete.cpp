@@ -36,7 +36,7 @@ private Q_SLOTS:
                              "no longer read the secret. A delete revokes no value. Earlier "
                              "versions stay readable in Vault."_s});
         QCOMPARE(shown[u"approval_effect"],
-                 u"This is the last approval. An agent deletes the secret now."_s);
+                 u"If you approve, the secret will be deleted immediately."_s);
         const QJsonValue listed = broker.read(u"/requests?with_summary=true"_s)[0];
         QCOMPARE(listed[u"deletes_secret"], true);
         QCOMPARE(listed[u"summary"], summary);
