@@ -96,17 +96,20 @@ int redact(Session &session, const Invocation &given)
 
 } // namespace
 
+void printComment(const api::Comment &comment)
+{
+    print(terminalSafe(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
+                                        localTime(comment.createdAt))));
+    // The mark keeps a line of the text from passing for another person's comment.
+    for (const QString &line : comment.text.split(u'\n'))
+        print(u"  | "_s + terminalSafe(line));
+}
+
 bool printComments(Session &session, const QString &requestId)
 {
     const auto comments = session.call(session.requests().comments, QUuid(requestId));
-    for (const api::Comment &comment : comments.items) {
-        print(
-            terminalSafe(u"%1, %2:"_s.arg(core::personText(comment.authorName, comment.authorEmail),
-                                          localTime(comment.createdAt))));
-        // The mark keeps a line of the text from passing for another person's comment.
-        for (const QString &line : comment.text.split(u'\n'))
-            print(u"  | "_s + terminalSafe(line));
-    }
+    for (const api::Comment &comment : comments.items)
+        printComment(comment);
     return !comments.items.empty();
 }
 

@@ -5,6 +5,7 @@
 
 namespace sb::cli {
 
+void printComment(const api::Comment &comment);
 /// Prints them in full, for people. Returns false if there are none.
 bool printComments(Session &session, const QString &requestId);
 

@@ -3,6 +3,7 @@
 #include "cli/core/named_objects.h"
 #include "cli/core/object_names.h"
 #include "cli/core/value_text.h"
+#include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
@@ -63,9 +64,17 @@ RequestSet requestsLike(Session &session, const AccessRequest &chosen)
     const auto waiting = session.call(
         session.requests().list,
         {.requesterId = core::toText(chosen.requesterId), .mayDecide = true}, {.limit = 1000});
-    RequestSet alike = api::alikeRequests(chosen, waiting.items);
-    for (AccessRequest &request : alike)
-        request = readWhole(session, request.id);
+    // The user named this request, so a comment doesn't take it out of the batch.
+    AccessRequest named = chosen;
+    named.colleagueComment.reset();
+    RequestSet alike;
+    for (const AccessRequest &listed : api::alikeRequests(named, waiting.items)) {
+        AccessRequest request = readWhole(session, listed.id);
+        if (request.colleagueComment && request.id != chosen.id)
+            print(u"Skipping %1, which has a colleague's comment."_s.arg(shortTitle(request)));
+        else
+            alike.push_back(std::move(request));
+    }
     // The caller says why it has no others.
     return alike.empty() ? RequestSet{chosen} : alike;
 }
@@ -99,7 +108,8 @@ RequestSet votable(const Session &session, const RequestSet &named, RequestSerie
     return waiting;
 }
 
-QStringList confirmationLines(Session &session, const RequestSet &requests, bool isApproval)
+QStringList confirmationLines(Session &session, const RequestSet &requests, bool isApproval,
+                              bool asks)
 {
     const AccessRequest &first = requests.front();
     const QString project =
@@ -122,6 +132,7 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
         add(u"new due date"_s, request.dueAt ? localTime(*request.dueAt) : QString());
         add(u"comments"_s,
             request.commentCount > 0 ? QString::number(request.commentCount) : QString());
+        add(u"comment"_s, asks ? colleagueCommentText(request) : QString());
         add(u"effect"_s, api::undoText(request));
         add(u"random values"_s, api::generatedText(request.generatedValues));
         for (const QString &line : api::askedValueLines(request.askedValues, request.isPending()))
@@ -141,8 +152,8 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
 void confirmVotes(Session &session, const Invocation &given, const RequestSet &requests,
                   bool isApproval)
 {
-    const bool asks = !given.has(withoutQuestion) && canAsk();
-    for (const QString &line : confirmationLines(session, requests, isApproval))
+    const bool asks = mayAskBeforeVote(given);
+    for (const QString &line : confirmationLines(session, requests, isApproval, asks))
         (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
     if (given.has(withoutQuestion))
         return;
@@ -161,19 +172,37 @@ void confirmVotes(Session &session, const Invocation &given, const RequestSet &r
         stop(u"Nothing was decided."_s, exit_codes::refused);
 }
 
-client::ApiResult<AccessRequest> sendVote(Session &session, const AccessRequest &request,
-                                          bool isApproval, const QString &text)
+client::ApiResult<AccessRequest> sendVote(Session &session, const Invocation &given,
+                                          const AccessRequest &request, bool isApproval,
+                                          const QString &text)
 {
     const client::RequestApi &requests = session.requests();
-    const QString key = client::makeIdempotencyKey();
-    return session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+    if (!isApproval)
+        return session.tryCall(requests.reject, request.id, text, client::makeIdempotencyKey());
+    return approveAsShown(session, given, request, [&](const auto &seenWarnings) {
         // With the count, nobody gives the last approval without knowing it.
-        if (isApproval)
-            requests.approve(request.id, {.comment = text, .seenApprovals = request.approveCount},
-                             key, context, done);
-        else
-            requests.reject(request.id, text, key, context, done);
+        const client::ApprovalVote vote{
+            .comment = text, .seenApprovals = request.approveCount, .seenWarnings = seenWarnings};
+        const QString key = client::makeIdempotencyKey();
+        return session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+            requests.approve(request.id, vote, key, context, done);
+        });
     });
+}
+
+bool confirmNewWarnings(const AccessRequest &request, const QStringList &seen)
+{
+    QStringList lines{u"Not approved yet: the request has a new warning."_s};
+    if (request.colleagueComment)
+        lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
+    const QStringList warnings = api::warningLines(request);
+    for (qsizetype at = 0; at < request.warnings.size(); ++at)
+        lines.append((seen.contains(request.warnings[at]) ? u"Warning: "_s : u"New warning: "_s) +
+                     terminalSafe(warnings.value(at)));
+    lines += keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
+    for (const QString &line : std::as_const(lines))
+        print(markedRows(line, terminalWidth()).join(u'\n'));
+    return askYesNo(shortTitle(request) + u". Approve it anyway?"_s, Usual::No);
 }
 
 } // namespace
@@ -181,6 +210,31 @@ client::ApiResult<AccessRequest> sendVote(Session &session, const AccessRequest 
 Option withoutQuestionOption()
 {
     return {withoutQuestion, {}, u"Do not ask for a confirmation"_s};
+}
+
+bool mayAskBeforeVote(const Invocation &given)
+{
+    return !given.has(withoutQuestion) && canAsk();
+}
+
+client::ApiResult<AccessRequest> approveAsShown(Session &session, const Invocation &given,
+                                                const AccessRequest &shown,
+                                                const SendApproval &send)
+{
+    // --delete answers the only question about a delete.
+    if (!mayAskBeforeVote(given) || given.has(deleteOption().name))
+        return send(std::nullopt);
+    for (QStringList seen = shown.warnings;;) {
+        auto response = send(seen);
+        if (response || !client::isUnseenWarning(response.error()))
+            return response;
+        auto current = fetchRequest(session, shown.id);
+        if (!current)
+            return current;
+        if (!current->isPending() || !confirmNewWarnings(*current, seen))
+            return response;
+        seen = current->warnings;
+    }
 }
 
 void confirmDespiteWarnings(const Invocation &given, const AccessRequest &request)
@@ -191,19 +245,23 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
     bool needsReview = namesKeys;
     for (qsizetype at = 0; at < request.warnings.size(); ++at) {
         const QString &code = request.warnings[at];
-        const bool isDelay = model::warningLevel(code) == "info"_L1;
+        const bool isDelay = model::isQueueWarning(code);
         const bool isCovered = namesKeys && (code == "similar_key"_L1 || code == "absent_key"_L1);
         needsReview = needsReview || !isDelay;
         if (!isCovered && (!isDelay || terminalWidth()))
             texts.append(u"Warning: "_s + terminalSafe(warnings.value(at)));
     }
+    const bool showsComment = request.colleagueComment && mayAskBeforeVote(given);
+    // The comment comes first, because a long one would push the warnings off the screen.
+    if (showsComment)
+        texts.prepend(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
     // If the caller cannot approve, the server says why.
     if (texts.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
         return;
-    // The question whether to sign an order follows anyway. But doubts about keys get their own,
-    // because a long order would push them off the screen.
-    const bool asks = (namesKeys || (needsReview && !request.isSigned())) &&
-                      !given.has(withoutQuestion) && canAsk();
+    // The question whether to sign an order follows anyway. But a comment and doubts about keys get
+    // their own, because a long order would push them off the screen.
+    const bool asks = (showsComment || namesKeys || (needsReview && !request.isSigned())) &&
+                      mayAskBeforeVote(given);
     // At a terminal, the question and the result name the request. The question cuts a long title.
     if (const QString title = requestTitle(request);
         !terminalWidth() || title != shortTitle(request))
@@ -245,7 +303,7 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
     if (given.has(deleteOption().name))
         stop(u"Requests to delete a secret are decided one by one."_s);
     // Otherwise a request that has just arrived would get a vote that nobody has meant.
-    if (isAlike && (given.has(withoutQuestion) || !canAsk()))
+    if (isAlike && !mayAskBeforeVote(given))
         stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);
     session.requireLogin();
     const bool isApproval = decision == api::Decision::Approve;
@@ -262,7 +320,7 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
         confirmVotes(session, given, listed, isApproval);
     for (const AccessRequest &request : listed)
         series.send(core::toText(request.id), secretInSeries(session, request),
-                    [&] { return sendVote(session, request, isApproval, text); });
+                    [&] { return sendVote(session, given, request, isApproval, text); });
     return series.end();
 }
 

@@ -5,13 +5,30 @@
 #include "cli/core/session.h"
 #include "shared/api/access_request.h"
 
+#include <functional>
+
 namespace sb::cli {
 
 [[nodiscard]] Option withoutQuestionOption();
 
-/// Prints the warnings before an approval. At a terminal, also asks unless they only tell of a
-/// delay, and ends the command unless the answer is yes.
+/// Whether sbctl may ask before a vote: at a terminal, and without --yes.
+[[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
+
+/// Prints the warnings before an approval. At a terminal, also shows a colleague's comment. It then
+/// asks unless there are only warnings about the queue, and ends the command unless the answer is
+/// yes.
 void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &request);
+
+/// Sends one approval with the warnings that the user has seen.
+using SendApproval =
+    std::function<client::ApiResult<api::AccessRequest>(const std::optional<QStringList> &)>;
+
+/// Approves the request that the user was shown. If the server reports a new warning, shows it and
+/// asks again. A user who declines gets that error back (client::isUnseenWarning).
+[[nodiscard]] client::ApiResult<api::AccessRequest> approveAsShown(Session &session,
+                                                                   const Invocation &given,
+                                                                   const api::AccessRequest &shown,
+                                                                   const SendApproval &send);
 
 /// Returns the command with a repeatable argument, and with the options and the help for that.
 [[nodiscard]] Command forSeveralRequests(Command command);

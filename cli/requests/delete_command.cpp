@@ -27,11 +27,6 @@ void printDeleteSummary(const QStringList &lines, bool asks)
         (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
 }
 
-bool asksAboutDelete(const Invocation &given)
-{
-    return canAsk() && !given.has(withoutQuestionOption().name);
-}
-
 int requestDelete(Session &session, const Invocation &given)
 {
     RequestTarget target =
@@ -52,7 +47,7 @@ int requestDelete(Session &session, const Invocation &given)
     if (const auto text = api::findWarning(preview, u"cannot_delete"))
         stop(terminalSafe(*text) + others, isMissing ? exit_codes::notFound : exit_codes::conflict);
     // Where changes need no approval, this question is the only check.
-    const bool asks = asksAboutDelete(given);
+    const bool asks = mayAskBeforeVote(given);
     QStringList lines = secretWarnings(preview);
     if (asks && !preview.approvalText.isEmpty())
         lines.append(terminalSafe(api::withLocalTimes(preview.approvalText)));
@@ -77,9 +72,11 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
 {
     const QString option = deleteOption().name;
     // If the caller cannot approve, the server says why.
-    const bool asks = asksAboutDelete(given) && !given.has(option) && request.mayDecide;
+    const bool asks = mayAskBeforeVote(given) && !given.has(option) && request.mayDecide;
     QStringList lines{request.summary ? terminalSafe(request.summary->sentence)
                                       : u"Request "_s + requestTitle(request)};
+    if (asks && request.colleagueComment)
+        lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
     for (const QString &warning : api::warningLines(request))
         lines.append(u"Warning: "_s + terminalSafe(warning));
     printDeleteSummary(lines, asks);

@@ -41,12 +41,10 @@ std::vector<Command> emergencyCommands()
              u"of its workflow and a login of the last five minutes. Everybody who may vote is "
              u"told, and one of them must review it. “sbctl request list --emergency” lists such requests."_s,
          .example = u"d68d11b5 --reason \"The shop is down\""_s,
-         .route = contract::routes::requestEmergency,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
          .successMessage = u"Approved in an emergency. One of the approvers must review it."_s,
-         .before = confirmDespiteWarnings,
-         .signsAs = lock::Role::Emergency});
+         .approvesAs = lock::Role::Emergency});
     emergency.options.push_back(withoutQuestionOption());
     return {
         remindCommand(), std::move(emergency),

@@ -13,6 +13,7 @@
 #include "cli/requests/request_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
 #include "shared/client/backoff.h"
@@ -130,6 +131,19 @@ void useWarningsOf(const api::Explanation &explanation, api::AccessRequest &requ
     }
 }
 
+void printCorrection(const api::Correction &correction)
+{
+    if (!correction.changes.isEmpty())
+        print(u"\nChanges from the earlier request"_s);
+    for (const QString &change : correction.changes)
+        print(markedRows(u"  "_s + terminalSafe(api::withLocalTimes(change)), terminalWidth())
+                  .join(u'\n'));
+    if (!correction.comments.empty())
+        print(u"\nComments on the earlier request"_s);
+    for (const api::Comment &comment : correction.comments)
+        printComment(comment);
+}
+
 int showOneRequest(Session &session, const Invocation &given)
 {
     const QUuid id = namedRequestId(session, given);
@@ -144,6 +158,8 @@ int showOneRequest(Session &session, const Invocation &given)
         print({});
         printComments(session, core::toText(id));
     }
+    if (!isForPrograms(session) && request.correction)
+        printCorrection(*request.correction);
     showVotes(session, request);
     showOrder(session, request);
     return showExecution(session, request);
@@ -331,11 +347,9 @@ std::vector<Command> requestCommands()
                {.word = u"approve"_s,
                 .help = u"Approve a request"_s,
                 .example = u"d68d11b5"_s,
-                .route = routes::requestApprove,
                 .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
                 .successMessage = u"Approved."_s,
-                .before = confirmDespiteWarnings,
-                .signsAs = lock::Role::Approve}),
+                .approvesAs = lock::Role::Approve}),
         voting(
             api::Decision::Reject,
             {.word = u"reject"_s,

@@ -21,10 +21,9 @@ struct RequestStep
     /// Human-readable result.
     QString successMessage = {};
     int (*show)(Session &, const QJsonValue &response, const QString &message) = showDecided;
-    /// Gets the request before the step is sent, and may end the command.
-    void (*before)(const Invocation &, const api::AccessRequest &request) = nullptr;
-    /// With `before`: the step signs the order of a locked secret in this role.
-    std::optional<lock::Role> signsAs = {};
+    /// Set instead of `route` for an approval, which also signs a locked secret's order in this
+    /// role.
+    std::optional<lock::Role> approvesAs = {};
     Finder find = finderOf(requestRoutes);
 
     [[nodiscard]] QString textIn(const Invocation &given) const;

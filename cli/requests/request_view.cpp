@@ -158,7 +158,8 @@ std::vector<Column> requestFieldsForPrograms()
             {u"undone by"_s, u"undo/request_id"_s},
             {u"pipeline"_s, u"pipeline_text"_s},
             {u"deletes secret"_s, u"deletes_secret"_s},
-            {u"restores secret"_s, u"restores_secret"_s}};
+            {u"restores secret"_s, u"restores_secret"_s},
+            {u"rollout"_s, u"rollout_failure"_s}};
 }
 
 /// The sentence above these fields says what is asked for, and names the secret.
@@ -166,6 +167,7 @@ std::vector<Column> requestFieldsForPeople()
 {
     return {{u"id"_s, u"id"_s},
             {u"status"_s, u"status_text"_s},
+            {u"rollout"_s, u"rollout_failure"_s},
             {u"next"_s, u"next_text"_s},
             {u"undone"_s, u"undone_text"_s},
             {u"emergency"_s, u"emergency_text"_s},
@@ -352,6 +354,14 @@ QString historyText(const AccessRequest &request)
 {
     const core::Timestamp now = core::SystemClock().now();
     return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
+}
+
+QString colleagueCommentText(const AccessRequest &request)
+{
+    const auto &comment = request.colleagueComment;
+    return comment ? u"%1: “%2”"_s.arg(core::personText(comment->authorName, comment->authorEmail),
+                                       comment->text)
+                   : QString();
 }
 
 QString requestTitle(const AccessRequest &request)

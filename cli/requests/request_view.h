@@ -19,6 +19,8 @@ namespace sb::cli {
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
 /// Returns what is unusual about the requester or the secret, for somebody who decides.
 [[nodiscard]] QString historyText(const api::AccessRequest &request);
+/// Returns `Bo (bo@example.org): “Please wait”`, or nothing. The text is not terminal-safe.
+[[nodiscard]] QString colleagueCommentText(const api::AccessRequest &request);
 
 /// Returns `1f0c9a77: change PASSWORD of shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);

@@ -8,6 +8,7 @@
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_repository.h"
 #include "server/requests/decide/emergency_repository.h"
+#include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_search.h"
 #include "server/requests/quorum_column.h"
 #include "server/requests/values/secret_wrap_repository.h"
@@ -169,6 +170,17 @@ void addGroupedVotes(const Row &row, domain::AccessRequest &request)
     domain::nameGroupsOfVotes(api::groupsOf(request.snapshot), groupsOfVotes, votes);
 }
 
+/// SQL condition: Argo CD has reported a failed rollout of the request `r`.
+const QString hasFailedRollout = uR"(
+    CASE WHEN r.type = 'patch' AND r.status = 'executed' THEN EXISTS (
+        SELECT FROM gitops_observations o WHERE o.request_id = r.id AND o.polling_state = 'failed' OFFSET 0) END)"_s;
+
+void addRolloutFailure(const Row &row, api::AccessRequest &request)
+{
+    if (row.flag("rollout_failed"_L1))
+        request.rolloutFailure = domain::rolloutFailureText();
+}
+
 const QString projectNameOfRequest =
     u"(SELECT p.name FROM projects p WHERE p.id = r.project_id) AS project_name"_s;
 
@@ -199,6 +211,7 @@ QString openOneStatement(RequestExtras extras)
     // EXECUTE copies the outermost list of columns at each run, with all its subqueries.
     return u"SELECT * FROM ("_s +
            openStatement(extras, {quorumColumn, u"r.key_results"_s, votes,
+                                  hasFailedRollout + u" AS rollout_failed"_s,
                                   secret_names::columnOfOneRow(u"r.store_id"_s)}) +
            u"WHERE r.id = ?) AS opened"_s;
 }
@@ -313,6 +326,7 @@ std::optional<OpenedRequest> requests::open(Transaction &tx, const QUuid &id, Re
     addQuorum(*row, request);
     readColumn(*row, "key_results"_L1, request.keyChanges);
     addGroupedVotes(*row, request);
+    addRolloutFailure(*row, request);
     if (extras == RequestExtras::ForVoter)
         request.history = request_warnings::historyFrom(*row);
     return opened;
@@ -475,13 +489,14 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
 
 domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestViewer &viewer,
                                                 const RequestFilter &filter,
-                                                const domain::PageRequest &page)
+                                                const domain::PageRequest &page, bool withRollouts)
 {
     // Rows found with the filter `may_decide` need no second check.
     static const QString listRequests =
         u"SELECT "_s + requestColumns + u", "_s + approveCount + u", "_s + quorumColumn + u", "_s +
         valuesExpireAt + u" AS values_expire_at, (?::boolean OR "_s + mayDecideCondition +
         u") AS may_decide, CASE WHEN r.is_emergency THEN sb_may_review(r, ?::uuid) END AS may_review, "_s +
+        u"?::boolean AND "_s + hasFailedRollout + u" AS rollout_failed, "_s +
         secret_names::column(u"r.store_id"_s) + fromRequests + uR"(WHERE r.id = ANY (:ids::uuid[])
         ORDER BY CASE WHEN ?::boolean THEN array_position(:ids::uuid[], r.id) END, r.created_at DESC, r.id DESC)"_s;
 
@@ -495,6 +510,7 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
                                               viewer.userId,
                                               viewer.userId,
                                               viewer.userId,
+                                              withRollouts,
                                               {"ids", arrayOf(found.items)},
                                               filter.decidedByMe});
     const RequestNames names(rows);
@@ -503,6 +519,7 @@ domain::Page<api::AccessRequest> requests::list(Transaction &tx, const RequestVi
         names.addTo(requests.items.back());
         requests.items.back().approveCount = static_cast<int>(row.integer("approve_count"_L1));
         addQuorum(row, requests.items.back());
+        addRolloutFailure(row, requests.items.back());
         requests.items.back().mayDecide =
             row.flag("may_decide"_L1) && requests.items.back().isPending();
         if (requests.items.back().emergency)

@@ -151,9 +151,11 @@ namespace requests {
 [[nodiscard]] QSet<QUuid> visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                        const RequestViewer &viewer);
 /// Lists the requests that the viewer may see, newest first. Keyset (created_at, id).
+/// `withRollouts` also sets `rolloutFailure`.
 [[nodiscard]] domain::Page<api::AccessRequest> list(Transaction &tx, const RequestViewer &viewer,
                                                     const RequestFilter &filter,
-                                                    const domain::PageRequest &page);
+                                                    const domain::PageRequest &page,
+                                                    bool withRollouts = false);
 
 /// Returns whether the user may vote on the request, even if they have already voted.
 /// approveAtQuorum counts votes by the same rule, except that for an order it only counts voters

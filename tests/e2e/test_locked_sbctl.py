@@ -119,6 +119,17 @@ class Life(LockedTest):
         self.check_signature("approver", "emergency", second["order"], site.sent("/emergency")[0]["signature"])
         self.check_canary_is_unseen()
 
+    def test_a_signed_vote_is_sent_again_after_a_new_warning(self):
+        request = site.request("patch file prod/raced --generate A")
+
+        def compete_and_agree():
+            site.request("patch file prod/raced --generate A")
+            return "y\n"
+        self.check(site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n")), 0, "New warning")
+        refused, accepted = site.sent("/approve")
+        self.assertEqual(refused["signature"], accepted["signature"])
+        self.assertIn("other_request_waits", accepted["seen_warnings"])
+
     def test_several_secrets_get_an_order_and_a_vote_each(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
         self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2, "not possible for locked secrets")

@@ -3,6 +3,7 @@
 #include "server/requests/values/asked_value_rules.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
+#include "shared/model/request_warning.h"
 
 #include <algorithm>
 
@@ -72,6 +73,18 @@ core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &reques
         return core::failure(ErrorCode::NotEligible,
                              u"Your permission secret.approve does not cover this request."_s);
     return checkIsInGroup(actor, request);
+}
+
+core::Result<void> checkSeenWarnings(const QStringList &warnings, const QStringList &seen)
+{
+    const auto isUnseen = [&](const QString &code) {
+        return !seen.contains(code) && !model::isQueueWarning(code);
+    };
+    if (std::ranges::none_of(warnings, isUnseen))
+        return {};
+    return core::failure(core::ErrorCode::PreconditionFailed,
+                         u"This request has a new warning. Review it before you approve."_s,
+                         u"/seen_warnings"_s);
 }
 
 bool approvesItself(const Snapshot &snapshot)

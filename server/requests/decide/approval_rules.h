@@ -29,4 +29,8 @@ int countApprovals(const std::vector<Approval> &votes);
 /// Sets `includesCaller` in the quorum of a request for `place`.
 void markGroupsOf(const Caller &caller, const ScopeTarget &place, api::Quorum &quorum);
 
+/// Fails with 412 precondition_failed if `warnings` has a code that the approver has not seen.
+/// Warnings that only describe the queue don't count.
+core::Result<void> checkSeenWarnings(const QStringList &warnings, const QStringList &seen);
+
 } // namespace sb::domain

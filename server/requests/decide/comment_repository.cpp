@@ -1,6 +1,7 @@
 #include "server/requests/decide/comment_repository.h"
 
 #include "server/locks/lock_rules.h"
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/object_rows.h"
 
 #include <map>
@@ -8,6 +9,25 @@
 namespace sb::storage {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+QString selectComments()
+{
+    return u"SELECT "_s + columnsOf<api::Comment>(u"c"_s) + uR"(,
+               coalesce(nullif(u.display_name, ''), u.email) AS author_name, u.email AS author_email
+        FROM request_comments c JOIN users u ON u.id = c.author_id )"_s;
+}
+
+api::Comment commentFrom(const Row &row)
+{
+    auto comment = objectFrom<api::Comment>(row);
+    comment.authorName = row.text("author_name"_L1);
+    comment.authorEmail = row.text("author_email"_L1);
+    return comment;
+}
+
+} // namespace
 
 core::Timestamp comments::insert(Transaction &tx, const api::Comment &comment)
 {
@@ -34,19 +54,30 @@ int comments::countOf(Transaction &tx, const QUuid &requestId, const QUuid &auth
 
 std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &requestId)
 {
-    static const QString listComments = u"SELECT "_s + columnsOf<api::Comment>(u"c"_s) + uR"(,
-               coalesce(nullif(u.display_name, ''), u.email) AS author_name, u.email AS author_email
-        FROM request_comments c JOIN users u ON u.id = c.author_id
-        WHERE c.request_id = ?
-        ORDER BY c.created_at, c.id)"_s;
+    static const QString listComments =
+        selectComments() + u"WHERE c.request_id = ? ORDER BY c.created_at, c.id"_s;
 
     std::vector<api::Comment> comments;
-    for (const Row &row : tx.query(listComments, {requestId})) {
-        api::Comment &comment = comments.emplace_back(objectFrom<api::Comment>(row));
-        comment.authorName = row.text("author_name"_L1);
-        comment.authorEmail = row.text("author_email"_L1);
-    }
+    for (const Row &row : tx.query(listComments, {requestId}))
+        comments.push_back(commentFrom(row));
     return comments;
+}
+
+QHash<QUuid, api::Comment>
+comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId)
+{
+    static const QString findNewest = uR"(
+        SELECT newest.* FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (%1
+            WHERE c.request_id = wanted.id AND c.author_id <> ?
+              AND c.author_id <> (SELECT r.requester_id FROM access_requests r WHERE r.id = wanted.id)
+            ORDER BY c.created_at DESC, c.id DESC LIMIT 1) AS newest)"_s.arg(selectComments());
+
+    QHash<QUuid, api::Comment> found;
+    if (requestIds.isEmpty())
+        return found;
+    for (const Row &row : tx.query(findNewest, {arrayOf(requestIds), viewerId}))
+        found.insert(row.uuid("request_id"_L1), commentFrom(row));
+    return found;
 }
 
 std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId,

@@ -39,9 +39,10 @@ Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
     return std::move(*opened);
 }
 
-Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call, const QUuid &id,
-                                                const QString &reason,
-                                                const QString &signature) const
+Result<AccessRequest>
+RequestEmergency::approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
+                          const QString &signature,
+                          const std::optional<QStringList> &seenWarnings) const
 {
     static const QString action = u"request.emergency"_s;
     if (const auto readable = domain::checkJustification(reason, true, u"/reason"_s); !readable)
@@ -65,6 +66,8 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
                 domain::checkFreshLogin(call, domain::emergencyLoginSeconds(request.snapshot));
             !fresh)
             return failure(fresh);
+        if (const auto seen = m_query.checkSeenWarnings(tx, call, id, seenWarnings); !seen)
+            return failure(seen);
         if (const auto added =
                 addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);
             !added)

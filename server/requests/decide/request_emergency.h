@@ -16,11 +16,12 @@ public:
 
     /// Approves the request immediately, queues its job, opens its review and notifies all eligible
     /// voters. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState,
-    /// FreshLoginRequired, or an error from addVoteSignature().
-    [[nodiscard]] core::Result<domain::AccessRequest> approve(const domain::CallContext &call,
-                                                              const QUuid &id,
-                                                              const QString &reason,
-                                                              const QString &signature = {}) const;
+    /// FreshLoginRequired, PreconditionFailed for a warning that `seenWarnings` lacks, or an error
+    /// from addVoteSignature().
+    [[nodiscard]] core::Result<domain::AccessRequest>
+    approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
+            const QString &signature = {},
+            const std::optional<QStringList> &seenWarnings = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
     /// if the workflow requires a fresh login.
     [[nodiscard]] core::Result<domain::AccessRequest>

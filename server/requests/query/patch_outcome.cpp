@@ -55,4 +55,9 @@ bool hasDeletedOtherVersion(const api::AccessRequest &request)
            request.versionBefore != request.targetVersion;
 }
 
+QString rolloutFailureText()
+{
+    return u"The change was made in the secret store, but its rollout in Argo CD failed."_s;
+}
+
 } // namespace sb::domain

@@ -42,4 +42,16 @@ domain::KeyPage<api::AuditEvent> request_events::pageOfRequest(Transaction &tx,
     return events;
 }
 
+std::optional<QStringList> request_events::keptKeys(Transaction &tx, const QUuid &correctedId)
+{
+    static const QString findKeptKeys = uR"(
+        SELECT e.metadata -> 'kept_keys' AS kept_keys
+        FROM (SELECT * FROM audit_events WHERE correlation_id = :request_id OFFSET 0) AS e
+        WHERE e.resource = 'request:' || :request_id::text
+          AND e.action = 'request.cancel' AND e.status = 'success' AND jsonb_exists(e.metadata, 'kept_keys'))"_s;
+
+    const auto row = tx.queryRow(findKeptKeys, {{"request_id", correctedId}});
+    return row ? std::optional(row->textList("kept_keys"_L1)) : std::nullopt;
+}
+
 } // namespace sb::storage

@@ -17,6 +17,10 @@ namespace request_events {
 [[nodiscard]] domain::KeyPage<api::AuditEvent>
 pageOfRequest(Transaction &tx, const QUuid &requestId, const domain::KeyPageRequest &page);
 
+/// Returns the keys whose values were carried over when the request was corrected, or nullopt if
+/// the audit trail no longer has that event.
+[[nodiscard]] std::optional<QStringList> keptKeys(Transaction &tx, const QUuid &correctedId);
+
 } // namespace request_events
 
 } // namespace sb::storage

@@ -5,10 +5,13 @@
 #include "server/policies/policy_voters.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/comment_repository.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/voter_repository.h"
+#include "server/requests/query/correction_rules.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/query/request_event_repository.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/request_permissions.h"
@@ -83,17 +86,58 @@ QString codeOfMissingAbility(const api::AccessRequest &request)
     return request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s;
 }
 
+bool mayHaveColleagueComment(const api::AccessRequest &request)
+{
+    return request.isPending() && request.commentCount > 0;
+}
+
 void addSummaries(Transaction &tx, const domain::Caller &caller,
                   std::vector<api::AccessRequest> &requests)
 {
     auto opened = storage::requests::openListed(tx, requests);
+    QSet<QUuid> commented;
+    for (const api::AccessRequest &request : requests) {
+        if (mayHaveColleagueComment(request))
+            commented.insert(request.id);
+    }
+    const auto comments = storage::comments::newestByColleagues(tx, commented, caller.id);
     const core::Timestamp now = core::SystemClock().now();
     for (api::AccessRequest &request : requests) {
+        if (comments.contains(request.id))
+            request.colleagueComment = comments.value(request.id);
         const auto more = opened.find(request.id);
-        if (more != opened.end())
+        if (more != opened.end()) {
             RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
+            more->request.colleagueComment = request.colleagueComment;
+        }
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
     }
+}
+
+/// The comment is loaded here and not with the warnings, which notifications also use.
+void addColleagueComment(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
+{
+    if (!mayHaveColleagueComment(request))
+        return;
+    const auto comments = storage::comments::newestByColleagues(tx, {request.id}, caller.id);
+    if (comments.contains(request.id))
+        request.colleagueComment = comments.value(request.id);
+}
+
+/// Even the list of changes reveals parts of the corrected request, so it needs access to that.
+void addCorrection(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
+{
+    if (!request.correctsId)
+        return;
+    const auto corrected = storage::requests::open(tx, *request.correctsId);
+    if (!corrected || !mayRead(tx, caller, corrected->request))
+        return;
+    const AccessRequest &before = corrected->request;
+    request.correction =
+        api::Correction{.changes = domain::correctionChanges(
+                            before, request, storage::request_events::keptKeys(tx, before.id))};
+    if (before.commentCount > 0)
+        request.correction->comments = storage::comments::listByRequest(tx, before.id);
 }
 
 /// Returns whether an agent was asked. Without that, the voter still gets the request.
@@ -190,7 +234,7 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
 {
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor),
-                                             withSecretNamesRead(tx, filter), page);
+                                             withSecretNamesRead(tx, filter), page, withSummary);
         if (withSummary)
             addSummaries(tx, call.actor, found.items);
         for (api::AccessRequest &request : found.items) {
@@ -207,7 +251,11 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     auto opened = storage::requests::open(tx, id, extras);
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
+    addColleagueComment(tx, call.actor, opened->request);
     AccessRequest request = complete(std::move(*opened), call.actor);
+    // During the submission, the audit event that lists the kept keys is not written yet.
+    if (extras != storage::RequestExtras::ForRequester)
+        addCorrection(tx, call.actor, request);
     request.mayUndo = offersUndo(tx, call.actor, request);
     markHiddenUndone(tx, call.actor, request);
     markPausedAccess(tx, request);
@@ -227,6 +275,16 @@ Result<AccessRequest> RequestQuery::afterSubmit(Transaction &tx, const domain::C
         return failure(core::ErrorCode::WrongState,
                        u"The access has just ended. Create a new request."_s);
     return stored;
+}
+
+Result<void> RequestQuery::checkSeenWarnings(Transaction &tx, const domain::CallContext &call,
+                                             const QUuid &id,
+                                             const std::optional<QStringList> &seen) const
+{
+    if (!seen)
+        return {};
+    const AccessRequest request = complete(storage::requests::open(tx, id).value(), call.actor);
+    return domain::checkSeenWarnings(request.warnings, *seen);
 }
 
 domain::ReminderFacts RequestQuery::reminderFacts(Transaction &tx,

@@ -77,6 +77,8 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     add(request.isToReview(), u"emergency to review"_s, dangerLevel);
     add(!request.outcome.isEmpty() && request.outcome == unknownOutcome, u"outcome unknown"_s,
         dangerLevel);
+    add(!request.rolloutFailure.isEmpty(), u"rollout failed"_s, dangerLevel, u"rollout_failed"_s);
+    add(request.colleagueComment.has_value(), u"comment"_s, warningLevel, u"comment"_s);
     add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
     add(request.deletesOrRestores(), nounOfPatch(request), warningLevel);
     add(hasDeletedOtherVersion(request), u"other version"_s, dangerLevel);

@@ -141,6 +141,53 @@ private Q_SLOTS:
                  scripted.error.constData());
     }
 
+    void newWarningDuringTheQuestionIsAskedAgain()
+    {
+        for (const QByteArray &typedAnswer : {"n\n"_ba, "y\n"_ba}) {
+            const QString patch = u"patch file raced/%1 --generate K"_s.arg(
+                QString::fromLatin1(typedAnswer.trimmed()));
+            const QString id = submit(patch);
+            const QString hotfix = submit(patch);
+            Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, id},
+                              m_fixture->environmentOf(u"approver"_s), 120);
+            QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+            carryOut(hotfix);
+            terminal.type("y\n");
+            QVERIFY2(terminal.hasNext("New warning: ") && terminal.hasNext("[y/N]"),
+                     terminal.shown());
+            QCOMPARE(statusOf(id), u"pending"_s);
+            terminal.type(typedAnswer);
+            QCOMPARE(terminal.exitCode(), typedAnswer == "y\n" ? 0 : 1);
+            QCOMPARE(statusOf(id) == u"pending"_s, typedAnswer != "y\n");
+        }
+    }
+
+    void colleaguesCommentIsConfirmedOnlyAtATerminal()
+    {
+        const QString id = submit(u"patch file objected --generate K"_s);
+        piped(u"admin"_s, u"request comment --text Objection "_s + id);
+        Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, id},
+                          m_fixture->environmentOf(u"approver"_s), 120);
+        QVERIFY2(terminal.hasNext("“Objection”") && terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("\n");
+        QCOMPARE(terminal.exitCode(), 1);
+        const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + id);
+        QCOMPARE(scripted.exitCode, 0);
+        QVERIFY(!QByteArray(scripted.out + scripted.error).contains("Objection"));
+    }
+
+    void correctionShowsChangesAndEarlierComments()
+    {
+        const QString first = submit(u"patch file corrected --generate K"_s);
+        piped(u"admin"_s, u"request comment --text Why? "_s + first);
+        const QString second =
+            tried(u"developer"_s, u"request correct --justification better -o json "_s + first)
+                .json()[u"id"]
+                .toString();
+        const QByteArray shown = seen(u"approver"_s, u"request show "_s + second);
+        QVERIFY2(shown.contains("Reason changed.") && shown.contains("| Why?"), shown.constData());
+    }
+
     void aNarrowListHasTheTimeAndNoNeedlessTag()
     {
         submit(u"patch file later --generate K --not-before 150m"_s);

@@ -201,6 +201,37 @@ private Q_SLOTS:
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QVERIFY(statusOf(twice) != u"pending"_s);
         QCOMPARE(statusOf(late), u"pending"_s);
+        piped(u"developer"_s, u"request cancel "_s + late);
+    }
+
+    void commentLeavesAProposedBatchAndNewWarningIsAskedAgain()
+    {
+        const auto patch = [&](const QString &name) {
+            return submit(u"patch file test/%1 --generate K"_s.arg(name));
+        };
+        const QStringList ids{patch(u"e"_s), patch(u"f"_s), patch(u"g"_s)};
+        piped(u"admin"_s, u"request comment --text Objection "_s + ids[1]);
+        Terminal proposed(programPath(u"sbctl"_s), {u"approve"_s, ids[0], u"--alike"_s},
+                          m_fixture->environmentOf(u"approver"_s), 120);
+        QVERIFY2(proposed.hasNext("Skipping " + ids[1].first(8).toLatin1()) &&
+                     proposed.hasNext("[y/N]"),
+                 proposed.shown());
+        const QString rival = patch(u"e"_s);
+        proposed.type("y\n");
+        QVERIFY2(proposed.hasNext("New warning: ") && proposed.hasNext("[y/N]"), proposed.shown());
+        proposed.type("n\n");
+        QCOMPARE(proposed.exitCode(), 6);
+        QCOMPARE(statusOf(ids[0]), u"pending"_s);
+        QCOMPARE(statusOf(ids[1]), u"pending"_s);
+        QVERIFY(statusOf(ids[2]) != u"pending"_s);
+
+        piped(u"developer"_s, u"request cancel "_s + rival);
+        Terminal named(programPath(u"sbctl"_s), {u"approve"_s, ids[0], ids[1]},
+                       m_fixture->environmentOf(u"approver"_s), 120);
+        QVERIFY2(named.hasNext("“Objection”") && named.hasNext("[y/N]"), named.shown());
+        named.type("y\n");
+        QCOMPARE(named.exitCode(), 0);
+        QVERIFY(statusOf(ids[1]) != u"pending"_s);
     }
 
     void aQuestionLeadsToACorrectionThatIsWrittenAtItsTime()

@@ -154,8 +154,20 @@ void TestGitopsRollout::failed()
     // A failure from before the patch is no evidence against it.
     m_fixture->argocd.set(u"shop"_s, {.phase = u"Failed"_s, .finishedAt = inSeconds(-3600)});
     QCOMPARE(m_fixture->polled(id, 2).value("polling_state"_L1).toString(), u"active"_s);
+    const QString path = u"/api/v1/requests/"_s + id;
+    QVERIFY(!m_fixture->get(path, u"approver"_s).body.contains("rollout_fail"));
     m_fixture->argocd.set(u"shop"_s, {.phase = u"Error"_s, .finishedAt = inSeconds(5)});
     const QJsonObject seen = m_fixture->inState(id, u"failed"_s);
+    // Approvers learn of the failure, but only the requester may know the application.
+    for (const QJsonValue &request :
+         {QJsonValue(m_fixture->get(path, u"approver"_s).json()),
+          QJsonValue(
+              m_fixture->get(u"/api/v1/requests?with_summary=true"_s, u"approver"_s).json()[0])}) {
+        const QString failure = request[u"rollout_failure"].toString();
+        QVERIFY(!failure.isEmpty() && !failure.contains("shop"_L1));
+        QCOMPARE(request[u"summary"][u"tags"][0][u"code"].toString(), u"rollout_failed"_s);
+        QCOMPARE(request[u"summary"][u"tags"][0][u"level"].toString(), u"danger"_s);
+    }
     QCOMPARE(seen.value("polling_state"_L1).toString(), u"failed"_s);
     QVERIFY(!seen.contains("evidence"_L1));
     QCOMPARE(m_fixture->count("audit_events WHERE action = 'request.gitops_observation_finished' "

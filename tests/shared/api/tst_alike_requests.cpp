@@ -77,6 +77,15 @@ private Q_SLOTS:
             "1 read of all keys with access for some time."_s);
     }
 
+    void commentedRequestIsNotProposedButCanBeNamed()
+    {
+        AccessRequest commented = waiting(2);
+        commented.colleagueComment = api::Comment{.text = u"Wait"_s};
+        QCOMPARE(api::alikeRequests(waiting(1), {commented, waiting(3)}).size(), 2U);
+        QVERIFY(api::alikeRequests(commented, {waiting(1)}).empty());
+        QCOMPARE(api::whyNotTogether(waiting(1), commented), QString());
+    }
+
     void theOldestComeFirstAndTheChosenOneStays()
     {
         std::vector<AccessRequest> all;

@@ -76,6 +76,7 @@ private Q_SLOTS:
     void readsAllOfATimeline();
     void aPageThatFailsFailsTheTimeline();
     void anOlderServerTakesTheVoteToo();
+    void seenWarningsAreDroppedOnlyForOlderServers();
     void aLostValueIsRequestedAgain();
     void aRefusedValueIsNotRequestedAgain();
 };
@@ -161,6 +162,44 @@ void TestRequestApi::anOlderServerTakesTheVoteToo()
     QCOMPARE(sent.size(), std::size_t(2));
     QCOMPARE(sent.at(1).body, R"({"comment":"ok"})"_ba);
     QCOMPARE(sent.at(0).header("idempotency-key"), sent.at(1).header("idempotency-key"));
+}
+
+void TestRequestApi::seenWarningsAreDroppedOnlyForOlderServers()
+{
+    for (const bool isOlder : {true, false}) {
+        Fixture fixture([isOlder](const ScriptedRequest &request) {
+            if (!request.body.contains("seen_warnings"))
+                return ScriptedResponse{.body = textOf({aRequest(1)}).mid(1).chopped(1)};
+            const QByteArray code = isOlder ? "invalid_field" : "precondition_failed";
+            return ScriptedResponse{
+                .status = isOlder ? 400 : 412,
+                .body =
+                    R"({"error":")" + code +
+                    R"(","message":"no","errors":[{"pointer":"/seen_warnings","detail":"no"}]})"};
+        });
+        const QUuid id = QUuid::createUuid();
+        const auto vote = client::await<api::AccessRequest>([&](QObject *context, auto callback) {
+            fixture.requests.approve(
+                id, {.seenApprovals = 1, .deletesSecret = true, .seenWarnings = QStringList()},
+                u"key"_s, context, callback);
+        });
+        const auto emergency =
+            client::await<api::AccessRequest>([&](QObject *context, auto callback) {
+                fixture.requests.approveInEmergency(
+                    id, {.reason = u"r"_s, .signature = u"s"_s, .seenWarnings = QStringList()},
+                    u"key"_s, context, callback);
+            });
+        const auto sent = fixture.server.requests();
+        QCOMPARE(sent.size(), std::size_t(isOlder ? 4 : 2));
+        if (isOlder) {
+            QVERIFY(vote && emergency);
+            QCOMPARE(sent.at(1).body, R"({"approve_count":1,"deletes_secret":true})"_ba);
+            QCOMPARE(sent.at(3).body, R"({"reason":"r","signature":"s"})"_ba);
+        } else {
+            QVERIFY(!vote && client::isUnseenWarning(vote.error()));
+            QVERIFY(!emergency && client::isUnseenWarning(emergency.error()));
+        }
+    }
 }
 
 void TestRequestApi::aLostValueIsRequestedAgain()

@@ -274,9 +274,9 @@ void TestApproverGroups::eachGroupMustApprove()
         api::groupLines(*listed.quorum, true),
         (QStringList{u"1 of “team”: complete"_s, u"1 of “security”: open. Can approve: Sam"_s}));
     QVERIFY(fixture.query.get(fixture.as(sam), id)->mayDecide);
-    QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, 2).error().code,
+    QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, {.approvals = 2}).error().code,
              ErrorCode::PreconditionFailed);
-    QVERIFY(fixture.decision.approve(fixture.as(sam), id, {}, 1)->status ==
+    QVERIFY(fixture.decision.approve(fixture.as(sam), id, {}, {.approvals = 1})->status ==
             RequestStatus::Approved);
     QCOMPARE(fixture.count("sync_jobs"), 1);
 
