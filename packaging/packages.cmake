@@ -25,7 +25,7 @@ the approvers. After their approval, an agent next to the secret store does the
 work. Every step is in the audit trail.
 ")
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "${about}\nThis package has the server, a REST API with its data in PostgreSQL.")
-set(CPACK_COMPONENT_AGENT_DESCRIPTION "${about}\nThis package has the agent, which runs next to the secret store: Vault,\nAWS Secrets Manager, Azure Key Vault, Google Secret Manager, Kubernetes or a\ndirectory of files. It needs no open port.")
+set(CPACK_COMPONENT_AGENT_DESCRIPTION "${about}\nThis package has the agent, which runs next to the secret store: Vault,\nAWS Secrets Manager or Parameter Store, Azure Key Vault, Google Secret Manager,\nKubernetes or a directory of files. It needs no open port.")
 set(CPACK_COMPONENT_CLI_DESCRIPTION "${about}\nThis package has sbctl, the command line for all users.")
 set(CPACK_COMPONENT_CONSOLE_DESCRIPTION "${about}\nThis package has the desktop program for all users.")
 

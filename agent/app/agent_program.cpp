@@ -3,6 +3,7 @@
 #include "agent/app/agent.h"
 #include "agent/app/local_server.h"
 #include "agent/aws/aws_provider.h"
+#include "agent/aws/parameter_provider.h"
 #include "agent/azure/azure_provider.h"
 #include "agent/config/key_pair.h"
 #include "agent/config/own_identity.h"
@@ -146,6 +147,8 @@ std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &setting
         return std::make_unique<VaultProvider>(std::move(settings.vault), random);
     if (type == "aws-sm"_L1)
         return std::make_unique<AwsProvider>(std::move(settings.aws), random);
+    if (type == "aws-params"_L1)
+        return std::make_unique<ParameterProvider>(std::move(settings.parameters), random);
     if (type == "azure-kv"_L1)
         return std::make_unique<AzureProvider>(std::move(settings.azure), random);
     if (type == "gcp-sm"_L1)
@@ -188,8 +191,8 @@ int run(AgentConfig config)
     }
     Stores stores = storesFrom(config, random);
     if (stores.empty()) {
-        printError(u"No provider is configured. Set SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
-                   "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL, SB_GCP_PROJECT or SB_STORES_FILE."_s);
+        printError(u"No provider is configured. Set %1."_s.arg(
+            core::alternatives(storeSettingNames() << u"SB_STORES_FILE"_s)));
         return wrongUsage;
     }
     process::ProcessSignals signals_;

@@ -10,7 +10,6 @@
 #include "shared/crypto/sha256.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include <QDeadlineTimer>
 #include <QRegularExpression>
@@ -88,16 +87,6 @@ QString versionWith(const JsonNode &secret, QStringView member, const QString &l
     return {};
 }
 
-/// AWS sends seconds since 1970 with a fraction.
-std::optional<core::Timestamp> timeIn(const JsonNode &secret, QStringView name)
-{
-    const auto seconds = secret.member(name);
-    const QJsonValue number = seconds ? seconds->toQJson() : QJsonValue();
-    if (!number.isDouble())
-        return std::nullopt;
-    return core::Timestamp{std::llround(number.toDouble() * 1000) * 1000};
-}
-
 bool hasTags(const QJsonObject &tags, const QJsonObject &wanted)
 {
     const QStringList names = wanted.keys();
@@ -170,13 +159,8 @@ ListedSecret awsListedFrom(const JsonNode &secret)
     return {.secretRef = textIn(secret, u"Name"),
             .labels = tagsIn(secret),
             .version = versionWith(secret, u"SecretVersionsToStages", currentLabel),
-            .createdAt = timeIn(secret, u"CreatedDate"),
-            .updatedAt = timeIn(secret, u"LastChangedDate")};
-}
-
-core::Failure awsInvalidResponse()
-{
-    return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
+            .createdAt = awsTimeIn(secret, u"CreatedDate"),
+            .updatedAt = awsTimeIn(secret, u"LastChangedDate")};
 }
 
 } // namespace
@@ -228,7 +212,7 @@ Result<AwsProvider::Facts> AwsProvider::describe(const QString &name, const std:
                  .owner = textIn(secret, u"OwningService"),
                  .primaryRegion = textIn(secret, u"PrimaryRegion"),
                  .hasReplicas = !elementsIn(secret, u"ReplicationStatus").empty(),
-                 .isDeleted = timeIn(secret, u"DeletedDate").has_value(),
+                 .isDeleted = awsTimeIn(secret, u"DeletedDate").has_value(),
                  .isPending =
                      !versionWith(secret, u"VersionIdsToStages", u"AWSPENDING"_s).isEmpty()};
 }
@@ -286,7 +270,7 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
     const auto response = call("GetSecretValue", json.take(), stop);
     auto secret = response ? awsSecretFrom(target, response->root()) : absentOr(response.error());
     if (response && secret)
-        secret->times.createdAt = timeIn(response->root(), u"CreatedDate");
+        secret->times.createdAt = awsTimeIn(response->root(), u"CreatedDate");
     // AWS sends the same response for a secret that has no value yet.
     if (!response && response.error().code == ErrorCode::NotFound)
         secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
@@ -579,7 +563,7 @@ Result<std::optional<core::Timestamp>> AwsProvider::askCreationOf(const ListedSe
             return failure(page);
         for (const JsonNode &version : elementsIn(page->root(), u"Versions")) {
             if (textIn(version, u"VersionId") == secret.version)
-                return timeIn(version, u"CreatedDate");
+                return awsTimeIn(version, u"CreatedDate");
         }
         next = textIn(page->root(), u"NextToken");
     } while (!next.isEmpty());

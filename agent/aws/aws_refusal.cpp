@@ -8,6 +8,8 @@
 #include <optional>
 
 #include <QLocale>
+#include <QMap>
+#include <QRegularExpression>
 
 namespace sb::agent {
 
@@ -23,6 +25,20 @@ constexpr int awsTooManyCalls = 429;
 constexpr int awsFirstServerFault = 500;
 /// AWS accepts signatures within five minutes of its own time.
 constexpr qint64 maxSkewSeconds = 270;
+
+struct AwsServiceNames
+{
+    QString label;
+    QString iamPrefix;
+    QString settingPrefix;
+};
+
+AwsServiceNames awsNamesOf(const AwsCall &call)
+{
+    if (call.service == AwsService::ParameterStore)
+        return {u"AWS Parameter Store"_s, u"ssm:"_s, u"SB_AWS_PARAMS"_s};
+    return {u"AWS Secrets Manager"_s, u"secretsmanager:"_s, u"SB_AWS"_s};
+}
 
 QString awsMessageOf(const HttpsResponse &response)
 {
@@ -65,8 +81,9 @@ std::optional<core::Failure> credentialsTrouble(const QString &fault, const QStr
             u"AWS does not accept the access key of this agent in the region %1. The key was "
             "deleted or disabled, or the account has not enabled the region."_s.arg(call.region));
     if (fault == "InvalidSignatureException"_L1 && message.contains("region"_L1))
-        return storeTrouble(u"The endpoint of AWS belongs to another region than %1. Check "
-                            "SB_AWS_REGION and SB_AWS_ENDPOINT."_s.arg(call.region));
+        return storeTrouble(
+            u"The endpoint of AWS belongs to another region than %1. Check "
+            "%2_REGION and %2_ENDPOINT."_s.arg(call.region, awsNamesOf(call).settingPrefix));
     if (fault == "InvalidSignatureException"_L1 || fault == "IncompleteSignature"_L1 ||
         fault == "MissingAuthenticationToken"_L1)
         return storeTrouble(u"AWS rejects the signature of this agent. Its secret access key is "
@@ -76,11 +93,7 @@ std::optional<core::Failure> credentialsTrouble(const QString &fault, const QStr
 
 core::Failure deniedBy(const QString &message, const AwsCall &call)
 {
-    if (message.contains("KMS"_L1))
-        return failure(ErrorCode::Forbidden,
-                       u"AWS denies the agent the use of the secret's KMS key. Allow kms:Decrypt "
-                       "and kms:GenerateDataKey for this key."_s);
-    const QString right = u"secretsmanager:"_s + QString::fromLatin1(call.operation);
+    const QString right = awsNamesOf(call).iamPrefix + QString::fromLatin1(call.operation);
     // No IAM policy of the agent overrides these.
     for (const QString &barrier : {u"VPC endpoint policy"_s, u"service control policy"_s,
                                    u"resource control policy"_s, u"permissions boundary"_s}) {
@@ -107,6 +120,10 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
                        u"The secret does not exist in the region %1."_s.arg(call.region));
     if (fault == "ResourceExistsException"_L1)
         return failure(ErrorCode::Conflict, u"The secret or version already exists."_s);
+    if (fault == "AccessDeniedException"_L1 && message.contains("KMS"_L1))
+        return failure(ErrorCode::Forbidden,
+                       u"AWS denies the agent the use of the secret's KMS key. Allow kms:Decrypt "
+                       "and kms:GenerateDataKey for this key."_s);
     if (fault == "AccessDeniedException"_L1)
         return deniedBy(message, call);
     if (fault == "InvalidRequestException"_L1 && message.contains("delet"_L1))
@@ -125,7 +142,51 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
             QString::fromLatin1(call.operation), fault));
 }
 
+/// Never repeats AWS's message, because validation errors can quote the value.
+core::Failure parameterFault(const QString &fault, const QString &message, const AwsCall &call)
+{
+    static const QRegularExpression fromKms(u"perform: kms:|Service: (AWS)?KMS"_s,
+                                            QRegularExpression::CaseInsensitiveOption);
+    static const QMap<QString, QString> explanations{
+        {u"InvalidKeyId"_s,
+         u"AWS can't use the parameter's KMS key. Check that the key exists, is enabled, and is "
+         "available to the agent. New parameters use SB_AWS_PARAMS_KMS_KEY."_s},
+        {u"ParameterMaxVersionLimitExceeded"_s,
+         u"The parameter has 100 versions, and AWS can't drop the oldest because it has a label. "
+         "Move that label, then request the change again."_s},
+        {u"ParameterPatternMismatchException"_s,
+         u"The new value doesn't match the parameter's allowed pattern."_s},
+        {u"ParameterLimitExceeded"_s,
+         u"The AWS account has reached its limit of parameters in this region."_s},
+        {u"HierarchyLevelLimitExceededException"_s,
+         u"A parameter name can have at most 15 levels."_s}};
+    if (fault == "ParameterNotFound"_L1 || fault == "ParameterVersionNotFound"_L1)
+        return failure(ErrorCode::NotFound,
+                       u"The parameter doesn't exist in the region %1."_s.arg(call.region));
+    if (fault == "ParameterAlreadyExists"_L1)
+        return changedMeanwhile();
+    if (fault == "TooManyUpdates"_L1)
+        return failure(ErrorCode::Unavailable,
+                       u"Another update of the parameter is in progress (TooManyUpdates)."_s);
+    if (fault == "AccessDeniedException"_L1 && message.contains(fromKms))
+        return failure(
+            ErrorCode::Forbidden,
+            u"The agent isn't allowed to use the parameter's KMS key. Allow kms:Decrypt, "
+            "kms:Encrypt and kms:GenerateDataKey on that key."_s);
+    if (fault == "AccessDeniedException"_L1)
+        return deniedBy(message, call);
+    return failure(ErrorCode::InvalidValue,
+                   explanations.value(
+                       fault, u"AWS rejected %1 (%2). Check the parameter's name and "
+                              "the new value."_s.arg(QString::fromLatin1(call.operation), fault)));
+}
+
 } // namespace
+
+core::Failure awsInvalidResponse()
+{
+    return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
+}
 
 core::Failure awsDeletion()
 {
@@ -147,11 +208,12 @@ core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
         return failure(ErrorCode::Unavailable, u"AWS limits the rate of calls (%1)."_s.arg(fault));
     if (response.status >= awsFirstServerFault)
         return failure(ErrorCode::Unavailable,
-                       u"AWS Secrets Manager has a fault (%1)."_s.arg(fault));
+                       u"%1 has a fault (%2)."_s.arg(awsNamesOf(call).label, fault));
     // AWS names a fault in each refusal. A proxy may reject a single large call.
     if (fault.startsWith("status "_L1) && response.status != tooLarge)
-        return storeTrouble(u"The endpoint of AWS does not answer like AWS (%1). Check "
-                            "SB_AWS_ENDPOINT and the network between."_s.arg(fault));
+        return storeTrouble(
+            u"The endpoint of AWS does not answer like AWS (%1). Check "
+            "%2_ENDPOINT and the network between."_s.arg(fault, awsNamesOf(call).settingPrefix));
     const QString message = awsMessageOf(response);
     const auto skew = skewOf(response, call.now);
     const bool isOfTime = fault == "RequestExpired"_L1 || fault == "InvalidSignatureException"_L1;
@@ -159,7 +221,8 @@ core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
         return clockTrouble(*skew);
     if (const auto trouble = credentialsTrouble(fault, message, call))
         return *trouble;
-    return finalFault(fault, message, call);
+    return call.service == AwsService::ParameterStore ? parameterFault(fault, message, call)
+                                                      : finalFault(fault, message, call);
 }
 
 } // namespace sb::agent

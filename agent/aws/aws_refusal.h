@@ -1,4 +1,4 @@
-// The interpretation of refusals by AWS Secrets Manager.
+// The interpretation of refusals by AWS Secrets Manager and Parameter Store.
 #pragma once
 
 #include "shared/core/result.h"
@@ -10,8 +10,11 @@
 
 namespace sb::agent {
 
+enum class AwsService { SecretsManager, ParameterStore };
+
 struct AwsCall
 {
+    AwsService service = AwsService::SecretsManager;
     /// Name of the operation, which is also the name of the right in IAM.
     QByteArray operation = {};
     QString region = {};
@@ -24,6 +27,8 @@ struct AwsCall
 /// and a final error otherwise.
 [[nodiscard]] core::Failure awsRefusal(const outbound::HttpsResponse &response,
                                        const AwsCall &call);
+
+[[nodiscard]] core::Failure awsInvalidResponse();
 
 /// Returns the message for a secret that is marked for deletion.
 [[nodiscard]] core::Failure awsDeletion();

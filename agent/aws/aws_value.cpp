@@ -10,6 +10,7 @@
 #include "shared/core/number_text.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace sb::agent {
 
@@ -210,6 +211,15 @@ void writeAwsValue(codec::JsonWriter &json, const AwsValue &value)
         json.base64(u"SecretBinary", viewOf(value.bytes));
     else
         json.key(u"SecretString").utf8(viewOf(value.bytes));
+}
+
+std::optional<core::Timestamp> awsTimeIn(const codec::JsonNode &object, QStringView name)
+{
+    const auto seconds = object.member(name);
+    const QJsonValue number = seconds ? seconds->toQJson() : QJsonValue();
+    if (!number.isDouble())
+        return std::nullopt;
+    return core::Timestamp{std::llround(number.toDouble() * 1000) * 1000};
 }
 
 } // namespace sb::agent

@@ -14,6 +14,10 @@ struct AwsValue
     core::SecretBytes bytes = {};
 };
 
+/// AWS sends times as fractional seconds since 1970.
+[[nodiscard]] std::optional<core::Timestamp> awsTimeIn(const codec::JsonNode &object,
+                                                       QStringView name);
+
 /// Parses a GetSecretValue response. A value that is not a JSON object becomes an object with the
 /// single key `value`. So does any value if the target is the whole secret.
 [[nodiscard]] core::Result<StoredSecret> awsSecretFrom(const Target &target,

@@ -2,6 +2,7 @@
 
 #include "agent/config/own_identity.h"
 #include "agent/providers/setting_forms.h"
+#include "shared/api/provider_types.h"
 #include "shared/codec/file_text.h"
 #include "shared/codec/json_reader.h"
 #include "shared/core/base64_text.h"
@@ -241,6 +242,29 @@ void checkNames(SettingSource &settings, const AgentConfig &config)
     }
 }
 
+/// If stores of two types share a name, `STORE:PATH` is ambiguous. Older types may still do so.
+void checkSharedNames(SettingSource &settings, const AgentConfig &config)
+{
+    QMap<QString, QStringList> typesByName{{config.clusterName, config.types()}};
+    for (const StoreSettings &store : config.more)
+        typesByName[store.clusterName] += store.types();
+    for (auto [name, types] : typesByName.asKeyValueRange()) {
+        types.removeDuplicates();
+        for (const QString &type : std::as_const(types)) {
+            const api::ProviderType &facts = api::factsOf(type);
+            if (!facts.needsOwnStoreName || types.size() == 1)
+                continue;
+            QStringList others = types;
+            others.removeOne(type);
+            settings.addProblem(
+                facts.agentSetting.toString().section(u'=', 0, 0),
+                u"needs its own store name. Sharing one with %1 would make names like STORE:PATH "
+                "ambiguous. Put this store in the stores file (SB_STORES_FILE), with a different "
+                "cluster_name"_s.arg(core::enumeration(others)));
+        }
+    }
+}
+
 } // namespace
 
 AgentReading readAgentConfig(const QProcessEnvironment &environment)
@@ -263,10 +287,12 @@ AgentReading readAgentConfig(const QProcessEnvironment &environment)
     readStores(settings, mayBePlain, config, reading.warnings);
     config.more = storesFromFile(settings, environment, mayBePlain, reading.warnings);
     checkNames(settings, config);
+    checkSharedNames(settings, config);
     reading.proxy = outbound::readProxy(settings);
     reading.problems = settings.problems();
     reading.warnings += settings.unknownNameWarnings() + settings.quoteWarnings();
-    // Several stores may have one kubeconfig.
+    // Several stores may share a kubeconfig or a CA file.
+    reading.problems.removeDuplicates();
     reading.warnings.removeDuplicates();
     return reading;
 }
@@ -322,6 +348,9 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_AWS_REGION"_s,
                                         u"SB_AWS_ENDPOINT"_s,
                                         u"SB_AWS_CA_FILE"_s,
+                                        u"SB_AWS_PARAMS_REGION"_s,
+                                        u"SB_AWS_PARAMS_ENDPOINT"_s,
+                                        u"SB_AWS_PARAMS_KMS_KEY"_s,
                                         u"SB_AZURE_VAULT_URL"_s,
                                         u"SB_AZURE_CA_FILE"_s,
                                         u"SB_AZURE_MANAGED_IDENTITY"_s,

@@ -1,13 +1,12 @@
 #include "agent/config/store_config.h"
 
 #include "agent/providers/provider.h"
-#include "agent/providers/setting_forms.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/http_client.h"
 #include "shared/process/setting_source.h"
 
 #include <QFileInfo>
-#include <QRegularExpression>
 
 namespace sb::agent {
 
@@ -17,34 +16,6 @@ using process::SettingSource;
 namespace {
 
 constexpr qsizetype maxClusterNameLength = 253;
-
-/// Reads the AWS_* variables only if the agent serves AWS. Other programs may use them here.
-void readAws(SettingSource &settings, bool mayBePlain, aws::Settings &aws)
-{
-    static const QRegularExpression form(u"\\A[a-z0-9-]{1,32}\\z"_s);
-    aws.endpoint = endpointFrom(settings, u"SB_AWS_ENDPOINT"_s, false, mayBePlain);
-    for (const QSslCertificate &certificate : certificatesFrom(settings, u"SB_AWS_CA_FILE"_s))
-        aws.caPem += certificate.toPem();
-    aws.caSetting = u"SB_AWS_CA_FILE"_s;
-    const auto region = settings.text(u"SB_AWS_REGION"_s);
-    if (!region)
-        return;
-    aws.credentials = aws::readCredentialSettings(settings, u"sb-agent"_s);
-    const bool isAutomatic = *region == "auto"_L1;
-    aws.region = isAutomatic ? aws::findRegion(settings, aws.credentials) : *region;
-    if (aws.region.isEmpty())
-        settings.addProblem(
-            u"SB_AWS_REGION"_s,
-            u"is “auto”, but neither AWS_REGION nor the AWS profile has a region"_s);
-    else if (!form.match(aws.region).hasMatch())
-        settings.addProblem(isAutomatic ? u"AWS_REGION"_s : u"SB_AWS_REGION"_s,
-                            u"must be a region such as eu-central-1"_s);
-    const bool isIsolated =
-        aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);
-    if (isIsolated && aws.endpoint.isEmpty())
-        settings.addProblem(u"SB_AWS_ENDPOINT"_s,
-                            u"must be set for the region %1"_s.arg(aws.region));
-}
 
 void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings &kubernetes,
                     QStringList &warnings)
@@ -109,6 +80,7 @@ QStringList StoreSettings::types() const
     for (const auto &[type, isSet] : {std::pair(u"file"_s, !fileRoot.isEmpty()),
                                       std::pair(u"vault"_s, !vault.address.isEmpty()),
                                       std::pair(u"aws-sm"_s, !aws.region.isEmpty()),
+                                      std::pair(u"aws-params"_s, !parameters.aws.region.isEmpty()),
                                       std::pair(u"gcp-sm"_s, !google.project.isEmpty()),
                                       std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty()),
                                       std::pair(u"azure-kv"_s, !azure.vault.isEmpty())}) {
@@ -116,6 +88,16 @@ QStringList StoreSettings::types() const
             types.append(type);
     }
     return types;
+}
+
+QStringList storeSettingNames()
+{
+    QStringList names;
+    for (const api::ProviderType &type : api::providerTypes) {
+        if (!type.agentSetting.isEmpty())
+            names.append(type.agentSetting.toString().section(u'=', 0, 0));
+    }
+    return names;
 }
 
 void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
@@ -130,7 +112,8 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
             u"must have 1 to %1 bytes and no control characters"_s.arg(maxClusterNameLength));
     readFileRoot(settings, stores.fileRoot);
     readVault(settings, mayBePlain, stores.vault);
-    readAws(settings, mayBePlain, stores.aws);
+    stores.aws = readSecretsManager(settings, mayBePlain);
+    stores.parameters = readParameterStore(settings, mayBePlain);
     readKubernetes(settings, mayBePlain, stores.kubernetes, warnings);
     stores.azure = readAzure(settings, mayBePlain);
     stores.google = readGoogle(settings, mayBePlain);

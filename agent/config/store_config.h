@@ -1,11 +1,11 @@
 // Settings of secret stores, from variables and from SB_STORES_FILE (docs/configuration.md).
 #pragma once
 
+#include "agent/aws/aws_settings.h"
 #include "agent/azure/azure_settings.h"
 #include "agent/google/google_settings.h"
 #include "agent/kubernetes/kubernetes_access.h"
 #include "agent/vault/vault_settings.h"
-#include "shared/outbound/aws/settings.h"
 
 #include <vector>
 
@@ -28,6 +28,7 @@ struct StoreSettings
     VaultSettings vault = {};
     /// The region is empty if this agent does not serve the provider `aws-sm`.
     aws::Settings aws = {};
+    ParameterSettings parameters = {};
     KubernetesSettings kubernetes = {};
     AzureSettings azure = {};
     GoogleSettings google = {};
@@ -35,6 +36,9 @@ struct StoreSettings
     /// Returns the types of the stores that are set.
     [[nodiscard]] QStringList types() const;
 };
+
+/// Returns the settings that each enable one type of store.
+[[nodiscard]] QStringList storeSettingNames();
 
 /// Reads the variables of stores into `stores`.
 void readStores(process::SettingSource &settings, bool mayBePlain, StoreSettings &stores,

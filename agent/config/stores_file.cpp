@@ -160,8 +160,7 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
             fault(u"%1 is no setting of this store."_s.arg(core::quoted(name)));
     }
     if (own.problems().isEmpty() && store.types().size() != 1)
-        fault(u"It needs exactly one of SB_FILE_ROOT, SB_VAULT_ADDR, SB_AWS_REGION, "
-              "SB_KUBERNETES_CONFIG, SB_AZURE_VAULT_URL and SB_GCP_PROJECT."_s);
+        fault(u"It needs exactly one of %1."_s.arg(core::enumeration(storeSettingNames())));
     return store;
 }
 

@@ -78,19 +78,6 @@ core::Failure goneFromGoogle(const QString &version)
     return failure(ErrorCode::InvalidValue, u"Google no longer has the version %1."_s.arg(version));
 }
 
-/// The result of a write that began at the version `read`, and has made the version `number`.
-Settled googleWriteOf(const QString &read, qint64 number)
-{
-    Settled written{.outcome = WriteOutcome::Written, .version = QString::number(number)};
-    if (number > read.toLongLong() + 1)
-        written.race.replaced = QString::number(number - 1);
-    if (number <= read.toLongLong())
-        written.race.note =
-            u"Somebody deleted the secret and created it again just before the agent wrote. The "
-            "new version has the other keys of the deleted secret. Check it."_s;
-    return written;
-}
-
 QString noteOnAliases(const JsonNode &secret, const QString &version)
 {
     const QJsonObject aliases = googleMapIn(secret, u"versionAliases");
@@ -282,8 +269,6 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
 Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const EarlierVersion &version,
                                                 const std::stop_token &stop)
 {
-    // The clocks of Google and of the server may differ.
-    constexpr qint64 skewSeconds = 60;
     const auto next = describe(name, version.next, stop);
     // Only an access by number is consistent.
     if (hasGoogleError(next, ErrorCode::NotFound)) {
@@ -298,15 +283,7 @@ Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const Earli
     const auto made = googleTimeIn(next->root(), u"createTime");
     if (!made)
         return googleInvalidResponse();
-    if ((version.executedAt && *made > version.executedAt->plusSeconds(skewSeconds)) ||
-        (version.requestedAt && made->plusSeconds(skewSeconds) < *version.requestedAt))
-        return failure(ErrorCode::InvalidValue,
-                       u"The version %1 in Google is not from the time of the change. The secret "
-                       "was created again, or this is another project."_s.arg(version.next));
-    if (version.executedAt && *made > *version.executedAt)
-        return u"The version %1 in Google is younger than the undone change. Either the server's "
-               "clock is slow, or the secret was created again. Check it."_s.arg(version.next);
-    return QString();
+    return checkUndoneVersion(version, *made, u"Google"_s, u"project"_s);
 }
 
 Result<void> GoogleProvider::create(const Target &target, const std::stop_token &stop)
@@ -390,7 +367,7 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
     const qint64 number = googleIdOf(added->root()).toLongLong();
     if (number < 1)
         return maybeWritten(googleInvalidResponse());
-    Settled written = googleWriteOf(before.version, number);
+    Settled written = numberedWriteOf(before.version, number);
     written.times = {.createdAt = googleTimeIn(added->root(), u"createTime"),
                      .expiresAt = before.times.expiresAt};
     return withAliases(target.secretRef, std::move(written), stop);
@@ -412,7 +389,7 @@ Result<Settled> GoogleProvider::settle(const Target &target, const QString &vers
             return Settled{};
         const Holds found = holds(cloudSecretOf(target, *later->bytes, QString::number(number)));
         if (found == Holds::Yes)
-            return withAliases(target.secretRef, googleWriteOf(version, number), stop);
+            return withAliases(target.secretRef, numberedWriteOf(version, number), stop);
         isClear = isClear && found == Holds::No;
     }
     return Settled{.outcome = isClear ? WriteOutcome::NotWritten : WriteOutcome::Unknown};

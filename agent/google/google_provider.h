@@ -61,8 +61,7 @@ private:
                                               const std::stop_token &stop);
     [[nodiscard]] core::Result<StoredSecret> contentOf(const Target &target,
                                                        const std::stop_token &stop);
-    /// A secret that is created again counts from 1. So this fails unless `version.next` is from
-    /// the time of its patch. Returns a remark if that is in doubt.
+    /// Fetches the creation time of `version.next` for checkUndoneVersion().
     [[nodiscard]] core::Result<QString> checkTimeOfNext(const QString &name,
                                                         const EarlierVersion &version,
                                                         const std::stop_token &stop);

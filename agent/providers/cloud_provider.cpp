@@ -65,6 +65,36 @@ Result<StoredSecret> disabledInCloud(const Target &target, const QString &versio
                         .isDisabled = true};
 }
 
+Settled numberedWriteOf(const QString &read, qint64 number)
+{
+    Settled written{.outcome = WriteOutcome::Written, .version = QString::number(number)};
+    if (number > read.toLongLong() + 1)
+        written.race.replaced = QString::number(number - 1);
+    if (number <= read.toLongLong())
+        written.race.note =
+            u"Somebody deleted the secret and created it again just before the agent wrote. The "
+            "new version has the other keys of the deleted secret. Check it."_s;
+    return written;
+}
+
+Result<QString> checkUndoneVersion(const EarlierVersion &version, core::Timestamp created,
+                                   const QString &cloud, const QString &tenant)
+{
+    // The clocks of the store and of the server may differ.
+    constexpr qint64 skewSeconds = 60;
+    if ((version.executedAt && created > version.executedAt->plusSeconds(skewSeconds)) ||
+        (version.requestedAt && created.plusSeconds(skewSeconds) < *version.requestedAt))
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The version %1 in %2 is not from the time of the change. The secret "
+            "was created again, or this is another %3."_s.arg(version.next, cloud, tenant));
+    if (version.executedAt && created > *version.executedAt)
+        return u"The version %1 in %2 is younger than the undone change. Either the server's "
+               "clock is slow, or the secret was created again. Check it."_s.arg(version.next,
+                                                                                 cloud);
+    return QString();
+}
+
 Result<void> CloudProvider::check(const Target &target) const
 {
     if (auto known = checkOptionNames(m_type, target.config); !known)

@@ -1,6 +1,6 @@
-// Code shared by Azure Key Vault and Google Secret Manager. A secret is a single value, which may
-// be a JSON object. Neither store has conditional writes, so the agent can detect a lost race but
-// not prevent it.
+// Code shared by Azure Key Vault, Google Secret Manager and AWS Parameter Store. A secret is a
+// single value, which may be a JSON object. These stores have no conditional writes, so the agent
+// can detect a lost race but not prevent it.
 #pragma once
 
 #include "agent/providers/provider.h"
@@ -18,6 +18,16 @@ namespace sb::agent {
 /// content, a delete and a restore work without that version. `cloud` is `Azure` or `Google`.
 [[nodiscard]] core::Result<StoredSecret>
 disabledInCloud(const Target &target, const QString &version, const QString &cloud);
+
+/// For stores that number their versions: the result of a write that started from version `read`
+/// and created version `number`.
+[[nodiscard]] Settled numberedWriteOf(const QString &read, qint64 number);
+/// A recreated secret starts at version 1 again. So this fails unless `created`, the creation time
+/// of `version.next`, is from the time of its patch. Returns a remark if that is in doubt. `tenant`
+/// is the cloud's word for an account.
+[[nodiscard]] core::Result<QString> checkUndoneVersion(const EarlierVersion &version,
+                                                       core::Timestamp created,
+                                                       const QString &cloud, const QString &tenant);
 
 /// Subclasses must also implement `settle`. It can't rely on `now` alone, because other versions
 /// may have been written before and after the job's.

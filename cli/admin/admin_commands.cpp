@@ -110,9 +110,13 @@ void confirmUnknownProviders(const Invocation &given)
     QStringList unknown = given.options.value(u"--provider"_s);
     unknown.removeIf([&](const QString &provider) { return known.contains(provider); });
     for (const QString &provider : unknown) {
-        const QString advice = provider.endsWith("bao"_L1, Qt::CaseInsensitive)
-                                   ? u" For OpenBao, use “vault”."_s
-                                   : didYouMean(provider, known);
+        QString advice = provider.endsWith("bao"_L1, Qt::CaseInsensitive)
+                             ? u" For OpenBao, use “vault”."_s
+                             : didYouMean(provider, known);
+        for (const api::ProviderType &type : api::providerTypes) {
+            if (type.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(provider))
+                advice = u" For %1, use “%2”."_s.arg(type.label, type.name);
+        }
         printError(terminalSafe(
             u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
             u"secret store.%2 Types: %3."_s.arg(provider, advice, known.join(u", "_s))));

@@ -239,7 +239,8 @@ private:
     void addPathMistakes(const std::vector<api::PathCheck> &paths)
     {
         for (const api::PathCheck &path : paths) {
-            if (path.state != api::PathState::NearMiss && !path.isDeadByMount())
+            if (path.state != api::PathState::NearMiss && !path.isDeadByMount() &&
+                !path.isIncomplete())
                 continue;
             if (path.kind == api::RuleKind::Target)
                 m_review.warnings.push_back(

@@ -2,6 +2,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/session.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/duration_text.h"
 #include "shared/core/system.h"
 
@@ -32,6 +33,8 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
         settings.provider = given.value(providerOption);
     if (given.has(testSecretOption))
         settings.secretRef = given.value(testSecretOption);
+    else if (api::factsOf(settings.provider).leadingSlash == api::LeadingSlash::Required)
+        settings.secretRef.prepend(u'/');
     if (given.has(timeoutOption)) {
         const auto timeout = core::durationFromText(given.value(timeoutOption));
         if (!timeout || *timeout <= std::chrono::milliseconds(0)) {

@@ -8,6 +8,8 @@
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
+#include "shared/api/request_warnings.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
 
@@ -43,6 +45,23 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
     }
 }
 
+/// True if the secret is known to hold a single value, in a store where that needs no key.
+bool needsNoKey(Session &session, const RequestTarget &target)
+{
+    if (!api::factsOf(target.draft.targetProviderType).impliesValueKey)
+        return false;
+    const api::RequestPreview preview = previewWithKeys(session, target, {});
+    // Malformed JSON also counts as text, but replacing it whole would drop its other keys.
+    return preview.secretForm == "text"_L1 && !api::findWarning(preview, u"malformed_json");
+}
+
+QStringList keysToChange(Session &session, const RequestTargets &targets)
+{
+    if (std::ranges::all_of(targets, [&](const auto &each) { return needsNoKey(session, each); }))
+        return {api::valueKey.toString()};
+    return askedKeys(session, targets.front());
+}
+
 int changeByName(Session &session, const Invocation &typed)
 {
     RequestTargets targets =
@@ -56,7 +75,7 @@ int changeByName(Session &session, const Invocation &typed)
                                u"--ask-link"_s, u"--remove"_s};
     if (canAsk() &&
         std::ranges::none_of(withKeys, [&](const QString &option) { return given.has(option); }))
-        given.options.insert(namedKeyOption, askedKeys(session, targets.front()));
+        given.options.insert(namedKeyOption, keysToChange(session, targets));
     return submitChanges(session, given, targets);
 }
 
@@ -71,6 +90,8 @@ int readByName(Session &session, const Invocation &typed)
     Invocation given = withKeyArguments(session, typed, targets.front());
     QStringList keys = given.options.take(namedKeyOption);
     keys.removeDuplicates();
+    if (keys.isEmpty() && needsNoKey(session, targets.front()))
+        keys.append(api::valueKey.toString());
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
     AwaitedReads reads;
     awaitReads(reads, timeout, u"Nothing was revealed."_s,
@@ -96,7 +117,7 @@ Command changeCommand()
         .repeatsLast = true,
         .options = std::move(options),
         .help =
-            u"Request new values for a secret, by its name\n\nsbctl asks for the values and the reason. An agent writes the values after the approval. Keys as arguments must be known keys of the secret. Name others with --key. Values are never arguments."_s,
+            u"Request new values for a secret, by its name\n\nsbctl asks for the values and the reason. An agent writes the values after the approval. Keys as arguments must be known keys of the secret. Name others with --key. A parameter that holds a single value needs no key. Values are never arguments."_s,
         .examples = {u"sbctl change shop/db PASSWORD"_s,
                      u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s},
         .run = changeByName};

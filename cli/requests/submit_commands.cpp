@@ -17,6 +17,7 @@
 #include "cli/terminal/time_input.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/client/env_text.h"
 #include "shared/core/clock.h"
@@ -201,10 +202,14 @@ PatchValues valuesFrom(const Invocation &given)
 }
 
 /// Reads the prompted values first, then those from files, and the one from standard input.
-void addEntered(PatchValues &values, const Invocation &given)
+void addEntered(PatchValues &values, const Invocation &given, const RequestDraft &draft)
 {
-    for (const QString &key : given.options.value(keyOption))
-        addValue(values, given, key, promptTwice(u"Value of "_s + key, valueFile));
+    const bool impliesKey = api::factsOf(draft.targetProviderType).impliesValueKey;
+    for (const QString &key : given.options.value(keyOption)) {
+        const QString prompt =
+            impliesKey && key == api::valueKey ? u"New value"_s : QString(u"Value of "_s + key);
+        addValue(values, given, key, promptTwice(prompt, valueFile));
+    }
     for (const QString &pair : given.options.value(valueFile)) {
         const auto [key, path] = keyAndPath(pair);
         // People type the value itself in place of the path.
@@ -335,7 +340,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
     const RequestTarget target{.draft = draft,
                                .typed = typedInCorrection(given, draft.targetProviderType)};
     const lock::Secrets intended = prepareForValues(session, RequestTargets{target}, outline);
-    addEntered(values, given);
+    addEntered(values, given, draft);
     addStaying(values, draft, staying);
     return sendPatch(session, draft, values, intended);
 }
@@ -558,7 +563,7 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
         printError(u"Each secret gets a different random value. For one value in all of them, "
                    "use %1 or %2."_s.arg(keyOption, valueFile));
     confirmTargets(session, given, targets, api::RequestType::Patch, keys,
-                   [&] { addEntered(values, given); });
+                   [&] { addEntered(values, given, targets.front().draft); });
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
         return sendPatch(session, each, values, intended);
     });

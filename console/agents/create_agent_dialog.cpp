@@ -25,32 +25,11 @@ constexpr std::chrono::hours maxTokenTime(24 * 7);
 /// Enough to open a connection to the agent's machine and an editor. The token works only once.
 constexpr std::chrono::minutes configurationOnClipboard(5);
 
-/// The field for the `agentSetting` of a provider.
-struct StoreField
+/// Whether such a store can be in `agent.env` together with stores of other types.
+bool sharesAgentEnv(const QString &provider)
 {
-    QString label = {};
-    QString tip = {};
-    /// Every valid value begins with it.
-    QString beginning = {};
-};
-
-StoreField storeFieldOf(const api::ProviderType &type)
-{
-    if (type.name == u"vault")
-        return {tr("Vault &address"), tr("As the agent reaches Vault or OpenBao"), u"https://"_s};
-    if (type.name == u"aws-sm")
-        return {tr("AWS &region"), tr("The agent finds its credentials as the AWS tools do")};
-    if (type.name == u"kubernetes")
-        return {tr("&Kubeconfig"),
-                tr("Its path, or in-cluster for the account of the agent's pod")};
-    if (type.name == u"azure-kv")
-        return {tr("Key Va&ult"), tr("Its address, as the Azure portal shows it"), u"https://"_s};
-    if (type.name == u"gcp-sm")
-        return {tr("&Google project"), tr("The ID of the project that has the secrets")};
-    if (type.name == u"file")
-        return {tr("&Directory"), tr("Has one .json file per secret, on the agent's machine"),
-                u"/"_s};
-    return {type.agentSetting.toString().section(u'=', 0, 0), tr("Setting of the agent")};
+    const api::ProviderType &type = api::factsOf(provider);
+    return !type.needsOwnStoreName && !type.agentSetting.isEmpty();
 }
 
 /// Returns why the agent would not start with the value, or would send values without TLS.
@@ -160,17 +139,19 @@ void CreateAgentDialog::addFurtherStores()
            .placeholder = tr("Same as the name")});
     std::vector<TickList::Choice> types;
     types.reserve(api::providerTypes.size());
-    for (const QString &type : api::providerTypeNames())
-        types.emplace_back(storeTypeName(type), type);
+    for (const QString &type : api::providerTypeNames()) {
+        if (sharesAgentEnv(type))
+            types.emplace_back(storeTypeName(type), type);
+    }
     ticks(u"further_types"_s, tr("Fur&ther types"),
           {[](const NewAgent &agent) { return agent.providers.mid(1); },
            [](NewAgent &agent, const QStringList &further) {
-               if (!agent.providers.isEmpty())
+               if (sharesAgentEnv(agent.providers.value(0)))
                    agent.providers += further;
                agent.providers.removeDuplicates();
            }},
           types, {.tip = tr("The same agent also serves a store of this type")});
-    onlyIf([](const NewAgent &agent) { return !agent.providers.isEmpty(); });
+    onlyIf([](const NewAgent &agent) { return sharesAgentEnv(agent.providers.value(0)); });
 }
 
 void CreateAgentDialog::addLogin()
@@ -195,9 +176,11 @@ void CreateAgentDialog::addLogin()
 void CreateAgentDialog::addStores()
 {
     for (const api::ProviderType &type : api::providerTypes) {
+        if (type.agentSetting.isEmpty())
+            continue;
         const QString provider = type.name.toString();
         const QString example = type.agentSetting.toString().section(u'=', 1);
-        const StoreField store = storeFieldOf(type);
+        const api::SettingField store = type.settingField;
         const auto isChosen = [=](const NewAgent &agent) {
             return agent.providers.contains(provider);
         };
@@ -207,9 +190,11 @@ void CreateAgentDialog::addStores()
                 ? tr("For example %1, with one .json file per secret").arg(example)
                 : tr("For example %1").arg(example));
         const auto problem = [=] {
-            return storeFieldProblem(provider, field->text().trimmed(), store.beginning, example);
+            return storeFieldProblem(provider, field->text().trimmed(), store.beginning.toString(),
+                                     example);
         };
-        add(u"store-"_s + provider, store.label, field, &QLineEdit::textChanged, {.tip = store.tip},
+        add(u"store-"_s + provider, store.label.toString(), field, &QLineEdit::textChanged,
+            {.tip = store.tip.toString()},
             {.read = [=](NewAgent &agent) { agent.stores[provider] = field->text().trimmed(); },
              .problem = problem});
         onlyIf(isChosen);

@@ -229,10 +229,10 @@ void ScopeEditor::explainPrefix()
 {
     const QString key = u"secret_ref_prefix"_s;
     const QString type = api::namePrefixOf(value()).providerType;
-    const QString example = api::lacksSlash({.providerType = type, .text = u"shop"_s})
-                                ? tr("or a path such as shop/")
-                                : tr("or a prefix such as shop-");
-    setWhenEmpty(key, u"%1, %2"_s.arg(withoutBound(key), example));
+    const QString example = api::examplePrefix(type);
+    const QString hint =
+        example.endsWith(u'/') ? tr("or a path such as %1") : tr("or a prefix such as %1");
+    setWhenEmpty(key, u"%1, %2"_s.arg(withoutBound(key), hint.arg(example)));
 }
 
 void ScopeEditor::setChoices(const QString &key,

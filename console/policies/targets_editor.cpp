@@ -116,9 +116,10 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
                           target.kvMount.value_or(QString()), 2);
     const auto followProvider = [made] {
         const QString type = made->provider->currentData().toString();
-        made->path->setPlaceholderText(api::lacksSlash({.providerType = type, .text = u"shop"_s})
-                                           ? tr("Path, such as shop/")
-                                           : tr("Prefix, such as shop-"));
+        const QString example = api::examplePrefix(type);
+        made->path->setPlaceholderText(example.endsWith(u'/')
+                                           ? tr("Path, such as %1").arg(example)
+                                           : tr("Prefix, such as %1").arg(example));
         const auto options = api::providerOptions(type);
         made->mount->setEnabled(
             std::any_of(options.begin(), options.end(), [](const api::ProviderOption &option) {

@@ -34,9 +34,10 @@ QString coveredText(const api::PathCheck &path, bool isPartial)
         QStringList names = path.secretNames;
         if (path.secrets > names.size())
             names.append(tr("%1 more").arg(path.secrets - names.size()));
-        return tr("covers %1 %2: %3.")
+        return tr("covers %1 %2: %3. %4")
             .arg(counted(path.secrets, tr("secret"), tr("secrets")), place,
-                 core::enumeration(names));
+                 core::enumeration(names), path.advice)
+            .trimmed();
     }
     const QString verdict = path.state == api::PathState::Dead ? tr("covers nothing %1.")
                             : path.state == api::PathState::Unknown

@@ -9,7 +9,8 @@ from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 ENV, ROOT, b64 = os.environ, os.environ["SB_FILE_ROOT"], lambda raw: base64.b64encode(raw).decode()
 BASE = f"{ENV['SB_CP_ENDPOINT'].rstrip('/')}/api/v1/agents/{ENV['SB_AGENT_ID']}"
 if not BASE.startswith("https://") and ENV.get("SB_INSECURE_TRANSPORT") != "true": raise SystemExit("SB_CP_ENDPOINT must be https")
-KEY, STORES = X25519PrivateKey.generate(), [{"provider_type": "file"}]  # a store without a name serves the agent's whole scope
+TYPE = ENV.get("STORE_TYPE", "file")  # use "other" for a store that has no type of its own
+KEY, STORES = X25519PrivateKey.generate(), [{"provider_type": TYPE}]  # a store without a name serves the agent's whole scope
 PUBLIC = KEY.public_key().public_bytes(serialization.Encoding.Raw, serialization.PublicFormat.Raw)
 class Moved(ValueError): pass  # nobody can tell whether an earlier claim has written
 class NoRedirect(urllib.request.HTTPRedirectHandler): redirect_request = lambda *_: None
@@ -28,7 +29,7 @@ def insist(action, pause=0.5):  # retries until the lease ends; this agent does 
     time.sleep(pause); return insist(action, min(2 * pause, 15))
 def bundle_path(job):
     parts = job["target_secret_ref"].split("/")
-    if job["target_provider_type"] != "file": raise ValueError("this agent supports only the provider file")
+    if job["target_provider_type"] != TYPE: raise ValueError(f"this agent supports only the provider {TYPE}")
     if any(not p or p.startswith(".") or "\0" in p for p in parts): raise ValueError("the name of the secret is not valid")
     return os.path.join(ROOT, *parts) + ".json"
 def store_trouble():  # problem of the whole store, not of one secret
@@ -73,7 +74,7 @@ def post(job, claim, key, text):  # each value needs its own data key
          "dek_ciphertext": dek["ciphertext"], "dek_kms_key_id": dek.get("kms_key_id", "")}}, X_Claim_Id=claim)
 def discover(job, *_):
     refs = [os.path.relpath(os.path.join(d, f), ROOT).removesuffix(".json") for d, _, files in os.walk(ROOT) for f in files if not f.startswith(".")]
-    insist(lambda: call("POST", "/secrets/bulk", {"cluster_name": job.get("cluster_name") or ENV.get("SB_CLUSTER_NAME", ""), "provider_type": "file",
+    insist(lambda: call("POST", "/secrets/bulk", {"cluster_name": job.get("cluster_name") or ENV.get("SB_CLUSTER_NAME", ""), "provider_type": TYPE,
          "items": [{"secret_ref": r} for r in sorted(refs) if r.startswith(job.get("scope") or "")]}))
 def run(claimed):
     global lease_end; lease_end = time.monotonic() + 110  # the lease is 120 s

@@ -1,8 +1,8 @@
 #include "server/gitops/gitops_app_mapping.h"
 
 #include "server/platform/common/name_rules.h"
+#include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
-#include "shared/core/wording.h"
 
 #include <algorithm>
 
@@ -51,6 +51,17 @@ void checkText(const QString &pointer, const std::optional<QString> &rule, qsize
         faults.push_back({pointer, u"must not contain control characters"_s});
 }
 
+/// Refuses a prefix that could never match because of its first character.
+QString validateMappedSlash(const api::GitopsAppMapping &mapping)
+{
+    const api::NamePrefix prefix{.providerType = mapping.providerType.value_or(QString()),
+                                 .text = mapping.secretRefPrefix.value_or(QString())};
+    if (prefix.text.startsWith(u'/') && mapping.providerType &&
+        api::factsOf(prefix.providerType).leadingSlash == api::LeadingSlash::Never)
+        return u"must not begin with a slash"_s;
+    return api::validateLeadingSlash(prefix);
+}
+
 } // namespace
 
 bool isKubernetesName(const QString &name, qsizetype longest)
@@ -77,11 +88,9 @@ core::Result<void> checkMapping(const api::GitopsAppMapping &mapping)
     checkText(u"/environment"_s, mapping.environment, 200, error.details);
     if (mapping.providerType && !api::providerTypeNames().contains(*mapping.providerType))
         error.details.push_back(
-            {u"/provider_type"_s,
-             core::unknownWord(u"provider type", *mapping.providerType, api::providerTypeNames())});
-    // No reference begins with a slash, so such a prefix could never match.
-    if (mapping.secretRefPrefix && mapping.secretRefPrefix->startsWith(u'/'))
-        error.details.push_back({u"/secret_ref_prefix"_s, u"must not begin with a slash"_s});
+            {u"/provider_type"_s, api::unknownProviderType(*mapping.providerType)});
+    if (const QString slash = validateMappedSlash(mapping); !slash.isEmpty())
+        error.details.push_back({u"/secret_ref_prefix"_s, slash});
     if (api::rulesOf(mapping).empty())
         error.details.push_back(
             {QString(),

@@ -4,6 +4,7 @@
 #include "server/platform/common/location.h"
 #include "server/platform/common/name_rules.h"
 #include "shared/api/job_payload.h"
+#include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store.h"
 #include "shared/core/json_pointer.h"
@@ -118,8 +119,11 @@ core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
     };
     const bool isKnownType = api::providerTypeNames().contains(providerType);
     if (!isKnownType)
-        fault(u"target_provider_type"_s,
-              core::unknownWord(u"provider type", providerType, api::providerTypeNames()));
+        fault(u"target_provider_type"_s, api::unknownProviderType(providerType));
+    if (const QString slash = api::validateLeadingSlash(
+            {.providerType = providerType, .text = payload.value(u"scope"_s).toString()});
+        !slash.isEmpty())
+        fault(u"scope"_s, slash);
     for (auto member = payload.begin(); member != payload.end(); ++member) {
         if (member.key() == "target_provider_type"_L1)
             continue;

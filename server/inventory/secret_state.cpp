@@ -3,7 +3,6 @@
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/sentence_text.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/store_rules.h"
 
 #include <algorithm>
 #include <limits>
@@ -310,9 +309,8 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
     QString prefix = payload.scope.value_or(config.value("kvPrefix"_L1).toString());
     // In a store without folders, a scope can only be the beginning of a name.
     const QString &type = payload.providerType;
-    const bool hasFolders = api::validateStoreName(type, u"a/b"_s).isEmpty();
     prefix = api::foldedName(type, prefix);
-    if (hasFolders && !prefix.isEmpty() && !prefix.endsWith(u'/'))
+    if (api::factsOf(type).hasFolders && !prefix.isEmpty() && !prefix.endsWith(u'/'))
         prefix += u'/';
     std::vector<DiscoveredPlace> places;
     for (const QString &folder : listedOnly.value_or(QStringList{prefix})) {

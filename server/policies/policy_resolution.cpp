@@ -62,7 +62,7 @@ QString validateRule(const QString &key, const QString &rule)
     if (key == typeKey && !fromName<api::RequestType>(rule))
         return api::unknownName<api::RequestType>(u"type", rule);
     if (key == u"provider_type"_s && !api::providerTypeNames().contains(rule))
-        return core::unknownWord(u"provider type", rule, api::providerTypeNames());
+        return api::unknownProviderType(rule);
     return {};
 }
 

@@ -192,8 +192,7 @@ core::Result<void> checkTargets(const std::vector<EnvironmentTarget> &targets,
                 error.details.push_back({core::jsonPointer(place, member), fault});
         };
         if (!api::providerTypeNames().contains(target.providerType))
-            judge(u"provider_type"_s, core::unknownWord(u"provider type", target.providerType,
-                                                        api::providerTypeNames()));
+            judge(u"provider_type"_s, api::unknownProviderType(target.providerType));
         if (target.clusterName)
             judge(u"cluster_name"_s, validateClusterName(*target.clusterName));
         if (target.kvMount)

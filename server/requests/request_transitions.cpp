@@ -2,6 +2,7 @@
 
 #include "server/platform/database/json_text.h"
 #include "server/platform/database/object_rows.h"
+#include "shared/api/provider_types.h"
 
 namespace sb::storage {
 
@@ -106,7 +107,7 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
         SELECT :job::uuid, :request::uuid, ?::uuid, ?::text, ?::jsonb, ?::text, ?::text, ?::uuid,
                ?::jsonb, ?::boolean, ?::text, due_at, nullif(due_at, now()), store_id, secret_id, type = 'patch' AND NOT restores_secret AND EXISTS (
                    SELECT FROM secrets s
-                   WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR s.provider_type NOT IN ('aws-sm', 'gcp-sm'))
+                   WHERE s.id = sb_secret_id(approved.secret_id) AND (s.version IS NOT NULL OR NOT jsonb_exists(?::jsonb, s.provider_type))
                      AND (s.status = 'present' OR s.status = 'missing' AND s.missing_at > approved.created_at))
         FROM approved)"_s;
 
@@ -121,7 +122,9 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
                                        job.scopeAgent,
                                        jsonText(job.payload),
                                        job.generates,
-                                       job.requiredAbility}) == 1;
+                                       job.requiredAbility,
+                                       jsonText(api::providerTypesWith(
+                                           &api::ProviderType::listsSecretsWithoutValue))}) == 1;
 }
 
 std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)

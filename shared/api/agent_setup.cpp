@@ -31,14 +31,33 @@ QString storeSettingOf(const AgentSetup &setup, QStringView provider)
     return found == setup.stores.end() ? QString() : found->second;
 }
 
+QStringList machineIdentityLines(const AgentSetup &setup)
+{
+    QStringList lines;
+    for (const ProviderType &type : providerTypes) {
+        if (setup.providers.contains(type.name) && !type.machineIdentitySetting.isEmpty())
+            lines.append(type.machineIdentitySetting.toString());
+    }
+    return lines;
+}
+
 QStringList storeLines(const AgentSetup &setup)
 {
     QStringList lines;
     QStringList names;
     for (const ProviderType &type : providerTypes) {
         const QString example = type.agentSetting.toString();
-        names.append(example.section(u'=', 0, 0));
-        if (setup.providers.contains(type.name))
+        if (!example.isEmpty())
+            names.append(example.section(u'=', 0, 0));
+        if (!setup.providers.contains(type.name))
+            continue;
+        if (example.isEmpty())
+            lines.append(
+                u"# The type %1 needs a custom agent. Add its settings here."_s.arg(type.name));
+        else if (type.needsOwnStoreName && setup.providers.size() > 1)
+            lines.append(u"# %1 needs its own store name, so put %2 in SB_STORES_FILE."_s.arg(
+                type.label, names.back()));
+        else
             lines.append(lineOrExample(names.back(), storeSettingOf(setup, type.name),
                                        example.section(u'=', 1)));
     }
@@ -46,10 +65,7 @@ QStringList storeLines(const AgentSetup &setup)
         lines.append(lineOrExample(u"SB_VAULT_KV_MOUNT"_s, setup.vaultMount, u"secret"_s));
         lines.append(settingLine(u"SB_VAULT_TOKEN_FILE"_s, setup.vaultTokenFile));
     }
-    if (setup.providers.contains(u"azure-kv"_s))
-        lines.append(u"SB_AZURE_MANAGED_IDENTITY=true"_s);
-    if (setup.providers.contains(u"gcp-sm"_s))
-        lines.append(u"SB_GCP_METADATA=true"_s);
+    lines += machineIdentityLines(setup);
     if (lines.isEmpty())
         lines.append(u"# Add your secret store: %1."_s.arg(core::alternatives(names)));
     return lines;
@@ -91,7 +107,7 @@ QStringList preparationsFor(const AgentSetup &setup)
         steps.append(u"The agent needs the server's CA certificate in %1."_s.arg(authorityFile));
     if (setup.providers.contains(u"vault"_s))
         steps.append(u"The agent needs a Vault token in %1."_s.arg(setup.vaultTokenFile));
-    if (setup.providers.contains(u"azure-kv"_s) || setup.providers.contains(u"gcp-sm"_s))
+    if (!machineIdentityLines(setup).isEmpty())
         steps.append(u"In the cloud, the agent uses the identity of its machine."_s);
     return steps;
 }

@@ -185,9 +185,15 @@ struct PathCheck
 
     bool operator==(const PathCheck &) const = default;
 
+    /// The rule covers some secrets, but misses others that it was probably meant for.
+    [[nodiscard]] bool isIncomplete() const
+    {
+        return state == PathState::Covers && !advice.isEmpty();
+    }
+
     [[nodiscard]] bool isMistake() const
     {
-        return state == PathState::NearMiss || state == PathState::Dead;
+        return state == PathState::NearMiss || state == PathState::Dead || isIncomplete();
     }
 
     [[nodiscard]] bool isDeadByMount() const

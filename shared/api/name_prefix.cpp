@@ -39,9 +39,30 @@ QString validateNamePrefix(const NamePrefix &prefix)
 {
     if (canBeginName(prefix.providerType, prefix.text))
         return {};
+    const QString slash = validateLeadingSlash(prefix);
     return u"No name in a store of the type %1 can begin with %2. %3"_s.arg(
         prefix.providerType, core::quoted(prefix.text),
-        validateStoreName(prefix.providerType, prefix.text));
+        slash.isEmpty() ? validateStoreName(prefix.providerType, prefix.text)
+                        : u"The prefix %1."_s.arg(slash));
+}
+
+QString validateLeadingSlash(const NamePrefix &prefix)
+{
+    const ProviderType &type = factsOf(prefix.providerType);
+    if (type.leadingSlash != LeadingSlash::Required || prefix.text.isEmpty() ||
+        prefix.text.startsWith(u'/'))
+        return {};
+    const QString rule = u"must start with a slash in %1"_s.arg(type.label);
+    const QString rooted = u'/' + prefix.text;
+    return canBeginName(type.name, rooted) ? u"%1. Use %2"_s.arg(rule, core::quoted(rooted)) : rule;
+}
+
+QString examplePrefix(const QString &providerType)
+{
+    const ProviderType &type = factsOf(providerType);
+    if (!type.hasFolders)
+        return u"shop-"_s;
+    return type.leadingSlash == LeadingSlash::Required ? u"/shop/"_s : u"shop/"_s;
 }
 
 bool lacksSlash(const NamePrefix &prefix)

@@ -22,6 +22,12 @@ struct NamePrefix
 /// Returns why no name can begin with the prefix. Empty: one can.
 [[nodiscard]] QString validateNamePrefix(const NamePrefix &prefix);
 
+/// Returns an error if the type's names start with a slash and the prefix doesn't.
+[[nodiscard]] QString validateLeadingSlash(const NamePrefix &prefix);
+
+/// Returns a prefix that suits the type, for placeholders.
+[[nodiscard]] QString examplePrefix(const QString &providerType);
+
 /// True if the prefix is no folder, but could be one with a slash at its end.
 [[nodiscard]] bool lacksSlash(const NamePrefix &prefix);
 

@@ -1,8 +1,12 @@
 #include "shared/api/provider_types.h"
 
+#include "shared/core/wording.h"
+
 #include <algorithm>
 
 namespace sb::api {
+
+using namespace Qt::StringLiterals;
 
 const QStringList &providerTypeNames()
 {
@@ -13,6 +17,23 @@ const QStringList &providerTypeNames()
         return all;
     }();
     return names;
+}
+
+QStringList providerTypesWith(bool ProviderType::*fact)
+{
+    QStringList names = providerTypeNames();
+    names.removeIf([&](const QString &name) { return !(factsOf(name).*fact); });
+    return names;
+}
+
+QString unknownProviderType(QStringView type)
+{
+    for (const ProviderType &known : providerTypes) {
+        if (known.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(type))
+            return core::unknownWord(u"provider type", type, {}) +
+                   u" For %1, use %2."_s.arg(known.label, known.name);
+    }
+    return core::unknownWord(u"provider type", type, providerTypeNames());
 }
 
 const ProviderType *findProviderType(QStringView type)

@@ -33,18 +33,52 @@ struct ProviderOption
     QStringView help = {};
 };
 
+/// The console's field for `ProviderType::agentSetting`.
+struct SettingField
+{
+    /// `&` marks the access key.
+    QStringView label = {};
+    QStringView tip = {};
+    /// Every valid value starts with this.
+    QStringView beginning = {};
+};
+
+enum class LeadingSlash { Never, Optional, Required };
+
 struct ProviderType
 {
     QStringView name;
     /// What the console calls it.
     QStringView label;
-    /// The setting of an agent that enables such a store, with an example.
-    QStringView agentSetting;
+    /// Names that people may try instead, separated by spaces. Only used for suggestions.
+    QStringView mistakenNames = {};
+    /// The setting of an agent that enables such a store, with an example. Empty if sb-agent
+    /// doesn't serve the type.
+    QStringView agentSetting = {};
+    SettingField settingField = {};
+    /// The setting that makes an agent log in with its machine's identity, if it needs one.
+    QStringView machineIdentitySetting = {};
+    /// An agent won't start if this store shares its name with a store of another type, because
+    /// `STORE:PATH` would be ambiguous. Set this for every new type.
+    bool needsOwnStoreName = false;
     std::span<const ProviderOption> options = {};
+    /// Slashes divide names into folders.
+    bool hasFolders = true;
+    LeadingSlash leadingSlash = LeadingSlash::Never;
+    /// The store also accepts an ARN in place of a name. Requests must not use one.
+    bool hasArns = false;
     /// Names that differ only by case are one secret.
     bool ignoresCase = false;
     /// The key `value` means the whole content of a secret, even if that is a JSON object.
     bool hasValueKey = false;
+    /// `sbctl change` needs no `--key` for a secret that is known to hold a single value.
+    bool impliesValueKey = false;
+    /// A secret that is a single value can be binary.
+    bool allowsBinarySecrets = false;
+    /// The content of a secret can't be empty or contain `{{…}}`.
+    bool rejectsEmptyAndTemplates = false;
+    /// Listings include secrets that have no value yet.
+    bool listsSecretsWithoutValue = false;
     /// The store keeps earlier versions of a secret, from which a change can be undone.
     bool keepsVersions = false;
     /// People can look up a version in the store. Otherwise agents only make up numbers, to notice
@@ -93,6 +127,9 @@ inline constexpr std::array providerTypes{
     ProviderType{.name = u"vault",
                  .label = u"Vault",
                  .agentSetting = u"SB_VAULT_ADDR=https://vault.example.org:8200",
+                 .settingField = {.label = u"Vault &address",
+                                  .tip = u"As the agent reaches Vault or OpenBao",
+                                  .beginning = u"https://"},
                  .options = vaultOptions,
                  .keepsVersions = true,
                  .canDelete = true,
@@ -100,7 +137,13 @@ inline constexpr std::array providerTypes{
     ProviderType{.name = u"aws-sm",
                  .label = u"AWS Secrets Manager",
                  .agentSetting = u"SB_AWS_REGION=eu-central-1",
+                 .settingField = {.label = u"AWS &region",
+                                  .tip = u"The agent finds its credentials as the AWS tools do"},
                  .options = awsOptions,
+                 .leadingSlash = LeadingSlash::Optional,
+                 .hasArns = true,
+                 .allowsBinarySecrets = true,
+                 .listsSecretsWithoutValue = true,
                  .keepsVersions = true,
                  .hasUniqueVersions = true,
                  .maxBytes = std::size_t{64} * 1024,
@@ -113,24 +156,35 @@ inline constexpr std::array providerTypes{
                  .canDelete = true,
                  .deletesAllVersions = true,
                  .afterDelete = u"After 30 days, AWS destroys all versions for good."},
-    ProviderType{.name = u"kubernetes",
-                 .label = u"Kubernetes",
-                 .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster",
-                 .maxBytes = std::size_t{1024} * 1024,
-                 .namePattern = u"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?/(?=.{1,253}\\z)"
-                                "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
-                                "(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*",
-                 .nameRule = u"The name of the secret must be NAMESPACE/NAME, as in Kubernetes: "
-                             "lower-case letters, digits and “-”."},
+    ProviderType{
+        .name = u"kubernetes",
+        .label = u"Kubernetes",
+        .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster",
+        .settingField = {.label = u"&Kubeconfig",
+                         .tip = u"Its path, or in-cluster for the account of the agent's pod"},
+        .maxBytes = std::size_t{1024} * 1024,
+        .namePattern = u"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?/(?=.{1,253}\\z)"
+                       "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
+                       "(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*",
+        .nameRule = u"The name of the secret must be NAMESPACE/NAME, as in Kubernetes: "
+                    "lower-case letters, digits and “-”."},
     ProviderType{.name = u"file",
                  .label = u"Files",
                  .agentSetting = u"SB_FILE_ROOT=/srv/secrets",
+                 .settingField = {.label = u"&Directory",
+                                  .tip = u"Has one .json file per secret, on the agent's machine",
+                                  .beginning = u"/"},
                  .hasReadableVersions = false,
                  .canDelete = true,
                  .afterDelete = u"The renamed file keeps its readers."},
     ProviderType{.name = u"azure-kv",
                  .label = u"Azure Key Vault",
                  .agentSetting = u"SB_AZURE_VAULT_URL=https://shop.vault.azure.net",
+                 .settingField = {.label = u"Key Va&ult",
+                                  .tip = u"Its address, as the Azure portal shows it",
+                                  .beginning = u"https://"},
+                 .machineIdentitySetting = u"SB_AZURE_MANAGED_IDENTITY=true",
+                 .hasFolders = false,
                  .ignoresCase = true,
                  .hasValueKey = true,
                  .keepsVersions = true,
@@ -144,7 +198,13 @@ inline constexpr std::array providerTypes{
     ProviderType{.name = u"gcp-sm",
                  .label = u"Google Secret Manager",
                  .agentSetting = u"SB_GCP_PROJECT=shop-prod",
+                 .settingField = {.label = u"&Google project",
+                                  .tip = u"The ID of the project that has the secrets"},
+                 .machineIdentitySetting = u"SB_GCP_METADATA=true",
+                 .hasFolders = false,
                  .hasValueKey = true,
+                 .allowsBinarySecrets = true,
+                 .listsSecretsWithoutValue = true,
                  .keepsVersions = true,
                  // Google does not promise one stored time for all answers.
                  .versionTimeSlackSeconds = 1,
@@ -154,13 +214,49 @@ inline constexpr std::array providerTypes{
                  .listingLagSeconds = std::int64_t{3} * 3600,
                  .namePattern = u"[A-Za-z0-9_-]{1,255}",
                  .nameRule = u"Google does not accept this name. Use up to 255 letters without "
-                             "accents, digits, “-” and “_”."}};
+                             "accents, digits, “-” and “_”."},
+    ProviderType{
+        .name = u"aws-params",
+        .label = u"AWS Parameter Store",
+        .mistakenNames = u"aws-ssm ssm",
+        .agentSetting = u"SB_AWS_PARAMS_REGION=eu-central-1",
+        .settingField = {.label = u"Parameter Store r&egion",
+                         .tip = u"The agent finds credentials the same way as the AWS CLI"},
+        .needsOwnStoreName = true,
+        .leadingSlash = LeadingSlash::Required,
+        .hasArns = true,
+        .hasValueKey = true,
+        .impliesValueKey = true,
+        .rejectsEmptyAndTemplates = true,
+        .keepsVersions = true,
+        // AWS doesn't promise the same precision in every response.
+        .versionTimeSlackSeconds = 1,
+        // In the advanced tier. The agent checks the limit of the parameter's own tier.
+        .maxBytes = std::size_t{8} * 1024,
+        // DescribeParameters is eventually consistent. AWS documents no upper bound.
+        .listingLagSeconds = 300,
+        // AWS also accepts `NAME:3`, `NAME:label`, ARNs, surrounding spaces, and `flat`
+        // for `/flat`, each of which would bypass rules. Below `/aws/`, it even returns
+        // secrets from Secrets Manager.
+        .namePattern = u"(?=.{2,950}\\z)(?!/(?i:aws)/)"
+                       "(?:/(?!\\.\\.?(?:/|\\z))[A-Za-z0-9_.-]+)+",
+        .nameRule = u"A parameter name must look like /shop/prod/DB_PASSWORD: up to 950 "
+                    "ASCII letters, digits and “_.-/”, with a leading slash and no version "
+                    "or label. Names under /aws/ are reserved."},
+    // For custom agents (docs/agent-protocol.md). Undo also requires the agent's `undo` ability.
+    ProviderType{.name = u"other", .label = u"Other store", .keepsVersions = true}};
 
 /// The key of `ProviderType::hasValueKey`.
 inline constexpr QStringView valueKey = u"value";
 
 /// Returns the names in the table's order.
 [[nodiscard]] const QStringList &providerTypeNames();
+
+/// Returns the names of the types for which `fact` is true.
+[[nodiscard]] QStringList providerTypesWith(bool ProviderType::*fact);
+
+/// Returns the error message for an unknown type, with the type that was probably meant.
+[[nodiscard]] QString unknownProviderType(QStringView type);
 
 /// Returns null for an unknown type.
 [[nodiscard]] const ProviderType *findProviderType(QStringView type);

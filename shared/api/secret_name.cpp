@@ -1,6 +1,7 @@
 #include "shared/api/secret_name.h"
 
 #include "shared/api/provider_types.h"
+#include "shared/api/store_rules.h"
 #include "shared/api/typed_input.h"
 #include "shared/core/wording.h"
 
@@ -75,6 +76,16 @@ core::Failure nameTooLong()
                    "mount 512, and a store 253."_s);
 }
 
+/// Suggests `/shop/db` for `/shop/db:3` or for its ARN. Starts with a space, or is empty.
+QString parameterSuggestion(const QString &text)
+{
+    const bool mayBeParameter =
+        text.startsWith("arn:"_L1) ||
+        (text.startsWith(u'/') && text.lastIndexOf(u'/') < text.indexOf(u':'));
+    const QString intended = mayBeParameter ? intendedName(u"aws-params", text) : QString();
+    return intended.isEmpty() ? QString() : u" Did you mean %1?"_s.arg(core::quoted(intended));
+}
+
 /// Returns e.g. `vault/eu:`.
 QString storeLabelOf(const NameParts &parts)
 {
@@ -121,7 +132,8 @@ core::Result<NameParts> readSecretName(const QString &text)
     if (lacksPart)
         return failure(ErrorCode::InvalidTarget,
                        u"%1 is not the name of a secret. Write PATH, STORE:PATH or "
-                       "STORE:MOUNT//PATH."_s.arg(core::quoted(text.trimmed())));
+                       "STORE:MOUNT//PATH."_s.arg(core::quoted(text.trimmed())) +
+                           parameterSuggestion(text.trimmed()));
     parts.path = decodedPart(rest);
     // The time of a look-up grows with the square of the path's length.
     if (!fitsLimits(parts) && std::ranges::none_of(readTypedPath(parts).withMount, fitsLimits))
@@ -251,7 +263,8 @@ core::Result<std::vector<NamedStore>> SecretNames::storesOf(const NameParts &par
     if (found.empty() && parts.store == u"arn"_s && parts.path.startsWith("aws"_L1))
         return failure(
             ErrorCode::InvalidTarget,
-            u"This is an ARN. Give the name of the secret, as AWS shows it under “Secret name”."_s);
+            u"This is an ARN. Give the name of the secret, as AWS shows it under “Secret name”."_s +
+                parameterSuggestion(u"arn:"_s + parts.path));
     if (parts.store && (found.empty() || found.front()->isForgotten))
         return failure(ErrorCode::InvalidTarget,
                        u"There is no store "_s + core::quoted(storeLabelOf(parts).chopped(1)) +

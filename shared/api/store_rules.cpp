@@ -12,6 +12,24 @@ namespace sb::api {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+bool matchesNamePattern(const ProviderType &type, const QString &name)
+{
+    return type.namePattern.isEmpty() ||
+           QRegularExpression(QRegularExpression::anchoredPattern(type.namePattern))
+               .match(name)
+               .hasMatch();
+}
+
+bool containsTemplate(std::string_view value)
+{
+    const std::size_t open = value.find("{{");
+    return open != std::string_view::npos && value.find("}}", open) != std::string_view::npos;
+}
+
+} // namespace
+
 bool isWholeValue(const QJsonObject &providerConfig)
 {
     return providerConfig.value(wholeValueOption).toBool();
@@ -35,14 +53,29 @@ bool isKubernetesNamespace(const QString &name)
     return form.match(name).hasMatch();
 }
 
+QString intendedName(QStringView providerType, const QString &name)
+{
+    static const QRegularExpression arnHead(uR"(\Aarn:(?:[^:]*:){4}parameter/)"_s);
+    const ProviderType &type = factsOf(providerType);
+    if (type.leadingSlash != LeadingSlash::Required)
+        return {};
+    // A version or label follows a colon.
+    const QString path = name.trimmed().remove(arnHead).section(u':', 0, 0);
+    const QString intended = u'/' + path.split(u'/', Qt::SkipEmptyParts).join(u'/');
+    const bool isOtherArn = path.compare("arn"_L1, Qt::CaseInsensitive) == 0 && name.contains(u':');
+    return intended != name && !isOtherArn && matchesNamePattern(type, intended) ? intended
+                                                                                 : QString();
+}
+
 QString validateStoreName(QStringView providerType, const QString &name)
 {
     const ProviderType &type = factsOf(providerType);
-    if (!type.namePattern.isEmpty() &&
-        !QRegularExpression(QRegularExpression::anchoredPattern(type.namePattern))
-             .match(name)
-             .hasMatch())
-        return type.nameRule.toString();
+    if (!matchesNamePattern(type, name)) {
+        const QString intended = intendedName(providerType, name);
+        const QString rule = type.nameRule.toString();
+        return intended.isEmpty() ? rule
+                                  : u"%1 Did you mean %2?"_s.arg(rule, core::quoted(intended));
+    }
     // A proxy before Vault may decode a path once too often, or take a backslash for a slash. Such
     // a name would then lead out of the place that rules and lock files see.
     static const QRegularExpression ambiguous(uR"(%[0-9A-Fa-f]{2}|(\A|[/\\])\.\.?(\z|[/\\]))"_s);
@@ -91,13 +124,18 @@ QString validateStoreValue(QStringView providerType, const QString &key,
                            const core::SecretBytes &value, qsizetype keyCount)
 {
     const bool isWhole = key == keyOfPlainSecret && keyCount == 1;
-    if (providerType == u"kubernetes" ||
-        (isWhole && (providerType == u"aws-sm" || providerType == u"gcp-sm")))
+    const ProviderType &type = factsOf(providerType);
+    if (providerType == u"kubernetes" || (isWhole && type.allowsBinarySecrets))
         return {};
+    if (type.rejectsEmptyAndTemplates && isWhole && value.isEmpty())
+        return u"%1 doesn't accept an empty value."_s.arg(type.label);
+    if (type.rejectsEmptyAndTemplates && containsTemplate(value.view()))
+        return u"%1 doesn't accept values that contain “{{…}}”. Encode the value, for example in "
+               "base64."_s.arg(type.label);
     const QString fault = validateJsonValue(key, value);
     if (!fault.isEmpty() && isValueKey(providerType, key))
-        return u"The value must be UTF-8 text, because Azure stores no bytes. Encode a binary file "
-               "in base64."_s;
+        return u"The value must be UTF-8 text, because %1 can't store binary data. Encode binary "
+               "files in base64."_s.arg(type.label);
     return fault;
 }
 

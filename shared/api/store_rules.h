@@ -34,6 +34,10 @@ inline constexpr QStringView typeWithWholeValues = u"aws-sm";
 /// True for a name that Kubernetes accepts for a namespace. It needs no encoding in a path.
 [[nodiscard]] bool isKubernetesNamespace(const QString &name);
 
+/// Returns the valid name that `name` is another spelling of, such as `/db` for `db` or `/db:3`.
+/// Empty if `name` is valid itself, or there is no such name.
+[[nodiscard]] QString intendedName(QStringView providerType, const QString &name);
+
 /// Returns why the store cannot have a secret with this name. Empty: it can.
 [[nodiscard]] QString validateStoreName(QStringView providerType, const QString &name);
 

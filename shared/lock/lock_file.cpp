@@ -1,5 +1,6 @@
 #include "shared/lock/lock_file.h"
 
+#include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 #include "shared/core/base64_text.h"
 #include "shared/core/wording.h"
@@ -158,6 +159,9 @@ private:
         const QString prefix = textAt(object, at, u"secret_ref_prefix"_s).value_or(QString());
         if (prefix.contains(u'*'))
             fault(at + u"secret_ref_prefix"_s, u"must be the beginning of names, without “*”"_s);
+        if (const QString slash = api::validateLeadingSlash({.providerType = type, .text = prefix});
+            !slash.isEmpty())
+            fault(at + u"secret_ref_prefix"_s, slash);
         return {.providerType = type,
                 .clusterName = textAt(object, at, u"cluster_name"_s),
                 .kvMount = textAt(object, at, u"kv_mount"_s),

@@ -63,8 +63,10 @@ Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &val
             return notPossible(u"Asking somebody for a value"_s);
         if (each.isKept)
             return notPossible(u"Keeping the value of %1"_s.arg(core::quoted(each.keyName)));
-        const QString fault = api::validateStoreValue(order.secret.providerType, each.keyName,
-                                                      each.value, std::ssize(values));
+        const QString fault = each.generate || each.isRemoved
+                                  ? QString()
+                                  : api::validateStoreValue(order.secret.providerType, each.keyName,
+                                                            each.value, std::ssize(values));
         if (!fault.isEmpty())
             return failure(ErrorCode::InvalidValue, fault);
         if (each.generate)

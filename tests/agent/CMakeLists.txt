@@ -16,11 +16,11 @@ sb_add_test(tst_long_faults LIBS sb_agent sb_test_peers SOURCES aws_fixture.h va
 
 # sb-agent as a process, with a scripted server.
 foreach(test tst_agent_aws tst_agent_azure tst_agent_delete tst_agent_discovery tst_agent_jobs tst_agent_kubernetes tst_agent_life tst_agent_program
-        tst_agent_google tst_agent_reports tst_agent_stores tst_agent_undo tst_agent_vault)
+        tst_agent_google tst_agent_parameters tst_agent_reports tst_agent_stores tst_agent_undo tst_agent_vault)
     sb_add_test(${test} LIBS sb_test_peers SOURCES agent_fixture.h)
     add_dependencies(${test} sb-agent)
 endforeach()
-# Its long form has 360 rows, each of which waits for some seconds. So it starts first.
+# Its long form has 420 rows, each of which waits for some seconds. So it starts first.
 sb_add_test(tst_agent_effects LIBS sb_test_peers SOURCES agent_fixture.h faulty_stores.cpp TIMEOUT 2400)
 add_dependencies(tst_agent_effects sb-agent)
 set_tests_properties(tst_agent_effects PROPERTIES COST 600)

@@ -1,5 +1,6 @@
 #include "tests/agent/faulty_stores.h"
 
+#include "tests/support/fakes/aws_parameters_server.h"
 #include "tests/support/fakes/aws_secrets_server.h"
 #include "tests/support/fakes/azure_vault_server.h"
 #include "tests/support/fakes/google_secrets_server.h"
@@ -281,6 +282,54 @@ private:
     GoogleSecretsServer m_google;
 };
 
+/// Like FaultyAzure, with both of AWS's errors for too many calls.
+class FaultyParameters final : public FaultyStore
+{
+public:
+    FaultyParameters(unsigned seed, const QStringList &refs) : FaultyStore(seed)
+    {
+        using Kind = AwsFault::Kind;
+        for (const QString &ref : refs)
+            FaultyParameters::put(ref, {{othersKey, u"0"_s}});
+        m_aws.intercept([this](const QByteArray &operation) -> std::optional<AwsFault> {
+            const bool isWrite = operation == "PutParameter";
+            if (happens(4))
+                return AwsFault{.type = "ThrottlingException"};
+            if (isWrite && happens(10))
+                return AwsFault{.type = "TooManyUpdates"};
+            if (!isWrite && happens(3))
+                return AwsFault{.type = "InternalServerError", .status = 500};
+            if (happens(isWrite ? 25 : 3))
+                return AwsFault{.kind = happens(50) ? Kind::CutAfter : Kind::Half};
+            return std::nullopt;
+        });
+    }
+
+    [[nodiscard]] std::map<QString, QString> settings() const override { return m_aws.settings(); }
+
+    void put(const QString &ref, const QJsonObject &secret) override
+    {
+        m_aws.put(ref, QJsonDocument(secret).toJson(QJsonDocument::Compact));
+    }
+
+    [[nodiscard]] std::vector<QJsonObject> history(const QString &ref) const override
+    {
+        std::vector<QJsonObject> contents;
+        for (const QJsonObject &version : m_aws.versions(ref))
+            contents.push_back(
+                QJsonDocument::fromJson(version[u"Value"].toString().toUtf8()).object());
+        return contents;
+    }
+
+    [[nodiscard]] QString version(const QString &ref) const override
+    {
+        return QString::number(m_aws.versions(ref).size());
+    }
+
+private:
+    AwsParametersServer m_aws;
+};
+
 /// Another program holds the lock of the directory most of the time, so that kills meet running
 /// jobs. Files keep no history. It is made from their renames, so each job needs its own secret.
 class BusyFiles final : public FaultyStore
@@ -360,6 +409,8 @@ std::unique_ptr<FaultyStore> storeOf(const QString &provider, unsigned seed,
         return std::make_unique<FaultyAzure>(seed, refs);
     if (provider == "gcp-sm"_L1)
         return std::make_unique<FaultyGoogle>(seed, refs);
+    if (provider == "aws-params"_L1)
+        return std::make_unique<FaultyParameters>(seed, refs);
     if (provider == "file"_L1)
         return std::make_unique<BusyFiles>(seed, refs);
     return std::make_unique<FaultyAws>(seed, refs);

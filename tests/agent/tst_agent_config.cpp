@@ -47,6 +47,29 @@ class TestAgentConfig : public QObject
 
 private Q_SLOTS:
 
+    void parameterStoreNeedsItsOwnStoreName()
+    {
+        QProcessEnvironment environment = goodEnvironment();
+        environment.insert(u"SB_CLUSTER_NAME"_s, u"eu"_s);
+        environment.insert(u"SB_AWS_REGION"_s, u"eu-central-1"_s);
+        QCOMPARE(readAgentConfig(environment).config.types(), QStringList{u"aws-sm"_s});
+        environment.insert(u"SB_AWS_PARAMS_REGION"_s, u"eu-central-1"_s);
+        const QStringList problems = readAgentConfig(environment).problems;
+        QCOMPARE(problems.size(), 1);
+        QVERIFY(problems.front().startsWith("SB_AWS_PARAMS_REGION"_L1));
+        QVERIFY(problems.front().contains("SB_STORES_FILE"_L1));
+        environment.remove(u"SB_AWS_REGION"_s);
+        QCOMPARE(readAgentConfig(environment).problems, QStringList());
+        QCOMPARE(readAgentConfig(environment).config.types(), QStringList{u"aws-params"_s});
+        environment.insert(u"SB_AWS_PARAMS_KMS_KEY"_s, u"my key"_s);
+        QVERIFY(
+            readAgentConfig(environment).problems.value(0).startsWith("SB_AWS_PARAMS_KMS_KEY"_L1));
+
+        const QByteArray entry = "  - SB_AWS_PARAMS_REGION: eu-central-1\n    cluster_name: ";
+        QCOMPARE(readWithStores(firstStore + entry + "eu\n").problems.size(), 1);
+        QCOMPARE(readWithStores(firstStore + entry + "params\n").problems, QStringList());
+    }
+
     void unsetSettingsUseTheirDefaults()
     {
         const AgentReading reading = readAgentConfig(goodEnvironment());

@@ -24,11 +24,14 @@ namespace {
 /// secret, as the real server lets only one run for a secret.
 QStringList refsFor(const QString &provider, int secrets, int jobs)
 {
-    const bool hasOneJobEach =
-        provider == "azure-kv"_L1 || provider == "gcp-sm"_L1 || provider == "file"_L1;
+    const bool hasOneJobEach = provider == "aws-params"_L1 || provider == "azure-kv"_L1 ||
+                               provider == "gcp-sm"_L1 || provider == "file"_L1;
+    const QString form = provider == "aws-params"_L1 ? u"/shop/s%1"_s
+                         : hasOneJobEach             ? u"shop-s%1"_s
+                                                     : u"shop/s%1"_s;
     QStringList refs;
     for (int number = 0; number < (hasOneJobEach ? jobs : secrets); ++number)
-        refs.append((hasOneJobEach ? u"shop-s%1"_s : u"shop/s%1"_s).arg(number));
+        refs.append(form.arg(number));
     return refs;
 }
 
@@ -68,8 +71,8 @@ private:
         const unsigned given = qEnvironmentVariable("SB_TEST_SEED").toUInt();
         const unsigned first = given == 0 ? 1 : given;
         const unsigned seeds = isLongRun() ? 20 : 1;
-        for (const QString &provider :
-             {u"aws-sm"_s, u"azure-kv"_s, u"file"_s, u"gcp-sm"_s, u"kubernetes"_s, u"vault"_s}) {
+        for (const QString &provider : {u"aws-params"_s, u"aws-sm"_s, u"azure-kv"_s, u"file"_s,
+                                        u"gcp-sm"_s, u"kubernetes"_s, u"vault"_s}) {
             for (unsigned seed = first; seed < first + seeds; ++seed)
                 QTest::addRow("%s, SB_TEST_SEED=%u", qPrintable(provider), seed)
                     << provider << seed;

@@ -574,6 +574,7 @@ class Chart(unittest.TestCase):
                 (AGENT, "agent/secretName", "", "with identity.json"),
                 (AGENT, "agent/settings/SB_CP_ENDPOINT", "http://broker", "begin with https://"),
                 (ON_GKE, "agent/settings/SB_GCP_METADATA", False, "no login for Google"),
+                (ON_GKE, "agent/settings/SB_AWS_PARAMS_REGION", "eu-central-1", "needs its own store name"),
                 (ON_AKS, "agent/settings/AZURE_CLIENT_SECRET", "x", "AZURE_CLIENT_SECRET is a secret"),
                 (SERVER, "server/extraEnv", [{"name": "SB_ENV", "value": "dev"}], "server.extraEnv has SB_ENV, which the chart"),
                 (SERVER, "migration/extraEnv", [{"name": "DATABASE_URL", "valueFrom": {}}], "migration.extraEnv has DATABASE_URL"),

@@ -11,7 +11,7 @@ import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from aws import Aws
+from aws import Aws, AwsParameters
 from broker import Broker
 from cluster import Kubernetes, programs
 from google_secrets import FakeClouds
@@ -307,6 +307,28 @@ class InAws(BusyLife, unittest.TestCase):
         request = self.submit("shop/file", key_values={"value": '{"key": "new"}'}, target_provider_config={"wholeValue": True})
         self.assertEqual([key["state"] for key in self.carry_out(request)["key_changes"]["keys"]], ["replaced"])
         self.assertEqual([key["name"] for key in self.details(request["secret_id"])["keys"]], ["key"])
+
+
+class InAwsParams(BusyLife, unittest.TestCase):
+    provider = "aws-params"
+    shop = "/shop/"
+    keeps_versions = True
+
+    @classmethod
+    def start_store(cls):
+        cls.aws = AwsParameters(f"{BUILD}/tests", cls.directory)
+        cls.addClassCleanup(cls.aws.stop)
+        return cls.aws.settings()
+
+    @classmethod
+    def put(cls, ref, values):
+        cls.aws.put(ref, json.dumps(values))
+
+    def values(self, ref):
+        return json.loads(self.aws.value(ref) or "null")
+
+    def delete(self, ref):
+        self.aws.must("DeleteParameter", Name=ref)
 
 
 class InFakeCloud(BusyLife):

@@ -14,7 +14,7 @@ import unittest
 import urllib.request
 from pathlib import Path
 
-from aws import Aws
+from aws import Aws, AwsParameters
 from cluster import Kubernetes, programs
 from google_secrets import FakeClouds, Google
 from harness import BUILD, DEADLINE_SECONDS, SOURCE, start, wait_for
@@ -393,6 +393,31 @@ class InAws(Promises, unittest.TestCase):
             self.assertIn(expected, trial.output)
         self.shell["AWS_IGNORE_CONFIGURED_ENDPOINT_URLS"] = "True"
         self.start().wait_for_output("all of eu-central-1\nLogin")
+
+
+class InAwsParams(Promises, unittest.TestCase):
+    arguments = "aws-params", "eu-central-1"
+    # The agent's probe is a GetParameter, too, so only the body shows whether a call reads a value.
+    reads, writes = '"WithDecryption":true|GetParameters', r"\.(Put|Delete)"
+    credential = "the-secret-access-key"
+
+    def prepare(self):
+        self.aws = AwsParameters(f"{BUILD}/tests", self.directory)
+        self.addCleanup(self.aws.stop)
+        self.aws.put("/db", '{"K": "old"}')
+        self.shell["AWS_ENDPOINT_URL_SSM"] = self.record(self.aws.url)
+        keys = json.dumps({"Version": 1, "AccessKeyId": "AKIDEXAMPLE", "SecretAccessKey": self.credential})
+        self.imitate("aws", {"configure export-credentials --format process": f"echo '{keys}'"})
+        # Never fall back to the real endpoint, even if the script ignores the variable above.
+        self.shell["AWS_ENDPOINT_URL"] = f"{self.aws.url}/wrong"
+
+    def stored(self, secret, _):
+        return self.aws.value(secret)
+
+    def test_the_other_name_points_to_this_one(self):
+        trial = self.start("aws-ssm")
+        self.assertEqual(trial.end(), 2)
+        self.assertIn("use aws-params", trial.output)
 
 
 class CloudPromises(Promises):

@@ -37,11 +37,13 @@ class Recorder(http.server.ThreadingHTTPServer):
 class Forwarding(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         recorder = self.server
-        recorder.calls.append(f"{self.command} {self.path}{self.headers.get('X-Amz-Target', '')}")
+        sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        target = self.headers.get("X-Amz-Target", "")
+        recorder.calls.append(f"{self.command} {self.path}{target}{sent.decode() if target.startswith('AmazonSSM.Get') else ''}")
         store = http.client.HTTPSConnection(recorder.target, context=recorder.back) if recorder.back else http.client.HTTPConnection(recorder.target)
         del self.headers["Accept-Encoding"]
         with contextlib.closing(store):
-            store.request(self.command, self.path, self.rfile.read(int(self.headers.get("Content-Length", 0))), dict(self.headers))
+            store.request(self.command, self.path, sent, dict(self.headers))
             response = store.getresponse()
             body = response.read()
         self.send_response(response.status)

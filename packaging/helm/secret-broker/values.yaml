@@ -140,6 +140,7 @@ agent:
   # Secret with identity.json from `sbctl agent create NAME --store STORE`. Its keys become files in /etc/secret-broker.
   secretName: ""
   # Settings from docs/configuration.md, without secrets. SB_CP_ENDPOINT is required. Set SB_CLUSTER_NAME to STORE.
+  # Add the store's own settings, such as SB_VAULT_ADDR, or SB_AWS_PARAMS_REGION for AWS Parameter Store.
   settings: {}
   # Namespaces with Kubernetes Secrets that the agent serves, and its rights there. "create" is for
   # Secrets that do not exist yet. "list" is for discoveries, but can read every value.

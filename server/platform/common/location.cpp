@@ -2,6 +2,7 @@
 
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/visible_text.h"
+#include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/api/typed_input.h"
@@ -50,20 +51,28 @@ QString validatePath(const QString &path, qsizetype maxBytes)
     return fault.isEmpty() ? validateSegments(path.split(u'/')) : fault;
 }
 
-/// Names in AWS often begin with a slash, such as `/prod/db`.
+bool allowsLeadingSlash(const QString &providerType)
+{
+    return api::factsOf(providerType).leadingSlash != api::LeadingSlash::Never;
+}
+
 QString validateName(const QString &providerType, const QString &secretRef)
 {
     const bool isRooted =
-        providerType == u"aws-sm"_s && secretRef.size() > 1 && secretRef[0] == u'/';
+        allowsLeadingSlash(providerType) && secretRef.size() > 1 && secretRef[0] == u'/';
     const QString fault = validateCharacters(secretRef, maxRefBytes);
     return fault.isEmpty() ? validatePath(secretRef.sliced(isRooted ? 1 : 0), maxRefBytes) : fault;
 }
 
-/// AWS accepts an ARN in place of a name. Then one secret would have two refs, and access rules
-/// could match only one of them.
-bool isArn(const QString &providerType, const QString &secretRef)
+/// AWS accepts ARNs and other spellings in place of a name. Then one secret would have two refs,
+/// and access rules could match only one of them.
+QString validateSpelling(const QString &providerType, const QString &secretRef)
 {
-    return providerType == u"aws-sm"_s && secretRef.startsWith(u"arn:"_s, Qt::CaseInsensitive);
+    if (const QString intended = api::intendedName(providerType, secretRef); !intended.isEmpty())
+        return u"must be written as "_s + core::quoted(intended);
+    if (api::factsOf(providerType).hasArns && secretRef.startsWith(u"arn:"_s, Qt::CaseInsensitive))
+        return u"must be the name of the secret, not its ARN"_s;
+    return {};
 }
 
 QString validateTexts(const QJsonValue &value)
@@ -117,10 +126,15 @@ QString validateRefPrefix(const QString &prefix, const QString &providerType)
     const QString fault = validateCharacters(prefix, maxRefBytes);
     if (!fault.isEmpty())
         return fault;
-    const bool mayBeRooted = providerType.isEmpty() || providerType == u"aws-sm"_s;
+    if (QString slash = api::validateLeadingSlash({.providerType = providerType, .text = prefix});
+        !slash.isEmpty())
+        return slash;
+    const bool mayBeRooted = providerType.isEmpty() || allowsLeadingSlash(providerType);
     const QString path = prefix.sliced(mayBeRooted && prefix.startsWith(u'/') ? 1 : 0);
     if (validateSegments(path.split(u'/').sliced(0, path.count(u'/'))).isEmpty())
         return {};
+    if (api::factsOf(providerType).leadingSlash == api::LeadingSlash::Required)
+        return u"must not contain “//”, or “.” or “..” between slashes"_s;
     const QString rule =
         u"must not begin with a slash, or have “//”, or have “.” or “..” between its slashes"_s;
     const QString plain = api::readTypedPath({.path = prefix}).plain;
@@ -168,11 +182,11 @@ core::Result<Location> locationOf(const Target &target)
 
     const bool supported = api::providerTypeNames().contains(target.providerType);
     if (!supported)
-        judge(u"/target_provider_type"_s,
-              core::unknownWord(u"provider type", target.providerType, api::providerTypeNames()));
+        judge(u"/target_provider_type"_s, api::unknownProviderType(target.providerType));
+    const QString spelling = validateSpelling(target.providerType, target.secretRef);
     judge(u"/target_secret_ref"_s,
-          isArn(target.providerType, target.secretRef)
-              ? u"must be the name of the secret, not its ARN"_s
+          !spelling.isEmpty()
+              ? spelling
               : validateVisibleText(validateName(target.providerType, target.secretRef),
                                     target.secretRef));
     if (target.clusterName)

@@ -24,7 +24,7 @@ struct Target
 };
 
 /// Return the error in the text, or an empty string. The last segment of a ref prefix may be
-/// incomplete. It may begin with a slash if the provider type is `aws-sm` or open (empty).
+/// incomplete. It may begin with a slash if the provider type allows that, or is empty.
 QString validateRefPrefix(const QString &prefix, const QString &providerType);
 QString validateMountPath(const QString &mount);
 QString validateClusterName(const QString &cluster);

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/visible_text.h"
+#include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/unknown_name.h"
 #include "shared/core/json_pointer.h"
@@ -130,6 +131,8 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
             fault = u"must not be empty"_s;
         else if (key == environmentTypeKey && !api::fromName<api::EnvironmentType>(value))
             fault = api::unknownName<api::EnvironmentType>(u"type of environment", value);
+        else if (key == refPrefixKey)
+            fault = api::validateLeadingSlash(api::namePrefixOf(scope));
         else if (key == u"project_id"_s) {
             if (const auto uuid = canonicalUuid(value))
                 value = *uuid;

@@ -320,7 +320,7 @@ api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &se
         return coverage;
     }
     coverage.gaps = gapsOf(rules, index);
-    coverage.paths = pathsCoveringNothing(rules, secrets);
+    coverage.paths = pathsWithGaps(rules, secrets);
     if (!maySeeGrants(caller) && !caller.holdsGlobally(model::permissions::policyEdit))
         std::erase_if(coverage.paths,
                       [](const api::PathCheck &path) { return path.kind == api::RuleKind::Grant; });

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/coverage/rule_index.h"
+#include "shared/api/name_prefix.h"
 
 #include <algorithm>
 
@@ -105,7 +106,15 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
                 prefixes.append(prefixOfPolicy(policy));
         }
     }
-    return prefixes.isEmpty() ? std::nullopt : std::optional(commonAsciiPrefix(prefixes));
+    if (prefixes.isEmpty())
+        return std::nullopt;
+    const QString folder = commonAsciiPrefix(prefixes);
+    // The path check of a rule for `shop/` also looks at the secrets and rules under `/shop/`.
+    const bool needsRooted = std::ranges::any_of(after.stores, [&](const RuleStore &store) {
+        return !api::validateLeadingSlash({.providerType = store.providerType, .text = folder})
+                    .isEmpty();
+    });
+    return needsRooted ? QString() : folder;
 }
 
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)

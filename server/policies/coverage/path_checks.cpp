@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 namespace sb::domain {
 
@@ -119,7 +120,7 @@ class PathChecker
 {
 public:
     PathChecker(const RuleSet &rules, const std::vector<SecretArea> &secrets, bool isPartial)
-        : m_names(rules.names), m_isPartial(isPartial)
+        : m_rules(rules), m_isPartial(isPartial)
     {
         for (const RuleStore &store : rules.stores) {
             const bool withFolders = hasFolders(store.providerType);
@@ -157,6 +158,36 @@ public:
             m_spots, [&](const Spot &spot) { return !covered(path, place, spot).empty(); });
     }
 
+    /// Prefixes are literal, so `shop/` doesn't cover the parameter `/shop/db`. Returns advice if
+    /// the rule misses such secrets, and no comparable rule covers them. Otherwise empty.
+    [[nodiscard]] QString leadingSlashAdvice(const TypedPath &path) const
+    {
+        const QString prefix = ruleIn(path.scope, refPrefixKey);
+        if (prefix.isEmpty() || prefix.startsWith(u'/'))
+            return {};
+        const QString rooted = u'/' + prefix;
+        const Scope place = withRule(placeIn(path.scope), refPrefixKey, rooted);
+        int missed = 0;
+        QStringList labels;
+        for (const Spot &spot : m_spots) {
+            const api::ProviderType &type = api::factsOf(spot.bare.location.providerType);
+            if (type.leadingSlash != api::LeadingSlash::Required)
+                continue;
+            if (const int count = countUncovered(path, covered(path, place, spot), spot);
+                count > 0) {
+                missed += count;
+                labels.append(type.label.toString());
+            }
+        }
+        if (missed == 0)
+            return {};
+        labels.removeDuplicates();
+        return u"It doesn't cover %1 under %2 in %3, where names start with a slash. Add a "
+               "separate %4 for %2."_s.arg(countText(missed, u"secret"_s), core::quoted(rooted),
+                                           core::enumeration(labels),
+                                           path.kind == RuleKind::Grant ? u"grant"_s : u"rule"_s);
+    }
+
 private:
     /// One store and mount.
     struct Spot
@@ -181,6 +212,33 @@ private:
                                  ? scopeCovers(place, first)
                                  : selectorMatches(place, first, api::RequestType::Patch);
         return matches ? below : std::span<const QString>();
+    }
+
+    /// Counts the secrets that no rule comparable to `path` covers. For a grant, that is another
+    /// grant of the same role. For a policy, it is any policy or environment.
+    [[nodiscard]] int countUncovered(const TypedPath &path, std::span<const QString> secrets,
+                                     const Spot &spot) const
+    {
+        if (secrets.empty())
+            return 0;
+        if (!m_allPaths)
+            m_allPaths = typedPaths(RuleSet(), m_rules);
+        std::vector<std::span<const QString>> ranges;
+        for (const TypedPath &other : *m_allPaths) {
+            const bool isComparable = path.kind == RuleKind::Grant
+                                          ? other.kind == RuleKind::Grant && other.rule == path.rule
+                                          : other.kind != RuleKind::Grant;
+            if (!isComparable || !other.isInForce)
+                continue;
+            if (const auto range = covered(other, placeIn(other.scope), spot); !range.empty())
+                ranges.push_back(range);
+        }
+        // All ranges are parts of `spot.paths`, so addresses can be compared.
+        return static_cast<int>(std::ranges::count_if(secrets, [&](const QString &secret) {
+            return std::ranges::none_of(ranges, [&](std::span<const QString> range) {
+                return &secret >= &range.front() && &secret <= &range.back();
+            });
+        }));
     }
 
     [[nodiscard]] int countOf(const TypedPath &path, const Scope &place) const
@@ -361,7 +419,7 @@ private:
             for (std::size_t at = 0; at < secrets.size() && check.secretNames.size() < maxExamples;
                  ++at) {
                 location.effectiveRef = secrets[at];
-                check.secretNames.append(m_names.nameOf(location));
+                check.secretNames.append(m_rules.names.nameOf(location));
             }
         }
         if (check.secrets == 0) {
@@ -378,23 +436,29 @@ private:
             countText(check.secrets, u"secret"_s),
             m_isPartial ? u" that you may list"_s : QString(), subjectWords(check),
             check.secrets == 1 ? u"It is"_s : u"They are"_s, core::enumeration(names));
+        check.advice = leadingSlashAdvice(path);
+        if (!check.advice.isEmpty())
+            check.text += u' ' + check.advice;
         return check;
     }
 
-    const api::SecretNames &m_names;
+    const RuleSet &m_rules;
     bool m_isPartial;
+    /// All rules that name a place. Filled on first use.
+    mutable std::optional<std::vector<TypedPath>> m_allPaths;
     std::vector<Spot> m_spots;
 };
 
 } // namespace
 
-std::vector<PathCheck> pathsCoveringNothing(const RuleSet &rules,
-                                            const std::vector<SecretArea> &secrets)
+std::vector<PathCheck> pathsWithGaps(const RuleSet &rules, const std::vector<SecretArea> &secrets)
 {
     std::vector<TypedPath> paths = typedPaths(RuleSet(), rules);
     const PathChecker checker(rules, secrets, false);
-    std::erase_if(
-        paths, [&](const TypedPath &path) { return !path.isInForce || checker.coversAny(path); });
+    std::erase_if(paths, [&](const TypedPath &path) {
+        return !path.isInForce ||
+               (checker.coversAny(path) && checker.leadingSlashAdvice(path).isEmpty());
+    });
     return checker.checkAll(paths);
 }
 

@@ -5,10 +5,10 @@
 
 namespace sb::domain {
 
-/// Returns the policies, targets and grants in force that cover none of the secrets, mistakes
-/// first. `secrets` must be all known secrets.
-[[nodiscard]] std::vector<api::PathCheck>
-pathsCoveringNothing(const RuleSet &rules, const std::vector<SecretArea> &secrets);
+/// Returns the policies, targets and grants in force that cover none of the secrets or are
+/// incomplete, mistakes first. `secrets` must be all known secrets.
+[[nodiscard]] std::vector<api::PathCheck> pathsWithGaps(const RuleSet &rules,
+                                                        const std::vector<SecretArea> &secrets);
 
 /// Returns a check for each rule that a change has written, mistakes first. `isPartial` says that
 /// `secrets` are only those that the caller may list.

@@ -1,15 +1,13 @@
 #include "server/policies/coverage/path_spelling.h"
 
 #include "server/policies/coverage/secret_paths.h"
-#include "shared/api/store_rules.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/typed_input.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace sb::domain {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -98,7 +96,7 @@ QString withOneEdit(SortedPaths sorted, const QString &plain, bool withFolders)
 
 bool hasFolders(const QString &providerType)
 {
-    return api::validateStoreName(providerType, u"a/a"_s).isEmpty();
+    return api::factsOf(providerType).hasFolders;
 }
 
 QString respelledPrefix(SortedPaths sorted, const QString &typed, bool withFolders)

@@ -99,6 +99,10 @@ private Q_SLOTS:
         m_reference = std::make_unique<Examination>(python + qEnvironmentVariable("SB_SOURCE_DIR") +
                                                     u"/docs/reference-agent/agent.py"_s);
         m_own = std::make_unique<Examination>(test::programPath(u"sb-agent"_s));
+        m_other = std::make_unique<Examination>(u"STORE_TYPE=other "_s + python +
+                                                    qEnvironmentVariable("SB_SOURCE_DIR") +
+                                                    u"/docs/reference-agent/agent.py"_s,
+                                                QStringList{u"--provider"_s, u"other"_s});
         for (const Fault &fault : allFaults()) {
             QByteArray text = referenceAgent();
             QVERIFY2(text.count(fault.rule) == 1, fault.check);
@@ -121,6 +125,8 @@ private Q_SLOTS:
     }
 
     void ourOwnPasses() { passes(*m_own, ownChecks); }
+
+    void anAgentOfTheTypeOtherPasses() { passes(*m_other, otherTypeChecks); }
 
     /// An agent of the first version of the protocol, which has none of the later abilities.
     void anOlderOnePasses()
@@ -184,6 +190,8 @@ private Q_SLOTS:
 private:
     static constexpr int olderChecks = 29;
     static constexpr int referenceChecks = 37;
+    /// Without the checks that only work for files.
+    static constexpr int otherTypeChecks = 32;
     /// With those of `remove` and `undo`, which the reference agent does not have.
     static constexpr int ownChecks = 46;
 
@@ -198,6 +206,7 @@ private:
     const QTemporaryDir m_folder;
     std::unique_ptr<Examination> m_reference;
     std::unique_ptr<Examination> m_own;
+    std::unique_ptr<Examination> m_other;
     std::vector<std::unique_ptr<Examination>> m_faulty;
 };
 

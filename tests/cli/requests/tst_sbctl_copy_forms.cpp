@@ -4,6 +4,7 @@
 #include "shared/api/provider_types.h"
 #include "tests/cli/sbctl_fixture.h"
 #include "tests/cli/text_checks.h"
+#include "tests/support/fakes/aws_parameters_server.h"
 #include "tests/support/fakes/aws_secrets_server.h"
 #include "tests/support/fakes/azure_vault_server.h"
 #include "tests/support/fakes/google_secrets_server.h"
@@ -26,6 +27,15 @@ const QString aws = u"aws-sm"_s;
 const QString azure = u"azure-kv"_s;
 const QString google = u"gcp-sm"_s;
 const QString kubernetes = u"kubernetes"_s;
+const QString parameters = u"aws-params"_s;
+
+QStringList servedTypes()
+{
+    QStringList types = sb::api::providerTypeNames();
+    types.removeIf(
+        [](const QString &type) { return sb::api::factsOf(type).agentSetting.isEmpty(); });
+    return types;
+}
 
 struct Content
 {
@@ -50,14 +60,14 @@ const std::vector<Content> sources{
      R"({"TEXT":"a b\n","EMPTY":"","NUMBER":5432,"DIGITS":"5432","FLAG":false,"NULL":null,"LIST":[1],"OBJECT":{"a":1}})"},
     {u"key-value"_s, R"({"value":"abc"})"},
     {u"key-bytes"_s, R"({"value":"\u00ff\u0001"})", {kubernetes}},
-    {u"text"_s, "abc", {aws, azure, google}},
+    {u"text"_s, "abc", {aws, azure, google, parameters}},
     {u"bytes"_s, "\xff\x01", {aws, google}, true},
     {u"text-as-bytes"_s, "abc", {aws}, true}};
 
 const std::vector<Content> destinations{
     {u"new"_s},
     {u"keys"_s, R"({"STAYS":1,"TEXT":1,"NUMBER":"1","DIGITS":1,"FLAG":true,"NULL":"x","LIST":[]})"},
-    {u"text"_s, "old", {aws, azure, google}},
+    {u"text"_s, "old", {aws, azure, google, parameters}},
     {u"bytes"_s, "\xfe\x02", {aws, google}, true}};
 
 struct Crossing
@@ -76,8 +86,8 @@ struct Crossing
 std::vector<Crossing> crossings()
 {
     std::vector<Crossing> all;
-    for (const QString &from : sb::api::providerTypeNames()) {
-        for (const QString &to : sb::api::providerTypeNames()) {
+    for (const QString &from : servedTypes()) {
+        for (const QString &to : servedTypes()) {
             for (const Content &source : sources) {
                 for (const Content &destination : destinations) {
                     if (source.fits(from) && destination.fits(to))
@@ -91,6 +101,8 @@ std::vector<Crossing> crossings()
 
 QString pathIn(const QString &type, const QString &name)
 {
+    if (type == parameters)
+        return u"/shop/"_s + name;
     return type == kubernetes ? QString(u"shop/"_s + name) : name;
 }
 
@@ -112,6 +124,8 @@ public:
             return m_azure.settings();
         if (type == google)
             return m_google.settings();
+        if (type == parameters)
+            return m_parameters.settings();
         if (type == aws)
             return {{u"SB_AWS_REGION"_s, u"eu-central-1"_s},
                     {u"SB_AWS_ENDPOINT"_s, m_aws.url().toString()},
@@ -138,6 +152,8 @@ public:
             m_azure.put(name, content.bytes);
         else if (type == google)
             m_google.put(name, content.bytes);
+        else if (type == parameters)
+            m_parameters.put(pathIn(type, name), content.bytes);
         else if (type == aws && content.isBinary)
             m_aws.putBytes(name, content.bytes);
         else if (type == aws)
@@ -190,6 +206,8 @@ private:
             return m_azure.content(name);
         if (type == google)
             return m_google.content(name);
+        if (type == parameters)
+            return m_parameters.content(pathIn(type, name));
         if (type == aws)
             return m_aws.content(name);
         if (type == u"vault")
@@ -201,6 +219,7 @@ private:
     QTemporaryDir m_files;
     Kv2Server m_vault;
     AwsSecretsServer m_aws;
+    AwsParametersServer m_parameters;
     AzureVaultServer m_azure;
     GoogleSecretsServer m_google;
     KubernetesServer m_cluster;
@@ -271,7 +290,7 @@ private Q_SLOTS:
             else if (crossing.from == crossing.to)
                 m_stores->put(crossing.from, crossing.source.name, crossing.source);
         }
-        const QStringList &types = sb::api::providerTypeNames();
+        const QStringList types = servedTypes();
         for (const QString &type : types)
             startAgent(type);
         QTRY_COMPARE(value("SELECT count(*) FROM stores").toLongLong(), types.size());
@@ -303,14 +322,16 @@ private Q_SLOTS:
 
     void malformedJsonIsExplainedAndCanBeRepaired()
     {
-        for (const QString &type : {aws, azure, google}) {
+        for (const QString &type : {aws, azure, google, parameters}) {
             const Crossing broken{
                 u"file"_s, sources.front(), type, {u"broken"_s, "{\"A\":\"1\",}"}};
             m_stores->put(type, broken.name(), broken.destination);
             const auto run = [&](const QString &line, const QByteArray &input = {}) {
-                const SbctlRun sent = m_fixture->runLine(
-                    u"admin"_s,
-                    line.arg(u"my-%1:%2 --reason fix -o json"_s.arg(type, broken.name())), input);
+                const SbctlRun sent =
+                    m_fixture->runLine(u"admin"_s,
+                                       line.arg(u"my-%1:%2 --reason fix -o json"_s.arg(
+                                           type, pathIn(type, broken.name()))),
+                                       input);
                 if (sent.exitCode != 0 || line.startsWith("read"_L1))
                     return sent.ending();
                 const SbctlRun done = admin(u"request watch "_s + sent.json()[u"id"].toString());
@@ -377,7 +398,7 @@ private Q_SLOTS:
                      diagnostics.constData());
         // Where a new secret can be one value, a warning is not enough.
         if (source.contains(u"") && before.isEmpty() &&
-            QStringList({aws, azure, google}).contains(crossing.to))
+            QStringList({aws, azure, google, parameters}).contains(crossing.to))
             QCOMPARE(after, source);
     }
 };

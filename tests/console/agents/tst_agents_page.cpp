@@ -4,6 +4,7 @@
 #include "console/pages/object_page.h"
 #include "console/texts/store_type.h"
 #include "console/widgets/secret_clipboard.h"
+#include "shared/api/agent_setup.h"
 #include "shared/api/provider_types.h"
 #include "shared/crypto/sha256.h"
 #include "tests/console/support/admin_clicks.h"
@@ -101,6 +102,26 @@ private Q_SLOTS:
         QVERIFY(file->mapTo(dialog.data(), file->rect().topRight()).x() < dialog->width());
         QCOMPARE(file->findChild<console::ChipLabel *>()->text(), u"used"_s);
         QVERIFY(dialog->close());
+    }
+
+    void parameterStoreAndOtherStoresGetAnAgentOfTheirOwn()
+    {
+        ConsoleFixture fixture;
+        fixture.signIn(u"admin"_s);
+        test::clickOn(fixture.page<console::ObjectPage>(u"stores"_s), u"connectStore"_s);
+        auto *dialog = fixture.dialog<console::CreateAgentDialog>();
+        ConsoleFixture::child<QLineEdit>(dialog, u"name"_s)->setText(u"params"_s);
+        QVERIFY(!dialog->findChild<QLineEdit *>(u"store-other"_s));
+        test::chooseStoreType(dialog, {u"aws-params"_s});
+        test::typeInto(dialog, u"store-aws-params"_s, u"eu-west-1"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
+        QVERIFY(test::shownOnce(dialog).contains("\nSB_AWS_PARAMS_REGION=eu-west-1\n"));
+
+        // The agent wouldn't start with both stores in this file.
+        const QString shared = api::configurationOf({.providers = {u"file"_s, u"aws-params"_s}});
+        QVERIFY(shared.contains(u"SB_STORES_FILE"_s) &&
+                !shared.contains(u"SB_AWS_PARAMS_REGION="_s));
+        QVERIFY(!api::configurationOf({.providers = {u"other"_s}}).contains(u"\n="_s));
     }
 
     void aReplacedSecretWorksAndTheOldOneEnds()

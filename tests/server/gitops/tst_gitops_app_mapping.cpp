@@ -130,7 +130,16 @@ private Q_SLOTS:
         ruled("empty texts",
               {.secretRefPrefix = u""_s, .clusterName = u" "_s, .environment = u""_s},
               {u"/secret_ref_prefix"_s, u"/cluster_name"_s, u"/environment"_s});
-        ruled("slash first", {.secretRefPrefix = u"/shop"_s}, {u"/secret_ref_prefix"_s});
+        ruled("slash first", {.secretRefPrefix = u"/shop"_s}, {});
+        const auto typed = [](const QString &type, const QString &prefix) {
+            api::GitopsAppMapping mapping{.providerType = type};
+            mapping.secretRefPrefix = prefix;
+            return mapping;
+        };
+        ruled("slash in Vault", typed(u"vault"_s, u"/shop"_s), {u"/secret_ref_prefix"_s});
+        ruled("parameters", typed(u"aws-params"_s, u"/shop"_s), {});
+        ruled("parameters without a slash", typed(u"aws-params"_s, u"shop"_s),
+              {u"/secret_ref_prefix"_s});
         ruled("control", {.environment = u"a\u202Eb"_s}, {u"/environment"_s});
         ruled("long prefix", {.secretRefPrefix = QString(1025, u'a')}, {u"/secret_ref_prefix"_s});
         ruled("project alone", {.projectId = project}, {});

@@ -308,6 +308,18 @@ class TestSecretState : public QObject
 
 private Q_SLOTS:
 
+    void aDiscoveryScopeIsAFolderIfTheStoreHasFolders()
+    {
+        const auto prefixOf = [](const QString &type, const QString &scope) {
+            api::JobPayload payload;
+            payload.providerType = type;
+            payload.scope = scope;
+            return domain::placesOfDiscovery(payload, std::nullopt).at(0).prefix;
+        };
+        QCOMPARE(prefixOf(u"aws-params"_s, u"/shop/prod"_s), u"/shop/prod/"_s);
+        QCOMPARE(prefixOf(u"gcp-sm"_s, u"shop"_s), u"shop"_s);
+    }
+
     void theStateFollowsTheValue_data()
     {
         QTest::addColumn<ReportSteps>("steps");

@@ -54,6 +54,13 @@ private Q_SLOTS:
         row("aws, too long", aws, QString(513, u'a'), false);
         row("aws, made by a service", aws, u"rds!cluster-0a1b"_s, true);
         row("aws, exclamation mark", aws, u"prod/db!"_s, false);
+        const QString parameters = u"aws-params"_s;
+        row("parameter", parameters, u"/shop/.env/DB_pass-1"_s, true);
+        row("parameter, longest", parameters, u'/' + QString(949, u'a'), true);
+        row("parameter, too long", parameters, u'/' + QString(950, u'a'), false);
+        row("parameter, line break", parameters, u"/shop\n"_s, false);
+        row("parameter, way up", parameters, u"/dev/../shop"_s, false);
+        row("parameter, reserved", parameters, u"/Aws/reference/secretsmanager/db"_s, false);
         row("vault, signs", u"vault"_s, u"no#1/100%/why?/back\\slash/..a"_s, true);
         row("vault, encoded slash", u"vault"_s, u"prod%2fdb"_s, false);
         row("vault, way up by a backslash", u"vault"_s, u"dev/..\\prod/db"_s, false);

@@ -142,6 +142,9 @@ private Q_SLOTS:
             << with("- {provider_type: file, approvals: 0}\n") << u"overlaps"_s;
         QTest::newRow("no mount") << changed("kv_mount: kv, ", "") << u"kv_mount is required"_s;
         QTest::newRow("pattern") << changed("prod/", "prod/*") << u"without “*”"_s;
+        QTest::newRow("parameters without a slash")
+            << with("- {provider_type: aws-params, secret_ref_prefix: shop/, unsigned: [read]}\n")
+            << u"“/shop/”"_s;
         QTest::newRow("no number")
             << changed("approvals: 1, ", "") << u"approvals must be a number"_s;
         QTest::newRow("too many") << changed("approvals: 1", "approvals: 2")

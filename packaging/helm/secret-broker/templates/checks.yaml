@@ -64,6 +64,10 @@
 {{- if not (hasPrefix "https://" (toString .agent.settings.SB_CP_ENDPOINT)) }}
 {{- fail "agent.settings.SB_CP_ENDPOINT must be the server's address and begin with https://, because the agent sends its secret there." }}
 {{- end }}
+{{- $agent := .agent.settings }}
+{{- if and $agent.SB_AWS_PARAMS_REGION (or $agent.SB_AWS_REGION $agent.SB_VAULT_ADDR $agent.SB_AZURE_VAULT_URL $agent.SB_GCP_PROJECT $agent.SB_FILE_ROOT $agent.SB_KUBERNETES_CONFIG .agent.kubernetes.namespaces) }}
+{{- fail "AWS Parameter Store needs its own store name, so agent.settings.SB_AWS_PARAMS_REGION can't be combined with another store. Put it in a stores file (SB_STORES_FILE), or install a second release." }}
+{{- end }}
 {{- if and .agent.settings.SB_GCP_PROJECT (not (or .agent.settings.SB_GCP_METADATA .agent.settings.GOOGLE_APPLICATION_CREDENTIALS)) }}
 {{- fail "The agent has no login for Google. On GKE, set agent.settings.SB_GCP_METADATA to true. Elsewhere, name a file of agent.secretName in GOOGLE_APPLICATION_CREDENTIALS." }}
 {{- end }}

@@ -45,6 +45,7 @@ class TestCloudSecrets : public QObject
 private Q_SLOTS:
     void everyCaseOfAnAzureNameIsOneSecret();
     void valuesCountAsTheAgentWritesThem();
+    void aCustomAgentCanChangeAndUndoInTheTypeOther();
     void prefixesIgnoreCaseOnlyInAzure_data();
     void prefixesIgnoreCaseOnlyInAzure();
     void aTargetInAzureIsInLowerCase();
@@ -167,8 +168,8 @@ void TestCloudSecrets::whatTheStoreCannotTakeIsRefused_data()
         << "cannot be removed"_ba;
     QTest::newRow("too long") << withValues(u"key_values"_s, QString(25'601, u'x'))
                               << "The store accepts"_ba;
-    QTest::newRow("bytes in Azure")
-        << withValues(u"key_values_b64"_s, u"/w=="_s) << "Azure stores no bytes"_ba;
+    QTest::newRow("bytes in Azure") << withValues(u"key_values_b64"_s, u"/w=="_s)
+                                    << "Azure Key Vault can't store binary data"_ba;
 }
 
 void TestCloudSecrets::whatTheStoreCannotTakeIsRefused()
@@ -179,6 +180,20 @@ void TestCloudSecrets::whatTheStoreCannotTakeIsRefused()
     const test::Reply reply = fixture.trySubmit(body);
     QCOMPARE(reply.status, 422);
     QVERIFY2(reply.body.contains(cause), reply.body.constData());
+}
+
+void TestCloudSecrets::aCustomAgentCanChangeAndUndoInTheTypeOther()
+{
+    SecretFixture fixture;
+    PlayedAgent agent(fixture, storeOf(u"other"_s));
+    agent.discover({{u"team/db"_s, 1}});
+    QCOMPARE(test::eachOf(fixture.read(u"/stores"_s), u"provider_type"_s), QStringList{u"other"_s});
+    const QString change =
+        fixture.change(agent, in(u"other"_s, SecretFixture::patchOf(u"team/db"_s, {u"K"_s})),
+                       test::secretWith(1, {u"K"_s}), test::secretWith(2, {u"K"_s}));
+    const test::Reply undo = fixture.send("POST", u"/requests/%1/undo"_s.arg(change),
+                                          {{u"justification"_s, u"back"_s}}, u"developer"_s);
+    QVERIFY2(undo.status == 201, undo.body.constData());
 }
 
 void TestCloudSecrets::valuesCountAsTheAgentWritesThem()

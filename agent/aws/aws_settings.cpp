@@ -1,0 +1,61 @@
+#include "agent/aws/aws_settings.h"
+
+#include "agent/providers/setting_forms.h"
+#include "shared/process/setting_source.h"
+
+#include <QRegularExpression>
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using process::SettingSource;
+
+namespace {
+
+/// Reads the AWS_* variables only if the agent serves AWS. Other programs may use them here.
+aws::Settings readAwsService(SettingSource &settings, const QString &prefix, bool mayBePlain)
+{
+    static const QRegularExpression form(u"\\A[a-z0-9-]{1,32}\\z"_s);
+    const QString regionSetting = prefix + u"REGION"_s;
+    const QString endpointSetting = prefix + u"ENDPOINT"_s;
+    aws::Settings aws{.endpoint = endpointFrom(settings, endpointSetting, false, mayBePlain),
+                      .caSetting = u"SB_AWS_CA_FILE"_s};
+    for (const QSslCertificate &certificate : certificatesFrom(settings, aws.caSetting))
+        aws.caPem += certificate.toPem();
+    const auto region = settings.text(regionSetting);
+    if (!region)
+        return aws;
+    aws.credentials = aws::readCredentialSettings(settings, u"sb-agent"_s);
+    const bool isAutomatic = *region == "auto"_L1;
+    aws.region = isAutomatic ? aws::findRegion(settings, aws.credentials) : *region;
+    if (aws.region.isEmpty())
+        settings.addProblem(
+            regionSetting, u"is “auto”, but neither AWS_REGION nor the AWS profile has a region"_s);
+    else if (!form.match(aws.region).hasMatch())
+        settings.addProblem(isAutomatic ? u"AWS_REGION"_s : regionSetting,
+                            u"must be a region such as eu-central-1"_s);
+    const bool isIsolated =
+        aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);
+    if (isIsolated && aws.endpoint.isEmpty())
+        settings.addProblem(endpointSetting, u"must be set for the region %1"_s.arg(aws.region));
+    return aws;
+}
+
+} // namespace
+
+aws::Settings readSecretsManager(SettingSource &settings, bool mayBePlain)
+{
+    return readAwsService(settings, u"SB_AWS_"_s, mayBePlain);
+}
+
+ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
+{
+    static const QRegularExpression keyForm(u"\\A[A-Za-z0-9:/_-]{0,256}\\z"_s);
+    const QString keySetting = u"SB_AWS_PARAMS_KMS_KEY"_s;
+    const QString key = settings.text(keySetting).value_or(QString());
+    if (!keyForm.match(key).hasMatch())
+        settings.addProblem(keySetting, u"must be a KMS key ID, ARN or alias, like alias/shop"_s);
+    return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_"_s, mayBePlain), .kmsKey = key};
+}
+
+} // namespace sb::agent

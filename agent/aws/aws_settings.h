@@ -1,0 +1,20 @@
+// Settings of AWS Secrets Manager and Parameter Store (docs/configuration.md).
+#pragma once
+
+#include "shared/outbound/aws/settings.h"
+
+namespace sb::agent {
+
+struct ParameterSettings
+{
+    aws::Settings aws = {};
+    /// For new parameters. Empty: the account's default key.
+    QString kmsKey = {};
+};
+
+/// In both results, the region is empty if the agent doesn't serve that store.
+[[nodiscard]] aws::Settings readSecretsManager(process::SettingSource &settings, bool mayBePlain);
+[[nodiscard]] ParameterSettings readParameterStore(process::SettingSource &settings,
+                                                   bool mayBePlain);
+
+} // namespace sb::agent

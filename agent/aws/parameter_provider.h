@@ -1,0 +1,91 @@
+// AWS Systems Manager Parameter Store. Each parameter is one secret. Writes can't be conditional,
+// but versions are numbered, so the response shows whether another writer got there first.
+#pragma once
+
+#include "agent/aws/aws_settings.h"
+#include "agent/providers/cloud_provider.h"
+#include "shared/codec/json_reader.h"
+#include "shared/outbound/aws/json_client.h"
+
+#include <map>
+#include <mutex>
+
+#include <QDeadlineTimer>
+
+namespace sb::agent {
+
+class ParameterProvider final : public CloudProvider
+{
+public:
+    /// Makes no call. `random` must outlive this object.
+    ParameterProvider(ParameterSettings settings, crypto::RandomSource &random);
+
+    [[nodiscard]] core::Result<Settled>
+    settle(const Target &target, const QString &version, const StoredSecret &now,
+           const std::function<Holds(const StoredSecret &)> &holds,
+           const std::stop_token &stop) override;
+    /// Fetches no values. Retries each page while AWS throttles the agent.
+    [[nodiscard]] core::Result<std::vector<ListedSecret>>
+    list(const ListTarget &target, const std::stop_token &stop) override;
+    /// Checks that AWS accepts the credentials. Needs no permission.
+    [[nodiscard]] core::Result<void> probe(const std::stop_token &stop) override;
+
+private:
+    /// What an overwrite must preserve. The defaults are for a new parameter.
+    struct Attributes
+    {
+        qint64 version = 0;
+        /// As AWS spells it, which may be without the leading slash.
+        QString name = {};
+        bool isSecure = true;
+        QString kmsKey = {};
+        bool isAdvanced = false;
+        QString description = {};
+        QString allowedPattern = {};
+        QStringList labels = {};
+    };
+
+    struct RecentWrite
+    {
+        qint64 version = 0;
+        QDeadlineTimer expiry = {};
+    };
+
+    [[nodiscard]] core::Result<StoredSecret> readNewest(const Target &target,
+                                                        const std::stop_token &stop) override;
+    [[nodiscard]] core::Result<StoredSecret> readVersion(const Target &target,
+                                                         const EarlierVersion &version,
+                                                         const std::stop_token &stop) override;
+    [[nodiscard]] WriteStep<Settled> addVersion(const Target &target, const StoredSecret &before,
+                                                const core::SecretBytes &bytes,
+                                                const std::stop_token &stop) override;
+
+    /// Sends the call, and wipes its body and the response. Has the errors of awsRefusal().
+    /// `mayHaveWritten` is false if AWS has certainly refused the call.
+    [[nodiscard]] WriteStep<codec::JsonDocument> call(aws::Call wanted);
+    [[nodiscard]] core::Result<codec::JsonDocument>
+    query(const QByteArray &operation, QByteArray body, const std::stop_token &stop);
+    /// `version` is a number, or empty for the latest. Sets `exists` to false if there is none.
+    [[nodiscard]] core::Result<StoredSecret> fetch(const Target &target, const QString &version,
+                                                   const std::stop_token &stop);
+    /// Doesn't decrypt the value. Returns NotFound if there is no such version.
+    [[nodiscard]] core::Result<core::Timestamp>
+    creationTimeOf(const QString &name, const QString &version, const std::stop_token &stop);
+    /// Returns Conflict unless the parameter is still as in `before`.
+    [[nodiscard]] core::Result<Attributes>
+    attributesToKeep(const Target &target, const StoredSecret &before, const std::stop_token &stop);
+    [[nodiscard]] core::Result<Attributes> latestInHistory(const QString &name,
+                                                           const std::stop_token &stop);
+    [[nodiscard]] static QByteArray putBody(const Attributes &kept, const core::SecretBytes &value);
+    void rememberWrite(const QString &name, qint64 version);
+    /// True if this agent has just written a later version than the one that a read returned.
+    [[nodiscard]] bool isStale(const QString &name, qint64 version);
+
+    const QString m_region;
+    const QString m_kmsKey;
+    aws::JsonClient m_aws;
+    std::mutex m_mutex;
+    std::map<QString, RecentWrite> m_recentWrites;
+};
+
+} // namespace sb::agent

@@ -1,0 +1,363 @@
+// sb-agent as a process with AWS Parameter Store. A write changes only the value, happens at most
+// once, and is only possible under the parameter's one accepted name.
+#include "tests/agent/agent_fixture.h"
+#include "tests/support/fakes/aws_parameters_server.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+#include <QSet>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestAgentParameters : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<AwsParametersServer> m_aws;
+    std::unique_ptr<AgentFixture> m_fixture;
+    const QString m_type = u"aws-params"_s;
+    const QString m_db = u"/shop/db"_s;
+
+    JobEnd endOf(const QUuid &job)
+    {
+        if (!m_fixture->agent)
+            m_fixture->start();
+        return m_fixture->endOf(job);
+    }
+
+    JobEnd patch(const QString &name, const QByteArray &value, const QString &key = u"value"_s)
+    {
+        return endOf(m_fixture->plane.addPatch(m_type, name, {{.key = key, .value = value}}));
+    }
+
+    JobEnd undo(const JobEnd &change, const QDateTime &time = QDateTime::currentDateTimeUtc())
+    {
+        const QString text = time.toString(Qt::ISODateWithMs);
+        return endOf(m_fixture->plane.addJob(
+            u"patch"_s, {{u"target_provider_type"_s, m_type},
+                         {u"target_secret_ref"_s, m_db},
+                         {u"target_keys"_s, QJsonArray{u"value"_s}},
+                         {u"undo"_s, QJsonObject{{u"version_before"_s, change.versionBefore},
+                                                 {u"version_after"_s, change.versionAfter},
+                                                 {u"requested_at"_s, text},
+                                                 {u"executed_at"_s, text}}}}));
+    }
+
+    /// Returns the value, or the error.
+    QString read(const QString &name)
+    {
+        const QUuid job = m_fixture->plane.addRead(m_type, name, {u"value"_s});
+        const JobEnd end = endOf(job);
+        return end.error + QString::fromUtf8(m_fixture->plane.postedFor(job)[u"value"_s]);
+    }
+
+    JobEnd discover(QJsonObject payload = {})
+    {
+        payload.insert(u"target_provider_type"_s, m_type);
+        return endOf(m_fixture->plane.addJob(u"discover"_s, payload));
+    }
+
+    [[nodiscard]] QStringList reportedNames() const
+    {
+        QStringList names;
+        for (const QJsonObject &report : m_fixture->plane.reports()) {
+            for (const QJsonValue item : report[u"items"].toArray())
+                names.append(item[u"secret_ref"].toString());
+        }
+        return names;
+    }
+
+    /// Runs `action` before the next call of this operation.
+    void before(const QByteArray &wanted, const std::function<std::optional<AwsFault>()> &action)
+    {
+        m_aws->intercept([this, wanted, action](const QByteArray &operation) {
+            if (operation != wanted)
+                return std::optional<AwsFault>();
+            m_aws->intercept({});
+            return action();
+        });
+    }
+
+    void putBefore(const QByteArray &operation, const QString &name, const QByteArray &value,
+                   const QJsonObject &members = {})
+    {
+        before(operation, [=, this] {
+            m_aws->put(name, value, members);
+            return std::nullopt;
+        });
+    }
+
+    [[nodiscard]] QJsonObject attributesOf(const QString &name) const
+    {
+        QJsonObject latest = m_aws->versions(name).back();
+        for (const QString &member : {u"Value"_s, u"Version"_s, u"LastModifiedDate"_s})
+            latest.remove(member);
+        return latest;
+    }
+
+    [[nodiscard]] qsizetype writes() const { return std::ssize(m_aws->calls("PutParameter")); }
+
+    static QString outcomeOf(const JobEnd &end)
+    {
+        return u"%1 %2>%3%4"_s.arg(end.status, end.versionBefore, end.versionAfter, end.error);
+    }
+
+private Q_SLOTS:
+
+    void init()
+    {
+        m_aws = std::make_unique<AwsParametersServer>();
+        m_aws->put(m_db, "old");
+        m_fixture = std::make_unique<AgentFixture>();
+        m_fixture->variables.erase(u"SB_FILE_ROOT"_s);
+        m_fixture->variables.merge(m_aws->settings());
+    }
+
+    void cleanup() { m_fixture.reset(); }
+
+    void aChangeAddsOneVersionAndCanBeUndone()
+    {
+        const JobEnd change = patch(m_db, "nëw \"\n");
+        QCOMPARE(outcomeOf(change) + change.note, u"succeeded 1>2"_s);
+        QCOMPARE(read(m_db), u"nëw \"\n"_s);
+        QCOMPARE(outcomeOf(patch(m_db, "nëw \"\n")), u"succeeded 2>2"_s);
+        QCOMPARE(outcomeOf(undo(change)), u"succeeded 2>3"_s);
+        QCOMPARE(m_aws->content(m_db), "old"_ba);
+    }
+
+    void aChangeKeepsEverythingButTheValue_data()
+    {
+        QTest::addColumn<QJsonObject>("members");
+        QTest::newRow("default key") << QJsonObject();
+        QTest::newRow("own key") << QJsonObject{{u"KeyId"_s, u"alias/shop"_s},
+                                                {u"Description"_s, u"The database"_s},
+                                                {u"AllowedPattern"_s, u"^[a-z]+$"_s}};
+        QTest::newRow("advanced") << QJsonObject{{u"Tier"_s, u"Advanced"_s},
+                                                 {u"Policies"_s, QJsonArray{u"expiration"_s}}};
+        QTest::newRow("String") << QJsonObject{{u"Type"_s, u"String"_s}};
+        QTest::newRow("StringList") << QJsonObject{{u"Type"_s, u"StringList"_s}};
+    }
+
+    void aChangeKeepsEverythingButTheValue()
+    {
+        QFETCH(const QJsonObject, members);
+        // The attributes are only on the second page of the history.
+        for (int version = 2; version < 70; ++version)
+            m_aws->put(m_db, "old");
+        m_aws->put(m_db, "old", members);
+        const QJsonObject attributes = attributesOf(m_db);
+        const JobEnd end = patch(m_db, "new");
+        QCOMPARE(outcomeOf(end), u"succeeded 70>71"_s);
+        QCOMPARE(attributesOf(m_db), attributes);
+        QCOMPARE(end.note.contains("unencrypted"_L1), members.contains(u"Type"));
+        for (const QJsonObject &call : m_aws->calls("GetParameterHistory"))
+            QVERIFY(!call[u"WithDecryption"].toBool());
+    }
+
+    void aNewParameterIsAStandardSecureString()
+    {
+        m_fixture->variables[u"SB_AWS_PARAMS_KMS_KEY"_s] = u"alias/new"_s;
+        QCOMPARE(outcomeOf(patch(u"/shop/new"_s, "x", u"K"_s)), u"succeeded >1"_s);
+        const QJsonObject created = m_aws->versions(u"/shop/new"_s).back();
+        QCOMPARE(created[u"Value"].toString(), uR"({"K":"x"})"_s);
+        QCOMPARE(created[u"Type"].toString(), u"SecureString"_s);
+        QCOMPARE(created[u"KeyId"].toString(), u"alias/new"_s);
+        QCOMPARE(created[u"Tier"].toString(), u"Standard"_s);
+        QCOMPARE(patch(m_db, "new").error, QString());
+        QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/aws/ssm"_s);
+    }
+
+    void otherSpellingsNeverReachAws()
+    {
+        for (const QString &name : {u"/shop/db:1"_s, u"/shop/db:live"_s, u" /shop/db"_s,
+                                    u"/shop/db "_s, u"shop/db"_s, u"/shop//db"_s, u"/shop/db/"_s,
+                                    u"arn:aws:ssm:eu-central-1:111122223333:parameter/shop/db"_s}) {
+            QVERIFY2(read(name).contains(u"“/shop/db”"_s), qPrintable(name));
+            QVERIFY2(patch(name, "new").error.contains(u"“/shop/db”"_s), qPrintable(name));
+        }
+        for (const QString &name : {u"/aws/reference/secretsmanager/db"_s, u"/AWS/reference/x"_s,
+                                    u"aws/reference/secretsmanager/db"_s, u"/dev/../shop/db"_s})
+            QVERIFY2(read(name).endsWith("are reserved."_L1), qPrintable(name));
+        QVERIFY(m_aws->calls("GetParameter").empty());
+        QCOMPARE(writes(), 0);
+    }
+
+    void valuesThatAwsRejectsAreNotSent()
+    {
+        for (const QByteArray &value : {""_ba, "a{{b}}"_ba, "\xff"_ba, QByteArray(4097, 'x')})
+            QVERIFY(patch(m_db, value).wroteNothing);
+        QVERIFY(patch(u"/shop/new"_s, QByteArray(4097, 'x')).error.contains("advanced"_L1));
+        m_aws->put(u"/shop/image"_s, "ami-1", {{u"DataType"_s, u"aws:ec2:image"_s}});
+        QVERIFY(patch(u"/shop/image"_s, "ami-2").error.contains("aws:ec2:image"_L1));
+        QCOMPARE(read(u"/shop/image"_s), u"ami-1"_s);
+        QCOMPARE(writes(), 0);
+        QCOMPARE(patch(m_db, QByteArray(4096, 'x')).error, QString());
+        m_aws->put(m_db, "old", {{u"Tier"_s, u"Advanced"_s}});
+        QCOMPARE(patch(m_db, QByteArray(8192, 'x')).error, QString());
+        QVERIFY(patch(m_db, QByteArray(8193, 'x')).wroteNothing);
+    }
+
+    void refusalsAreFinalAndNeverQuoteTheValue_data()
+    {
+        QTest::addColumn<QByteArray>("type");
+        QTest::addColumn<QByteArray>("message");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("validation") << "ValidationException"_ba
+                                    << ""_ba << u"PutParameter"_s;
+        QTest::newRow("pattern") << "ParameterPatternMismatchException"_ba
+                                 << ""_ba << u"pattern"_s;
+        QTest::newRow("label") << "ParameterMaxVersionLimitExceeded"_ba
+                               << ""_ba << u"label"_s;
+        QTest::newRow("IAM") << "AccessDeniedException"_ba
+                             << "on /shop/KMS_KEY"_ba << u"ssm:PutParameter"_s;
+        QTest::newRow("KMS") << "AccessDeniedException"_ba
+                             << "to perform: kms:Encrypt"_ba << u"kms:Encrypt"_s;
+    }
+
+    void refusalsAreFinalAndNeverQuoteTheValue()
+    {
+        QFETCH(const QByteArray, type);
+        QFETCH(const QByteArray, message);
+        QFETCH(const QString, expected);
+        before("PutParameter",
+               [=] { return AwsFault{.type = type, .message = message + " canary"}; });
+        const JobEnd end = patch(m_db, "canary");
+        QVERIFY2(end.wroteNothing && end.error.contains(expected), qPrintable(end.error));
+        QVERIFY(!end.error.contains("canary"_L1) && !m_fixture->agent->output().contains("canary"));
+        QCOMPARE(writes(), 1);
+    }
+
+    void aThrottledWriteIsRepeatedButALostOneIsNot()
+    {
+        for (const QByteArray &type : {"TooManyUpdates"_ba, "ThrottlingException"_ba}) {
+            before("PutParameter", [=] { return AwsFault{.type = type}; });
+            QCOMPARE(patch(m_db, type).error, QString());
+        }
+        QCOMPARE(writes(), 4);
+        before("PutParameter", [] { return AwsFault{.kind = AwsFault::Kind::CutAfter}; });
+        QCOMPARE(outcomeOf(patch(m_db, "new")), u"succeeded 3>4"_s);
+        QCOMPARE(writes(), 5);
+    }
+
+    void aWriteThatArrivesAfterAServerErrorIsFound()
+    {
+        before("PutParameter", [this] {
+            putBefore("GetParameter", m_db, "new");
+            return AwsFault{.type = "InternalServerError", .status = 500};
+        });
+        QCOMPARE(outcomeOf(patch(m_db, "new")), u"succeeded 1>2"_s);
+        QCOMPARE(writes(), 1);
+    }
+
+    void anotherWriterBeforeTheLastReadLosesNothing()
+    {
+        m_aws->put(m_db, R"({"A":"1"})");
+        putBefore("GetParameterHistory", m_db, R"({"A":"2"})", {{u"KeyId"_s, u"alias/other"_s}});
+        QCOMPARE(outcomeOf(patch(m_db, "x", u"B"_s)), u"succeeded 3>4"_s);
+        QCOMPARE(m_aws->content(m_db), R"({"A":"2","B":"x"})"_ba);
+        QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/other"_s);
+
+        putBefore("PutParameter", u"/shop/new"_s, R"({"A":"1"})");
+        QCOMPARE(outcomeOf(patch(u"/shop/new"_s, "x", u"B"_s)), u"succeeded 1>2"_s);
+        QCOMPARE(m_aws->content(u"/shop/new"_s), R"({"A":"1","B":"x"})"_ba);
+    }
+
+    void aLostRaceIsReportedAndNeverRemovesEncryption()
+    {
+        m_aws->put(m_db, "old", {{u"Type"_s, u"String"_s}});
+        putBefore("PutParameter", m_db, "other", {{u"Type"_s, u"SecureString"_s}});
+        const JobEnd end = patch(m_db, "new");
+        QCOMPARE(outcomeOf(end), u"succeeded 3>4"_s);
+        QVERIFY2(end.note.contains("version 3"_L1) && end.note.contains("KMS key"_L1),
+                 qPrintable(end.note));
+        QCOMPARE(attributesOf(m_db).value(u"Type").toString(), u"SecureString"_s);
+    }
+
+    void aRecreatedParameterKeepsItsNewKey()
+    {
+        // Between the history and the last read, with the same version number and value.
+        before("GetParameterHistory", [this] {
+            before("GetParameter", [this] {
+                m_aws->remove(m_db);
+                m_aws->put(m_db, "old",
+                           {{u"KeyId"_s, u"alias/other"_s}, {u"LastModifiedDate"_s, 5}});
+                return std::nullopt;
+            });
+            return std::nullopt;
+        });
+        QCOMPARE(outcomeOf(patch(m_db, "new")), u"succeeded 1>2"_s);
+        QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/other"_s);
+    }
+
+    void aStaleReadAfterAWriteIsRetried()
+    {
+        QCOMPARE(patch(m_db, "new").error, QString());
+        m_aws->lagReads(1);
+        QCOMPARE(read(m_db), u"new"_s);
+    }
+
+    void aLabelLeftBehindIsNoted()
+    {
+        m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"live"_s}}});
+        QVERIFY(patch(m_db, "new").note.contains(u"“live”"_s));
+    }
+
+    void anUndoNeedsTheVersionsOfItsChange()
+    {
+        const JobEnd change = patch(m_db, "new");
+        // Version 2 is then from a parameter that was recreated after the change.
+        QVERIFY(undo(change, QDateTime::currentDateTimeUtc().addSecs(-3600)).wroteNothing);
+        QVERIFY(undo({.versionBefore = u"live"_s, .versionAfter = u"2"_s}).wroteNothing);
+        for (int version = 3; version <= 101; ++version)
+            m_aws->put(m_db, "new");
+        QVERIFY(undo(change).error.contains("100 versions"_L1));
+        QCOMPARE(writes(), 1);
+    }
+
+    void aDiscoveryAddsTheSlashAndAgreesWithWrites()
+    {
+        m_aws->put(u"flat"_s, "old");
+        const JobEnd change = patch(u"/flat"_s, "new");
+        QCOMPARE(m_aws->calls("PutParameter").at(0).value(u"Name").toString(), u"flat"_s);
+        QCOMPARE(discover({{u"scope"_s, u"/f"_s}}).error, QString());
+        QCOMPARE(reportedNames(), QStringList{u"/flat"_s});
+        const QJsonValue listed = m_fixture->plane.reports().back().value(u"items")[0];
+        QCOMPARE(listed[u"version"].toString(), u"2"_s);
+        QVERIFY(listed[u"version_created_at"].isString());
+        QCOMPARE(listed[u"version_created_at"], change.secret[u"version_created_at"]);
+        QVERIFY(discover({{u"scope"_s, u"shop/"_s}}).error.contains(u"“/shop/”"_s));
+    }
+
+    void aDiscoveryContinuesAfterEmptyPages()
+    {
+        for (int number = 0; number < 120; ++number)
+            m_aws->put(u"/hr/p%1"_s.arg(number), "x");
+        QCOMPARE(discover({{u"scope"_s, u"/shop/"_s}}).error, QString());
+        QCOMPARE(reportedNames(), QStringList{m_db});
+    }
+
+    void tenThousandParametersAreDiscoveredUnderThrottling()
+    {
+        for (int number = 1; number < 10'000; ++number)
+            m_aws->put(u"/shop/p%1"_s.arg(number), "x");
+        // Two of every 20 calls, in a row.
+        m_aws->intercept([calls = std::make_shared<int>(0)](const QByteArray &) {
+            return ++*calls % 20 < 2 ? std::optional(AwsFault{.type = "ThrottlingException"})
+                                     : std::nullopt;
+        });
+        QCOMPARE(discover().error, QString());
+        const QStringList names = reportedNames();
+        QCOMPARE(names.size(), 10'000);
+        QCOMPARE(QSet<QString>(names.begin(), names.end()).size(), 10'000);
+        // 200 pages, none of them fetched twice.
+        QCOMPARE(std::ssize(m_aws->calls("DescribeParameters")), 223);
+        for (const char *operation :
+             {"GetParameter", "GetParameters", "GetParametersByPath", "GetParameterHistory"})
+            QVERIFY2(m_aws->calls(operation).empty(), operation);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAgentParameters)
+#include "tst_agent_parameters.moc"
