@@ -1,5 +1,7 @@
 // What a request tells its approvers about colleagues' comments and about the request it corrects.
 #include "server/requests/query/correction_rules.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/query/summary_rules.h"
 #include "tests/support/broker/broker_fixture.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/services/own_cluster.h"
@@ -145,6 +147,18 @@ private Q_SLOTS:
         QCOMPARE(colleagueCommentFor(u"approver"_s), u"Do not approve"_s);
         QCOMPARE(colleagueCommentFor(u"zoe"_s), u"Agreed"_s);
         QCOMPARE(m_fixture->get(path(), u"approver"_s).json()[u"warnings"], warnings);
+    }
+
+    /// The outbox loads the requests for emails, chats and webhooks this way.
+    void notificationsGetNeitherCommentNorTag()
+    {
+        comment(u"zoe"_s, "Do not approve");
+        storage::Transaction tx(m_fixture->db.database.connection());
+        auto opened = storage::requests::openMany(tx, {QUuid(m_id)}, true).value(QUuid(m_id));
+        services::RequestQuery::addWarnings(opened, domain::KeyVisibility::OwnKeys);
+        QCOMPARE(opened.request.commentCount, 1);
+        QVERIFY(!opened.request.colleagueComment);
+        QVERIFY(domain::summaryOf(opened.request, {}).isRoutine);
     }
 
     void commentOnAnApprovalDoesNotCount()
