@@ -125,7 +125,8 @@ class Life(LockedTest):
         def compete_and_agree():
             site.request("patch file prod/raced --generate A")
             return "y\n"
-        self.check(site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n")), 0, "New warning")
+        run = site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n"))
+        self.check(run, 0, "New warning")
         refused, accepted = site.sent("/approve")
         self.assertEqual(refused["signature"], accepted["signature"])
         self.assertIn("other_request_waits", accepted["seen_warnings"])
