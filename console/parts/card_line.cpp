@@ -34,14 +34,11 @@ QString spokenCell(const Cell &cell)
 
 QWidget *makeCheck(Cell::Check check, QWidget *parent)
 {
-    QLabel *sign = nullptr;
-    if (check == Cell::Check::Yes) {
-        auto *mark = new IconLabel(16, parent);
-        mark->showIcon(u"done"_s, Tone::Good);
-        sign = mark;
-    } else {
-        sign = makeLabel(TextRole::Muted, u"–"_s, parent);
-    }
+    auto *sign = new IconLabel(16, parent);
+    if (check == Cell::Check::Yes)
+        sign->showIcon(u"done"_s, Tone::Good);
+    else
+        sign->showIcon(u"cancel"_s, Tone::Muted);
     sign->setAlignment(Qt::AlignCenter);
     sign->setFixedSize(16, scaled(heightOfText));
     return sign;

@@ -16,7 +16,7 @@ class TextBlock;
 
 struct Cell
 {
-    /// Yes is a green check mark, and No a dash.
+    /// Yes is a green check mark, and No a gray cross.
     enum class Check { None, Yes, No };
 
     Check check = Check::None;
