@@ -42,7 +42,7 @@ void printProtectionPlan(const api::Protection &plan)
         print(terminalSafe(step));
     if (!plan.steps.isEmpty())
         print({});
-    for (const QString &line : plan.effect.lines + plan.notes)
+    for (const QString &line : plan.effect.displayLines() + plan.notes)
         print(terminalSafe(line));
 }
 
@@ -51,7 +51,8 @@ bool printObjections(const api::Protection &plan)
 {
     bool areAccepted = true;
     for (const api::Objection &objection : plan.objections) {
-        printError(terminalSafe(objection.isAccepted ? u"Warning: %1"_s.arg(objection.text)
+        const QString prefix = objection.isMixed ? QString() : u"Warning: "_s;
+        printError(terminalSafe(objection.isAccepted ? prefix + objection.text
                                                      : u"%1 To accept that, pass --%2."_s.arg(
                                                            objection.text, objection.needs)));
         areAccepted = areAccepted && objection.isAccepted;

@@ -102,10 +102,12 @@ private:
         const auto isShown = [this](const QString &line) {
             return m_rules.shownEffect.contains(line);
         };
-        if (std::ranges::all_of(effect.lines, isShown))
+        if (std::ranges::all_of(effect.displayLines(), isShown))
             return;
-        printError(u"One step has weakened rules as follows. A later step may end that."_s);
-        for (const QString &line : effect.lines)
+        printError(effect.isMixed
+                       ? u"One step changed rules as follows. A later step may undo that."_s
+                       : u"One step has weakened rules as follows. A later step may end that."_s);
+        for (const QString &line : effect.displayLines())
             printError(terminalSafe(line));
     }
 

@@ -139,7 +139,7 @@ void showPlannedEffect(const Proposal &proposal)
         if (decision.otherPolicyId && !decision.isShadowed)
             printLine(decision.text);
     }
-    for (const QString &line : effect->lines)
+    for (const QString &line : effect->displayLines())
         printLine(line);
 }
 
@@ -166,6 +166,9 @@ bool mayWeaken(const Proposal &proposal)
 
 void showWeakening(const Proposal &proposal)
 {
+    if (proposal.review.effect && proposal.review.effect->isMixed)
+        return printLine(u"These changes replace approvers or relax a requirement, which "
+                         "--fail-if-weaker doesn't allow."_s);
     printLine(
         proposal.review.effect
             ? u"These changes weaken rules."_s
@@ -384,7 +387,8 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
                                        print(terminalSafe(linesOf(proposal.steps[at]).first()));
                                },
                            .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
-                           .shownEffect = proposal.review.effect.value_or(api::Effect()).lines,
+                           .shownEffect =
+                               proposal.review.effect.value_or(api::Effect()).displayLines(),
                            .failIfWeaker = failIfWeaker};
     const int code = isTogether ? applyTogether(session, proposal.state, proposal.steps, rules)
                                 : applySteps(session, proposal.state, proposal.steps, rules);

@@ -95,7 +95,7 @@ QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned)
         if (decision.otherPolicyId)
             shown.append(decision.text);
     }
-    shown += effect.lines;
+    shown += effect.displayLines();
     for (const QString &line : std::as_const(shown))
         printError(terminalSafe(line));
     const bool isDoubtful = hasWarned || effect.isWeaker ||
@@ -122,14 +122,16 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         if (decision.otherPolicyId && !decision.isShadowed)
             printIfNew({}, decision.text);
     }
-    for (const QString &line : effect.lines) {
-        const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::text);
+    for (const QString &line : effect.displayLines()) {
+        const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::displayLine);
         if (line == effect.keptRules ||
             std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
             std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
             printIfNew({}, line);
         else if (row == effect.rows.end() ? effect.isWeaker : row->isWeaker)
-            printIfNew(u"Warning: "_s, line);
+            printIfNew((row == effect.rows.end() ? effect.isMixed : row->isMixed) ? QString()
+                                                                                  : u"Warning: "_s,
+                       line);
     }
 }
 

@@ -85,6 +85,12 @@ QString dayHeading(core::Timestamp time)
     return QLocale::c().toString(dayOf(time), form) + u" · "_s + exactText(time).section(u' ', 2);
 }
 
+/// A trade-off or a change of approvers, which the server also records as a weakening.
+bool isMixedChange(const AuditEvent &event)
+{
+    return event.action == "protection.weaken"_L1 && event.metadata.value("is_mixed"_L1).toBool();
+}
+
 Badge badgeOfEvent(const AuditEvent &event)
 {
     struct BadgeStyle
@@ -119,7 +125,8 @@ Badge badgeOfEvent(const AuditEvent &event)
         return event.action.startsWith(QLatin1StringView(each.start));
     });
     const BadgeStyle style = found == std::end(styles) ? BadgeStyle{"", "audit"} : *found;
-    const bool isAlarm = standsAlone(event) && event.action != "request.review"_L1;
+    const bool isAlarm =
+        standsAlone(event) && event.action != "request.review"_L1 && !isMixedChange(event);
     return {.icon = QString::fromLatin1(style.icon), .tone = isAlarm ? Tone::Bad : style.tone};
 }
 
@@ -131,6 +138,8 @@ std::vector<Chip> chipsOfEvent(const AuditEvent &event)
         return {{tr("Failed"), Tone::Bad}};
     if (event.action == "request.emergency"_L1)
         return {{tr("Emergency"), Tone::Bad}};
+    if (isMixedChange(event))
+        return {{tr("Rules changed"), Tone::Info}};
     if (event.action == "protection.weaken"_L1)
         return {{tr("Weaker"), Tone::Bad}};
     return {};
@@ -217,7 +226,7 @@ DetailContent auditContent(const AuditRow &row, const AuditLink &link, bool hasA
                 .sections = {foldedSection(row, link, hasAllFacts, toggle, linksOf)}};
     DetailContent content{
         .chips = chipsOfEvent(lead),
-        .notes = {{.tone = standsAlone(lead) ? Tone::Bad : Tone::Info,
+        .notes = {{.tone = standsAlone(lead) && !isMixedChange(lead) ? Tone::Bad : Tone::Info,
                    .text = api::withLocalTimes(lead.note)}},
         .details = {{tr("Action"), lead.action, true},
                     {tr("Object"), lead.resource, true},

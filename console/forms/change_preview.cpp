@@ -148,7 +148,7 @@ PreviewResult previewResultOf(const api::Effect &effect)
 {
     PreviewResult result{.effect = effect};
     QStringList paths;
-    bool isDoubtful = effect.isWeaker || effect.takesFromEnvironment;
+    bool isDoubtful = effect.isRealLoss() || effect.takesFromEnvironment;
     for (const api::PathCheck &path : effect.paths) {
         paths.append(withCapitalStart(coveredText(path, effect.isPartial)));
         isDoubtful = isDoubtful || path.isMistake();
@@ -158,7 +158,7 @@ PreviewResult previewResultOf(const api::Effect &effect)
     }
     paths.removeDuplicates();
     // Rows that only get stricter or other rules are details, but for a first sentence.
-    QStringList shown = effect.lines;
+    QStringList shown = effect.displayLines();
     for (const api::EffectRow &row : effect.rows) {
         if (&row != &effect.rows.front() && !row.isWeaker &&
             row.before.environment == row.after.environment && shown.removeOne(row.text))

@@ -80,6 +80,11 @@ public:
 
     [[nodiscard]] bool isWeaker() const { return m_result.effect && m_result.effect->isWeaker; }
 
+    [[nodiscard]] bool isRealLoss() const
+    {
+        return m_result.effect && m_result.effect->isRealLoss();
+    }
+
     [[nodiscard]] bool isOutranked() const
     {
         return m_result.decision && m_result.decision->isOutranked();

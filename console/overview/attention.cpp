@@ -76,9 +76,9 @@ public:
         addReviews();
         addFolders();
         addFindings();
-        addSilentRules();
         addSecrets();
         addLostMails();
+        addSilentRules();
         addWaiting();
     }
 
@@ -295,6 +295,7 @@ private:
     }
 
     /// Only production counts, because a server without mail has no channel in any rule.
+    /// This is advice and not an alarm: the rule still applies, and requests still reach the inbox.
     void addSilentRules()
     {
         if (!m_facts.policies || !m_facts.workflows)
@@ -309,7 +310,8 @@ private:
                 !workflow->notificationChannels.isEmpty())
                 continue;
             lines.push_back({.name = u"silent"_s,
-                             .icon = u"warning"_s,
+                             .icon = u"info"_s,
+                             .tone = Tone::Info,
                              .title = tr("Nobody is told of requests in production"),
                              .note = tr("The rule “%1” has no channel.").arg(oneLine(policy.name)),
                              .button = tr("Show rule"),

@@ -352,14 +352,17 @@ private:
         });
     }
 
-    /// The button then accepts the objections that the user sees. It warns of a weaker rule.
+    /// The button then accepts the objections that the user sees. It warns about a real loss.
     PreviewResult consider(const client::ApiResult<api::Protection> &response)
     {
         m_accepted.clear();
         PreviewResult previewResult = protectionPreview(response);
+        bool hasRealLoss = false;
         if (response) {
-            for (const api::Objection &objection : response->objections)
+            for (const api::Objection &objection : response->objections) {
                 m_accepted.append(objection.needs);
+                hasRealLoss = hasRealLoss || (objection.needs == "weaken"_L1 && !objection.isMixed);
+            }
             if (response->secrets == 0)
                 previewResult.lines += m_mountNotes;
         } else if (m_approvers->chips().isEmpty() &&
@@ -370,8 +373,7 @@ private:
         if (previewResult.mistake &&
             correctedFolder(typed().folder, *previewResult.mistake).isEmpty())
             previewResult.mistake.reset();
-        sendButton().setText(m_accepted.contains("weaken"_L1) ? tr("&Protect anyway")
-                                                              : tr("&Protect folder"));
+        sendButton().setText(hasRealLoss ? tr("&Protect anyway") : tr("&Protect folder"));
         return previewResult;
     }
 

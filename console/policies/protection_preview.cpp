@@ -16,13 +16,14 @@ PreviewResult protectionPreview(const client::ApiResult<api::Protection> &respon
     PreviewResult result = previewResultOf(effect);
     QStringList shown{response->summary.isEmpty() ? response->text : response->summary};
     for (const api::Objection &objection : response->objections) {
-        result.tone = Tone::Warning;
+        if (!objection.isMixed)
+            result.tone = Tone::Warning;
         // The effect says the same with names.
         if (objection.code != api::ObjectionCode::Weaker || objection.isAccepted ||
             effect.lines.isEmpty())
             shown.append(objection.text);
     }
-    shown += effect.lines;
+    shown += effect.displayLines();
     for (const api::EffectRow &row : effect.rows) {
         if (!row.isWeaker)
             shown.removeAll(row.text);
@@ -31,7 +32,7 @@ PreviewResult protectionPreview(const client::ApiResult<api::Protection> &respon
     shown += response->summary.isEmpty() ? response->notes : response->warnings;
     result.lines.clear();
     result.details.clear();
-    QStringList all = shown + QStringList{response->text} + effect.lines + response->notes;
+    QStringList all = shown + QStringList{response->text} + effect.displayLines() + response->notes;
     all.removeAll(QString());
     all.removeDuplicates();
     for (const QString &line : std::as_const(all))

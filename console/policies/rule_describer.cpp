@@ -4,6 +4,7 @@
 #include "console/texts/permission_text.h"
 #include "console/texts/rule_words.h"
 #include "console/texts/workflow_text.h"
+#include "shared/client/dry_run_calls.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -200,6 +201,39 @@ Note RuleDescriber::noteOf(const Rule &rule, const api::LintFinding &finding) co
             moving(rule.id, other->id, true)};
 }
 
+Note RuleDescriber::exceptionNote(const api::LintFinding &finding) const
+{
+    const auto exception = find(finding.otherPolicyId.value_or(QUuid()));
+    if (finding.suggestedCondition.empty() || exception == rules.end())
+        return {};
+    const auto limit = [condition = finding.suggestedCondition](api::Policy &policy) {
+        policy.selector.insert(condition.begin(), condition.end());
+    };
+    api::Policy limited = *exception;
+    limit(limited);
+    const auto dialog = [limit, limited, describer = *this](QWidget *parent) -> QDialog * {
+        const Confirmation question{
+            .title = tr("Limit rule “%1” to production?").arg(oneLine(limited.name)),
+            .what = tr("This marks the rule as an intended exception and clears the warning. It "
+                       "will no longer apply to secrets outside production."),
+            .action = tr("&Add condition"),
+            .isDanger = false};
+        return new ConfirmDialog(
+            withEffect(question, describer.session, {client::dry_run::saving(limited)}),
+            changingPolicy(describer.session, limited.id, limit), parent);
+    };
+    return {Tone::Info,
+            Sentence()
+                .add(tr("Is this intended?"), Emphasis::Bold)
+                .add(u' ' + tr("To keep the order and clear the warning, limit %1 to production.")
+                                .arg(labelOf(*exception))),
+            {.name = u"addSuggestedCondition"_s,
+             .text = tr("Add condition…"),
+             .run = page.opening(dialog, tr("Condition added.")),
+             .what = tr("Keeps the rule as an exception for production"),
+             .isButton = true}};
+}
+
 std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
 {
     std::vector<Note> notes;
@@ -221,6 +255,8 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
                                   "in a part of production.")
                                    .arg(labelOf(*stricter))),
                  moving(rule.id, stricter->id, false)});
+        if (finding.policyId == rule.id || stricter != rules.end())
+            notes.push_back(exceptionNote(finding));
     }
     if (rule.position == 0)
         return notes;
@@ -228,7 +264,7 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
         notes.push_back({Tone::Info, insights.withoutFindings});
     if (rule.workflow.minApprovers == 0 || !rule.workflow.notificationChannels.isEmpty())
         return notes;
-    Note silent{Tone::Warning,
+    Note silent{Tone::Info,
                 withBoldStart(tr("Nobody is told of these requests. The rule has no channel."))};
     const auto dialog = [rule, describer = *this](QWidget *parent) {
         return addChannel(describer.session, describer.page.names(), rule, parent);

@@ -42,6 +42,8 @@ private:
     [[nodiscard]] std::vector<Chip> chipsOf(const Rule &rule) const;
     [[nodiscard]] Action moving(const QUuid &id, const QUuid &otherId, bool isAbove) const;
     [[nodiscard]] Note noteOf(const Rule &rule, const api::LintFinding &finding) const;
+    /// Offers to add the finding's suggested condition to the rule that comes first.
+    [[nodiscard]] Note exceptionNote(const api::LintFinding &finding) const;
     [[nodiscard]] std::vector<Note> notesOf(const Rule &rule) const;
     [[nodiscard]] Sentence roleLink(Sentence start, const QUuid &role, const QString &name) const;
     [[nodiscard]] Section approversOf(const Rule &rule) const;

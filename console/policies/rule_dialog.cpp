@@ -485,7 +485,7 @@ void RuleDialog::updateSendText()
     Workflow needed = settingsOf(typed()).value_or(Workflow());
     // Requests can be approved even if nobody has the emergency role.
     needed.emergencyRoleId.reset();
-    if (m_preview->isWeaker())
+    if (m_preview->isRealLoss())
         sendButton().setText(m_policyId ? tr("&Save weaker rule") : tr("&Save weaker workflow"));
     else
         sendButton().setText(roleWithTooFew(needed, m_names).isNull() && !m_preview->isOutranked()

@@ -33,16 +33,39 @@ bool keepsItsRule(const api::EffectRow &row)
 
 CardLine lineOfFolder(const api::EffectRow &row)
 {
-    const QString change = row.change.isEmpty() ? row.text : row.change;
+    const QString change = !row.summary.isEmpty() ? row.summary
+                           : row.change.isEmpty() ? row.text
+                                                  : row.change;
     const QString secrets = row.secrets == 0 ? tr("no known secret")
                                              : counted(row.secrets, tr("secret"), tr("secrets"));
     return {.badge = {.icon = u"project"_s},
             .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Emphasis::Muted),
             // Otherwise the changes of the rule say it.
             .note = keepsItsRule(row) ? QString() : oneLine(withCapitalStart(change)),
-            .status = row.isWeaker     ? Chip{tr("weaker"), Tone::Bad}
+            .status = row.isMixed      ? Chip{tr("changed"), Tone::Info}
+                      : row.isWeaker   ? Chip{tr("weaker"), Tone::Bad}
                       : row.isStricter ? Chip{tr("stricter"), Tone::Good}
                                        : Chip()};
+}
+
+struct LossLine
+{
+    /// Shown in bold.
+    QString lead = {};
+    QString text = {};
+    bool isMixed = false;
+
+    bool operator==(const LossLine &) const = default;
+};
+
+LossLine lossLineOf(const api::EffectRow &row)
+{
+    if (!row.summary.isEmpty())
+        return {keepsItsRule(row) ? QString() : oneLine(row.folder) + u'\n', oneLine(row.summary),
+                row.isMixed};
+    const QString subject = keepsItsRule(row) ? tr("it") : row.folder;
+    return {tr("Weaker: "),
+            oneLine(row.change.isEmpty() ? row.text : u"%1 %2"_s.arg(subject, row.change))};
 }
 
 Sentence warningsOf(const api::Effect &effect)
@@ -56,24 +79,22 @@ Sentence warningsOf(const api::Effect &effect)
         if (path.state != api::PathState::Covers)
             line().add(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
     }
-    QStringList others = effect.lines;
+    QStringList others = effect.displayLines();
     others.removeOne(effect.keptRules);
-    QStringList losses;
+    QList<LossLine> losses;
     for (const api::EffectRow &row : effect.rows) {
-        others.removeOne(row.text);
-        if (!row.isWeaker)
-            continue;
-        const QString subject = keepsItsRule(row) ? tr("it") : row.folder;
-        losses.append(
-            oneLine(row.change.isEmpty() ? row.text : u"%1 %2"_s.arg(subject, row.change)));
+        others.removeOne(row.displayLine());
+        if (row.isWeaker && !losses.contains(lossLineOf(row)))
+            losses.append(lossLineOf(row));
     }
-    losses.removeDuplicates();
     if (effect.isWeaker && losses.isEmpty())
-        losses.append(tr("some requests need less than today."));
+        losses.append({tr("Weaker: "), tr("some requests need less than today.")});
     if (losses.size() > mostLosses)
-        others.prepend(tr("More folders get weaker. The list marks them."));
-    for (const QString &loss : losses.mid(0, mostLosses))
-        line().add(tr("Weaker: "), Emphasis::Bold).add(loss);
+        others.prepend(losses.at(mostLosses).isMixed
+                           ? tr("More folders are affected. See the list above.")
+                           : tr("More folders get weaker. The list marks them."));
+    for (const LossLine &loss : losses.mid(0, mostLosses))
+        line().add(loss.lead, Emphasis::Bold).add(loss.text);
     for (const QString &other : std::as_const(others))
         line().add(oneLine(other));
     return note;

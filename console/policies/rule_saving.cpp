@@ -44,6 +44,24 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
     return std::nullopt;
 }
 
+/// `finding` is about another rule, which the edited rule overrides.
+Doubt<std::any> doubtAboutOverriding(const api::LintFinding &finding)
+{
+    Doubt<std::any> doubt{
+        .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
+                    .arg(core::quoted(finding.policyName),
+                         finding.summary.isEmpty() ? finding.detail : finding.summary)};
+    if (finding.suggestedCondition.empty())
+        return doubt;
+    doubt.text += u' ' + tr("If you intend this exception, limit the rule to production.");
+    doubt.action = tr("Add condition");
+    doubt.remedy = [condition = finding.suggestedCondition](std::any &object) {
+        std::any_cast<RuleDraft &>(object).policy.selector.insert(condition.begin(),
+                                                                  condition.end());
+    };
+    return doubt;
+}
+
 bool appliesToNoSecret(const QUuid &policyId, const api::DryRun &dryRun)
 {
     return dryRun.effect &&
@@ -202,11 +220,9 @@ void RuleDialog::reviewWarnings(const api::DryRun &dryRun, QObject *context,
     const auto finding = findingAbout(*policy);
     if (!finding && policy->selector == m_policy.selector && appliesToNoSecret(m_policy.id, dryRun))
         return warnIfNeverMatches(context, done);
+    // The user chose “Move above”, and the form already shows what the move gives up.
     if (finding && finding->policyId != policy->id)
-        return done(Found{
-            .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
-                        .arg(core::quoted(finding->policyName),
-                             finding->summary.isEmpty() ? finding->detail : finding->summary)});
+        return done(m_priority && m_preview->isWeaker() ? Found() : doubtAboutOverriding(*finding));
     if (!finding || !finding->otherPolicyId)
         return done(Found{.text = finding.value_or(api::LintFinding()).detail});
     offerPlaceAbove(*finding, context, done);

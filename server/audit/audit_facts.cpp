@@ -196,6 +196,10 @@ QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects,
         const QString scope = take(u"scope"_s);
         return scope.isEmpty() ? u"The role applies everywhere."_s : u"Only for %1."_s.arg(scope);
     }
+    if (event.action == "protection.weaken"_L1 && data.value("is_mixed"_L1).toBool()) {
+        usedMembers += {u"is_mixed"_s, u"summaries"_s, u"weaker_secrets"_s};
+        return withDoubledBraces(data.value("summaries"_L1).toVariant().toStringList().join(u' '));
+    }
     return effectNote(data.value("effect"_L1).toObject());
 }
 

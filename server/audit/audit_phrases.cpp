@@ -87,6 +87,7 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"protection.remove", u"removed|remove the protection of a folder"},
     {u"protection.set", u"protected|protect the folder {folder:folder}"},
     {u"protection.set", u"protected|protect a whole store"},
+    {u"protection.weaken", u"changed|change the approval requirements", u"is_mixed"},
     {u"protection.weaken", u"weakened|weaken the rules for {#weaker_secrets:secret}",
      u"weaker_secrets"},
     {u"protection.weaken", u"weakened|weaken the rules"},

@@ -6,6 +6,7 @@
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/approver_lint.h"
 #include "server/policies/policy_resolution.h"
+#include "server/policies/protection/protection_content.h"
 #include "server/policies/selector_overlap.h"
 #include "server/policies/ticket_rules.h"
 #include "shared/core/wording.h"
@@ -262,6 +263,15 @@ private:
                       withImpliedType(policy.selector, m_input.environments));
     }
 
+    /// Whether the rule is for a folder that belongs entirely to production in today's stores.
+    [[nodiscard]] bool matchesOnlyProduction(const LiveRule &rule) const
+    {
+        return !rule.bounds.prefix.isEmpty() && !anyPlace(rule, {}, [&](const ScopeTarget &place) {
+            return place.environmentType != api::EnvironmentType::Prod &&
+                   matchesPlace(rule.policy->selector, place);
+        });
+    }
+
     /// Finds earlier rules that give a part of production less than this one promises.
     void checkLaxerInProduction(std::size_t at)
     {
@@ -290,6 +300,15 @@ private:
                 lax.policy);
             finding.summary = u"It does not decide in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
+            // `protect` would no longer accept its own policy with another condition.
+            if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax) &&
+                !looksLikeProtection(*lax.policy, *lax.workflow)) {
+                finding.suggestedCondition = {
+                    {environmentTypeKey, toName(api::EnvironmentType::Prod)}};
+                finding.detail +=
+                    u" If the exception is intended, add environment_type=prod to "
+                    "the selector of %1 instead."_s.arg(core::quoted(lax.policy->name));
+            }
         }
     }
 

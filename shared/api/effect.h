@@ -20,8 +20,23 @@ struct EffectRow : SecretFolder
     QString change = {};
     /// Says all of this to people.
     QString text = {};
+    /// The row is weaker only as a trade-off, or because its approvers differ.
+    bool isMixed = false;
+    /// Replaces `change` if a weaker row also gets stricter or has different approvers:
+    /// `Stricter: 2 approvals instead of 1. Also allows: longer access.`
+    QString summary = {};
+    /// `summary` with the folder and its number of secrets. Replaces `text`.
+    QString summaryLine = {};
 
     bool operator==(const EffectRow &) const = default;
+
+    [[nodiscard]] bool isRealLoss() const { return isWeaker && !isMixed; }
+
+    /// The row's entry in Effect::displayLines.
+    [[nodiscard]] const QString &displayLine() const
+    {
+        return summaryLine.isEmpty() ? text : summaryLine;
+    }
 
     static constexpr auto fields()
     {
@@ -31,7 +46,10 @@ struct EffectRow : SecretFolder
             field("is_weaker", &EffectRow::isWeaker).readable(),
             field("is_stricter", &EffectRow::isStricter).readableIfSet(),
             field("change", &EffectRow::change).readableIfSet(),
-            field("text", &EffectRow::text).readable());
+            field("text", &EffectRow::text).readable(),
+            field("is_mixed", &EffectRow::isMixed).readableIfSet(),
+            field("summary", &EffectRow::summary).readableIfSet(),
+            field("summary_line", &EffectRow::summaryLine).readableIfSet());
     }
 };
 
@@ -113,8 +131,19 @@ struct Effect
     std::vector<RuleDecision> decisions = {};
     /// The caller may not list all secrets.
     bool isPartial = false;
+    /// The effect is weaker, but every weaker folder is mixed and visible to the caller.
+    bool isMixed = false;
+    /// Replaces `lines` if any row has a summary.
+    QStringList summaryLines = {};
 
     bool operator==(const Effect &) const = default;
+
+    [[nodiscard]] bool isRealLoss() const { return isWeaker && !isMixed; }
+
+    [[nodiscard]] const QStringList &displayLines() const
+    {
+        return summaryLines.isEmpty() ? lines : summaryLines;
+    }
 
     static constexpr auto fields()
     {
@@ -129,7 +158,9 @@ struct Effect
                          field("kept_rules", &Effect::keptRules).readableIfSet(),
                          field("paths", &Effect::paths).readable(),
                          field("decisions", &Effect::decisions).readableIfSet(),
-                         field("is_partial", &Effect::isPartial).readable()};
+                         field("is_partial", &Effect::isPartial).readable(),
+                         field("is_mixed", &Effect::isMixed).readableIfSet(),
+                         field("summary_lines", &Effect::summaryLines).readableIfSet()};
     }
 };
 

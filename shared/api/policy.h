@@ -107,18 +107,23 @@ struct LintFinding
     QString summary = {};
     /// The other rule comes first, and is less strict.
     bool isOtherWeaker = false;
+    /// Adding this to the other rule's selector marks it as an intended exception, which resolves
+    /// the finding.
+    Selector suggestedCondition = {};
 
     bool operator==(const LintFinding &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("code", &LintFinding::code).readable(),
-                         field("policy_id", &LintFinding::policyId).readableIfSet(),
-                         field("policy_name", &LintFinding::policyName).readableIfSet(),
-                         field("other_policy_id", &LintFinding::otherPolicyId).readableIfSet(),
-                         field("detail", &LintFinding::detail).readable(),
-                         field("summary", &LintFinding::summary).readableIfSet(),
-                         field("is_other_weaker", &LintFinding::isOtherWeaker).readableIfSet()};
+        return FieldList{
+            field("code", &LintFinding::code).readable(),
+            field("policy_id", &LintFinding::policyId).readableIfSet(),
+            field("policy_name", &LintFinding::policyName).readableIfSet(),
+            field("other_policy_id", &LintFinding::otherPolicyId).readableIfSet(),
+            field("detail", &LintFinding::detail).readable(),
+            field("summary", &LintFinding::summary).readableIfSet(),
+            field("is_other_weaker", &LintFinding::isOtherWeaker).readableIfSet(),
+            field("suggested_condition", &LintFinding::suggestedCondition).readableIfSet()};
     }
 };
 

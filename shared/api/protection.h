@@ -91,6 +91,8 @@ struct Objection
     /// The call has set that member, or the objection is only a warning.
     bool isAccepted = false;
     QString text = {};
+    /// For `weaker`: the change is a trade-off or has different approvers, and is no real loss.
+    bool isMixed = false;
 
     bool operator==(const Objection &) const = default;
 
@@ -99,7 +101,8 @@ struct Objection
         return FieldList{field("code", &Objection::code).readable(),
                          field("needs", &Objection::needs).readable(),
                          field("is_accepted", &Objection::isAccepted).readable(),
-                         field("text", &Objection::text).readable()};
+                         field("text", &Objection::text).readable(),
+                         field("is_mixed", &Objection::isMixed).readableIfSet()};
     }
 };
 

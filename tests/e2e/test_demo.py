@@ -68,6 +68,15 @@ class Demo(programs.ProgramTest):
         self.assertRegex(self.seen_by("ada", "agent", "list"), r"file “eu” +file “eu”")
         self.assertNotIn("version:", self.seen_by("dora", "show", "shop/prod/database"))
 
+    def check_nothing_is_red(self):
+        """Checks what the console's overview, rules and audit trail would show in red."""
+        self.sbctl("ada", "policy", "lint")
+        events = self.sbctl_json("grace", "audit", "--limit", "1000")
+        self.assertIn("policy.create", [event["action"] for event in events])
+        self.assertEqual([event["text"] for event in events if event["status"] != "success" or event["action"] == "protection.weaken"], [])
+        self.assertFalse(any(row["looks_like_production"] for row in self.sbctl_json("ada", "coverage")["rows"]))
+        self.assertEqual(self.sbctl_json("ada", "secret", "list", "--changed-outside")["items"], [])
+
     def test_a_visitor_finds_a_company_at_work(self):
         demo, output = self.start_demo()
         self.check_walkthrough(output)
@@ -91,7 +100,7 @@ class Demo(programs.ProgramTest):
         self.assertIn("dora@example.org", self.sbctl("grace", "audit", "--secret", "shop/prod/database", "--action", "wrap.retrieve"))
         newest_read = self.requests_of("dora", "--type", "read")[0]["id"]
         self.assertRegex(self.sbctl("dora", "reveal", newest_read), r"^PASSWORD=\w+$")
-        self.sbctl("ada", "policy", "lint")
+        self.check_nothing_is_red()
 
         inbox = self.requests_of("ben", "--inbox")
         self.assertEqual(len(inbox), 6)

@@ -157,6 +157,9 @@ bool isLintConclusive(const RuleSet &slice, const QString &folder, const QSet<QU
     // Findings about a broader policy also depend on other folders. If it looks dead or shadowed
     // in the slice, the lint has skipped its other checks, which might have named a subject.
     return std::ranges::none_of(findings, [&](const api::LintFinding &finding) {
+        // Whether a broader policy gets a suggested condition depends on all of its places.
+        if (finding.isOtherWeaker && broader.contains(finding.otherPolicyId.value_or(QUuid())))
+            return true;
         const bool skipsChecks =
             finding.code == api::LintCode::NeverMatches ||
             (finding.code == api::LintCode::Shadowed && !finding.isOtherWeaker);

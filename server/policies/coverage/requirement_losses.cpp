@@ -1,10 +1,12 @@
 #include "server/policies/coverage/requirement_losses.h"
 
+#include "server/platform/common/sentence_text.h"
 #include "server/policies/ticket_rules.h"
 #include "shared/api/rule_text.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <set>
 
 namespace sb::domain {
 
@@ -13,6 +15,7 @@ using api::Workflow;
 
 namespace {
 
+/// A null `roleId` counts the approvals that any approver can give.
 int approvalsOfRole(const Workflow &workflow, const QUuid &roleId)
 {
     int count = 0;
@@ -21,36 +24,127 @@ int approvalsOfRole(const Workflow &workflow, const QUuid &roleId)
     return count;
 }
 
-/// Whether any people who satisfy `after` also satisfy `before`, whoever holds the roles.
-bool keepsApprovals(const Workflow &before, const Workflow &after)
+/// Whether `after` needs at least as many approvals from each role as `before`.
+bool keepsRoles(const Workflow &before, const Workflow &after)
 {
-    const api::ApproverGroups groups = api::groupsOf(before);
-    return api::approvalsNeeded(after) >= api::approvalsNeeded(before) &&
-           std::ranges::all_of(groups, [&](const api::ApproverGroup &group) {
-               return group.roleId.isNull() ||
-                      approvalsOfRole(after, group.roleId) >= approvalsOfRole(before, group.roleId);
-           });
+    return std::ranges::all_of(api::groupsOf(before), [&](const api::ApproverGroup &group) {
+        return group.roleId.isNull() ||
+               approvalsOfRole(after, group.roleId) >= approvalsOfRole(before, group.roleId);
+    });
 }
 
-QStringList lostVotes(const Workflow &before, const Workflow &after, bool isRead)
+/// Whether an approval that had to come from a role can now come from any approver.
+bool opensApprovals(const Workflow &before, const Workflow &after)
 {
-    QStringList losses;
-    if (!keepsApprovals(before, after))
-        losses.append(
-            u"needs %1 instead of %2"_s.arg(api::needsText(after), api::needsText(before)));
-    // The following settings make no difference if one of the workflows needs no approval.
-    if (api::approvalsNeeded(before) == 0 || api::approvalsNeeded(after) == 0)
-        return losses;
-    if (after.allowSelfApproval && !before.allowSelfApproval)
-        losses.append(u"allows self-approval"_s);
-    if (after.emergencyRoleId && after.emergencyRoleId != before.emergencyRoleId)
-        losses.append(
-            u"lets %1 approve in an emergency"_s.arg(core::quoted(after.emergencyRoleName)));
-    if (isRead && after.maxAccessSeconds > before.maxAccessSeconds)
-        losses.append(u"allows a longer access"_s);
-    if (isRead && api::revealTtlOf(after) > api::revealTtlOf(before))
-        losses.append(u"leaves more time to reveal"_s);
-    return losses;
+    const int openBefore = approvalsOfRole(before, {});
+    const int openAfter = approvalsOfRole(after, {});
+    return openAfter > openBefore &&
+           api::approvalsNeeded(after) - openAfter < api::approvalsNeeded(before) - openBefore;
+}
+
+/// A setting other than the approvals that has become less strict.
+struct RelaxedSetting
+{
+    enum class Severity { Minor, Emergency, Severe };
+
+    /// Follows the name of a folder.
+    QString loss = {};
+    /// Follows “allows”.
+    QString allowance = {};
+    /// Describes the opposite change. Empty if that isn't stricter either.
+    QString opposite = {};
+    Severity severity = Severity::Minor;
+};
+
+std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workflow &after,
+                                            api::RequestType type)
+{
+    using Severity = RelaxedSetting::Severity;
+    const bool isRead = type == api::RequestType::Read;
+    std::vector<RelaxedSetting> found;
+    // These settings make no difference if one of the workflows needs no approval.
+    if (api::approvalsNeeded(before) > 0 && api::approvalsNeeded(after) > 0) {
+        if (after.allowSelfApproval && !before.allowSelfApproval)
+            found.push_back({u"allows self-approval"_s, u"self-approval"_s, u"no self-approval"_s,
+                             Severity::Severe});
+        if (after.emergencyRoleId && after.emergencyRoleId != before.emergencyRoleId) {
+            const QString role = core::quoted(after.emergencyRoleName);
+            found.push_back({u"lets %1 approve in an emergency"_s.arg(role),
+                             u"emergency approvals by %1"_s.arg(role),
+                             before.emergencyRoleId ? QString() : u"no emergency approvals"_s,
+                             Severity::Emergency});
+        }
+        if (isRead && after.maxAccessSeconds > before.maxAccessSeconds)
+            found.push_back(
+                {u"allows a longer access"_s, u"longer read access"_s, u"shorter read access"_s});
+        if (isRead && api::revealTtlOf(after) > api::revealTtlOf(before))
+            found.push_back({u"leaves more time to reveal"_s, u"more time to reveal"_s,
+                             u"less time to reveal"_s});
+    }
+    // A fresh login is needed to vote and to reveal. So the setting does not matter for a change
+    // without approvers.
+    const bool neededLogin =
+        before.freshLoginSeconds > 0 && (isRead || api::approvalsNeeded(before) > 0);
+    if (neededLogin &&
+        (after.freshLoginSeconds == 0 || after.freshLoginSeconds > before.freshLoginSeconds))
+        found.push_back(
+            {u"accepts an older login"_s, u"older logins"_s, u"more recent login required"_s});
+    if (needsJustification(before) && !needsJustification(after))
+        found.push_back(
+            {u"needs no reason"_s, u"requests without a reason"_s,
+             before.justificationPattern.isEmpty() ? u"reason required"_s : u"ticket required"_s});
+    else if (!before.justificationPattern.isEmpty() && after.justificationPattern.isEmpty())
+        found.push_back(
+            {u"needs no ticket"_s, u"requests without a ticket"_s, u"ticket required"_s});
+    else if (!before.justificationPattern.isEmpty() &&
+             after.justificationPattern != before.justificationPattern)
+        found.push_back({u"accepts other tickets"_s, u"other tickets"_s});
+    return found;
+}
+
+QString approvalCountChange(const WorkflowComparison &comparison)
+{
+    return u"%1 instead of %2"_s.arg(
+        comparison.approvalsAfter == 0 ? u"no approval"_s
+                                       : countText(comparison.approvalsAfter, u"approval"_s),
+        comparison.approvalsBefore == 0 ? u"none"_s : QString::number(comparison.approvalsBefore));
+}
+
+std::set<QUuid> approvingRoles(const Workflow &workflow)
+{
+    std::set<QUuid> roles;
+    for (const api::ApproverGroup &group : api::groupsOf(workflow)) {
+        if (group.minApprovers > 0)
+            roles.insert(group.roleId);
+    }
+    return roles;
+}
+
+/// Fills in everything that depends only on who approves.
+WorkflowComparison compareApprovals(const Workflow &before, const Workflow &after)
+{
+    WorkflowComparison comparison{.approvalsBefore = api::approvalsNeeded(before),
+                                  .approvalsAfter = api::approvalsNeeded(after)};
+    const bool losesRole = !keepsRoles(before, after);
+    const bool gainsRole = !keepsRoles(after, before);
+    if (losesRole && gainsRole)
+        comparison.differentApprovers =
+            before.furtherGroups.empty() && after.furtherGroups.empty()
+                ? u"%1 instead of %2"_s.arg(core::quoted(after.approverRoleName),
+                                            core::quoted(before.approverRoleName))
+                : u"%1 instead of %2"_s.arg(api::needsText(after), api::needsText(before));
+    const bool addsRole =
+        gainsRole && !losesRole && approvingRoles(before) != approvingRoles(after);
+    if (comparison.approvalsAfter > comparison.approvalsBefore)
+        comparison.gains.append(approvalCountChange(comparison) +
+                                (addsRole ? u" (%1)"_s.arg(api::needsText(after)) : QString()));
+    else if (gainsRole && !losesRole)
+        comparison.gains.append(u"needs "_s + api::needsText(after));
+    const bool isOpened = opensApprovals(before, after);
+    if (isOpened)
+        comparison.allowances.append(u"any approver in place of %1"_s.arg(api::needsText(before)));
+    comparison.isRealLoss = isOpened || comparison.approvalsAfter < comparison.approvalsBefore;
+    return comparison;
 }
 
 } // namespace
@@ -59,22 +153,65 @@ QStringList lossesOf(const Workflow &before, const Workflow &after, api::Request
 {
     if (&before == &after || before == after)
         return {};
-    const bool isRead = type == api::RequestType::Read;
-    QStringList losses = lostVotes(before, after, isRead);
-    // A fresh login is needed to vote and to reveal. So the setting does not matter for a change
-    // without approvers.
-    const bool neededLogin =
-        before.freshLoginSeconds > 0 && (isRead || api::approvalsNeeded(before) > 0);
-    if (neededLogin &&
-        (after.freshLoginSeconds == 0 || after.freshLoginSeconds > before.freshLoginSeconds))
-        losses.append(u"accepts an older login"_s);
-    if (needsJustification(before) && !needsJustification(after))
-        losses.append(u"needs no reason"_s);
-    else if (!before.justificationPattern.isEmpty() &&
-             after.justificationPattern != before.justificationPattern)
-        losses.append(after.justificationPattern.isEmpty() ? u"needs no ticket"_s
-                                                           : u"accepts other tickets"_s);
+    QStringList losses;
+    if (api::approvalsNeeded(after) < api::approvalsNeeded(before) || !keepsRoles(before, after))
+        losses.append(
+            u"needs %1 instead of %2"_s.arg(api::needsText(after), api::needsText(before)));
+    for (const RelaxedSetting &setting : relaxedSettings(before, after, type))
+        losses.append(setting.loss);
     return losses;
+}
+
+WorkflowComparison compareWorkflows(const Workflow &before, const Workflow &after,
+                                    api::RequestType type)
+{
+    using Severity = RelaxedSetting::Severity;
+    WorkflowComparison comparison = compareApprovals(before, after);
+    // NOLINTNEXTLINE(readability-suspicious-call-argument): the reverse change shows the gains
+    for (const RelaxedSetting &setting : relaxedSettings(after, before, type)) {
+        if (!setting.opposite.isEmpty())
+            comparison.gains.append(setting.opposite);
+    }
+    const std::vector<RelaxedSetting> relaxed = relaxedSettings(before, after, type);
+    Severity worst = Severity::Minor;
+    for (const RelaxedSetting &setting : relaxed) {
+        comparison.allowances.append(setting.allowance);
+        worst = std::max(worst, setting.severity);
+    }
+    const bool isOffset =
+        comparison.approvalsAfter > comparison.approvalsBefore
+            ? worst != Severity::Severe
+            : worst == Severity::Minor && comparison.gains.size() >= std::ssize(relaxed);
+    comparison.isRealLoss = comparison.isRealLoss || !isOffset;
+    return comparison;
+}
+
+QString comparisonText(const WorkflowComparison &comparison, const QString &scope)
+{
+    QStringList sentences;
+    const auto add = [&](const QString &label, const QString &text) {
+        if (!text.isEmpty())
+            sentences.append(scope.isEmpty() ? u"%1: %2."_s.arg(label, text)
+                                             : u"%1 (%2): %3."_s.arg(label, scope, text));
+    };
+    const bool needsFewer = comparison.approvalsAfter < comparison.approvalsBefore;
+    const bool needsMore = comparison.approvalsAfter > comparison.approvalsBefore;
+    const QString gains = comparison.gains.join(u", "_s);
+    const QString allowances = comparison.allowances.join(u", "_s);
+    if (needsFewer)
+        add(u"Weaker"_s, approvalCountChange(comparison));
+    if (needsMore)
+        add(u"Stricter"_s, gains);
+    add(u"Different approvers"_s, comparison.differentApprovers);
+    if (!needsMore && !comparison.isRealLoss)
+        add(u"Stricter"_s, gains);
+    if (comparison.isRealLoss && !needsFewer && !allowances.isEmpty())
+        add(u"Weaker"_s, u"allows "_s + allowances);
+    else
+        add(u"Also allows"_s, allowances);
+    if (!needsMore && comparison.isRealLoss)
+        add(u"Stricter"_s, gains);
+    return sentences.join(u' ');
 }
 
 } // namespace sb::domain

@@ -13,4 +13,36 @@ namespace sb::domain {
 [[nodiscard]] QStringList lossesOf(const api::Workflow &before, const api::Workflow &after,
                                    api::RequestType type);
 
+/// What a request gains and loses when its workflow changes.
+struct WorkflowComparison
+{
+    int approvalsBefore = 0;
+    int approvalsAfter = 0;
+    /// `“security” instead of “leads”`, if approvals move from one role to another.
+    QString differentApprovers = {};
+    /// Phrases such as `ticket required`. More approvals come first.
+    QStringList gains = {};
+    /// Phrases that follow “allows”, such as `self-approval`. They don't include fewer approvals.
+    QStringList allowances = {};
+    /// False if nothing is lost, if only the approvers differ, or if gains offset the losses:
+    ///
+    /// - Nothing offsets fewer approvals, self-approval, or opening a role's approval to anybody.
+    /// - More approvals offset all other losses, and nothing else offsets a new emergency role.
+    /// - Otherwise there must be at least as many gains as losses.
+    bool isRealLoss = false;
+
+    [[nodiscard]] bool isOnlyLoss() const
+    {
+        return gains.isEmpty() && differentApprovers.isEmpty();
+    }
+};
+
+[[nodiscard]] WorkflowComparison
+compareWorkflows(const api::Workflow &before, const api::Workflow &after, api::RequestType type);
+
+/// Returns `Stricter: 2 approvals instead of 1. Also allows: longer access.` A `scope` such as
+/// `reads` appears in parentheses after each label.
+[[nodiscard]] QString comparisonText(const WorkflowComparison &comparison,
+                                     const QString &scope = {});
+
 } // namespace sb::domain

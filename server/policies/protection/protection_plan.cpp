@@ -573,6 +573,7 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
     const auto former = decidersIn(folder, before);
     const auto outranked = decidersIn(folder, unprotected);
     const auto deciding = decidersIn(folder, after);
+    std::optional<api::Objection> found;
     for (std::size_t at = 0; at < 2; ++at) {
         const auto &[policy, workflow] = outranked.at(at).choice;
         const api::Policy *was = former.at(at).choice.policy;
@@ -580,18 +581,22 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
         if (!policy || !own.choice.workflow || (was && was->id == policy->id))
             continue;
         const QStringList losses = lossesOf(*workflow, *own.choice.workflow, own.type);
+        if (losses.isEmpty())
+            continue;
+        const auto comparison = compareWorkflows(*workflow, *own.choice.workflow, own.type);
+        const QString text =
+            comparison.isOnlyLoss()
+                ? u"The folder's own rule outranks the rule %1, which holds for its new "
+                  "environment. Compared with that rule, the folder gets WEAKER: it %2."_s.arg(
+                      core::quoted(policy->name), core::enumeration(losses))
+                : u"The folder's own rule overrides %1, the rule for its new environment. %2"_s.arg(
+                      core::quoted(policy->name), comparisonText(comparison));
         // Version 0.5.0 saved this without `weaken`, and scripts rely on that.
-        if (!losses.isEmpty())
-            return api::Objection{
-                .code = api::ObjectionCode::Weaker,
-                .needs = u"weaken"_s,
-                .isAccepted = true,
-                .text =
-                    u"The folder's own rule outranks the rule %1, which holds for its new "
-                    "environment. Compared with that rule, the folder gets WEAKER: it %2."_s.arg(
-                        core::quoted(policy->name), core::enumeration(losses))};
+        found = {api::ObjectionCode::Weaker, u"weaken"_s, true, text, !comparison.isRealLoss};
+        if (comparison.isRealLoss)
+            break;
     }
-    return std::nullopt;
+    return found;
 }
 
 QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
@@ -645,11 +650,12 @@ std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder, const
 std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
 {
     std::vector<api::Objection> objections;
-    const auto add = [&](api::ObjectionCode code, const QString &text) {
-        objections.push_back(
-            {.code = code, .needs = u"weaken"_s, .isAccepted = weaken, .text = text});
+    const auto add = [&](api::ObjectionCode code, const QString &text, bool isMixed = false) {
+        objections.push_back({code, u"weaken"_s, weaken, text, isMixed});
     };
-    if (effect.isWeaker)
+    if (effect.isMixed)
+        add(api::ObjectionCode::Weaker, u"This replaces approvers or relaxes a setting."_s, true);
+    else if (effect.isWeaker)
         add(api::ObjectionCode::Weaker, u"Some requests get weaker rules, or other approvers."_s);
     if (effect.takesFromEnvironment)
         add(api::ObjectionCode::TakesSecrets,

@@ -104,6 +104,23 @@ private Q_SLOTS:
         QVERIFY(run(protect + u"--anyway --weaken -o json"_s).json()[u"is_saved"].toBool());
     }
 
+    void differentApproversAreNotCalledWeaker()
+    {
+        TwoStores site;
+        VERIFY_MATCH(site.protect(u"eu:shop/"_s), u"^0 "_s);
+        const QString inner = u"eu:shop/prod/ --approvals 2"_s;
+        const QString refused = site.protect(inner);
+        VERIFY_MATCH(
+            refused,
+            u"^6 .*pass --weaken.*Stricter: 2 approvals instead of 1\\. Different approvers: "_s);
+        QVERIFY2(!refused.contains(u"WEAKER"), qPrintable(refused));
+
+        const QString created =
+            site.admin(u"workflow update standard --min-approvers 2 --max-access 1h"_s);
+        VERIFY_MATCH(created, u"^0 .*sbctl: Rules change for .*Also allows: longer read access"_s);
+        QVERIFY2(!created.contains(u"WEAKER"), qPrintable(created));
+    }
+
     void aProtectionSurvivesExportAndApply()
     {
         TwoStores site;
@@ -178,7 +195,7 @@ private Q_SLOTS:
             u"protect crm/prod/ --approver approver@secret-broker.dev --production --anyway"_s
                 .split(u' '),
             fixture.environmentOf(u"admin"_s));
-        QVERIFY2(terminal.hasNext("outranks the rule “production”") && terminal.hasNext("[y/N]"),
+        QVERIFY2(terminal.hasNext("overrides “production”") && terminal.hasNext("[y/N]"),
                  terminal.shown());
         terminal.type("\n");
         QCOMPARE(terminal.exitCode(), 1);

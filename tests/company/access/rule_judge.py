@@ -7,6 +7,8 @@ from access.model import APPROVE, KNOWN_SECRETS, ON_CALL, REQUEST, SCOPES
 from access.trials import CHANGE, READ, Trials, Way
 
 ROW_OF_EFFECT = re.compile(r"(?P<secrets>\d+) secrets? gets? (?P<verdict>[\w ]+): (?:\w+:)?(?P<folder>[\w/]*)(?P<words>.*)")
+# A weaker row that also gets stricter, or has different approvers.
+SUMMARY_OF_ROW = re.compile(r"Rules (?P<verdict>change|get WEAKER) for (?:\w+:)?(?P<folder>[\w/]*).*? \((?P<secrets>\d+) secrets?\)\.(?P<words>.*)")
 
 
 def check(scene):
@@ -183,7 +185,7 @@ def outcome(trials, way):
 
 
 def effect_is_true(before, after, result):
-    rows = list(ROW_OF_EFFECT.finditer(result.text))
+    rows = [*ROW_OF_EFFECT.finditer(result.text), *SUMMARY_OF_ROW.finditer(result.text)]
     ways = sorted((way for way in before.results | after.results if way.secret in KNOWN_SECRETS and outcome(before, way) != outcome(after, way)),
                   key=str)
     certain = [way for way in ways if way in before.results and way in after.results]
@@ -198,8 +200,9 @@ def effect_is_true(before, after, result):
         is_weaker = new.approvals < old.approvals
         if old.environment == new.environment and before.rows == after.rows:
             is_weaker = is_weaker or new.in_emergency - old.in_emergency or (new.is_approved and old.is_approved is False)
-        require(not is_weaker or row["verdict"] == "WEAKER", "effect", f"It is now easier to get {way} approved, but: {row[0]}")
-        for needs in re.findall(r"needs (\d.*?) instead of", row["words"]):
+        is_admitted = "WEAKER" in row["verdict"] or (row["verdict"] == "change" and new.approvals >= old.approvals)
+        require(not is_weaker or is_admitted, "effect", f"It is now easier to get {way} approved, but: {row[0]}")
+        for needs in re.findall(r"needs (\d[^.]*?) instead of", row["words"]):
             real = {trial.approvals for each, trial in after.results.items() if each.secret == way.secret}
             require(sum(map(int, re.findall(r"\d+", needs))) in real, "effect", f"Requests for {way.secret} need {real}, but: {row[0]}")
 

@@ -112,6 +112,20 @@ private Q_SLOTS:
             "auth.login 1, user_role.grant 2, auth.login 1");
     }
 
+    void aMixedChangeIsNotRed()
+    {
+        std::vector<AuditEvent> events = eventsOf(u"a protection.weaken 1"_s);
+        const auto tones = [&events] {
+            const AuditRow row{.events = events};
+            const console::ListRow listed = console::auditListRow(row);
+            return std::vector{listed.badge.tone.value(), listed.chips.at(0).tone,
+                               console::auditContent(row, {}, false, {}, {}).notes.at(0).tone};
+        };
+        QCOMPARE(tones(), std::vector(3, console::Tone::Bad));
+        events.front().metadata.insert(u"is_mixed"_s, true);
+        QCOMPARE(tones(), std::vector(3, console::Tone::Info));
+    }
+
     void neighboursFold()
     {
         QFETCH(QString, events);

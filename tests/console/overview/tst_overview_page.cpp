@@ -79,18 +79,33 @@ private Q_SLOTS:
         QVERIFY(attentionOf(console::OverviewFacts(), {}, now).empty());
     }
 
+    /// The demo has such a rule, because it runs without a mail server.
+    void aRuleWithoutChannelsIsNoAlarm()
+    {
+        const api::Workflow workflow{.id = QUuid::createUuid(), .notificationChannels = {}};
+        const api::Policy policy{.selector = {{u"environment_type"_s, u"prod"_s}},
+                                 .workflowId = workflow.id};
+        console::OverviewFacts facts;
+        facts.workflows.emplace().items.push_back(workflow);
+        facts.policies.emplace().items.push_back(policy);
+        const auto lines = attentionOf(facts, {}, {});
+        QCOMPARE(lines.size(), 1U);
+        QCOMPARE(lines.front().tone, console::Tone::Info);
+    }
+
     void aCompanySeesItsProblems()
     {
         ConsoleFixture fixture;
         const test::SampleCompany company(fixture.broker);
         fixture.broker.sql("UPDATE users SET display_name = '<b>x</b>' WHERE email LIKE 'dora@%'");
         console::Page *page = overviewOf(fixture, u"admin"_s);
-        QCOMPARE(lackIn(sectionIn(page, u"attention"_s),
-                        {u"analytics/prod/ looks like production"_s,
-                         u"Another rule decides in place of “production”"_s,
-                         u"Nobody is told of requests in production"_s, u"6 secrets are overdue"_s,
-                         u"Longest: crm/prod/database"_s, u"4 requests wait for you"_s}),
-                 QString());
+        QCOMPARE(
+            lackIn(sectionIn(page, u"attention"_s),
+                   {u"analytics/prod/ looks like production"_s,
+                    u"Another rule decides in place of “production”"_s, u"6 secrets are overdue"_s,
+                    u"Longest: crm/prod/database"_s, u"Nobody is told of requests in production"_s,
+                    u"4 requests wait for you"_s}),
+            QString());
         QCOMPARE(verdictOf(page), u"5 things need attention"_s);
         QCOMPARE(lackIn(sectionIn(page, u"coverage"_s),
                         {u"11 of 40"_s, u"11 own rule"_s, u"21 default rule"_s, u"8 default"_s}),

@@ -1,5 +1,6 @@
 // What the form of a rule shows, and the words of the pages around it.
 #include "console/forms/change_preview.h"
+#include "console/pages/records.h"
 #include "console/pages/table_page.h"
 #include "tests/console/support/cut_texts.h"
 #include "tests/console/support/detail_reader.h"
@@ -49,17 +50,21 @@ private Q_SLOTS:
         const QSize size = m_form->size();
         QCOMPARE(m_form->findChildren<QComboBox *>(u"conditionKey"_s).size(), 1);
         QCOMPARE(test::sectionIn(m_form, u"changes"_s), QString());
-        QTest::keyClick(m_form->focusWidget(), Qt::Key_Up);
         part<QComboBox>(u"max_access_seconds"_s)->setCurrentText(u"1 day"_s);
         const QString warning = ConsoleFixture::awaitPreview(m_form);
         QCOMPARE(warning, u"Weaker: it allows a longer access for reads."_s);
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
+        QVERIFY(test::cardIn(m_form).contains(u"shop/prod/  2 secrets, weaker"_s));
+        QTest::keyClick(m_form->focusWidget(), Qt::Key_Up);
+        QCOMPARE(ConsoleFixture::awaitPreview(m_form),
+                 u"Stricter: 3 approvals instead of 2. Also allows: longer read access."_s);
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save rule"_s);
         QCOMPARE(
             test::ruleIn(m_form),
             u"A request in every production environment needs 2 of team-leads and 1 of security."_s);
         const QString cards = test::cardIn(m_form);
         QVERIFY2(cards.contains(u"Longest access, 8 hours → 1 day"_s) &&
-                     cards.contains(u"shop/prod/  2 secrets, weaker"_s),
+                     cards.contains(u"shop/prod/  2 secrets, changed"_s),
                  qPrintable(cards));
         const QString kept = test::sectionIn(m_form, u"kept"_s);
         QVERIFY2(kept.contains(u"former rules"_s) && kept.contains(m_company->openChange.first(8)),
@@ -120,7 +125,7 @@ private Q_SLOTS:
 
         note->findChild<QPushButton *>()->click();
         QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule decides"_s);
-        QVERIFY(ConsoleFixture::awaitPreview(m_form).startsWith(u"Weaker: "));
+        QVERIFY(ConsoleFixture::awaitPreview(m_form).contains(u"Weaker: "));
         QVERIFY(note->isHidden());
         QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"After saving"_s);
         QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"decides for 2 secrets."));
@@ -159,7 +164,64 @@ private Q_SLOTS:
             QVERIFY(table.widthOfTexts(column) <= table.columnWidth(column));
     }
 
+    void protectingWithATradeOffIsNoAlarm()
+    {
+        const std::unique_ptr<QDialog> form(
+            console::protectFolder(m_fixture->session(), u"analytics/prod/"_s));
+        form->show();
+        const QString text = ConsoleFixture::awaitPreview(form.get());
+        QVERIFY2(text.contains(u"Stricter: 2 approvals instead of 1") &&
+                     text.contains(u"Also allows: emergency approvals") &&
+                     !text.contains(u"WEAKER"),
+                 qPrintable(text));
+        QCOMPARE(toneOfPreview(*form), console::toneName(console::Tone::Info));
+        auto *send = ConsoleFixture::child<QPushButton>(form.get(), u"send"_s);
+        QCOMPARE(send->text(), u"&Protect folder"_s);
+        ConsoleFixture::click(send);
+        test::waitUntilClosed(form.get());
+        QCOMPARE(
+            m_fixture->broker.count(
+                "environments e JOIN projects p ON p.id = e.project_id WHERE p.name = 'analytics'"),
+            1);
+    }
+
+    void aRuleMovedAboveIsSavedAtOnceAndCanBecomeAnException()
+    {
+        open(u"newPolicy"_s);
+        test::setCondition(m_form, u"secret_ref_prefix"_s, u"shop/prod/"_s);
+        part<QSpinBox>(u"min_approvers"_s)->setValue(2);
+        part<QComboBox>(u"approver_role_id"_s)->setCurrentText(u"security"_s);
+        QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
+        part<console::Banner>(u"outranked"_s)->findChild<QPushButton *>()->click();
+        const QString text = ConsoleFixture::awaitPreview(m_form);
+        QVERIFY2(text.contains(u"Different approvers: 2 of security instead of"), qPrintable(text));
+        QCOMPARE(toneOfPreview(*m_form), console::toneName(console::Tone::Info));
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Create rule"_s);
+        clickOn(m_form, u"send"_s);
+        test::waitUntilClosed(m_form.data());
+
+        auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
+        test::chooseRow(page, u"Folder shop/prod/"_s);
+        QTRY_VERIFY(test::offers(page, u"addSuggestedCondition"_s));
+        test::press(page, u"addSuggestedCondition"_s);
+        m_form = m_fixture->dialog<console::FormDialog>();
+        test::settle(m_fixture->session());
+        clickOn(m_form, u"send"_s);
+        test::waitUntilClosed(m_form.data());
+        QCOMPARE(m_fixture->broker.count(R"(policy_rules WHERE priority = 201 AND selector =
+            '{"secret_ref_prefix": "shop/prod/", "environment_type": "prod"}')"),
+                 1);
+        QTRY_VERIFY(!test::offers(page, u"moveAsAdvised"_s));
+    }
+
 private:
+    static QString toneOfPreview(QWidget &form)
+    {
+        return ConsoleFixture::child<console::Banner>(&form, u"preview"_s)
+            ->property("tone")
+            .toString();
+    }
+
     void open(const QString &button)
     {
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);

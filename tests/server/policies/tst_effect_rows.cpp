@@ -92,6 +92,22 @@ const std::vector<RuleEdit> &ruleEdits()
     return table;
 }
 
+api::Effect effectInShop(const RuleSet &before, const RuleSet &after)
+{
+    return domain::effectOf(
+        before, after,
+        {{.storeId = before.stores.front().id,
+          .paths = {u"crm/db"_s, u"shop/prod/db"_s, u"shop/prod/pay"_s}}},
+        {.grants = {api::Grant{.permissions = {model::permissions::secretList}}}});
+}
+
+void addApprovalAndEmergencyRole(api::Workflow &workflow)
+{
+    ++workflow.minApprovers;
+    workflow.emergencyRoleId = QUuid::createUuid();
+    workflow.emergencyRoleName = u"on-call"_s;
+}
+
 } // namespace
 
 class TestEffectRows : public QObject
@@ -115,17 +131,73 @@ private Q_SLOTS:
         const RuleSet before = rulesOfShop();
         RuleSet after = before;
         one.edit(after);
-        const std::vector<domain::SecretArea> secrets{
-            {.storeId = before.stores.front().id,
-             .paths = {u"crm/db"_s, u"shop/prod/db"_s, u"shop/prod/pay"_s}}};
-        const domain::Caller reader{
-            .grants = {api::Grant{.permissions = {model::permissions::secretList}}}};
 
-        const api::Effect effect = domain::effectOf(before, after, secrets, reader);
+        const api::Effect effect = effectInShop(before, after);
         QCOMPARE(effect.changedSecrets, one.changedSecrets);
         QCOMPARE(effect.lines.isEmpty(), one.changedSecrets == 0);
         QVERIFY(!effect.isPartial);
         QVERIFY(domain::effectOf(before, after, {}, domain::Caller()).isPartial);
+    }
+
+    void aTradeOffSaysBothAndKeepsTheOldMembers()
+    {
+        const RuleSet before = rulesOfShop();
+        RuleSet after = before;
+        addApprovalAndEmergencyRole(after.workflows.front());
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isWeaker && effect.isMixed);
+        QCOMPARE(effect.weakerSecrets, 2);
+        const api::EffectRow &row = effect.rows.at(0);
+        QVERIFY(row.isWeaker && row.isMixed && !row.isStricter);
+        QCOMPARE(row.text,
+                 u"2 secrets get WEAKER: shop/prod/ lets “on-call” approve in an emergency."_s);
+        QCOMPARE(row.change, u"lets “on-call” approve in an emergency."_s);
+        QCOMPARE(effect.lines, QStringList{row.text});
+        QCOMPARE(effect.summaryLines,
+                 QStringList{u"Rules change for shop/prod/ (2 secrets). Stricter: 3 approvals "
+                             "instead of 2. Also allows: emergency approvals by “on-call”."_s});
+        // A caller who can't see what is lost gets the warning.
+        QVERIFY(domain::effectOf(before, after, {}, domain::Caller()).isRealLoss());
+    }
+
+    void aRealLossInAnotherFolderComesFirst()
+    {
+        RuleSet before = rulesOfShop();
+        before.policies.pop_back();
+        RuleSet after = before;
+        addApprovalAndEmergencyRole(after.workflows.front());
+        after.workflows.back().minApprovers = 0;
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isRealLoss());
+        QCOMPARE(effect.rows.size(), 2U);
+        QVERIFY(effect.rows.front().isRealLoss() && effect.rows.back().isMixed);
+        QCOMPARE(effect.summaryLines.front(), effect.rows.front().text);
+    }
+
+    void aTradeOffHidesNoLossForANamedEnvironment()
+    {
+        RuleSet before = rulesOfShop();
+        before.workflows.at(1).minApprovers = 4;
+        RuleSet after = before;
+        addApprovalAndEmergencyRole(after.workflows.back());
+        after.workflows.at(1).minApprovers = 3;
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isRealLoss());
+        const QString line = effect.rows.at(0).summaryLine;
+        QVERIFY2(line.contains(u"WEAKER") && line.contains(u"2 approvals instead of 1") &&
+                     line.contains(u"“shop/lab”): 3 approvals instead of 4"),
+                 qPrintable(line));
+    }
+
+    void aGainForReadsOffsetsNoLossForChanges()
+    {
+        RuleSet before = rulesOfShop();
+        before.workflows.front().maxAccessSeconds = 60;
+        before.workflows.front().justificationPattern = u"OPS"_s;
+        RuleSet after = before;
+        after.workflows.front().maxAccessSeconds = 0;
+        after.workflows.front().justificationPattern.clear();
+        QVERIFY(effectInShop(before, after).isRealLoss());
     }
 };
 

@@ -537,6 +537,24 @@ private Q_SLOTS:
         QVERIFY(findings.front().isOtherWeaker);
     }
 
+    void aConditionIsSuggestedOnlyIfItResolvesTheFinding()
+    {
+        const Selector production{{u"environment_type"_s, u"prod"_s}};
+        const auto findingsFor = [&](const Selector &selector, int priority) {
+            return lintPolicies(sb::test::withClaims(
+                typedWorld({rule(1, selector, lax, priority), rule(2, production, strict)})));
+        };
+        Selector folder{{u"secret_ref_prefix"_s, u"prod/a/"_s}};
+        QCOMPARE(findingsFor(folder, 101).at(0).suggestedCondition, production);
+        // The condition doesn't resolve a tie, and would take other secrets from a broader rule.
+        QVERIFY(findingsFor(folder, 100).at(0).suggestedCondition.empty());
+        QVERIFY(findingsFor(reads, 101).at(0).suggestedCondition.empty());
+        QVERIFY(
+            findingsFor({{u"secret_ref_prefix"_s, u"p"_s}}, 101).at(1).suggestedCondition.empty());
+        folder.insert(production.begin(), production.end());
+        QVERIFY(findingsFor(folder, 101).empty());
+    }
+
     void finds()
     {
         QFETCH(const LintInput, input);

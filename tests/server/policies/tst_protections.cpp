@@ -231,13 +231,38 @@ private Q_SLOTS:
             VERIFY_STATUS(reply, 200);
             const QJsonValue objection = reply.json()[u"objections"][0];
             QCOMPARE(objection[u"code"].toString(), u"weaker"_s);
-            QVERIFY2(objection[u"text"].toString().endsWith(
-                         u"it needs 2 of shop/prod approvers instead of 3 approvers."),
+            QVERIFY(!objection[u"is_mixed"].toBool());
+            QVERIFY2(objection[u"text"].toString().contains(u"Weaker: 2 approvals instead of 3."),
                      reply.body.constData());
             QVERIFY2(reply.body.contains("New warning about the rule “production”"),
                      reply.body.constData());
         }
         QCOMPARE(shop.objections(production), QStringList());
+        // Another condition would make `protect` reject its own policy.
+        const QJsonValue finding = shop.read(u"/policies/lint"_s)[0];
+        QVERIFY(finding[u"is_other_weaker"].toBool());
+        QVERIFY(finding[u"suggested_condition"].isUndefined());
+    }
+
+    void aTradeOffNeedsWeakenAndIsAuditedWithBothSides()
+    {
+        Shop shop;
+        shop.addRule(u"production"_s, R"("min_approvers":2,"max_access_seconds":3600)",
+                     R"("environment_type":"prod")", 200);
+        const QByteArray joining = R"("approvers":[],"approvals":1,"production":true)";
+        VERIFY_STATUS(shop.protect(joining), 409);
+        const Reply saved = shop.protect(joining + R"(,"weaken":true)");
+        VERIFY_STATUS(saved, 200);
+        QVERIFY(saved.json()[u"objections"][0][u"is_mixed"].toBool());
+        const QJsonValue effect = saved.json()[u"effect"];
+        QVERIFY(effect[u"is_weaker"].toBool() && effect[u"is_mixed"].toBool());
+
+        const QJsonValue event = shop.read(u"/audit-events?action=protection.weaken"_s)[0];
+        QCOMPARE(event[u"metadata"][u"weaker_secrets"].toInt(), 2);
+        QVERIFY2(!event[u"text"].toString().contains(u"weaken"),
+                 qPrintable(event[u"text"].toString()));
+        QVERIFY(event[u"note"].toString().contains(
+            u"Stricter: 2 approvals instead of 1. Also allows: longer read access."));
     }
 
     void namesTheRequestsThatKeepTheirRules()

@@ -107,6 +107,113 @@ const std::vector<WorkflowChange> &workflowChanges()
     return table;
 }
 
+struct TradeOff
+{
+    const char *name;
+    /// Edits a workflow that needs two leads, a ticket and a fresh login.
+    std::function<void(Workflow &)> edit;
+    bool isRealLoss;
+    QString text;
+};
+
+Workflow twoLeadsWithTicket()
+{
+    return {.minApprovers = 2,
+            .approverRoleId = leadsId,
+            .approverRoleName = u"leads"_s,
+            .justificationPattern = u"OPS-[0-9]"_s,
+            .freshLoginSeconds = 600,
+            .notificationChannels = {u"email:approvers"_s}};
+}
+
+void setSecurityApprovers(Workflow &workflow, int count)
+{
+    workflow.minApprovers = count;
+    workflow.approverRoleId = securityId;
+    workflow.approverRoleName = u"security"_s;
+}
+
+void allowEmergencies(Workflow &workflow)
+{
+    workflow.emergencyRoleId = securityId;
+    workflow.emergencyRoleName = u"security"_s;
+}
+
+const std::vector<TradeOff> &approvalTradeOffs()
+{
+    static const std::vector<TradeOff> table{
+        {"more approvals and emergencies",
+         [](Workflow &w) {
+             w.minApprovers = 3;
+             allowEmergencies(w);
+         },
+         false,
+         u"Stricter: 3 approvals instead of 2. Also allows: emergency approvals by “security”."_s},
+        {"another group and no ticket",
+         [](Workflow &w) {
+             w.furtherGroups.push_back({securityId, u"security"_s, 1});
+             w.justificationPattern.clear();
+         },
+         false,
+         u"Stricter: 3 approvals instead of 2 (2 of leads and 1 of security). Also allows: requests without a ticket."_s},
+        {"different approvers", [](Workflow &w) { setSecurityApprovers(w, 2); }, false,
+         u"Different approvers: “security” instead of “leads”."_s},
+        {"more and different approvers", [](Workflow &w) { setSecurityApprovers(w, 3); }, false,
+         u"Stricter: 3 approvals instead of 2. Different approvers: “security” instead of “leads”."_s},
+        {"fewer and different approvers", [](Workflow &w) { setSecurityApprovers(w, 1); }, true,
+         u"Weaker: 1 approval instead of 2. Different approvers: “security” instead of “leads”."_s},
+        {"different approvers offset nothing",
+         [](Workflow &w) {
+             setSecurityApprovers(w, 2);
+             w.maxAccessSeconds = 60;
+         },
+         true,
+         u"Different approvers: “security” instead of “leads”. Weaker: allows longer read access."_s},
+        {"more approvals, but from anybody",
+         [](Workflow &w) {
+             w.minApprovers = 3;
+             w.approverRoleId.reset();
+         },
+         true,
+         u"Stricter: 3 approvals instead of 2. Weaker: allows any approver in place of 2 of leads."_s},
+        {"more approvals and self-approval",
+         [](Workflow &w) {
+             w.minApprovers = 3;
+             w.allowSelfApproval = true;
+         },
+         true, u"Stricter: 3 approvals instead of 2. Weaker: allows self-approval."_s},
+        {"no approval and a fresher login",
+         [](Workflow &w) {
+             w.minApprovers = 0;
+             w.freshLoginSeconds = 60;
+         },
+         true, u"Weaker: no approval instead of 2. Stricter: more recent login required."_s},
+        {"one setting for another",
+         [](Workflow &w) {
+             w.freshLoginSeconds = 60;
+             w.maxAccessSeconds = 60;
+         },
+         false, u"Stricter: more recent login required. Also allows: longer read access."_s},
+        {"one setting for two",
+         [](Workflow &w) {
+             w.freshLoginSeconds = 60;
+             w.maxAccessSeconds = 60;
+             w.justificationPattern.clear();
+         },
+         true,
+         u"Weaker: allows longer read access, requests without a ticket. Stricter: more recent login required."_s},
+        {"a setting doesn't offset emergencies",
+         [](Workflow &w) {
+             w.freshLoginSeconds = 60;
+             allowEmergencies(w);
+         },
+         true,
+         u"Weaker: allows emergency approvals by “security”. Stricter: more recent login required."_s},
+        {"another pattern is no gain", [](Workflow &w) { w.justificationPattern = u"."_s; }, true,
+         u"Weaker: allows other tickets."_s}};
+    return table;
+}
+
 } // namespace
 
 class TestRequirementLosses : public QObject
@@ -127,17 +234,33 @@ private Q_SLOTS:
     {
         QFETCH(const int, at);
         const WorkflowChange &change = workflowChanges().at(static_cast<std::size_t>(at));
-        const Workflow before{.minApprovers = 2,
-                              .approverRoleId = leadsId,
-                              .approverRoleName = u"leads"_s,
-                              .justificationPattern = u"OPS-[0-9]"_s,
-                              .freshLoginSeconds = 600,
-                              .notificationChannels = {u"email:approvers"_s}};
+        const Workflow before = twoLeadsWithTicket();
         Workflow after = before;
         change.edit(after);
         QCOMPARE(domain::lossesOf(before, after, api::RequestType::Read).join(u'|'), change.loss);
         QCOMPARE(domain::lossesOf(before, after, api::RequestType::Patch).join(u'|'),
                  change.isOnlyForReads ? QString() : change.loss);
+    }
+
+    void onlyOffsetLossesAreTradeOffs_data()
+    {
+        QTest::addColumn<int>("at");
+        int at = 0;
+        for (const TradeOff &tradeOff : approvalTradeOffs())
+            QTest::newRow(tradeOff.name) << at++;
+    }
+
+    void onlyOffsetLossesAreTradeOffs()
+    {
+        QFETCH(const int, at);
+        const TradeOff &tradeOff = approvalTradeOffs().at(static_cast<std::size_t>(at));
+        const Workflow before = twoLeadsWithTicket();
+        Workflow after = before;
+        tradeOff.edit(after);
+        const auto comparison = domain::compareWorkflows(before, after, api::RequestType::Read);
+        QCOMPARE(comparison.isRealLoss, tradeOff.isRealLoss);
+        QCOMPARE(domain::comparisonText(comparison), tradeOff.text);
+        QVERIFY(!domain::lossesOf(before, after, api::RequestType::Read).isEmpty());
     }
 
     void anyApprovalIsMoreThanNone()
