@@ -1,13 +1,12 @@
 // Decides several requests with one confirmation. Each gets a vote of its own.
-import {get, isProblem, poster} from './api.js';
+import {get, getOnce, isProblem, poster} from './api.js';
+import {changeText, newConcernText, reviewAgainText, withSeenEffect} from './confirmation.js';
 import {h, setText, update} from './dom.js';
 import {Cancelled, Slip, ask, field, messageOf} from './forms.js';
-import {keySummary} from './key_changes.js';
-import {prose} from './links.js';
 import {follow} from './notices.js';
 import {projectName} from './project_names.js';
-import {dueNote, factsToDecide, randomText, shortKeys, warningsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, historyText, isProduction, laterTag, progressText, secretText} from './request_text.js';
+import {keysToDecide, reasonBlock, shortFacts, shortKeys, warningsToDecide} from './request_facts.js';
+import {actionText, approvalEffect, firstRequestText, isProduction, laterTag, progressText, secretText} from './request_text.js';
 import {me} from './session.js';
 import {counted, personText, visible} from './words.js';
 
@@ -52,14 +51,6 @@ export function actionOfSet(members) {
   return `change ${counted(new Set(members.map(({summary}) => summary.place)).size, 'secret')}`;
 }
 
-/** @param {AccessRequest} request Is routine, and has its keys beside its name. */
-function shortFacts(request) {
-  const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
-  return [...warningsToDecide(request), dueNote(request),
-    request.key_changes?.keys.length === 0 && h('p', {class: 'hint'}, keySummary(request.key_changes)),
-    random.size > 0 && h('p', {class: 'hint'}, `Random values have ${[...random].join(', or ')}.`)];
-}
-
 /** One request of the confirmation. */
 class Entry {
   /**
@@ -69,7 +60,7 @@ class Entry {
   constructor(request, verb) {
     this.request = request;
     this.verb = verb;
-    this.post = poster();
+    this.post = poster({isDecision: true});
     this.hasVote = false;
     this.isDifferent = false;
     this.tick = h('input', {type: 'checkbox', checked: true});
@@ -92,13 +83,10 @@ class Entry {
   /** What the line of the request does not say. */
   notes() {
     const {request} = this;
-    const isShort = request.summary.is_routine;
-    const history = historyText(isShort ? {...request, history: {is_first_for_project: Boolean(request.history?.is_first_for_project)}} : request);
-    return /** @type {HTMLElement[]} */ ([...isShort ? shortFacts(request) : factsToDecide(request, actionText(request)),
+    return /** @type {HTMLElement[]} */ ([reasonBlock(request), ...warningsToDecide(request),
+      ...request.summary.is_routine ? shortFacts(request) : [h('p', {}, actionText(request)), ...keysToDecide(request)],
       laterTag(request) && h('p', {}, laterTag(request)),
-      request.comment_count && h('p', {class: 'hint'}, `Its page has ${counted(request.comment_count, 'comment')}.`),
-      request.justification && h('div', {class: 'reason', tabindex: 0}, prose(request.justification)),
-      history && h('p', {class: 'hint'}, history),
+      firstRequestText(request) && h('p', {class: 'hint'}, firstRequestText(request)),
       this.verb === 'approve' && h('p', {class: 'hint'}, approvalEffect(request))].filter(Boolean));
   }
 
@@ -109,13 +97,14 @@ class Entry {
 
   /** @param {AccessRequest} request With its warnings, which lists do not have. */
   show(request) {
+    const hasNewConcern = Boolean(newConcernText(this.request, request));
     this.request = request;
     update(this.keys, ...request.summary.is_routine ? shortKeys(request) : []);
     this.drawNotes([]);
     if (!alikePath(request)) {
       this.end(false, `Left out. ${request.status === 'pending' ? 'It does not wait for your vote.' : progressText(request)}`);
-    } else if (this.verb === 'approve' && !request.summary.is_routine && !this.isDifferent) {
-      // Only once, because the person may tick it again.
+    } else if (this.verb === 'approve' && (hasNewConcern || !request.summary.is_routine && !this.isDifferent)) {
+      // Only once for each concern, because the person may tick it again.
       this.isDifferent = true;
       this.tick.checked = false;
       this.element.parentElement?.prepend(this.element);
@@ -128,10 +117,7 @@ class Entry {
     const before = this.request;
     /** @type {AccessRequest} */
     const found = await get(`requests/${before.id}`).catch(() => before);
-    if (this.request !== before || this.tick.disabled) return;
-    // The effect that the person reads must not change unnoticed. The response to the vote reports any other approvals.
-    const {approve_count: count, approval_effect: effect} = before;
-    this.show({...found, approve_count: count, approval_effect: effect});
+    if (this.request === before && !this.tick.disabled) this.show(withSeenEffect(before, found));
   }
 
   /**
@@ -156,13 +142,20 @@ class Entry {
 
   /**
    * @param {string} text The comment or the reason.
+   * @param {AccessRequest} seen As it was shown when the user confirmed.
    * @returns {Promise<boolean>} False if each further vote would wait for the same server or login.
    */
-  async vote(text) {
-    const {id, approve_count: count} = this.request;
+  async vote(text, seen) {
+    const {id, approve_count: count, warnings} = seen;
     // With the count, nobody gives the last approval without knowing it.
-    const body = this.verb === 'approve' ? {comment: text, approve_count: count} : {reason: text};
+    const body = this.verb === 'approve' ? {comment: text, approve_count: count, seen_warnings: warnings} : {reason: text};
     try {
+      const current = this.verb === 'approve' && await getOnce(`requests/${id}`);
+      if (current?.may_decide && changeText(seen, current)) {
+        this.showResult(reviewAgainText(changeText(seen, current)), 'bad');
+        this.show(current);
+        return true;
+      }
       /** @type {AccessRequest} */
       const decided = await this.post(`requests/${id}/${this.verb}`, {approver_id: me().id, ...body});
       follow(decided, true);
@@ -175,6 +168,7 @@ class Entry {
 
   /** @param {unknown} error */
   async explain(error) {
+    if (isProblem(error, 'signed_in_again')) throw error;
     if (error instanceof Cancelled) {
       this.showResult('Your vote was not sent, because it needs a recent sign-in.', 'bad');
       return false;
@@ -183,10 +177,10 @@ class Entry {
       this.showResult(`It is unclear whether your vote counts. You can send it again. ${messageOf(error)}`, 'bad');
       return false;
     }
-    const hasChanged = isProblem(error, 'precondition_failed');
-    this.showResult(hasChanged ? 'The approvals have changed meanwhile. Read the effect above, then approve again.' : messageOf(error), 'bad');
     try {
-      this.show(await get(`requests/${this.request.id}`));
+      const current = await get(`requests/${this.request.id}`);
+      this.showResult(isProblem(error, 'precondition_failed') ? reviewAgainText(changeText(this.request, current)) : messageOf(error), 'bad');
+      this.show(current);
     } catch (other) {
       this.end(false, `Left out, because it was not loaded. ${messageOf(other)}`);
     }
@@ -200,10 +194,10 @@ class Entry {
  */
 async function voteOnEach(confirmed, text) {
   for (const entry of confirmed) entry.showResult('Not sent yet.', 'plain');
-  for (const entry of confirmed) {
+  for (const [entry, seen] of new Map(confirmed.map((each) => [each, each.request]))) {
     if (entry.tick.disabled) continue;
-    if (!entry.isTicked) entry.showResult('Not sent, because it has got a warning meanwhile.', 'bad');
-    else if (!await entry.vote(text)) return;
+    if (!entry.isTicked) entry.showResult('Not sent: this request has a new warning or comment.', 'bad');
+    else if (!await entry.vote(text, seen)) return;
   }
 }
 
@@ -251,7 +245,8 @@ export async function decideAlike(alike, verb) {
   const list = h('ul', {class: 'alike'}, ...[...new Set([...different(), ...entries])].map((entry) => entry.element));
   const buttons = () => [...list.closest('form')?.querySelectorAll('.buttons button') ?? []];
   const oddText = () => different().length === 0 ? ''
-    : `${counted(different().length, 'request')} at the top ${different().length === 1 ? 'has' : 'have'} a warning. Tick only what you have checked.`;
+    : `${counted(different().length, 'request')} at the top ${different().length === 1 ? 'has' : 'have'} a warning or comment. ` +
+      'Tick only what you have checked.';
   const odd = h('p', {class: 'note bad total', role: 'status'}, oddText());
   const common = h('div', {class: 'alike remarks'});
   drawCommonNotes(entries, common);
@@ -280,12 +275,13 @@ export async function decideAlike(alike, verb) {
     if (confirmed.length === 0) throw new Error('No request is ticked.');
     if (!isApproval && !text.value.trim()) throw new Slip(text, 'Enter a reason.');
     list.setAttribute('inert', '');
-    await voteOnEach(confirmed, text.value.trim());
-    list.removeAttribute('inert');
+    await voteOnEach(confirmed, text.value.trim()).finally(() => {
+      list.removeAttribute('inert');
+      recount();
+    });
     const missed = confirmed.filter((entry) => !entry.hasVote).map((entry) => secretText(entry.request));
     if (missed.length === 0) return;
     setText(buttons()[0], 'Close');
-    recount();
     const named = missed.slice(0, 3).join(', ') + (missed.length > 3 ? ` and ${missed.length - 3} more` : '');
     throw new Error(`You have ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
       `The list says what has happened to ${named}.`);

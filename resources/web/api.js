@@ -4,7 +4,7 @@ import {setServerTime} from './time.js';
 /** The address of the start page. It has the path of SB_PUBLIC_URL, if any. */
 export const root = new URL('../..', import.meta.url);
 
-/** An error of the API (docs/errors.md), or `offline` if there was no answer. */
+/** An error of the API (docs/errors.md), `offline` if there was no answer, or `signed_in_again` from `callOnce`. */
 export class Problem extends Error {
   /**
    * @param {string} code
@@ -137,6 +137,23 @@ async function callSignedIn(path, options) {
 }
 
 /**
+ * For decisions, which are never repeated after a sign-in: it may come hours later, or from another tab.
+ * @param {string} path
+ * @param {Options} options
+ */
+async function callOnce(path, options) {
+  try {
+    return await call(path, options);
+  } catch (error) {
+    await recover(error);
+    throw new Problem('signed_in_again', 'Signing in does not submit your decision. Review the details, then confirm again.');
+  }
+}
+
+/** @param {string} path Of a request that is checked right before a decision. */
+export const getOnce = (path) => callOnce(path, {});
+
+/**
  * @param {string} path
  * @param {Record<string, string>} [query]
  * @param {Options['seeHeaders']} [seeHeaders]
@@ -183,15 +200,16 @@ export function remove(path) {
 /**
  * Returns a function that posts for one button. Each press has its own Idempotency-Key. If a response
  * is lost, the same call is repeated with the same key, so the server acts only once.
+ * @param {{isDecision?: boolean}} options
  */
-export function poster() {
+export function poster({isDecision = false} = {}) {
   let pending = {text: '', key: ''};
   return async (/** @type {string} */ path, /** @type {unknown} */ body = undefined) => {
     const text = JSON.stringify([path, body]);
     if (pending.text !== text) pending = {text, key: crypto.randomUUID()};
     for (let attempt = 1; ; ++attempt) {
       try {
-        const result = await callSignedIn(path, {method: 'POST', body, key: pending.key});
+        const result = await (isDecision ? callOnce : callSignedIn)(path, {method: 'POST', body, key: pending.key});
         pending = {text: '', key: ''};
         return result;
       } catch (error) {

@@ -1,111 +1,61 @@
 // The dialogs that approve, reject and withdraw a request, or comment on it. Each states the effect first.
 import {accessTag} from './access.js';
 import {get, isProblem, poster} from './api.js';
-import {h, setText, update} from './dom.js';
+import {liveFacts} from './confirmation.js';
+import {h} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
-import {factsToDecide} from './request_facts.js';
-import {actionText, approvalEffect, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName,
-  secretText, withLocalTimes} from './request_text.js';
+import {keysToDecide, reasonBlock, warningsToDecide} from './request_facts.js';
+import {approvalEffect, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName, sentenceParts,
+  withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
 
 /** @param {AccessRequest} request */
 function subject(request) {
-  return h('p', {}, `${actionText(request)} of `, h('strong', {}, secretText(request)), ' ',
-    productionTag(request), ' ', laterTag(request), accessTag(request));
+  return h('p', {}, ...sentenceParts(request, (name) => h('strong', {}, name)), ' ', productionTag(request), ' ', laterTag(request), accessTag(request));
 }
 
 /**
  * @param {AccessRequest} request
- * @param {Omit<Parameters<typeof ask>[0], 'action'>} dialog
+ * @param {Omit<Parameters<typeof ask>[0], 'action'> & {isDecision?: boolean}} dialog
  * @param {(post: (verb: string, body?: object) => Promise<AccessRequest>) => Promise<AccessRequest>} decide
- * @returns {Promise<AccessRequest | undefined>} The request afterwards, unless the person has cancelled.
+ * @returns {Promise<AccessRequest | undefined>} The request afterwards, unless the person has cancelled or can no longer see it.
  */
-async function confirm(request, {fields = [], ...dialog}, decide) {
-  const post = poster();
+async function confirm(request, {fields = [], isDecision, ...dialog}, decide) {
+  const post = poster({isDecision});
   let decided;
   await ask({...dialog, fields: [subject(request), ...fields], action: async () => {
     try {
       decided = await decide((verb, body) => post(`requests/${request.id}/${verb}`, body));
     } catch (error) {
-      if (!isProblem(error, 'not_pending')) throw error;
-      throw new Error(`This is no longer possible. ${progressText(await get(`requests/${request.id}`))}`);
+      if (!isProblem(error, 'not_pending', 'not_found', 'forbidden')) throw error;
+      const current = await get(`requests/${request.id}`).catch((other) => isProblem(other, 'not_found') ? undefined : Promise.reject(other));
+      // Otherwise the dialog closes, and the page explains that the request is gone.
+      if (current) throw error.code === 'not_pending' ? new Error(`This is no longer possible. ${progressText(current)}`) : error;
     }
   }});
   return decided;
 }
 
-/**
- * Not every warning comes with an event, and the page may be five minutes old. So the dialog reloads the request: immediately, and then
- * while an agent is being asked for the keys.
- * @param {AccessRequest} first
- * @param {HTMLElement} effect
- * @param {(request: AccessRequest) => string | false} effectOf False leaves the effect as it is.
- */
-function liveFacts(first, effect, effectOf) {
-  const element = h('div', {'class': 'remarks', 'aria-live': 'polite'});
-  // While an agent is asked for the keys, the page loads all the time.
-  let isFresh = Boolean(first.key_changes?.is_refreshing);
-  /** @param {AccessRequest} request */
-  function show(request) {
-    const isRefreshing = Boolean(request.key_changes?.is_refreshing);
-    update(element, ...factsToDecide(request));
-    setText(effect, effectOf(request) || (effect.textContent ?? ''));
-    element.setAttribute('aria-busy', String(isRefreshing));
-    if (isRefreshing) setTimeout(() => element.isConnected && reloadQuietly(request), 1000);
-  }
-  async function reload() {
-    show(await get(`requests/${first.id}`));
-    isFresh = true;
-  }
-  // If loading fails, the dialog keeps showing what it already has.
-  const reloadQuietly = (/** @type {AccessRequest} */ known) => reload().catch(() => show(known));
-  show(first);
-  if (!isFresh) reloadQuietly(first);
-  return {
-    element,
-    /** Throws if the person has confirmed facts that were out of date. */
-    async check() {
-      if (isFresh) return;
-      const shownText = () => `${effect.textContent} ${element.textContent}`;
-      const before = shownText();
-      await reload();
-      if (shownText() !== before) throw new Error('The request has changed meanwhile. Read the facts above, then approve again.');
-    },
-  };
-}
-
 /** @param {AccessRequest} request */
 export function approve(request) {
-  let shown = request;
-  const effect = h('p', {class: `note ${isProduction(request) ? 'production' : 'plain'}`}, approvalEffect(shown));
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
-  // The vote itself tells of other approvals.
-  const facts = liveFacts(request, effect, (now) => now.may_decide && now.approve_count === shown.approve_count && approvalEffect(now));
-  const fields = [effect, facts.element, field('Comment', comment, 'Optional. The requester sees it.')];
+  const facts = liveFacts(request, {tone: isProduction(request) ? 'production' : 'plain', effectOf: approvalEffect, isAllowed: (now) => now.may_decide});
+  const fields = [...facts.elements, field('Comment', comment, 'Optional. The requester sees it.')];
   const words = request.deletes_secret ? {title: 'Approve this delete?', submit: 'Approve delete', isDangerous: true}
     : {title: 'Approve this request?', submit: 'Approve'};
-  return confirm(request, {...words, fields}, async (post) => {
-    await facts.check();
-    try {
-      // With the count, nobody gives the last approval without knowing it.
-      return await post('approve', {approver_id: me().id, comment: comment.value.trim(), approve_count: shown.approve_count,
-        deletes_secret: request.deletes_secret});
-    } catch (error) {
-      if (!isProblem(error, 'precondition_failed')) throw error;
-      shown = await get(`requests/${request.id}`);
-      setText(effect, approvalEffect(shown));
-      throw new Error('The approvals have changed meanwhile. Read the effect above, then approve again.');
-    }
-  });
+  // With the count, nobody gives the last approval without knowing it.
+  return confirm(request, {...words, fields, isDecision: true}, (post) => facts.approve((seen) => post('approve',
+    {approver_id: me().id, comment: comment.value.trim(), approve_count: seen.approve_count, seen_warnings: seen.warnings,
+      deletes_secret: request.deletes_secret})));
 }
 
 /** @param {AccessRequest} request */
 export function reject(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const fields = [field('Reason', reason, `One rejection ends the request. ${requesterName(request)} sees your reason.`)];
-  return confirm(request, {title: 'Reject this request?', submit: 'Reject', isDangerous: true, fields}, (post) => {
+  return confirm(request, {title: 'Reject this request?', submit: 'Reject', isDangerous: true, fields, isDecision: true}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter a reason.');
     return post('reject', {approver_id: me().id, reason: reason.value.trim()});
   });
@@ -151,14 +101,12 @@ const noValue = 'Everyone who can see the request reads it. Do not put a value h
 /** @param {AccessRequest} request */
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
-  const effect = h('p', {class: 'note bad'});
-  const facts = liveFacts(request, effect, (now) => now.status === 'pending' &&
-    `${progressText(now)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`);
-  const fields = [effect, facts.element, field('Reason', reason, noValue)];
-  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields}, async (post) => {
+  const facts = liveFacts(request, {tone: 'bad', isAllowed: (now) => now.may_use_emergency, effectOf: (now) =>
+    `${progressText(now)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`});
+  const fields = [...facts.elements, field('Reason', reason, noValue)];
+  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields, isDecision: true}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
-    await facts.check();
-    return post('emergency', {reason: reason.value.trim()});
+    return facts.approve((seen) => post('emergency', {reason: reason.value.trim(), seen_warnings: seen.warnings}));
   });
 }
 
@@ -167,7 +115,8 @@ export function closeReview(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
   const {user_name: name, user_email: email, reason} = request.emergency ?? {};
   const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} approved without votes:`, prose(reason)),
-    ...factsToDecide(request), h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
+    reasonBlock(request), ...warningsToDecide(request), ...keysToDecide(request),
+    h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
   return confirm(request, {title: 'Close the review of this emergency?', submit: 'Close review', fields}, (post) => {
     if (!comment.value.trim()) throw new Slip(comment, 'Enter what you have found.');
     return post('review', {comment: comment.value.trim()});

@@ -2,7 +2,9 @@
 import {secondsUntil} from './time.js';
 
 /** @param {RequestEvent} event True for a step of a job, a value or a rollout. Only the page and the notice of its request show it. */
-export function isStep({type, actor}) {
+export function isStep({type, actor, data}) {
+  // A failed rollout gets a tag in the list.
+  if (type === 'request.gitops_observation_finished') return data.polling_state !== 'failed';
   if (type === 'wrap.retrieve') return actor.startsWith('agent:');
   return /^(job\.|wrap\.|request\.gitops)/.test(type) && type !== 'wrap.expire';
 }

@@ -56,6 +56,9 @@ export class Slip extends Error {
   }
 }
 
+/** The user must read the dialog again before confirming. The message appears at the top, where they start reading. */
+export class NeedsReview extends Error {}
+
 /** The person has cancelled a step that an action needs. There is nothing to tell. */
 export class Cancelled extends Error {}
 
@@ -89,6 +92,7 @@ export function runner(fault, area) {
       // In a long form, the message must stand where the focus goes.
       const place = error instanceof Slip && error.control.closest('.field');
       if (place) place.append(fault);
+      else if (error instanceof NeedsReview) home?.prepend(fault);
       else if (fault.parentElement !== home) home?.insertBefore(fault, below);
       setText(fault, messageOf(error));
       if (error instanceof Slip) {
@@ -169,6 +173,10 @@ export function ask({title, cancel = 'Cancel', action, ...parts}) {
     dialog.showModal();
     /** @type {HTMLElement | null} */ (dialog.querySelector('[required]') ?? top)?.focus();
   });
+}
+
+export function closeDialogs() {
+  for (const dialog of document.querySelectorAll('dialog.question')) /** @type {HTMLDialogElement} */ (dialog).close();
 }
 
 // On iOS, the keyboard covers the page instead of making it smaller. Dialogs fit into the rest.

@@ -1,11 +1,11 @@
 // The gate covers the whole page while the person signs in. The page waits behind it as it was, with
 // everything that was typed.
 import {fill, h, heading} from './dom.js';
+import {setGateTitle} from './title.js';
 
 const card = h('div', {class: 'card'});
 const gate = h('dialog', {'class': 'gate', 'aria-label': 'Secret Broker'}, h('div', {}, brand(), card));
 let isNeeded = false;
-let titleBefore = '';
 // Esc and a phone's Back close a dialog, and browsers do not always let a page prevent that.
 document.addEventListener('keydown', (event) => isNeeded && event.key === 'Escape' && event.preventDefault());
 gate.addEventListener('cancel', (event) => event.preventDefault());
@@ -25,18 +25,17 @@ export function showGate(title, ...content) {
   fill(card, top, ...content);
   if (!isNeeded) {
     isNeeded = true;
-    titleBefore = document.title;
     document.body.append(gate);
     gate.showModal();
   }
-  document.title = `${title} – Secret Broker`;
+  setGateTitle(title);
   /** @type {HTMLElement} */ (card.querySelector('[autofocus]') ?? top).focus();
 }
 
 export function closeGate() {
   if (!isNeeded) return;
   isNeeded = false;
-  document.title = titleBefore;
+  setGateTitle('');
   gate.close();
   gate.remove();
   fill(card);

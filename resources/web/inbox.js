@@ -8,8 +8,9 @@ import {findAwaited, findOpen, findPast, getOpen, mayHave, unlessEmpty, waitingC
 import {projectName} from './project_names.js';
 import {maxListSize, row, rowLink, section} from './request_rows.js';
 import {isOwn} from './request_text.js';
-import {addressOf, currentLayout, currentPath, navigate, reloadData, setTitle} from './router.js';
+import {addressOf, currentLayout, currentPath, navigate, reloadData} from './router.js';
 import {holds, me} from './session.js';
+import {setTitle, setTitleCount} from './title.js';
 import {counted, visible} from './words.js';
 
 const step = 50;
@@ -72,12 +73,21 @@ async function findShown(all) {
   return words ? findOpen(name, limit, {search: words}) : all[name];
 }
 
+/**
+ * @param {AccessRequest[]} waiting
+ * @param {AccessRequest[]} emergency
+ */
+function setQueues(waiting, emergency) {
+  counts = {waiting: waiting.length, emergency: emergency.length};
+  queued = [...waiting, ...emergency];
+  setTitleCount(counts.waiting);
+}
+
 /** A page without the list shows only the numbers on the tabs. Summaries are most of the server's work for a list. */
 async function refreshCounts() {
   const [{items: waiting}, {items: emergency}, own] = await Promise.all([getOpen('waiting', limit), getOpen('emergency', limit), findAwaited()]);
   awaited = own;
-  counts = {waiting: waiting.length, emergency: emergency.length};
-  queued = [...waiting, ...emergency];
+  setQueues(waiting, emergency);
   drawTabs();
 }
 
@@ -115,8 +125,7 @@ async function refreshList() {
   const names = await Promise.all(ids.map(projectName));
   if (load !== lastLoad) return;
   [allWaiting, shown, awaited, projects] = [waiting, found, own, new Map(ids.map((id, at) => [id, names[at]]))];
-  counts = {waiting: waiting.length, emergency: emergency.length};
-  queued = [...waiting, ...emergency];
+  setQueues(waiting, emergency);
   drawInbox();
   whenLoaded?.();
 }
@@ -176,8 +185,8 @@ export function drawInbox() {
   const count = shown ? shown.requests.length + shown.running.length : -1;
   running.element.hidden = !shown?.running.length;
   update(running.list, ...(shown?.running ?? []).map((each) => row(each, isOnPage([each]))));
-  const commentTag = (/** @type {AccessRequest} */ {id, status}) => status === 'pending' && awaited.has(id) && tag('comment to answer', 'accent');
-  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), commentTag(members[0]))));
+  const awaitsReply = (/** @type {AccessRequest} */ {id, status}) => status === 'pending' && awaited.has(id);
+  update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), awaitsReply(members[0]))));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
     : empty('There are older requests. sbctl lists all of them.')));
   if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
@@ -185,7 +194,7 @@ export function drawInbox() {
   // Only for another row, or each update would undo the person's scrolling.
   if (current && links().indexOf(current) !== position) current.scrollIntoView({block: 'nearest'});
   if (current) position = links().indexOf(current);
-  if (isListAlone()) setTitle((counts.waiting > 0 ? `(${counts.waiting}) ` : '') + views[view()].title);
+  if (isListAlone()) setTitle(views[view()].title);
 }
 
 /** @param {View} name */

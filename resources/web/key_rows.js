@@ -149,7 +149,7 @@ export function keyRows(first, changed) {
         text.classList.remove('masked');
         if (wrapped.length > 0) {
           throw new Slip(text, `Line ${wrapped[0]} looks like the end of a wrapped base64 value. ` +
-            'Join it to the previous line, or quote the value if it really is “=”.');
+            'Join it to the previous line. If the value really is “=”, remove the line and add that key separately.');
         }
         throw new Slip(text, `Line ${unread[0] ?? 1} is not in the form KEY=value. Correct or remove it.`);
       }

@@ -12,7 +12,7 @@ import {acceptInvitation} from './invitation_page.js';
 import {knownValuesPage} from './known_values_page.js';
 import {newPage} from './new_page.js';
 import {followedRequests, noteForNotices, refreshNotices} from './notices.js';
-import {mayHave} from './open_lists.js';
+import {countWaiting, mayHave} from './open_lists.js';
 import {hasFailedLoad, load, reloader} from './reloads.js';
 import {requestPage} from './request_page.js';
 import {addressOf, currentPath, discardPage, mayChangePage, redrawPage, refreshPage, requestsOfPage, startRouter} from './router.js';
@@ -21,6 +21,7 @@ import {secretsPage, startsAtSecrets} from './secrets_page.js';
 import {holds, me, startSession} from './session.js';
 import {linkedSecrets, severalPage} from './several_page.js';
 import {followShortcut, showShortcuts} from './shortcuts.js';
+import {setTitleCount} from './title.js';
 
 /** @param {string} path The server knows the same pages, in shared/contract/browser_routes.h. */
 function pageAt(path) {
@@ -69,7 +70,19 @@ function needsPolling() {
   return !onPage || mayHave.emergency || mayHave.wanted || [...onPage, ...listedRequests(), ...followedRequests()].some(changesUnheard);
 }
 
+let isCounting = false;
+
+/** A background tab has no event stream and loads nothing but this count. Sessions expire at a fixed time, so polling never extends one. */
+async function refreshTitleCount() {
+  if (isCounting || !holds('secret.approve')) return;
+  isCounting = true;
+  const count = await countWaiting().catch(() => undefined);
+  isCounting = false;
+  if (document.hidden) setTitleCount(count);
+}
+
 function poll() {
+  if (document.hidden) refreshTitleCount();
   if (checkStream() && !hasFailedLoad() && !needsPolling() && ++pollsSinceLoad < pollsPerLoad) {
     // Keeps texts such as “5 minutes left” true.
     drawInbox();

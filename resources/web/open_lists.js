@@ -6,6 +6,7 @@ import {holds, me} from './session.js';
 import {waitingList} from './waiting_list.js';
 
 export const waitingCache = waitingList(maxListSize);
+const waitingFilter = {may_decide: 'true', with_reviews: 'true'};
 
 /** These lists are mostly empty. False while the last load was empty, and no event can have added a row. */
 export const mayHave = {emergency: true, wanted: true, mine: true};
@@ -37,7 +38,7 @@ export async function unlessEmpty(name, load) {
  * @returns {Promise<{items: AccessRequest[], hasMore: boolean}>}
  */
 export function getOpen(name, limit, more) {
-  const query = {...name === 'waiting' ? {may_decide: 'true', with_reviews: 'true'} : {may_use_emergency: 'true'}, ...more};
+  const query = {...name === 'waiting' ? waitingFilter : {may_use_emergency: 'true'}, ...more};
   const load = () => getFirst('requests', query, {limit: maxListSize, maxPages: limit / 10});
   if (more?.search) return load();
   return name === 'waiting' ? waitingCache.load(query) : unlessEmpty(name, load);
@@ -71,6 +72,9 @@ export async function findPast(isMine, limit, filter) {
   return {requests: all.filter(({id}) => !runs.some((each) => each.id === id)).sort((one, other) => rank(other) - rank(one)),
     running: runs, hasOlder: newest.hasMore};
 }
+
+/** Bypasses the cache, which relies on events. */
+export const countWaiting = async () => (await getFirst('requests', waitingFilter, {limit: maxListSize, maxPages: 1})).items.length;
 
 export async function findAwaited() {
   if (!holds('secret.request')) return new Set();

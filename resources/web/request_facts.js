@@ -2,11 +2,12 @@
 import {accessText} from './access.js';
 import {undoText} from './change_text.js';
 import {h, tag} from './dom.js';
-import {keyState, keySummary} from './key_changes.js';
+import {keySummary} from './key_changes.js';
+import {askedHint, keyTable, randomText} from './key_table.js';
 import {prose} from './links.js';
-import {actionText, missedTimeText, supplierText, warningRemarks} from './request_text.js';
-import {exact, planned, timeLeft} from './time.js';
-import {alphabetText, personText, storeText, visible} from './words.js';
+import {missedTimeText, warningRemarks, withLocalTimes} from './request_text.js';
+import {ago, exact, planned, timeLeft} from './time.js';
+import {nameText, personText, storeText, visible} from './words.js';
 
 /**
  * @param {string} name
@@ -16,18 +17,37 @@ export function fact(name, ...content) {
   return content.some(Boolean) && h('div', {}, h('dt', {}, name), h('dd', {}, ...content));
 }
 
-/**
- * @param {AccessRequest} request
- * @param {string} key
- */
-function askedHint(request, key) {
-  const asked = request.asked_values?.find((each) => each.key_name === key);
-  const missing = request.status === 'pending' ? 'waits for' : 'not entered by';
-  return asked && `${asked.entered_at ? 'entered by' : missing} ${supplierText(asked)}`;
+/** @param {string} time */
+export const timeAgo = (time) => h('time', {class: 'hint', datetime: time, title: exact(time)}, ago(time));
+
+/** @param {...Child} content Written by users. It scrolls, so that a long text cannot push the warnings out of view. */
+const userText = (...content) => h('div', {class: 'user-text', tabindex: 0}, ...content);
+
+/** @param {AccessRequest} request Users can take a colleague's name, so the email address is always shown. */
+export function reasonBlock({requester_name: name = '', requester_email: email = '', justification}) {
+  const hasName = Boolean(name && email) && !name.includes('@');
+  return h('div', {class: 'reason'},
+    h('p', {class: 'hint'}, `${hasName ? nameText(name) : personText(name, email)}'s reason`, hasName && ` · ${email}`),
+    justification ? userText(prose(justification)) : h('p', {class: 'hint'}, 'No reason given'));
 }
 
-/** @param {{length: number, alphabet?: string}} value */
-export const randomText = ({length, alphabet}) => `${length} characters of ${alphabetText(alphabet)}`;
+/** @param {RequestComment} comment */
+const commentHeader = (comment) => h('p', {class: 'hint'}, h('strong', {}, personText(comment.author_name, comment.author_email)), ' commented ',
+  timeAgo(comment.created_at));
+
+/** @param {AccessRequest} request */
+export const colleagueComment = ({colleague_comment: comment}) =>
+  comment && h('div', {class: 'remark accent comment'}, commentHeader(comment), userText(prose(comment.text)));
+
+/** @param {AccessRequest} request The newest comment comes first, because the others may scroll out of view. */
+export function correctionBlocks({correction}) {
+  if (!correction) return [];
+  const {changes, comments} = correction;
+  return [changes.length > 0 && h('div', {class: 'remark accent correction'}, h('p', {class: 'hint'}, 'Changes since the previous request'),
+    h('ul', {}, ...changes.map((text) => h('li', {}, withLocalTimes(text))))),
+  comments.length > 0 && h('div', {class: 'remark accent earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
+    userText(...[...comments].reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
+}
 
 /** @param {AccessRequest} request Returns its keys for one line. Only a change without warnings needs no more. */
 export function shortKeys(request) {
@@ -37,54 +57,33 @@ export function shortKeys(request) {
     h('span', {class: 'hint'}, generated.includes(key) ? ' random' : ` ${askedHint(request, key) ?? ''}`)));
 }
 
-/** @param {AccessRequest} request Suspicious keys come first, because many keys scroll. */
-function keyList(request) {
-  const generated = new Map(Object.entries(request.generated_values ?? {}));
-  const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
-  const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious);
-  const keys = [...request.target_keys].sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one)));
-  const source = (/** @type {string} */ key) => {
-    const random = generated.get(key);
-    const text = random ? `random, ${randomText(random)}` : askedHint(request, key);
-    return text && h('span', {class: 'hint'}, changes.get(key)?.note ? ' · ' : ' ', text);
-  };
-  const item = (/** @type {string} */ key) => h('li', {class: isSuspicious(key) && 'suspicious'}, h('code', {}, visible(key)),
-    request.removed_keys?.includes(key) && changes.get(key)?.state !== 'removed' && h('strong', {}, ' remove'),
-    ...keyState(changes.get(key)), source(key));
-  return [keys.length > 0 && h('ul', {class: changes.size > 0 ? 'key-list changes' : 'key-list'}, ...keys.map(item)),
-    request.key_changes && h('p', {class: 'hint'}, keySummary(request.key_changes))];
-}
-
-/** @param {AccessRequest} request */
+/** @param {AccessRequest} request Every confirmation shows these. */
 export function warningsToDecide(request) {
-  return [Boolean(missedTimeText(request)) && h('p', {class: 'remark accent'}, missedTimeText(request)), ...warningRemarks(request)];
+  return [Boolean(missedTimeText(request)) && h('p', {class: 'remark accent'}, missedTimeText(request)), ...warningRemarks(request),
+    colleagueComment(request), ...correctionBlocks(request)];
 }
 
 /** @param {AccessRequest} request */
-export const dueNote = ({due_at: due}) => due && h('p', {}, `With this change, the secret is due on ${exact(due)}.`);
+const dueNote = ({due_at: due}) => due && h('p', {}, `With this change, the secret is due on ${exact(due)}.`);
 
-/**
- * What every dialog shows that approves a request, with a vote or without. Warnings come first, because many keys scroll.
- * @param {AccessRequest} request
- * @param {string} [aboveKeys]
- */
-export function factsToDecide(request, aboveKeys = request.target_keys.length > 0 ? 'Keys' : '') {
-  return [...warningsToDecide(request),
-    Boolean(aboveKeys || request.key_changes) && h('div', {}, aboveKeys && h('p', {}, aboveKeys), ...keyList(request)),
-    dueNote(request),
-    request.undoes_id && h('p', {}, undoText(request))];
+/** @param {AccessRequest} request */
+export const keysToDecide = (request) => [keyTable(request), dueNote(request), request.undoes_id && h('p', {}, undoText(request))];
+
+/** @param {AccessRequest} request Is routine, and has its keys beside its name. */
+export function shortFacts(request) {
+  const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
+  return [dueNote(request),
+    request.key_changes?.keys.length === 0 && h('p', {class: 'hint'}, keySummary(request.key_changes)),
+    random.size > 0 && h('p', {class: 'hint'}, `Random values have ${[...random].join(', or ')}.`)];
 }
 
-/** @param {AccessRequest} request What it does, for whom and why. */
-export function change(request) {
+/** @param {AccessRequest} request Most requests have none of these. */
+export function optionalFacts(request) {
   return [
-    fact(actionText(request), ...keyList(request)),
     fact('Undo', undoText(request)),
     fact('Access', accessText(request)),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Due date of the secret', request.due_at && exact(request.due_at)),
-    // Some people can give themselves the name of a colleague, so the address is never behind “Details”.
-    fact(`Reason of ${personText(request.requester_name, request.requester_email)}`, request.justification ? prose(request.justification) : 'None'),
     fact('Ticket', visible(request.ticket ?? '')),
     fact('Pipeline', visible(request.pipeline_text ?? '')),
   ];

@@ -1,4 +1,4 @@
-// One request: a sentence, the change, its thread, and what the person can do. Opening it changes nothing.
+// One request, in the order an approver needs: who asks for what and why, concerns, keys, approvals, effect. Opening it changes nothing.
 import {accessLeft} from './access.js';
 import {alikePath} from './alike_requests.js';
 import {get, getWithApprovers, isProblem, poster} from './api.js';
@@ -8,20 +8,22 @@ import {addComment, approve, approveInEmergency, callEmergency, closeReview, end
 import {button, fill, h, heading, setText, update} from './dom.js';
 import {draftOf, openForm} from './drafts.js';
 import {isStep, mayChangeRequest} from './event_effects.js';
-import {faultLine, messageOf, runner} from './forms.js';
+import {closeDialogs, faultLine, messageOf, runner} from './forms.js';
 import {followInbox, onwardLink, showListOf, sizeOfSet} from './inbox.js';
+import {keyTable} from './key_table.js';
 import {forBrowsers, lockRemark} from './locked.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
-import {change, details} from './request_facts.js';
-import {approvalEffect, deletesOrRestores, historyText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
-  statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
+import {colleagueComment, correctionBlocks, details, optionalFacts, reasonBlock, timeAgo} from './request_facts.js';
+import {approvalEffect, deletesOrRestores, firstRequestText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
+  sentenceParts, statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
-import {addressOf, navigate, reloadData, reloadSoon, scrollToTop, setTitle} from './router.js';
+import {addressOf, navigate, reloadData, reloadSoon, scrollToTop} from './router.js';
 import {me} from './session.js';
 import {threadItems} from './thread.js';
+import {setTitle} from './title.js';
 import {undo, undoAgain} from './undo.js';
-import {counted, visible} from './words.js';
+import {visible} from './words.js';
 
 /** @param {AccessRequest} request */
 function remarks(request) {
@@ -31,14 +33,12 @@ function remarks(request) {
     all.map((text) => Boolean(text) && h('p', {class: `remark ${tone}`}, text));
   const link = (/** @type {string | undefined} */ id, /** @type {string} */ label) =>
     Boolean(id) && h('p', {class: 'remark accent'}, h('a', {href: addressOf(`requests/${id}`)}, label));
-  // On a phone, the comments are out of sight.
-  const commentNote = request.comment_count ? `This request has ${counted(request.comment_count, 'comment')}.` : '';
-  return [link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
+  return [...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request'),
+    ...texts('accent', [request.note, missedTimeText(request)]), colleagueComment(request), ...correctionBlocks(request),
+    link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
     link(request.access_request_id, 'Show the first request of this access'),
     !request.undone?.is_hidden && link(request.undoes_id, `Show the ${request.restores_secret ? 'delete' : 'change'} that this undoes`),
-    link(request.undo?.request_id, 'Show the undo'),
-    ...texts('accent', [historyText(request), request.note, missedTimeText(request)]), commentNote && h('p', {class: 'remark accent for-phones'}, commentNote),
-    ...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request')];
+    link(request.undo?.request_id, 'Show the undo')];
 }
 
 /** @param {AccessRequest} request */
@@ -50,11 +50,8 @@ function linkOffers(request) {
 
 /** @param {AccessRequest} request The secret in its sentence leads to its page. */
 function sentence(request) {
-  const text = visible(request.summary.sentence);
-  const place = secretText(request);
-  const at = text.lastIndexOf(place);
   const link = {'href': addressOf(`secrets/${request.secret_id}`), 'title': 'Show the secret', 'data-key': 'secret', 'aria-keyshortcuts': 'S'};
-  return request.may_see_secret && at >= 0 ? h('span', {}, text.slice(0, at), h('a', link, place), text.slice(at + place.length)) : h('span', {}, text);
+  return h('span', {}, ...sentenceParts(request, (name) => request.may_see_secret ? h('a', link, name) : name));
 }
 
 /** @param {AccessRequest} request */
@@ -91,14 +88,15 @@ export function requestPage(id) {
   const tags = h('p', {class: 'tags'});
   const progress = h('p', {class: 'note', role: 'status'});
   const notes = h('div', {class: 'remarks'});
-  const changeList = h('dl', {class: 'card change'});
+  const change = h('div', {class: 'remarks'});
+  const effect = h('p', {class: 'note accent effect', role: 'status'});
   const thread = h('ol', {'class': 'thread', 'aria-label': 'Thread'});
   const reminders = h('div', {'class': 'reminders', 'aria-live': 'polite'});
   const setLine = h('div', {class: 'remarks'});
   const detailList = h('dl', {class: 'facts'});
   const values = revealedValues(id, () => drawState());
   const fault = faultLine();
-  const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, changeList, thread, reminders, setLine,
+  const body = h('div', {class: 'request', hidden: true}, progress, fault, notes, values.element, change, thread, effect, reminders, setLine,
     h('details', {class: 'details'}, h('summary', {}, 'Details'), detailList));
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
@@ -143,13 +141,14 @@ export function requestPage(id) {
   }
 
   function drawState() {
-    update(tags, ...summaryTags(request), statusTag(request));
+    update(tags, ...summaryTags(request), statusTag(request),
+      h('span', {class: 'hint'}, 'Requested ', timeAgo(request.created_at), firstRequestText(request) && ` · ${firstRequestText(request)}`));
     // The server has no value left then, but the person has.
     const isBelow = values.hasAny() && !isOpen(request);
     progress.className = `note ${isBelow && !reviewText(request) ? 'accent' : resultTone(request)}`;
-    const next = request.may_decide ? approvalEffect(request) : progressText(request);
-    setText(progress, (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
-      (isBelow ? 'Your values are below. Copy or save them before you leave.' : next) + reviewText(request));
+    setText(effect, request.may_decide ? approvalEffect(request) : '');
+    setText(progress, request.may_decide ? '' : (hasVoted && request.status === 'pending' ? 'Approved. ' : '') +
+      (isBelow ? 'Your values are below. Copy or save them before you leave.' : progressText(request)) + reviewText(request));
     drawActions();
   }
 
@@ -174,8 +173,9 @@ export function requestPage(id) {
   function draw() {
     if (body.hidden) return;
     update(title, sentence(request));
-    update(notes, lockRemark(loaded.found), ...linkOffers(request), ...remarks(request));
-    update(changeList, ...change(request));
+    update(notes, reasonBlock(request), lockRemark(loaded.found), ...linkOffers(request), ...remarks(request));
+    const facts = optionalFacts(request);
+    update(change, keyTable(request), facts.some(Boolean) && h('dl', {class: 'optional-facts'}, ...facts));
     update(thread, ...threadItems(request, loaded.events));
     update(detailList, ...details(request, loaded.project, loaded.events));
     drawReminders();
@@ -184,25 +184,39 @@ export function requestPage(id) {
 
   function showMissing() {
     body.hidden = true;
+    closeDialogs();
+    setTitle('Request not found');
     update(title, h('span', {}, 'Request not found'));
     fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
     fill(actions);
   }
 
+  /** @returns {Promise<typeof loaded | undefined>} Nothing if the user can't see the request. They may lose that right between two calls. */
+  async function find() {
+    if (!/^[0-9a-f-]{36}$/i.test(id)) return undefined;
+    try {
+      /** @type {AccessRequest} */
+      const found = await getWithApprovers(id);
+      const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
+      const [project, events] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`), hasValues && values.load()]);
+      return {found, project, events};
+    } catch (error) {
+      if (isProblem(error, 'not_found', 'invalid_id')) return undefined;
+      throw error;
+    }
+  }
+
   async function refresh() {
     const load = ++lastLoad;
-    /** @type {AccessRequest | undefined} */
-    const found = /^[0-9a-f-]{36}$/i.test(id)
-      ? await getWithApprovers(id).catch((error) => isProblem(error, 'not_found', 'invalid_id') ? undefined : Promise.reject(error)) : undefined;
-    if (!found) {
+    const result = await find();
+    if (isClosed || load !== lastLoad) return;
+    if (!result) {
       showMissing();
       return;
     }
-    const hasValues = isOwn(found) && !found.order && found.type === 'read' && (found.status === 'executed' || !values.element.hidden);
-    const [project, events] = await Promise.all([projectName(found.target_scope.project_id), get(`requests/${id}/timeline`), hasValues && values.load()]);
-    if (isClosed || load !== lastLoad) return;
+    const {found} = result;
     const isFirstLoad = !request;
-    loaded = {found, project, events};
+    loaded = result;
     request = forBrowsers(found);
     seen(request);
     if (isFirstLoad) {

@@ -1,5 +1,5 @@
 // Requests as rows of two lines. The person and the secret are never cut; the reason may be.
-import {h} from './dom.js';
+import {h, tag} from './dom.js';
 import {isOwn, requesterName, secretText, statusTag, summaryTags} from './request_text.js';
 import {addressOf} from './router.js';
 import {exact, shortAge, timeLeft} from './time.js';
@@ -38,11 +38,12 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 /**
  * @param {AccessRequest} request
  * @param {boolean} [isCurrent]
- * @param {Child} [firstTag]
+ * @param {boolean} [awaitsReply] The user requested it, and has yet to answer a comment.
  */
-export function row(request, isCurrent, firstTag) {
+export function row(request, isCurrent, awaitsReply) {
+  const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
-    tags: [firstTag, ...summaryTags(request), statusTag(request)]}));
+    tags: [awaitsReply && tag('comment to answer', 'accent'), ...summaryTags({...request, summary: {...request.summary, tags}}), statusTag(request)]}));
 }
 
 /** @param {string} title */

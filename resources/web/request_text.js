@@ -3,7 +3,7 @@ import {accessLeft, accessTag} from './access.js';
 import {h, tag} from './dom.js';
 import {isUnchecked, lockedTag, uncheckedText} from './locked.js';
 import {me} from './session.js';
-import {ago, planned, secondsUntil} from './time.js';
+import {planned, secondsUntil} from './time.js';
 import {nameText, personText, visible, withoutDirections} from './words.js';
 
 /** @param {AccessRequest} request */
@@ -26,6 +26,21 @@ export function actionText(request) {
   return request.summary.action.replace(/^./, (letter) => letter.toUpperCase());
 }
 
+/**
+ * Returns the server's sentence about who asks for what.
+ * @param {AccessRequest} request
+ * @param {(name: string) => Child} markSecret
+ */
+export function sentenceParts(request, markSecret) {
+  const text = visible(request.summary.sentence);
+  const name = secretText(request);
+  const at = text.lastIndexOf(name);
+  return at < 0 ? [text] : [text.slice(0, at), markSecret(name), text.slice(at + name.length)];
+}
+
+/** @param {AccessRequest} request */
+const hasFailedRollout = (request) => request.summary.tags.some(({code}) => code === 'rollout_failed');
+
 /** @type {Record<string, Tone | undefined>} */
 const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: 'bad', rejected: 'bad'};
 
@@ -34,7 +49,7 @@ const tones = {pending: 'plain', approved: 'accent', executed: 'good', failed: '
  * @returns {Tone}
  */
 function toneOf(request) {
-  if (request.outcome === 'unknown') return 'bad';
+  if (request.outcome === 'unknown' || request.rollout_failure) return 'bad';
   if (request.undo) return 'muted';
   if (isUnchecked(request)) return 'plain';
   return isReadyToReveal(request) ? 'accent' : tones[request.status] ?? 'muted';
@@ -50,7 +65,7 @@ export function statusTag(request) {
   if (request.status === 'pending' || request.undo) return false;
   if (accessLeft(request)) return accessTag(request);
   const label = request.status === 'cancelled' ? 'withdrawn' : request.status;
-  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, resultTone(request));
+  return tag(isReadyToReveal(request) ? 'ready to reveal' : label, hasFailedRollout(request) ? 'plain' : resultTone(request));
 }
 
 /** @param {AccessRequest} request */
@@ -99,7 +114,7 @@ export function progressText(request) {
   const {status, progress_text: text} = request;
   if (isUnchecked(request)) return uncheckedText;
   if (!text) return `Status: ${status}.`;
-  return (status === 'approved' ? 'Approved. ' : '') + withLocalTimes(text);
+  return (status === 'approved' ? 'Approved. ' : '') + withLocalTimes([text, request.rollout_failure].filter(Boolean).join(' '));
 }
 
 /** @param {AccessRequest} request */
@@ -125,11 +140,5 @@ export function warningRemarks(request, codes = request.warnings) {
 /** @param {AskedValue} value */
 export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'somebody with a link';
 
-/** @param {AccessRequest} request What is unusual, for somebody who decides. */
-export function historyText(request) {
-  const {is_first_for_project: isFirst, last_change_at: at, last_change_by: by} = request.history ?? {};
-  return [
-    isFirst && `First request of ${requesterName(request)} for this project.`,
-    at && `Last changed through Secret Broker ${ago(at)}${by ? ` by ${nameText(by)}` : ''}.`,
-  ].filter(Boolean).join(' ');
-}
+/** @param {AccessRequest} request */
+export const firstRequestText = (request) => request.history?.is_first_for_project ? `First request of ${requesterName(request)} for this project.` : '';

@@ -2,7 +2,8 @@
 import {root} from './api.js';
 import {fill, h, part} from './dom.js';
 import {isStep} from './event_effects.js';
-import {ask} from './forms.js';
+import {ask, closeDialogs} from './forms.js';
+import {setTitle} from './title.js';
 
 /** @type {(path: string) => Page} */
 let pageAt;
@@ -70,14 +71,9 @@ export function concealPage() {
 export function discardPage() {
   page?.close?.();
   page = undefined;
-  for (const dialog of document.querySelectorAll('dialog.question')) /** @type {HTMLDialogElement} */ (dialog).close();
+  closeDialogs();
   fill(part('page'));
   fill(part('actions'));
-}
-
-/** @param {string} title */
-export function setTitle(title) {
-  document.title = `${title} – Secret Broker`;
 }
 
 function show() {

@@ -7,12 +7,13 @@ import {lockedSecretText, lockedTag} from './locked.js';
 import {maxListSize, row, section, withSummary} from './request_rows.js';
 import {fact} from './request_facts.js';
 import {withLocalTimes} from './request_text.js';
-import {addressOf, reloadPage, reloadSoon, setTitle} from './router.js';
+import {addressOf, reloadPage, reloadSoon} from './router.js';
 import {rotate, setDue, switchWatch} from './secret_dialogs.js';
 import {secretHistory} from './secret_history.js';
 import {environmentText, secretTags} from './secret_text.js';
 import {holds, me} from './session.js';
 import {ago, exact} from './time.js';
+import {setTitle} from './title.js';
 import {counted, storeText, visible} from './words.js';
 
 /** More would push the history out of sight. */

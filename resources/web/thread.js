@@ -1,8 +1,8 @@
 // The thread of a request: what has happened, in the server's words, and then who is still missing.
 import {h} from './dom.js';
 import {prose} from './links.js';
+import {timeAgo} from './request_facts.js';
 import {reviewText} from './request_text.js';
-import {ago, exact} from './time.js';
 import {counted, nameText, withoutDirections} from './words.js';
 
 /** @type {Record<string, Tone | undefined>} By the action of the audit trail. */
@@ -15,9 +15,7 @@ const tones = {'request.approve': 'good', 'request.reject': 'bad', 'request.emer
 function happened({type, status, text = '', quote, at}, request) {
   const tone = status === 'success' ? tones[type] ?? 'muted' : 'bad';
   return h('li', {class: tone === 'good' && reviewText(request) ? 'muted' : tone},
-    h('p', {}, withoutDirections(text), ' ', h('time', {class: 'hint', datetime: at, title: exact(at)}, ago(at))),
-    // The justification stands above.
-    quote && type !== 'request.submit' && prose(quote));
+    h('p', {}, withoutDirections(text), ' ', timeAgo(at)), quote && prose(quote));
 }
 
 /**
@@ -54,5 +52,9 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
  * @param {TimelineEvent[]} events
  */
 export function threadItems(request, events) {
-  return [...events.filter((event) => event.text).map((event) => happened(event, request)), ...stillMissing(request)];
+  const lastComment = events.filter(({type}) => type === 'request.comment').pop();
+  // The page shows the submission and a colleague's comment further up. Once that comment has a reply, the thread needs it for context.
+  const isShownAbove = (/** @type {TimelineEvent} */ event) => event.type === 'request.submit' ||
+    event === lastComment && request.colleague_comment && event.data?.comment_id === request.colleague_comment.id;
+  return [...events.filter((event) => event.text && !isShownAbove(event)).map((event) => happened(event, request)), ...stillMissing(request)];
 }

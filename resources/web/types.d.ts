@@ -16,7 +16,7 @@ interface RequestEvent {
   requester_id?: string;
   effective_ref?: string;
   secret_id?: string;
-  data: {target?: string};
+  data: {target?: string; polling_state?: string};
 }
 
 interface Page {
@@ -91,6 +91,15 @@ interface TimelineEvent {
   at: string;
   text?: string;
   quote?: string;
+  data?: {comment_id?: string};
+}
+
+interface RequestComment {
+  id: string;
+  author_name: string;
+  author_email: string;
+  text: string;
+  created_at: string;
 }
 
 interface Emergency {
@@ -138,6 +147,7 @@ interface KeyChange {
   key_name: string;
   state: string;
   is_suspicious: boolean;
+  last_set_at?: string;
   note?: string;
 }
 
@@ -220,7 +230,9 @@ interface AccessRequest extends Warned {
   due_at?: string;
   corrects_id?: string;
   corrected_by_id?: string;
-  comment_count?: number;
+  correction?: {changes: string[]; comments: RequestComment[]};
+  colleague_comment?: RequestComment;
+  rollout_failure?: string;
   ticket?: string;
   pipeline_text?: string;
   summary: {action: string; place: string; sentence: string; tags: Tag[]; urgency: number; is_routine: boolean};

@@ -18,9 +18,12 @@ export function storeText({provider_type: provider, cluster_name: store, kv_moun
   return [provider, store, mount].filter(Boolean).join(' · ');
 }
 
+/** @param {string} [alphabet] Of a random value. */
+export const isDefaultAlphabet = (alphabet) => !alphabet || /^[A-Za-z0-9]{62}$/.test(alphabet);
+
 /** @param {string} [alphabet] Of a random value. A small one makes it easy to guess, so people must see it. */
 export function alphabetText(alphabet) {
-  return !alphabet || /^[A-Za-z0-9]{62}$/.test(alphabet) ? 'letters and digits' : `“${alphabet}”`;
+  return isDefaultAlphabet(alphabet) ? 'letters and digits' : `“${alphabet}”`;
 }
 
 /**

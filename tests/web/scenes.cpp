@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 void replyAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
 {
-    person.see(u"created the request"_s);
+    person.see(u"Withdraw…"_s);
     QCOMPARE(broker
                  .post(u"/api/v1/requests/%1/comments"_s.arg(id), u"approver"_s,
                        R"({"text":"<b>During</b> the sale?"})")
@@ -113,7 +113,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
     person.see(u"An agent removes this key"_s);
     person.checkLayout(u"removal-form"_s);
     person.press(u"Correct request"_s);
-    person.see(u"Remove 1 key"_s);
+    person.see(u"asks to remove 1 key"_s);
     person.checkLayout(u"removal"_s);
     const QString change = newest();
     executeInVault(broker, change);
@@ -176,7 +176,7 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.checkLayout(u"emergency-request"_s);
     person.press(u"Review…"_s);
     person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
-    person.see(u"Keys\n\nPASSWORD"_s);
+    person.expect(u"all('.key-table th')[0].innerText === 'PASSWORD'"_s);
     person.type(u"Comment"_s, u"It was needed."_s);
     person.checkLayout(u"emergency-review"_s);
     person.press(u"Close review"_s);
@@ -351,9 +351,10 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
     BrokerFixture &broker = *fixture.broker;
     broker.sql("UPDATE workflow_definitions SET min_approvers = 2");
     fixture.writeSecret(u"shop/staging/legacy"_s, "[]");
-    const QString id =
-        fixture.submit(u"developer"_s, u"shop/staging/legacy"_s, QJsonObject{{u"A"_s, u"v"_s}},
-                       u"a long reason\n"_s.repeated(30));
+    QJsonObject manyKeys;
+    for (char16_t letter = u'A'; letter <= u'Z'; ++letter)
+        manyKeys.insert(QString(3, letter), u"v"_s);
+    const QString id = fixture.submit(u"developer"_s, u"shop/staging/legacy"_s, manyKeys);
     visit(u"approver"_s, u"/requests/"_s + id);
     person.see(u"One more approval is needed after yours"_s);
     const QString readToTheEnd = u"(scroller.scrollTop = 9999, scroller.scrollTop > 300)"_s;
@@ -451,7 +452,7 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
         person.press(u"Cancel"_s);
     };
     const QStringList ofRead{u"Access for 4 hours"_s, u"again and again"_s};
-    const QStringList ofChange{u"OLD remove"_s, u"A value came through a link."_s};
+    const QStringList ofChange{u"OLD\nremove"_s, u"A value came through a link."_s};
     visit(u"approver"_s, u"/"_s);
     // Neither a read nor a removal shares a row.
     person.expect(u"all('.row').length === 2 && all('.set').length === 0"_s);
@@ -496,7 +497,7 @@ static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QSt
     person.press(choice);
     person.checkLayout(u"whole-secret"_s);
     person.press(u"Create request"_s);
-    person.see(u"Replace the whole content"_s);
+    person.see(u"asks to replace the whole content"_s);
     person.press(u"Correct…"_s);
     person.press(u"Correct request"_s);
     person.see(u"Show the request that this corrects"_s);

@@ -30,7 +30,7 @@ void expectKeyStates(Visitor &person, const QString &keys,
                      Visitor::Where where = Visitor::Where::current())
 {
     person.expect(
-        u"all('.key-list li').map((key) => `${key.firstChild.innerText} ${key.querySelector('.tag')?.innerText}`).join(', ') === '%1'"_s
+        u"all('.key-table tr').map((key) => `${key.firstChild.innerText} ${key.querySelector('.tag')?.innerText}`).join(', ') === '%1'"_s
             .arg(keys),
         where);
 }
@@ -126,7 +126,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.select(u"Source of the value"_s, u"Random"_s);
     person.type(u"Reason"_s, u"Once more"_s);
     person.press(u"Create request"_s);
-    person.see(u"within the last hour · random, 32 characters"_s);
+    person.see(u"random, 32 characters\nlast set "_s);
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(newestRequest(broker)), u"developer"_s)
                  .status,
              200);
@@ -287,7 +287,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.miss(u"not checked"_s);
     person.miss(u"DB_USER"_s);
     person.press(u"Create request"_s);
-    person.see(u"Read 1 key"_s);
+    person.see(u"asks to read 1 key"_s);
     person.expect(u"!front.querySelector('h1 a')"_s);
     QCOMPARE(
         broker.post(u"/api/v1/requests/%1/cancel"_s.arg(newestRequest(broker)), u"bo"_s).status,

@@ -221,7 +221,7 @@ private Q_SLOTS:
         person.press(u"Approve 3…"_s);
         person.see(u"An agent is asked."_s);
         store.work();
-        person.see(u"1 request at the top has a warning."_s);
+        person.see(u"1 request at the top has a warning or comment."_s);
         person.expect(u"all('.alike > li')[0].innerText.includes('one letter from')"_s);
         person.checkLayout(u"set-with-warning"_s);
         person.press(u"Approve 2 requests"_s);
@@ -244,7 +244,7 @@ private Q_SLOTS:
         person.press(u"Approve 2…"_s);
         person.expect(u"all('.alike > li').length === 2"_s);
         person.expect(u"all('.alike > li').every((entry) => entry.offsetHeight < 500)"_s);
-        person.expect(u"all('.alike .reason')[0].scrollHeight > 1000"_s);
+        person.expect(u"all('.alike .reason .user-text')[0].scrollHeight > 1000"_s);
         person.checkLayout(u"set-with-long-justification"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You have approved 2 requests."_s);
@@ -347,8 +347,10 @@ private Q_SLOTS:
         broker().sql("UPDATE users SET display_name = '" + name.toUtf8() +
                      "' WHERE email LIKE 'bo@%'");
         const QString id = m_fixture->submit(u"bo"_s, u"shop/prod/db"_s, oneValue);
+        const QString comments = u"/api/v1/requests/%1/comments"_s.arg(id);
+        QCOMPARE(broker().post(comments, u"bo"_s, R"({"text":"Any news?"})").status, 201);
         test::Visitor &person = visit(u"bo"_s, u"/requests/"_s + id);
-        person.see(name + u" created the request."_s);
+        person.see(name + u" commented"_s);
         person.press(u"Details"_s);
         person.see(u"In 7 days"_s);
         QCOMPARE(broker().post(u"/api/v1/requests/%1/cancel"_s.arg(id), u"bo"_s).status, 200);

@@ -310,14 +310,12 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     person.see(u"One more approval is needed after yours"_s);
     QCOMPARE(broker().post(u"/api/v1/requests/%1/approve"_s.arg(id), u"admin"_s).status, 200);
     person.press(u"Approve"_s);
-    person.see(u"The approvals have changed meanwhile."_s);
+    person.see(u"The approvals have changed."_s);
     person.see(u"If you approve, "_s);
 
-    broker().sql(
-        "UPDATE sessions SET proven_at = now() - interval '1 hour' WHERE program = 'Chrome'");
+    broker().sql("UPDATE sessions SET proven_at = now() - interval '1h' WHERE program = 'Chrome'");
     person.type(u"Comment"_s, u"agreed by phone"_s);
-    // Notes the keys of the votes, and loses the answer to the first one that counts. A gateway
-    // answers the next.
+    // Records each vote's key. The first accepted vote loses its response, and the next gets a 404.
     person.browser.evaluate(uR"(
         const real = fetch;
         window.keys = [];
@@ -333,6 +331,7 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
     person.checkLayout(u"fresh-login"_s);
     person.type(u"Password"_s, password);
     person.pressKey(enterKey);
+    person.press(u"Approve"_s);
     person.see(u"An agent has written 1 value."_s);
     person.see(u"agreed by phone"_s);
     person.expect(u"keys.length === 4 && new Set(keys).size === 1"_s);
@@ -383,7 +382,7 @@ void TestWebPages::textsOfUsersStayText()
     person.see(u"<i>Eve</i>"_s);
     person.checkLayout(u"markup-list"_s);
     person.press(ref);
-    person.see(u"<i>Eve</i> (marked@example.org)"_s);
+    person.see(u"<i>Eve</i>'s reason · marked@example.org"_s);
     person.see(u"A\\u{200b}B"_s);
     person.checkLayout(u"markup"_s);
     person.press(u"Reject…"_s);
@@ -468,7 +467,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.press(u"Read values"_s);
     person.checkLayout(u"new-read"_s);
     person.press(u"Create request"_s);
-    person.see(u"Read 3 keys"_s);
+    person.see(u"asks to read 3 keys"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
     person.see(u"Withdrawn by "_s);
@@ -572,9 +571,10 @@ void TestWebPages::providerSignsInAndProvesInAnotherTab()
     m_fixture->provider.behave({.person = longAgo});
     submitTwice();
     person.press(u"Sign in with Example Corp"_s);
-    person.see(u"Confirm that it is you"_s);
+    person.press(u"Approve"_s);
     m_fixture->provider.behave({.person = personOf(u"ada"_s)});
     person.press(u"Continue with Example Corp"_s);
+    person.press(u"Approve"_s);
     person.see(u"An agent has written 1 value."_s);
     person.see(u"kept all the way"_s);
     QTRY_COMPARE(person.browser.command(u"/window/handles"_s, {}, "GET").toArray().size(), 1);

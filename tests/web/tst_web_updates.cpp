@@ -154,7 +154,7 @@ private Q_SLOTS:
                      qPrintable(times));
         }
         moveTheStream();
-        person.expect(u"front.textContent.includes('This request has 11 comments.')"_s);
+        person.expect(u"all('.thread .prose').length === 11"_s);
         person.expect(u"!loadsAll()"_s);
         person.browser.evaluate(u"poll()"_s);
         person.expect(u"loadsAll()"_s);
@@ -250,7 +250,7 @@ private Q_SLOTS:
         person.see(u"Approve this request?"_s);
         broker().sql("UPDATE users SET enabled = false WHERE email = 'dora@example.org'");
         person.press(u"Approve"_s);
-        person.see(u"The request has changed meanwhile."_s);
+        person.see(u"This request has a new warning."_s);
         person.see(u"but not until the requester's account is re-enabled."_s);
         QCOMPARE(broker().count("approvals WHERE request_id = '" + m_id.toLatin1() + "'"), 0);
     }

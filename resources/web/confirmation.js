@@ -1,0 +1,116 @@
+// What an approver sees before confirming, and the checks that keep them from approving past something they haven't seen.
+import {get, getOnce, isProblem} from './api.js';
+import {h, setText, update} from './dom.js';
+import {NeedsReview} from './forms.js';
+import {keysToDecide, reasonBlock, warningsToDecide} from './request_facts.js';
+import {approvalEffect} from './request_text.js';
+import {reloadPage} from './router.js';
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} code One of its warnings.
+ */
+const isAboutQueue = (request, code) => request.warning_levels?.[request.warnings.indexOf(code)] === 'info';
+
+/**
+ * Says whether there is a new warning or comment, or returns nothing.
+ * @param {AccessRequest} seen
+ * @param {AccessRequest} current
+ */
+export function newConcernText(seen, current) {
+  if (current.warnings.some((code) => !seen.warnings.includes(code) && !isAboutQueue(current, code))) return 'This request has a new warning.';
+  return current.colleague_comment && current.colleague_comment.id !== seen.colleague_comment?.id ? 'This request has a new comment.' : '';
+}
+
+/**
+ * Says why an approval must be confirmed again, or returns nothing. The server doesn't check comments, so the page has to.
+ * @param {AccessRequest} seen
+ * @param {AccessRequest} current
+ */
+export function changeText(seen, current) {
+  if (newConcernText(seen, current)) return newConcernText(seen, current);
+  if (current.approve_count !== seen.approve_count) return 'The approvals have changed.';
+  // The effect also mentions the queue, which is no reason to ask again.
+  const [queueBefore, queueNow] = [seen, current].map((request) => request.warnings.filter((code) => isAboutQueue(request, code)).join());
+  return queueBefore === queueNow && approvalEffect(current) !== approvalEffect(seen) ? 'The effect of your approval has changed.' : '';
+}
+
+export const reviewAgainText = (/** @type {string} */ change) => `${change || 'This request has changed.'} Review it, then approve again.`;
+
+/**
+ * If somebody else has voted, returns `current` with the effect that the user has read. They are told about the change when they confirm.
+ * @param {AccessRequest} seen
+ * @param {AccessRequest} current
+ * @returns {AccessRequest}
+ */
+export function withSeenEffect(seen, current) {
+  if (current.status === seen.status && current.approve_count === seen.approve_count) return current;
+  return {...current, approve_count: seen.approve_count, approval_effect: seen.approval_effect, progress_text: seen.progress_text};
+}
+
+/**
+ * Not every warning comes with an event, and the page may be five minutes old. So the dialog reloads the request when it opens, while an
+ * agent is being asked for the keys, and when the user confirms.
+ * @param {AccessRequest} first
+ * @param {object} approval
+ * @param {Tone | 'production'} approval.tone
+ * @param {(request: AccessRequest) => string} approval.effectOf
+ * @param {(request: AccessRequest) => boolean | undefined} approval.isAllowed
+ */
+export function liveFacts(first, {tone, effectOf, isAllowed}) {
+  const concerns = h('div', {'class': 'remarks', 'aria-live': 'polite'});
+  const effect = h('p', {class: `note ${tone}`});
+  const keys = h('div', {'class': 'remarks', 'aria-live': 'polite'});
+  let shown = first;
+  let timer = 0;
+
+  /** @param {AccessRequest} request */
+  function show(request) {
+    const isRefreshing = Boolean(request.key_changes?.is_refreshing);
+    shown = request;
+    update(concerns, reasonBlock(request), ...warningsToDecide(request));
+    setText(effect, effectOf(request));
+    update(keys, ...keysToDecide(request));
+    keys.setAttribute('aria-busy', String(isRefreshing));
+    clearTimeout(timer);
+    if (isRefreshing) timer = setTimeout(() => keys.isConnected && reloadQuietly(), 1000);
+  }
+
+  async function reloadQuietly() {
+    const before = shown;
+    /** @type {AccessRequest} If loading fails, the dialog keeps what it has. Confirming then reports the error. */
+    const current = await get(`requests/${first.id}`).catch((error) => {
+      if (isProblem(error, 'not_found')) reloadPage();
+      return before;
+    });
+    if (shown === before) show(withSeenEffect(before, current));
+  }
+
+  /**
+   * Sends the approval, unless the request has changed since the user saw it.
+   * @param {(seen: AccessRequest) => Promise<AccessRequest>} send
+   */
+  async function approve(send) {
+    const seen = shown;
+    /** @type {AccessRequest} */
+    let current;
+    let message = '';
+    try {
+      current = await getOnce(`requests/${first.id}`);
+      // If it is no longer allowed, the server explains why, or replays a response that was lost.
+      if (!isAllowed(current) || !changeText(seen, current)) return await send(seen);
+    } catch (error) {
+      if (!isProblem(error, 'precondition_failed', 'signed_in_again')) throw error;
+      if (error.code === 'signed_in_again') message = error.message;
+      current = await get(`requests/${first.id}`);
+    }
+    show(current);
+    throw new NeedsReview(message || reviewAgainText(changeText(seen, current)));
+  }
+
+  show(first);
+  // While an agent is asked for the keys, the page reloads continuously.
+  if (!first.key_changes?.is_refreshing) reloadQuietly();
+  // The keys come last, because a long table scrolls.
+  return {elements: [concerns, effect, keys], approve};
+}

@@ -1,0 +1,59 @@
+// The keys of a request as a table: what happens to each key, where its value comes from, and when it was last set.
+import {h} from './dom.js';
+import {keyState, keySummary} from './key_changes.js';
+import {supplierText} from './request_text.js';
+import {ago, exact} from './time.js';
+import {alphabetText, isDefaultAlphabet, nameText, visible} from './words.js';
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} key
+ */
+export function askedHint(request, key) {
+  const asked = request.asked_values?.find((each) => each.key_name === key);
+  const missing = request.status === 'pending' ? 'waits for' : 'not entered by';
+  return asked && `${asked.entered_at ? 'entered by' : missing} ${supplierText(asked)}`;
+}
+
+/** @param {{length: number, alphabet?: string}} value */
+export const randomText = ({length, alphabet}) => `${length} characters${isDefaultAlphabet(alphabet) ? '' : ` of ${alphabetText(alphabet)}`}`;
+
+/** @param {AccessRequest} request Returns only what the rows don't already show. */
+function lastUpdateText(request) {
+  const {last_change_at: at, last_change_by: by} = request.history ?? {};
+  if (!at) return '';
+  const isInTable = request.key_changes?.keys.some(({last_set_at: setAt}) => setAt && Date.parse(setAt) >= Date.parse(at));
+  if (isInTable && (!by || by === request.requester_name)) return '';
+  return `Secret last updated via Secret Broker${isInTable ? '' : ` ${ago(at)}`}${by ? ` by ${nameText(by)}` : ''}.`;
+}
+
+/**
+ * @param {AccessRequest} request
+ * @param {string} key
+ * @param {KeyChange | undefined} change
+ * @param {string | undefined} source
+ */
+function keyRow(request, key, change, source) {
+  const setAt = change?.last_set_at;
+  // The note of such a key only repeats the time.
+  const note = setAt ? undefined : change?.note;
+  return h('tr', {class: change?.is_suspicious && 'suspicious'},
+    h('th', {scope: 'row'}, h('code', {}, visible(key))),
+    h('td', {}, request.removed_keys?.includes(key) && change?.state !== 'removed' && h('strong', {}, 'remove'),
+      ...keyState(change && {...change, note}), source && h('span', {class: 'hint'}, note ? ' · ' : ' ', source)),
+    h('td', {class: 'hint'}, setAt && h('time', {datetime: setAt, title: `Last set by a request on ${exact(setAt)}`}, `last set ${ago(setAt)}`)));
+}
+
+/** @param {AccessRequest} request Suspicious keys come first, because a long table scrolls. */
+export function keyTable(request) {
+  const generated = new Map(Object.entries(request.generated_values ?? {}));
+  const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
+  const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious);
+  const rows = [...request.target_keys].sort((one, other) => Number(isSuspicious(other)) - Number(isSuspicious(one))).map((key) => {
+    const random = generated.get(key);
+    return keyRow(request, key, changes.get(key), random ? `random, ${randomText(random)}` : askedHint(request, key));
+  });
+  const footer = [keySummary(request.key_changes), lastUpdateText(request)].filter(Boolean).join(' ');
+  return Boolean(rows.length > 0 || footer) && h('div', {class: 'key-table'},
+    rows.length > 0 && h('table', {'aria-label': 'Keys'}, h('tbody', {}, ...rows)), footer && h('p', {class: 'hint'}, footer));
+}
