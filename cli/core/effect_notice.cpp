@@ -112,7 +112,7 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
             printError(terminalSafe(kind + line));
     };
     for (const api::PathCheck &check : effect.paths) {
-        if (check.state == api::PathState::NearMiss)
+        if (check.state == api::PathState::NearMiss || check.isIncomplete())
             printIfNew(u"Warning: "_s, check.text);
         else if (check.state == api::PathState::Empty)
             printIfNew({}, check.text);

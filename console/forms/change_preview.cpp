@@ -49,7 +49,7 @@ PreviewResult unknownResult(const QString &why)
 bool coversPlainly(const api::PathCheck &path)
 {
     const auto prefix = path.place.find(u"secret_ref_prefix"_s);
-    return path.state == api::PathState::Covers &&
+    return path.state == api::PathState::Covers && !path.isIncomplete() &&
            (prefix == path.place.end() || prefix->second.endsWith(u'/'));
 }
 

@@ -76,7 +76,7 @@ Sentence warningsOf(const api::Effect &effect)
         return note.add(note.text.isEmpty() ? QString() : u"\n"_s);
     };
     for (const api::PathCheck &path : effect.paths) {
-        if (path.state != api::PathState::Covers)
+        if (path.state != api::PathState::Covers || path.isIncomplete())
             line().add(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
     }
     QStringList others = effect.displayLines();

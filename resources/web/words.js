@@ -1,9 +1,9 @@
 // Words that the pages share with the console and sbctl. A test compares the providers with theirs.
 
 /** From shared/api/provider_types.h. */
-export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file', 'azure-kv', 'gcp-sm'];
+export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file', 'azure-kv', 'gcp-sm', 'aws-params', 'other'];
 /** In their stores, the key “value” is the whole content of a secret. */
-export const typesWithValueKey = ['azure-kv', 'gcp-sm'];
+export const typesWithValueKey = ['azure-kv', 'gcp-sm', 'aws-params'];
 
 /**
  * @param {number} count

@@ -191,7 +191,7 @@ private:
     static constexpr int olderChecks = 29;
     static constexpr int referenceChecks = 37;
     /// Without the checks that only work for files.
-    static constexpr int otherTypeChecks = 32;
+    static constexpr int otherTypeChecks = 33;
     /// With those of `remove` and `undo`, which the reference agent does not have.
     static constexpr int ownChecks = 46;
 

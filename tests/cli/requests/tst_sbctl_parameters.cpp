@@ -135,6 +135,10 @@ private Q_SLOTS:
         }
         QTRY_COMPARE(m_parameters->content(m_password), "fresh"_ba);
         QCOMPARE(admin(u"read %1 --reason check"_s.arg(m_password)).out, "fresh"_ba);
+        QCOMPARE(
+            admin(u"run --secret %1 --env P=value --reason check -- printenv P"_s.arg(m_password))
+                .out,
+            "fresh\n"_ba);
         QVERIFY(admin(u"read /shop/dev/json --reason check"_s).out.contains('A'));
         for (const QString &name : {u"json"_s, u"broken"_s, u"missing"_s}) {
             const auto other = open(u"change params:/shop/dev/%1 --reason x"_s.arg(name));
