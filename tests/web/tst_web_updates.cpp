@@ -36,14 +36,14 @@ const QString spy = uR"(
         return new Response(reply.body.pipeThrough(new TransformStream({transform})), reply);
     };)"_s;
 
-/// The argument is how many minutes the clock is ahead. Returns the first age in the list and in
-/// the thread.
+/// The argument is how many minutes the clock is ahead. Returns the request's age in the list and
+/// on its page.
 const QString pollLater = uR"(
     const [realNow, minutes] = [Date.now, arguments[0]];
     Date.now = () => realNow() + minutes * 60000;
     poll();
     Date.now = realNow;
-    return document.querySelector('.row time').innerText + ', ' + document.querySelector('.thread time').innerText)"_s;
+    return document.querySelector('.row time').innerText + ', ' + document.querySelector('.title time').innerText)"_s;
 
 /// Defines `truncated`, which stands in for an inbox with more requests than fit on a page.
 /// `catchUp()` passes it the new events, and returns whether its rows equal those of a full reload.
@@ -199,7 +199,8 @@ private Q_SLOTS:
         person.browser.evaluate(u"calls = []"_s);
         person.press(u"Approve"_s);
         person.see(u"An agent has written 1 value."_s);
-        person.expect(u"!calls.some(({isPlainLook}) => isPlainLook)"_s);
+        // Only the recheck before the vote.
+        person.expect(u"calls.filter(({isPlainLook}) => isPlainLook).length === 1"_s);
     }
 
     void mineCountsACommentUntilItGetsAReply()
