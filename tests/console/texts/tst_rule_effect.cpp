@@ -1,6 +1,8 @@
 // Sentences that tell what a policy, a workflow or an environment's secrets cause.
 #include "console/texts/rule_effect.h"
 #include "console/texts/rule_sentence.h"
+#include "console/texts/rule_words.h"
+#include "shared/api/name_prefix.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
@@ -31,6 +33,17 @@ class TestRuleEffect : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+
+    void aRuleThatMissesParametersShowsTheServersAdvice()
+    {
+        const api::PathCheck path{.state = api::PathState::Covers,
+                                  .place = {{u"secret_ref_prefix"_s, u"shop/"_s}},
+                                  .secrets = 1,
+                                  .secretNames = {u"shop/db"_s},
+                                  .advice = u"Add a rule for /shop/."_s};
+        QVERIFY(coveredText(path, false).endsWith(u"shop/db. "_s + path.advice));
+        QCOMPARE(api::examplePrefix(u"aws-params"_s), u"/shop/"_s);
+    }
 
     void aPolicySaysWhichRequestsItAppliesTo_data()
     {
