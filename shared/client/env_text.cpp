@@ -89,11 +89,17 @@ private:
     }
 
     /// Drops earlier values of the key too: the last line counts, and it has no usable value.
-    void refuse(const QString &key, const QString &what)
+    void refuse(const QString &key, const QString &what, const QString &fileAdvice = {})
     {
         std::erase_if(m_result.values, [&](const auto &each) { return each.keyName == key; });
         addProblem(what);
-        m_result.refused.push_back({.key = key, .problem = m_result.problems.last()});
+        QString &problem = m_result.problems.last();
+        QString fieldHint = problem;
+        if (!fileAdvice.isEmpty()) {
+            problem += u' ' + fileAdvice;
+            fieldHint += u" Enter the value exactly as it should be stored."_s;
+        }
+        m_result.refused.push_back({.key = key, .problem = problem, .fieldHint = fieldHint});
     }
 
     void skipTo(std::size_t end)
@@ -148,9 +154,8 @@ private:
         const auto hash = rest.find('#');
         if (hash == 0 || (hash != std::string_view::npos &&
                           blanks.find(rest[hash - 1]) == std::string_view::npos))
-            return refuse(key,
-                          u"The # may start a comment or belong to the value. Put the value in "
-                          "quotes."_s);
+            return refuse(key, u"The # may start a comment or belong to the value."_s,
+                          u"Put the value in quotes."_s);
         const std::string_view value = trimmed(rest.substr(0, hash));
         // The key would be part of a secret, so it must not be listed among the refused keys.
         if (value == "=" &&
@@ -158,7 +163,7 @@ private:
             return addProblem(
                 u"This looks like the end of a wrapped base64 value. Join it to the previous line, or quote the value if it really is “=”."_s);
         if (value.starts_with('`'))
-            return refuse(key, u"Programs read backquotes differently. Use other quotes."_s);
+            return refuse(key, u"Programs read backquotes differently."_s, u"Use other quotes."_s);
         if (value.empty() && hash == std::string_view::npos && isQuoteNext())
             return refuse(key, u"The value seems to be on the next line."_s);
         if (codec::hasBlankEdge(value))

@@ -14,6 +14,9 @@ struct RefusedKey
     QString key = {};
     /// One of EnvText::problems.
     QString problem = {};
+    /// The same problem, for a field in which the user enters the value. It omits advice on file
+    /// syntax, because a field would store the quotes as part of the value.
+    QString fieldHint = {};
 };
 
 struct EnvText

@@ -268,7 +268,7 @@ void KeyValueEditor::takeEnv(std::string_view text, EnvSource source)
             tr("C&lear clipboard"));
     take(std::move(read.values), isPasted ? tr("pasted") : tr("from a file"));
     for (const client::RefusedKey &each : read.refused) {
-        rowOf(each.key).askForValue(each.problem);
+        rowOf(each.key).askForValue(each.fieldHint);
         read.problems.removeOne(each.problem);
     }
     if (!read.refused.empty()) {

@@ -447,6 +447,18 @@ private Q_SLOTS:
         QCOMPARE(kind->currentText(), u"Enter"_s);
     }
 
+    void aFieldNeverAdvisesQuotes()
+    {
+        for (const QString &line : {u"API_SECRET=x7#kq2"_s, u"API_SECRET=`x`"_s}) {
+            console::KeyValueEditor keys;
+            QGuiApplication::clipboard()->setText(line);
+            keys.pasteEnv();
+            const QString hint = keys.findChildren<QLabel *>(u"hints"_s).last()->text();
+            QVERIFY2(hint.startsWith(u"Line 1"_s) && !hint.contains(u" quotes"_s),
+                     qPrintable(hint));
+        }
+    }
+
     void aLineWithoutAClearValueStopsTheForm()
     {
         ConsoleFixture fixture;
