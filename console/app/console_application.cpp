@@ -1,6 +1,7 @@
 #include "console/app/console_application.h"
 
 #include "console/app/deep_link.h"
+#include "console/style/tr.h"
 
 #include <QDir>
 #include <QStandardPaths>
@@ -22,32 +23,53 @@ ConsoleApplication::ConsoleApplication(const StartOptions &options)
 {
     m_theme.apply(m_store.theme());
     QObject::connect(&m_window, &MainWindow::waitingChanged, &m_tray, [this](int count) {
-        m_window.setWindowIcon(countedIcon(count));
+        m_waiting = count;
+        updateWindowIcon();
         m_tray.setCount(count);
         m_notifier.setWaiting(count);
     });
     QObject::connect(&m_notifier, &Notifier::noticeRaised, &m_messages,
                      &DesktopMessages::showNotice);
     QObject::connect(&m_messages, &DesktopMessages::undelivered, &m_tray, &Tray::showNotice);
-    QObject::connect(&m_session, &Session::stateChanged, &m_messages, [this] {
-        m_tray.setSignedIn(m_session.isSignedIn());
-        // The next person at the screen may be a different user.
-        if (!m_session.isSignedIn())
-            m_messages.withdraw();
-    });
+    QObject::connect(&m_session, &Session::stateChanged, &m_messages,
+                     [this] { followState(m_session.state()); });
     QObject::connect(&m_tray, &Tray::raiseWanted, &m_window, &MainWindow::raiseUp);
     QObject::connect(&m_tray, &Tray::quitWanted, &m_window, &MainWindow::quit);
     const auto openRequest = [this](const QUuid &id) {
         m_window.raiseUp();
-        if (id.isNull())
-            m_window.showPage(u"inbox"_s);
-        else
+        if (!id.isNull())
             m_window.openRequest(id);
+        else if (m_session.isSignedIn())
+            m_window.showPage(u"inbox"_s);
     };
     QObject::connect(&m_tray, &Tray::requestWanted, &m_window, openRequest);
     QObject::connect(&m_messages, &DesktopMessages::requestWanted, &m_window, openRequest);
     m_tray.show();
     m_window.setHasTray(m_tray.trayIcon().isVisible());
+}
+
+void ConsoleApplication::followState(Session::State state)
+{
+    updateWindowIcon();
+    const bool isSignedIn = state == Session::State::SignedIn;
+    // Removes the notice below once the user is back. When the user leaves, it removes all others,
+    // because the next person at the screen may be someone else.
+    if (isSignedIn || m_isNotifying)
+        m_messages.withdraw();
+    if (state == Session::State::SigningIn)
+        return;
+    m_tray.setSessionState(state);
+    if (std::exchange(m_isNotifying, isSignedIn) && !isSignedIn)
+        m_messages.showNotice({.title = state == Session::State::Locked
+                                            ? tr("Secret Broker is locked")
+                                            : tr("You're signed out of Secret Broker"),
+                               .text = tr("Notifications are paused until you sign in again."),
+                               .isPersistent = true});
+}
+
+void ConsoleApplication::updateWindowIcon()
+{
+    m_window.setWindowIcon(countedIcon(m_session.isSignedIn() ? m_waiting : 0));
 }
 
 void ConsoleApplication::follow(const QString &link)

@@ -44,6 +44,9 @@ public:
     [[nodiscard]] DesktopMessages &messages() { return m_messages; }
 
 private:
+    void followState(Session::State state);
+    void updateWindowIcon();
+
     ProfileStore m_store;
     Theme m_theme;
     CredentialStore m_credentials;
@@ -52,6 +55,9 @@ private:
     MainWindow m_window;
     Tray m_tray;
     DesktopMessages m_messages;
+    int m_waiting = 0;
+    /// True from a sign-in until the user is notified that notifications have stopped.
+    bool m_isNotifying = false;
 };
 
 /// Returns the path of the INI file of profiles and layouts.

@@ -3,6 +3,7 @@
 #include "console/app/about_box.h"
 #include "console/app/account_menu.h"
 #include "console/app/command_palette.h"
+#include "console/app/notifier.h"
 #include "console/app/object_search.h"
 #include "console/app/settings_dialog.h"
 #include "console/requests/asked_value_banners.h"
@@ -284,7 +285,7 @@ void MainWindow::followState(Session::State state)
     case State::PasswordDue:
     case State::SecondFactorDue:
         m_dialogs.hide();
-        return;
+        break;
     case State::Locked:
         m_focusBefore = focusWidget();
         m_dialogs.hide();
@@ -315,8 +316,10 @@ void MainWindow::showPlace()
     const ConnectionProfile &profile = m_session.profile();
     m_sidebar->setProfile(profile, m_session.user().name());
     const QString place = profile.title();
-    const QString name =
-        m_waiting > 0 ? tr("(%1) Secret Broker").arg(m_waiting) : tr("Secret Broker");
+    const QString pause = pauseLabelOf(m_session.state());
+    const QString name = !pause.isEmpty() ? tr("%1 — Secret Broker").arg(pause)
+                         : m_waiting > 0  ? tr("(%1) Secret Broker").arg(m_waiting)
+                                          : tr("Secret Broker");
     setWindowTitle(place.isEmpty() ? name : u"%1 — %2"_s.arg(name, place));
 }
 

@@ -42,6 +42,8 @@ void DesktopMessages::show(Message message)
 {
     const DesktopNotice notice = summaryOf(message.notices);
     const QVariantMap hints{{u"desktop-entry"_s, u"sb-console"_s}};
+    constexpr int neverExpires = 0;
+    constexpr int defaultTimeout = -1;
     const QVariantList arguments{tr("Secret Broker"),
                                  0U,
                                  u"sb-console"_s,
@@ -49,7 +51,7 @@ void DesktopMessages::show(Message message)
                                  notice.text,
                                  QStringList{u"default"_s, tr("Open")},
                                  hints,
-                                 -1};
+                                 notice.isPersistent ? neverExpires : defaultTimeout};
     auto *watcher = new QDBusPendingCallWatcher(
         QDBusConnection::sessionBus().asyncCall(callOf(u"Notify"_s, arguments)), this);
     connect(watcher, &QDBusPendingCallWatcher::finished, this,

@@ -57,6 +57,13 @@ bool mayLeadToNotice(const client::ChangeNotice &notice, const QString &user)
 
 } // namespace
 
+QString pauseLabelOf(Session::State state)
+{
+    if (state == Session::State::SignedIn)
+        return {};
+    return state == Session::State::Locked ? tr("Locked") : tr("Signed out");
+}
+
 std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const QUuid &user)
 {
     DesktopNotice notice{.requestId = request.id};
@@ -87,6 +94,8 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
     if (title == titles.constEnd())
         return {};
     notice.title = lacksReceipt(request) ? tr("Your request is not confirmed") : *title;
+    if (!request.rolloutFailure.isEmpty())
+        notice.title = tr("The rollout of your change failed");
     notice.text = placeOf(request);
     if (const auto checked = checkExecution(request))
         notice.text += u'\n' + checked->text;
@@ -172,7 +181,9 @@ void Notifier::judge(const api::AccessRequest &request, bool hasChanged)
         return;
     const auto notice = noticeOf(request, m_session.user().id);
     // An emergency is announced once, whatever happens to its request.
-    const QString state = request.mayReview.value_or(false) ? u"review"_s : request.status.text();
+    const QString state = request.mayReview.value_or(false)  ? u"review"_s
+                          : request.rolloutFailure.isEmpty() ? request.status.text()
+                                                             : u"rollout_failed"_s;
     if (!notice || m_announced.value(request.id) == state)
         return;
     if (m_announced.size() >= maxAnnounced)

@@ -18,6 +18,8 @@ struct DesktopNotice
     QString text = {};
     /// Request that a click opens. Null opens the inbox.
     QUuid requestId = {};
+    /// Stays on screen until it is dismissed or withdrawn.
+    bool isPersistent = false;
 };
 
 class Notifier : public QObject
@@ -54,6 +56,9 @@ private:
     QSet<QUuid> m_changed;
     int m_waiting = -1;
 };
+
+/// Returns why no notifications arrive in this state: `Locked` or `Signed out`. Empty if signed in.
+[[nodiscard]] QString pauseLabelOf(Session::State state);
 
 /// Returns the notice for a request, or nothing when it does not concern `user`.
 [[nodiscard]] std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request,

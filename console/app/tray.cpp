@@ -79,17 +79,18 @@ void Tray::setCount(int count)
     showState();
 }
 
-void Tray::setSignedIn(bool isSignedIn)
+void Tray::setSessionState(Session::State state)
 {
-    m_isSignedIn = isSignedIn;
+    m_state = state;
     showState();
 }
 
 void Tray::showState()
 {
-    m_icon.setIcon(countedIcon(m_count));
-    if (!m_isSignedIn)
-        m_icon.setToolTip(tr("Secret Broker: sign in to get notifications"));
+    const QString pause = pauseLabelOf(m_state);
+    m_icon.setIcon(pause.isEmpty() ? countedIcon(m_count) : icon(u"lock"_s, Tone::Muted));
+    if (!pause.isEmpty())
+        m_icon.setToolTip(tr("Secret Broker: %1. Sign in to get notifications.").arg(pause));
     else if (m_count > 0)
         m_icon.setToolTip(tr("Secret Broker: %1")
                               .arg(counted(m_count, tr("request needs your decision"),

@@ -20,8 +20,8 @@ public:
     /// Has no effect on a desktop without a tray.
     void show();
     void setCount(int count);
-    /// Without a login there are no notifications. The tool tip shows that.
-    void setSignedIn(bool isSignedIn);
+    /// While the user isn't signed in, the icon and tool tip say so instead of showing the count.
+    void setSessionState(Session::State state);
     /// Replaces the previous notification.
     void showNotice(const DesktopNotice &notice);
 
@@ -41,7 +41,7 @@ private:
     QSystemTrayIcon m_icon;
     QUuid m_lastRequest;
     int m_count = 0;
-    bool m_isSignedIn = false;
+    Session::State m_state = Session::State::SignedOut;
 };
 
 /// Returns the program's icon with the number on it. 0 shows no number; more than 99 shows `99+`.

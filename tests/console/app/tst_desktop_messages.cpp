@@ -1,5 +1,6 @@
 // Desktop notifications, tested with a fake notification service on a private session bus.
 #include "console/app/desktop_messages.h"
+#include "tests/console/support/scripted_broker.h"
 
 #include <QApplication>
 #include <QDBusConnection>
@@ -25,6 +26,7 @@ public:
         QString title = {};
         QString text = {};
         QStringList actions = {};
+        int timeout = 0;
     };
 
     std::vector<Shown> shown;
@@ -33,9 +35,9 @@ public Q_SLOTS:
 
     uint Notify(const QString & /*program*/, uint /*replaces*/, const QString & /*icon*/,
                 const QString &title, const QString &text, const QStringList &actions,
-                const QVariantMap & /*hints*/, int /*timeout*/)
+                const QVariantMap & /*hints*/, int timeout)
     {
-        shown.push_back({++m_last, title, text, actions});
+        shown.push_back({++m_last, title, text, actions, timeout});
         return m_last;
     }
 
@@ -124,6 +126,64 @@ private Q_SLOTS:
         QTRY_VERIFY(hasAllReplies(messages));
         messages.withdraw();
         QTRY_VERIFY(desktop.shown.empty());
+        bus.unregisterService(u"org.freedesktop.Notifications"_s);
+    }
+
+    void theConsoleSaysWhenNotificationsStop_data()
+    {
+        QTest::addColumn<QString>("label");
+        QTest::newRow("locked") << u"Locked"_s;
+        QTest::newRow("session ended") << u"Signed out"_s;
+    }
+
+    void theConsoleSaysWhenNotificationsStop()
+    {
+        QFETCH(const QString, label);
+        auto bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, u"desktop"_s);
+        FakeNotifications desktop;
+        QVERIFY(bus.registerObject(u"/org/freedesktop/Notifications"_s, &desktop,
+                                   QDBusConnection::ExportAllSlots |
+                                       QDBusConnection::ExportAllSignals));
+        QVERIFY(bus.registerService(u"org.freedesktop.Notifications"_s));
+        // Otherwise the sign-in form would make the bus start the developer's keyring.
+        bus.registerService(u"org.freedesktop.secrets"_s);
+        test::ScriptedBroker broker;
+        broker.setResponse("GET /api/v1/requests?", {.body = test::waitingRequests(7)});
+        test::ScriptedConsole scripted(broker.server.url());
+        console::ConsoleApplication &app = scripted.app;
+        QTRY_VERIFY(app.window().windowTitle().startsWith(u"(7)"_s));
+        const QSystemTrayIcon &tray = app.tray().trayIcon();
+        const auto hasBadge = [](const QIcon &icon) {
+            return icon.pixmap(32).toImage() == console::countedIcon(7).pixmap(32).toImage();
+        };
+        QVERIFY(hasBadge(tray.icon()) && hasBadge(app.window().windowIcon()));
+        app.messages().showNotice(notice(u"secret business"_s));
+        QTRY_VERIFY(!desktop.shown.empty() && hasAllReplies(app.messages()));
+
+        if (label == "Locked"_L1)
+            app.session().lock();
+        else
+            app.session().noticeEnd();
+        QVERIFY(app.window().windowTitle().startsWith(label));
+        QVERIFY(tray.toolTip().contains(label));
+        QVERIFY(!hasBadge(tray.icon()) && !hasBadge(app.window().windowIcon()));
+        QTRY_VERIFY(desktop.shown.size() == 1 && desktop.shown.front().timeout == 0);
+        QTRY_VERIFY(hasAllReplies(app.messages()));
+
+        // An abandoned sign-in leaves the notification in place.
+        const uint paused = desktop.shown.front().id;
+        const console::ConnectionProfile profile = app.session().profile();
+        app.session().signIn(profile, u"a@b"_s, core::SecretBytes::copyOf("p"));
+        app.session().cancelSignIn();
+        app.messages().showNotice(notice(u"marker"_s));
+        QTRY_VERIFY(!desktop.shown.empty() && desktop.shown.back().title == "marker"_L1);
+        QCOMPARE(desktop.shown.size(), std::size_t{2});
+        QCOMPARE(desktop.shown.front().id, paused);
+
+        app.session().signIn(profile, u"a@b"_s, core::SecretBytes::copyOf("p"));
+        QTRY_VERIFY(desktop.shown.empty());
+        QVERIFY(app.window().windowTitle().startsWith(u"(7)"_s));
+        QVERIFY(hasBadge(tray.icon()));
         bus.unregisterService(u"org.freedesktop.Notifications"_s);
     }
 };
