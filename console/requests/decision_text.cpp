@@ -82,6 +82,8 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
                                  ? outcomeText(request)
                                  : (progressOf(request) + u' ' + request.note).trimmed();
     const QString text = tr("Request for %1: %2").arg(secret, progress);
+    if (!request.rolloutFailure.isEmpty())
+        return {text + u' ' + oneLine(request.rolloutFailure), Tone::Bad};
     if (request.status == Status::Executed && request.isToReview())
         return {text + u' ' + tr("Nobody has reviewed the emergency yet."), Tone::Warning};
     if (request.status == Status::Executed)

@@ -99,9 +99,9 @@ void RequestDetail::makeSections()
     m_next->setObjectName(u"next"_s);
     m_outcome->setObjectName(u"outcome"_s);
     m_relatedLinks->setSpacing(0);
-    addRelated(u"warnedRequest"_s, tr("Show the other request"),
-               tr("Opens the request of which the warning speaks"),
-               [this] { return m_request.otherRequestId; });
+    m_view->linkToOtherRequest();
+    connect(m_view, &RequestView::otherRequestWanted, this,
+            [this] { Q_EMIT otherWanted(m_request.otherRequestId.value_or(QUuid())); });
     addRelated(u"correction"_s, tr("Show correction"),
                tr("Opens the request that has replaced this one"),
                [this] { return m_request.correctedById; });
@@ -119,11 +119,11 @@ void RequestDetail::makeSections()
     addRelated(u"firstRequest"_s, tr("Show first request"),
                tr("Shows the request whose approval allows this one"),
                [this] { return m_request.accessRequestId; });
-    m_thread->setContentsMargins(0, 6, 0, 0);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_next, m_outcome, m_valueLink, m_view})
+    sections().setSpacing(12);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_outcome, m_valueLink, m_view})
         sections().addWidget(part);
     sections().addLayout(m_relatedLinks);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_threadNote, m_thread, m_tabs})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_threadNote, m_thread, m_tabs, m_next})
         sections().addWidget(part);
     connect(m_outcome, &Banner::actionTriggered, this, &RequestDetail::refresh);
     connect(m_thread, &RequestThread::changed, this, &RequestDetail::refresh);
@@ -196,6 +196,7 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestS
         m_request.mayUseEmergency = fetched.mayUseEmergency;
         m_request.whatToCheck = std::move(fetched.whatToCheck);
         m_request.note = std::move(fetched.note);
+        m_request.correction = std::move(fetched.correction);
         m_request.history = std::move(fetched.history);
         m_request.source = std::move(fetched.source);
     }
@@ -247,12 +248,23 @@ void RequestDetail::fetch()
             response.error().kind == client::ApiError::Kind::Cancelled)
             return;
         // The offline banner explains why the displayed request isn't being updated.
-        if (client::isRefusal(response.error()) || !hasArrived()) {
-            m_problem = problemText(response.error());
-            render();
-        }
+        if (client::isRefusal(response.error()) || !hasArrived())
+            showLoadError(response.error());
     });
     fetchTimeline();
+}
+
+void RequestDetail::showLoadError(const client::ApiError &error)
+{
+    // The user has lost access, so the request and its actions must go too.
+    if (error.status == 403 || error.status == 404) {
+        m_timelineCall.cancel();
+        m_request = {.id = m_request.id};
+        m_set = {};
+        m_events.clear();
+    }
+    m_problem = problemText(error);
+    render();
 }
 
 void RequestDetail::fetchTimeline()

@@ -1,4 +1,4 @@
-// A request: its sentence, what happens next, the change, and one thread. IDs, all events and the
+// A request: its sentence, the change, one thread, and what happens next. IDs, all events and the
 // rule are behind “Details”. RequestActions fills the footer.
 #pragma once
 
@@ -94,6 +94,7 @@ private:
     void renderDetails();
     void fetch();
     void fetchTimeline();
+    void showLoadError(const client::ApiError &error);
 
     Session &m_session;
     NameOf m_projectName;

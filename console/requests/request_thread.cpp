@@ -8,6 +8,8 @@
 #include "console/style/tr.h"
 #include "shared/api/request_text.h"
 
+#include <algorithm>
+
 #include <QBoxLayout>
 
 namespace sb::console {
@@ -102,7 +104,9 @@ std::vector<TimelineEntry> comingSteps(const api::AccessRequest &request,
         }
         if (!request.quorum && request.approveCount < request.requiredApprovals)
             steps.push_back(stepOfVotes(request, user.id));
-        steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});
+        // Approvers see the effect of their approval instead.
+        if (!request.mayDecide)
+            steps.push_back({.kind = TimelineEntry::Kind::Later, .title = workOfAgent(request)});
     } else if (request.status == api::RequestStatus::Approved) {
         steps.push_back(openStep(workOfAgent(request), {}));
     }
@@ -138,7 +142,6 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
     column->addWidget(m_entries);
-    column->addSpacing(spacing::half);
     for (TextBlock *line : {m_reminder, m_onCall}) {
         setTone(*line, u"muted"_s);
         column->addWidget(line);
@@ -174,12 +177,17 @@ void RequestThread::setRequest(const api::AccessRequest &request,
 void RequestThread::renderEvents()
 {
     std::vector<TimelineEntry> entries;
+    const bool hasOneComment =
+        std::ranges::count(m_events, u"request.comment"_s, &api::TimelineEvent::type) == 1;
     for (const api::TimelineEvent &event : m_events) {
+        // The page already shows these above the keys. A longer discussion stays complete.
+        if (event.type == "request.submit"_L1 ||
+            (event.type == "request.comment"_L1 && hasOneComment && m_request.colleagueComment))
+            continue;
         TimelineEntry entry = timelineEntry(event, m_request);
         if (m_request.summary) {
             entry.title = withActor(event.text, event.actorDisplay);
-            // The card has the reason.
-            entry.detail = event.type == "request.submit"_L1 ? QString() : event.quote;
+            entry.detail = event.quote;
         }
         for (const api::Comment &comment : m_comments) {
             if (comment.id == QUuid(event.data.value("comment_id"_L1).toString()))

@@ -7,7 +7,6 @@
 #include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
-#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/lock/order_request.h"
@@ -46,16 +45,32 @@ Sentence greyLineOf(const AccessRequest &request, const NameOf &projectName)
     if (!environment.isEmpty() && !request.effectiveRef.split(u'/').contains(environment))
         line.addItem(oneLine(environmentOf(request, projectName)));
     const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
+    line.addItem(tr("Requested %1").arg(relativeText(request.createdAt)));
     if (request.isPending())
         line.addItem(left.count() > 0 ? tr("Expires in %1").arg(spanText(left)) : tr("Expired"),
                      left < std::chrono::hours(1) ? Emphasis::Alarm : Emphasis::None);
-    else
-        line.addItem(tr("Requested %1").arg(relativeText(request.createdAt)));
-    QString history = historyText(request);
-    if (history.endsWith(u'.'))
-        history.chop(1);
-    const bool isUnusual = request.history && request.history->isFirstForProject;
-    return line.addItem(history, isUnusual ? Emphasis::Bold : Emphasis::None);
+    if (request.history && request.history->isFirstForProject)
+        line.addItem(tr("First request in this project"), Emphasis::Bold);
+    return line;
+}
+
+/// Returns what the key table doesn't already show about the secret's last change.
+QString lastUpdateText(const AccessRequest &request)
+{
+    const api::RequestHistory history = request.history.value_or(api::RequestHistory());
+    if (!history.lastChangeAt)
+        return {};
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
+    const bool isTimeShown = std::ranges::any_of(changes.keys, [&](const api::KeyChange &key) {
+        return key.lastSetAt >= history.lastChangeAt;
+    });
+    if (!isTimeShown)
+        return tr("Secret last updated through Secret Broker %1 by %2.")
+            .arg(relativeText(*history.lastChangeAt), oneLine(history.lastChangeBy));
+    return history.lastChangeBy == request.requesterName
+               ? QString()
+               : tr("Secret last updated through Secret Broker by %1.")
+                     .arg(oneLine(history.lastChangeBy));
 }
 
 CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::KeyChange *known)
@@ -78,9 +93,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     else if (known)
         line.text.addItem(oneLine(known->note), isSuspicious ? Emphasis::Alarm : Emphasis::None);
     if (request.generatedValues.contains(key))
-        line.text.addItem(tr("random, %1")
-                              .arg(oneLine(api::generatedKindText(
-                                  request.generatedValues.value(key).toObject()))));
+        line.text.addItem(oneLine(randomValueText(request, key)));
     for (const api::AskedValue &value : request.askedValues) {
         // The shared words begin with the key and a colon.
         if (value.keyName == key)
@@ -123,21 +136,79 @@ CardLine labelledLine(const QString &label, const QString &text)
     return {.name = label, .lead = label, .text = oneLine(text)};
 }
 
-/// Has the address, because some people can choose their name.
+/// The caption includes the email address, because some people can choose their name.
 CardLine lineOfReason(const AccessRequest &request, const QString &reason)
 {
+    const QString name = requesterNameText(request);
+    const QString address = requesterText(request).sliced(name.size());
     return {.name = tr("Reason"),
-            .text =
-                reason.isEmpty() ? Sentence().add(tr("None"), Emphasis::Muted) : Sentence(reason),
-            .caption = tr("Reason of %1").arg(oneLine(requesterText(request)))};
+            .text = reason.isEmpty() ? Sentence().add(tr("None"), Emphasis::Muted)
+                                     : Sentence(excerptOf(reason)),
+            .caption = tr("%1's reason").arg(oneLine(name)) + oneLine(address)};
+}
+
+/// Above the keys, a long text is only an excerpt. This line goes below them and has all of it.
+CardLine lineOfFullText(const QString &caption, const QString &text)
+{
+    return {.name = caption, .text = isLongQuote(text) ? text : QString(), .caption = caption};
+}
+
+/// Returns the comment to show above the keys. Correcting a request must not hide an objection, so
+/// this falls back to the comments on the corrected request.
+const api::Comment *featuredCommentOf(const AccessRequest &request)
+{
+    if (request.colleagueComment)
+        return &*request.colleagueComment;
+    if (!request.isPending() || !request.correction)
+        return nullptr;
+    const std::vector<api::Comment> &earlier = request.correction->comments;
+    const auto newest = std::find_if(earlier.rbegin(), earlier.rend(), [&](const auto &comment) {
+        return comment.authorId != request.requesterId;
+    });
+    return newest == earlier.rend() ? nullptr : &*newest;
+}
+
+QString captionOfComment(const AccessRequest &request, const api::Comment &comment)
+{
+    return (comment.requestId == request.id ? tr("%1 commented %2")
+                                            : tr("%1 commented on the earlier request %2"))
+        .arg(oneLine(authorText(comment)), relativeText(comment.createdAt));
+}
+
+std::vector<CardLine> linesOfQuotes(const AccessRequest &request)
+{
+    std::vector<CardLine> lines{lineOfFullText(tr("Full reason"), request.justification)};
+    if (request.colleagueComment)
+        lines.push_back(lineOfFullText(tr("Full comment"), request.colleagueComment->text));
+    if (!request.correction)
+        return lines;
+    const std::vector<api::Comment> &earlier = request.correction->comments;
+    for (const api::Comment &comment : earlier) {
+        if (earlier.size() > 1 || &comment != featuredCommentOf(request) ||
+            isLongQuote(comment.text))
+            lines.push_back({.name = tr("Earlier comment"),
+                             .text = comment.text,
+                             .caption = captionOfComment(request, comment)});
+    }
+    return lines;
+}
+
+CardLine lineOfCorrection(const AccessRequest &request)
+{
+    QStringList changes = request.correction.value_or(api::Correction()).changes;
+    for (QString &change : changes)
+        change = oneLine(api::withLocalTimes(change));
+    return {.name = tr("Correction"), .lead = tr("Correction"), .text = changes.join(u'\n')};
 }
 
 std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
 {
     const Fact protection = lockFact(lock::shownLocationOf(request), request.isSigned());
-    return {
+    const QString keyCheck =
+        api::withLocalTimes(request.keyChanges.value_or(api::KeyChanges()).summaryText);
+    std::vector<CardLine> lines{
         {.name = tr("Key check"),
-         .text = api::withLocalTimes(request.keyChanges.value_or(api::KeyChanges()).summaryText)},
+         .text = u"%1 %2"_s.arg(keyCheck, lastUpdateText(request)).trimmed()},
         labelledLine(tr("Undo"), api::undoText(request)),
         labelledLine(tr("Access"), api::accessText(request, currentTime())),
         labelledLine(tr("Not before"), api::notBeforeText(request, currentTime())),
@@ -148,15 +219,17 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         labelledLine(tr("Store"), request.secretName.isEmpty() ? storeText(request) : QString()),
         labelledLine(tr("Pipeline"), request.pipelineText),
         labelledLine(tr("Ticket"), request.ticket),
-        lineOfReason(request, request.justification)};
+        lineOfCorrection(request)};
+    std::ranges::move(linesOfQuotes(request), std::back_inserter(lines));
+    return lines;
 }
 
-void showLinesIn(Banner &note, Tone tone, const QStringList &lines)
+void showLinesIn(Banner &note, Tone tone, const QStringList &lines, const QString &action = {})
 {
     if (lines.isEmpty())
         note.hide();
     else
-        note.showMessage(tone, lines.join(u'\n'));
+        note.showMessage(tone, lines.join(u'\n'), action);
 }
 
 } // namespace
@@ -188,19 +261,43 @@ void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &
 }
 
 RequestView::RequestView(QWidget *parent)
-    : QWidget(parent), m_warnings(new Banner(this)), m_delays(new Banner(this)),
-      m_card(new Card(this))
+    : QWidget(parent), m_reason(new Card(this)), m_warnings(new Banner(this)),
+      m_delays(new Banner(this)), m_comment(new Banner(this)), m_card(new Card(this))
 {
+    m_reason->setObjectName(u"requestReason"_s);
     m_warnings->setObjectName(u"warnings"_s);
     m_delays->setObjectName(u"delays"_s);
+    m_comment->setObjectName(u"colleagueComment"_s);
+    m_card->setObjectName(u"requestKeys"_s);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(spacing::two);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_warnings, m_delays, m_card})
+    column->setSpacing(spacing::one);
+    for (QWidget *part :
+         std::initializer_list<QWidget *>{m_reason, m_warnings, m_delays, m_comment, m_card})
         column->addWidget(part);
+    connect(m_warnings, &Banner::actionTriggered, this, &RequestView::otherRequestWanted);
 }
 
 void RequestView::setRequest(const AccessRequest &request)
+{
+    showWarnings(request);
+    if (const api::Comment *comment = featuredCommentOf(request))
+        m_comment->showMessage(Tone::Info,
+                               Sentence()
+                                   .add(captionOfComment(request, *comment), Emphasis::Bold)
+                                   .add(u'\n' + excerptOf(comment->text)));
+    else
+        m_comment->hide();
+    if (request.requesterId.isNull()) {
+        m_reason->setLines({}, {});
+        m_card->setLines({}, {});
+    } else {
+        m_reason->setLines({}, {lineOfReason(request, request.justification)});
+        m_card->setLines(linesOfKeys(request), linesBelowKeys(request));
+    }
+}
+
+void RequestView::showWarnings(const AccessRequest &request)
 {
     QStringList warnings;
     QStringList delays;
@@ -208,18 +305,16 @@ void RequestView::setRequest(const AccessRequest &request)
     for (qsizetype at = 0; at < lines.size(); ++at)
         (request.warningLevels.value(at) == "info"_L1 ? delays : warnings)
             .append(oneLine(lines[at]));
-    showLinesIn(*m_warnings, Tone::Warning, warnings);
+    showLinesIn(*m_warnings, Tone::Warning, warnings,
+                m_linksToOtherRequest && request.otherRequestId ? tr("Show the other request")
+                                                                : QString());
     showLinesIn(*m_delays, Tone::Info, delays);
-    if (request.requesterId.isNull())
-        m_card->setLines({}, {});
-    else
-        m_card->setLines(linesOfKeys(request), linesBelowKeys(request));
 }
 
 void RequestView::showSet(const RequestSet &set)
 {
-    m_warnings->hide();
-    m_delays->hide();
+    for (Banner *note : {m_warnings, m_delays, m_comment})
+        note->hide();
     std::vector<CardLine> secrets;
     secrets.reserve(set.requests.size());
     for (const AccessRequest &request : set.requests)
@@ -230,7 +325,9 @@ void RequestView::showSet(const RequestSet &set)
     QStringList reasons = reasonsOf(set.requests);
     for (QString &reason : reasons)
         reason = oneLine(reason);
-    m_card->setLines(secrets, {lineOfReason(set.requests.front(), reasons.join(u'\n'))});
+    const QString allReasons = reasons.join(u'\n');
+    m_reason->setLines({}, {lineOfReason(set.requests.front(), allReasons)});
+    m_card->setLines(secrets, {lineOfFullText(tr("Full reason"), allReasons)});
 }
 
 RequestBrief::RequestBrief(const NameOf &projectName, QWidget *parent)
@@ -240,7 +337,6 @@ RequestBrief::RequestBrief(const NameOf &projectName, QWidget *parent)
 {
     setObjectName(u"facts"_s);
     m_view->card().setUnfolded(true);
-    m_view->layout()->setSpacing(spacing::one);
     auto *column = new QVBoxLayout(widget());
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);

@@ -1,5 +1,5 @@
-// What a request asks for: its sentence, its warnings and its card. The detail and the dialogs that
-// decide show the same.
+// What a request asks for: its headline, reason, warnings, a colleague's comment and its keys. The
+// request page and the confirmation dialogs show the same.
 #pragma once
 
 #include "console/parts/card.h"
@@ -29,12 +29,25 @@ public:
     /// Returns the note with the gravest warnings.
     [[nodiscard]] Banner &warnings() { return m_warnings->isHidden() ? *m_delays : *m_warnings; }
 
+    [[nodiscard]] Banner &comment() { return *m_comment; }
+
     [[nodiscard]] Card &card() { return *m_card; }
 
+    /// Lets a warning link to the other request that it mentions.
+    void linkToOtherRequest() { m_linksToOtherRequest = true; }
+
+Q_SIGNALS:
+    void otherRequestWanted();
+
 private:
+    void showWarnings(const api::AccessRequest &request);
+
+    Card *m_reason;
     Banner *m_warnings;
     Banner *m_delays;
+    Banner *m_comment;
     Card *m_card;
+    bool m_linksToOtherRequest = false;
 };
 
 /// Headline and request view for a dialog. No key is collapsed, because the user is about to
@@ -47,6 +60,8 @@ public:
     void setRequest(const api::AccessRequest &request);
 
     [[nodiscard]] Banner &warnings() { return m_view->warnings(); }
+
+    [[nodiscard]] Banner &comment() { return m_view->comment(); }
 
 private:
     NameOf m_projectName;

@@ -7,11 +7,14 @@
 #include "console/texts/store_type.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
+#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
+
+#include <algorithm>
 
 namespace sb::console {
 
@@ -89,6 +92,9 @@ QString labelOfRequestStatus(const StatusEnum &status)
 
 namespace {
 
+constexpr qsizetype maxQuoteLength = 200;
+constexpr qsizetype maxQuoteLines = 3;
+
 ShownStatus statusWithoutReview(const AccessRequest &request)
 {
     const QString label = labelOfRequestStatus(request.status);
@@ -129,7 +135,7 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
 ShownStatus statusOf(const AccessRequest &request)
 {
     ShownStatus status = statusWithoutReview(request);
-    if (request.isToReview()) {
+    if (request.isToReview() || !request.rolloutFailure.isEmpty()) {
         status.icon = u"warning"_s;
         status.tone = Tone::Bad;
     }
@@ -216,6 +222,39 @@ QString versionText(const AccessRequest &request)
     return after.isEmpty() ? QString() : tr("%1 after the change").arg(after);
 }
 
+QString randomValueText(const AccessRequest &request, const QString &key)
+{
+    const QJsonObject value = request.generatedValues.value(key).toObject();
+    return tr("random, %1")
+        .arg(api::isLettersAndDigits(value.value("alphabet"_L1).toString())
+                 ? counted(value.value("length"_L1).toInt(), tr("character"), tr("characters"))
+                 : api::generatedKindText(value));
+}
+
+bool isLongQuote(const QString &text)
+{
+    const auto isLineBreak = [](QChar character) {
+        return character == u'\n' || character == u'\r' || character == QChar::LineSeparator ||
+               character == QChar::ParagraphSeparator;
+    };
+    return unhidden(text).size() > maxQuoteLength ||
+           std::ranges::count_if(text, isLineBreak) >= maxQuoteLines;
+}
+
+QString excerptOf(const QString &text)
+{
+    if (!isLongQuote(text))
+        return text;
+    QString excerpt = unhidden(text).simplified();
+    if (excerpt.size() <= maxQuoteLength)
+        return excerpt;
+    const qsizetype space = excerpt.lastIndexOf(u' ', maxQuoteLength);
+    excerpt.truncate(space > maxQuoteLength / 2 ? space : maxQuoteLength);
+    if (excerpt.back().isHighSurrogate())
+        excerpt.chop(1);
+    return excerpt + u" …"_s;
+}
+
 bool isOutcomeUnknown(const AccessRequest &request)
 {
     return request.outcome == "unknown"_L1;
@@ -232,6 +271,12 @@ QString requesterNameText(const api::AccessRequest &request)
     const QString whole = requesterText(request);
     const QString address = u" (%1)"_s.arg(request.requesterEmail);
     return whole.endsWith(address) ? whole.chopped(address.size()) : whole;
+}
+
+QString authorText(const api::Comment &comment)
+{
+    const QString person = core::personText(comment.authorName, comment.authorEmail);
+    return person.isEmpty() ? core::toText(comment.authorId) : person;
 }
 
 QString approverText(const api::Approval &vote)

@@ -59,11 +59,18 @@ struct ShownStatus
 /// Returns the versions of the secret around a change, e.g. `3 → 4`. Empty if the store has none
 /// that people can read.
 [[nodiscard]] QString versionText(const api::AccessRequest &request);
+/// Returns e.g. `random, 32 characters`, and names the alphabet only if it isn't the default.
+[[nodiscard]] QString randomValueText(const api::AccessRequest &request, const QString &key);
+/// True if a reason or comment is long enough to push keys and warnings out of view.
+[[nodiscard]] bool isLongQuote(const QString &text);
+/// Returns the text itself, or only its beginning if it is long.
+[[nodiscard]] QString excerptOf(const QString &text);
 /// True if an agent may have written the values, so that a person must look into the store.
 [[nodiscard]] bool isOutcomeUnknown(const api::AccessRequest &request);
 /// Return the person's name and e-mail address, or the id without them.
 [[nodiscard]] QString requesterText(const api::AccessRequest &request);
 [[nodiscard]] QString approverText(const api::Approval &vote);
+[[nodiscard]] QString authorText(const api::Comment &comment);
 /// Returns only the name, or the address if the name could pass for one.
 [[nodiscard]] QString requesterNameText(const api::AccessRequest &request);
 

@@ -226,7 +226,8 @@ QString outcomeText(const api::AccessRequest &request)
         request.status == Status::Failed)
         text.prepend(approvedByText(request) + u' ');
     const QString review = request.isToReview() ? tr("Nobody has reviewed it yet.") : QString();
-    for (const QString &more : {request.whatToCheck, request.note, review}) {
+    for (const QString &more :
+         {request.rolloutFailure, request.whatToCheck, request.note, review}) {
         if (!more.isEmpty())
             text += u'\n' + more;
     }

@@ -37,6 +37,8 @@ bool isStep(const ChangeNotice &event)
         return event.content.value("actor"_L1).toString().startsWith("agent:"_L1);
     if (event.type.startsWith("wrap."_L1))
         return event.type != "wrap.expire"_L1;
+    if (event.type == "request.gitops_observation_finished"_L1)
+        return event.content.value("data"_L1)["polling_state"_L1].toString() != "failed"_L1;
     return event.type.startsWith("job."_L1) || event.type.startsWith("request.gitops"_L1);
 }
 

@@ -13,7 +13,6 @@
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
-#include "shared/api/generated_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
@@ -44,10 +43,7 @@ QString failedVoteText(const client::ApiError &error)
     if (client::mayHaveWorked(error))
         return tr("It is unclear whether your vote counts. You can send it again. %1")
             .arg(problemText(error));
-    return error.error.code == core::ErrorCode::PreconditionFailed
-               ? tr("Your approval was not sent, because somebody else has voted. Check what it "
-                    "causes now.")
-               : problemText(error);
+    return isStaleApproval(error) ? staleApprovalText(error) : problemText(error);
 }
 
 void showRemark(QLabel &label, const QString &text, const QString &tone)
@@ -57,17 +53,10 @@ void showRemark(QLabel &label, const QString &text, const QString &tone)
     label.setVisible(!text.isEmpty());
 }
 
-/// Such a text would push the requests after it out of sight.
-bool hasLongReason(const AccessRequest &request)
-{
-    constexpr qsizetype maxAmongRequests = 200;
-    return oneLine(request.justification).size() > maxAmongRequests;
-}
-
 QString shortReasonOf(const AccessRequest &request)
 {
-    return hasLongReason(request) ? tr("It is long, so it stands below the requests.")
-                                  : oneLine(request.justification);
+    return isLongQuote(request.justification) ? tr("It is long, so it stands below the requests.")
+                                              : oneLine(request.justification);
 }
 
 /// Returns the reason that all have, or those that are too long for the line of their request.
@@ -79,7 +68,7 @@ std::vector<CardLine> linesOfReasons(const std::vector<AccessRequest> &requests,
                  .caption = tr("Reason")}};
     std::vector<CardLine> lines;
     for (const AccessRequest &request : requests) {
-        if (hasLongReason(request))
+        if (isLongQuote(request.justification))
             lines.push_back({.name = tr("Reason"),
                              .text = request.justification,
                              .caption = tr("Reason for %1").arg(oneLine(request.shownName()))});
@@ -87,7 +76,7 @@ std::vector<CardLine> linesOfReasons(const std::vector<AccessRequest> &requests,
     return lines;
 }
 
-/// Returns e.g. `PASSWORD (replaced; random, 32 letters and digits)`.
+/// Returns e.g. `PASSWORD (replaced; random, 32 characters)`.
 QString keyWithMarks(const AccessRequest &request, const QString &key)
 {
     const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
@@ -100,8 +89,7 @@ QString keyWithMarks(const AccessRequest &request, const QString &key)
         known->state != api::KeyState::Removed)
         marks << labelOfKeyState(known->state) << known->note;
     if (request.generatedValues.contains(key))
-        marks << tr("random, %1")
-                     .arg(api::generatedKindText(request.generatedValues.value(key).toObject()));
+        marks << randomValueText(request, key);
     marks.removeAll(QString());
     return marks.isEmpty() ? key : u"%1 (%2)"_s.arg(key, marks.join(u"; "_s));
 }
@@ -146,7 +134,8 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     auto *reasons = new Card(this);
     column().insertWidget(1, m_headline);
     column().insertWidget(2, list);
-    column().insertWidget(3, reasons);
+    const bool isReasonFirst = m_hasOneReason && !isLongQuote(requests.front().justification);
+    column().insertWidget(isReasonFirst ? 2 : 3, reasons);
     reasons->setLines({}, linesOfReasons(requests, m_hasOneReason));
     m_text->setObjectName(isApproval() ? u"comment"_s : u"reason"_s);
     m_text->setTabChangesFocus(true);
@@ -172,6 +161,12 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
             row.isDue = row.isDue || core::toText(row.request.id) == notice.requestId();
         fetchNext();
     });
+    // Without live updates, only a poll reveals new comments and warnings.
+    connect(&m_session, &Session::refreshDue, this, [this](const ReceivedEvents &events) {
+        for (Row &row : m_rows)
+            row.isDue = row.isDue || events.empty();
+        fetchNext();
+    });
     m_keysPause.setSingleShot(true);
     m_keysPause.callOnTimeout(this, [this] {
         for (Row &row : m_rows)
@@ -191,6 +186,7 @@ QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
             .tick = new QCheckBox(this),
             .facts = new TextBlock(tr("Request for %1").arg(oneLine(request.shownName())), this),
             .warnings = makeLabel(TextRole::Body, {}, this),
+            .comment = new TextBlock(tr("Comment on %1").arg(oneLine(request.shownName())), this),
             .result = makeLabel(TextRole::Body, {}, this)};
     row.tick->setObjectName(u"tick-"_s + id);
     row.tick->setAccessibleName(oneLine(request.shownName()));
@@ -205,6 +201,7 @@ QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
     row.facts->setIsName(true);
     setTone(*row.facts, u"muted"_s);
     row.warnings->setObjectName(u"warnings-"_s + id);
+    row.comment->setObjectName(u"comment-"_s + id);
     row.result->setObjectName(u"result-"_s + id);
     auto *line = new QFrame(this);
     line->setProperty("role", u"line"_s);
@@ -220,8 +217,9 @@ QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
     for (QLabel *label : {row.warnings, row.result}) {
         label->setWordWrap(true);
         label->hide();
-        grid->addWidget(label, grid->rowCount(), 1);
     }
+    for (QWidget *part : std::initializer_list<QWidget *>{row.warnings, row.comment, row.result})
+        grid->addWidget(part, grid->rowCount(), 1);
     showRequest(row);
     m_rows.push_back(std::move(row));
     return line;
@@ -239,10 +237,6 @@ bool DecideBatchDialog::showRequest(Row &row)
         oneLine(api::undoText(request)),
         request.notBefore ? tr("Not before %1").arg(api::notBeforeText(request, currentTime()))
                           : QString(),
-        request.commentCount > 0
-            ? tr("The details have %1.")
-                  .arg(counted(request.commentCount, tr("comment"), tr("comments")))
-            : QString(),
         oneLine(api::askedValueLines(request.askedValues, request.isPending()).join(u"; "_s)),
         m_hasOneReason || request.justification.isEmpty()
             ? QString()
@@ -258,7 +252,16 @@ bool DecideBatchDialog::showRequest(Row &row)
     row.facts->setSentence(facts.join(u'\n'), true);
     const bool isMistake = hasMistake(request.warningLevels) || !keyLines(keys, true).isEmpty();
     showRemark(*row.warnings, warnings.join(u'\n'), isMistake ? u"bad"_s : QString());
-    row.tick->setAccessibleDescription((facts + warnings).join(u'\n'));
+    Sentence comment;
+    if (request.colleagueComment)
+        comment
+            .add(tr("%1 commented: ").arg(oneLine(authorText(*request.colleagueComment))),
+                 Emphasis::Bold)
+            .add(oneLine(excerptOf(request.colleagueComment->text)));
+    row.comment->setSentence(comment, true);
+    row.comment->setVisible(request.colleagueComment.has_value());
+    row.tick->setAccessibleDescription(
+        (facts + warnings + QStringList{comment.text}).join(u'\n').trimmed());
     return row.tick->accessibleDescription() != before;
 }
 
@@ -330,6 +333,7 @@ void DecideBatchDialog::fetchNext()
         const QString effect = m_effect->text();
         const bool isFirstFetch = row->state == State::Loading;
         const bool warns = response && hasNewWarning(row->request, *response);
+        const bool isCommented = response && hasNewComment(row->request, *response);
         if (call().isRunning())
             row->isDue = true;
         else if (response)
@@ -341,29 +345,38 @@ void DecideBatchDialog::fetchNext()
         // The name of the project may have arrived meanwhile.
         showCommon();
         showEffect();
-        if (warns || m_effect->text() != effect) {
+        if (warns || isCommented || m_effect->text() != effect) {
             makeRoom();
             // The user reads a list that has just loaded from its top.
             const auto warned = isFirstFetch ? std::find_if(m_rows.begin(), row,
                                                             std::mem_fn(&Row::isTickedAndWarned))
                                              : row;
-            bringIntoView(warns ? *warned->warnings->parentWidget() : *m_effect);
+            bringIntoView(warns || isCommented ? *warned->warnings->parentWidget() : *m_effect);
         }
         fetchNext();
     });
+}
+
+void DecideBatchDialog::deselectIfUnusual(Row &row, const AccessRequest &update)
+{
+    const bool isCommented = hasNewComment(row.request, update);
+    // An agent may report a misspelt key only now, and the row may be below the edge.
+    const bool isWarned =
+        isApproval() && summaryOf(row.request).isRoutine && !summaryOf(update).isRoutine;
+    if (!row.tick->isChecked() || !(isCommented || isWarned))
+        return;
+    row.tick->setChecked(false);
+    showRemark(*row.result,
+               isCommented ? tr("Deselected because of a new comment.")
+                           : tr("Deselected because of a new warning."),
+               u"bad"_s);
 }
 
 void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
 {
     const QString why = api::whyNotTogether(row.request, request);
     if (why.isEmpty()) {
-        // An agent may report a misspelt key only now, and the row may be below the edge.
-        if (isApproval() && row.tick->isChecked() && summaryOf(row.request).isRoutine &&
-            !summaryOf(request).isRoutine) {
-            row.tick->setChecked(false);
-            showRemark(*row.result, tr("Its tick was removed, because it has got a warning."),
-                       u"bad"_s);
-        }
+        deselectIfUnusual(row, request);
         row.request = request;
         row.state = State::Open;
         if (showRequest(row))
@@ -429,7 +442,9 @@ void DecideBatchDialog::voteFrom(std::size_t at)
         [this, at](const ApiResult<AccessRequest> &response) { takeResponse(at, response); });
     if (isApproval())
         m_session.requests().approve(row.request.id,
-                                     {.comment = text, .seenApprovals = row.request.approveCount},
+                                     {.comment = text,
+                                      .seenApprovals = row.request.approveCount,
+                                      .seenWarnings = row.request.warnings},
                                      row.key.text(), context, std::move(done));
     else
         m_session.requests().reject(row.request.id, text, row.key.text(), context, std::move(done));

@@ -42,6 +42,7 @@ private:
         QCheckBox *tick = nullptr;
         TextBlock *facts = nullptr;
         QLabel *warnings = nullptr;
+        TextBlock *comment = nullptr;
         QLabel *result = nullptr;
         client::IdempotencyKey key = {};
         State state = State::Loading;
@@ -68,6 +69,9 @@ private:
     void offerButton();
     /// Fetches the requests that are due, one after the other.
     void fetchNext();
+    /// Takes the row out of the batch if the update needs a closer look. The user can select it
+    /// again.
+    void deselectIfUnusual(Row &row, const api::AccessRequest &update);
     void follow(Row &row, const api::AccessRequest &request);
     /// Sends the first confirmed vote from that row on.
     void voteFrom(std::size_t at);

@@ -160,6 +160,9 @@ bool DecideRequestDialog::isStop() const
 
 void DecideRequestDialog::settle()
 {
+    // A disabled button would pass the focus to Cancel, where Enter discards the comment.
+    if (focusWidget() == &sendButton())
+        m_text->setFocus();
     sendButton().setEnabled(false);
     m_settling.start(settlingTime);
 }
@@ -201,28 +204,28 @@ void DecideRequestDialog::send()
             return accept();
         }
         key().follow(response.error());
-        const bool hasChanged = response.error().error.code == core::ErrorCode::PreconditionFailed;
+        const bool hasChanged = isStaleApproval(response.error());
         if (hasChanged)
             settle();
-        showProblem(hasChanged ? tr("Your approval was not sent, because somebody else has voted. "
-                                    "Check what it causes now.")
+        showProblem(hasChanged ? staleApprovalText(response.error())
                                : problemText(response.error()));
         if (isStop() && response.error().status == 409)
             m_refusal = problemText(response.error());
         if (hasChanged || response.error().status == 409 || response.error().status == 422)
             fetchRequest();
     });
-    if (m_decision == Decision::Approve)
-        m_order->sign(context, done, [this, text, context, done](const QString &signature) {
-            m_session.requests().approve(m_request.id,
-                                         {.comment = text,
-                                          .seenApprovals = m_request.approveCount,
-                                          .signature = signature,
-                                          .deletesSecret = m_request.deletesSecret},
-                                         key().text(), context, done);
-        });
-    else
-        m_session.requests().reject(m_request.id, text, key().text(), context, std::move(done));
+    if (m_decision == Decision::Reject)
+        return m_session.requests().reject(m_request.id, text, key().text(), context,
+                                           std::move(done));
+    const client::ApprovalVote seen{.comment = text,
+                                    .seenApprovals = m_request.approveCount,
+                                    .deletesSecret = m_request.deletesSecret,
+                                    .seenWarnings = m_request.warnings};
+    m_order->sign(context, done, [this, seen, context, done](const QString &signature) {
+        client::ApprovalVote vote = seen;
+        vote.signature = signature;
+        m_session.requests().approve(m_request.id, vote, key().text(), context, done);
+    });
 }
 
 void DecideRequestDialog::fetchRequest()
@@ -263,10 +266,11 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
     }
     const QString before = m_effect->text();
     const bool warns = hasNewWarning(m_request, request);
+    const bool isCommented = hasNewComment(m_request, request);
     m_request = request;
     showFacts();
-    if (warns)
-        pointOut(m_brief->warnings());
+    if (warns || isCommented)
+        pointOut(warns ? m_brief->warnings() : m_brief->comment());
     else if (m_hasFetched && m_effect->text() != before)
         pointOut(*m_effect);
     else if (!m_hasFetched)

@@ -84,13 +84,17 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
 {
     if (response) {
         const QString before = m_effect->text();
-        const bool warns = hasNewWarning(std::exchange(m_request, *response), *response);
-        showRequest(*response);
-        if (warns || m_effect->text() != before) {
+        const bool warns = hasNewWarning(m_request, *response);
+        const bool isCommented = hasNewComment(m_request, *response);
+        m_request = *response;
+        showRequest(m_request);
+        if (warns || isCommented || m_effect->text() != before) {
             makeRoom();
-            bringIntoView(warns ? m_brief->warnings() : *m_effect);
+            bringIntoView(warns         ? m_brief->warnings()
+                          : isCommented ? m_brief->comment()
+                                        : *m_effect);
         }
-        if (warns && !m_isReview)
+        if ((warns || isCommented) && !m_isReview)
             m_settling.start(settlingTime);
         if (std::exchange(m_awaitsRequest, false))
             clearProblem();
@@ -118,12 +122,26 @@ void EmergencyDialog::send()
         return showFault(m_pointer, m_isReview ? tr("Enter what you have found.")
                                                : tr("Enter why this cannot wait."));
     QObject *context = call().start();
-    const auto done = closing<api::AccessRequest>();
     if (m_isReview)
-        return m_session.requests().closeReview(m_request.id, text, key().text(), context, done);
-    m_order->sign(context, done, [this, text, context, done](const QString &signature) {
+        return m_session.requests().closeReview(m_request.id, text, key().text(), context,
+                                                closing<api::AccessRequest>());
+    const auto done = call().ending<api::AccessRequest>(
+        [this](const client::ApiResult<api::AccessRequest> &response) {
+            if (response)
+                return accept();
+            if (!isStaleApproval(response.error()))
+                return fail(response.error());
+            m_settling.start(settlingTime);
+            offerButton();
+            showProblem(staleApprovalText(response.error()));
+            fetchRequest();
+        });
+    // Copied now, because the request can be reloaded while the keychain waits for the user.
+    const QStringList seen = m_request.warnings;
+    m_order->sign(context, done, [this, text, seen, context, done](const QString &signature) {
         m_session.requests().approveInEmergency(
-            m_request.id, {.reason = text, .signature = signature}, key().text(), context, done);
+            m_request.id, {.reason = text, .signature = signature, .seenWarnings = seen},
+            key().text(), context, done);
     });
 }
 

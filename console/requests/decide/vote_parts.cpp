@@ -1,6 +1,8 @@
 #include "console/requests/decide/vote_parts.h"
 
 #include "console/style/text_style.h"
+#include "console/style/tr.h"
+#include "shared/client/request_api.h"
 
 #include <algorithm>
 
@@ -32,6 +34,25 @@ bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &n
 {
     return std::ranges::any_of(
         now.warnings, [&](const QString &code) { return !before.warnings.contains(code); });
+}
+
+bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now)
+{
+    return now.colleagueComment &&
+           (!before.colleagueComment || before.colleagueComment->id != now.colleagueComment->id);
+}
+
+bool isStaleApproval(const client::ApiError &error)
+{
+    return error.error.code == core::ErrorCode::PreconditionFailed;
+}
+
+QString staleApprovalText(const client::ApiError &error)
+{
+    return client::isUnseenWarning(error)
+               ? tr("Not approved: this request has a new warning. Review it before you approve.")
+               : tr("Not approved: somebody else has voted. Review what your approval will do "
+                    "now.");
 }
 
 void bringIntoView(QWidget &note)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/access_request.h"
+#include "shared/client/api_error.h"
 
 #include <chrono>
 
@@ -16,6 +17,12 @@ constexpr std::chrono::milliseconds settlingTime(500);
 [[nodiscard]] QWidget *hintAbove(QWidget &field, const QString &text);
 
 [[nodiscard]] bool hasNewWarning(const api::AccessRequest &before, const api::AccessRequest &now);
+[[nodiscard]] bool hasNewComment(const api::AccessRequest &before, const api::AccessRequest &now);
+
+/// True if the server refused an approval because the request changed after the user saw it.
+[[nodiscard]] bool isStaleApproval(const client::ApiError &error);
+/// Explains such an error.
+[[nodiscard]] QString staleApprovalText(const client::ApiError &error);
 
 /// Scrolls to a note that has just got its text. Call it right after `makeRoom`, which then
 /// measures the new content.

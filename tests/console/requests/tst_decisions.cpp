@@ -155,7 +155,8 @@ private Q_SLOTS:
         const auto showsRequester = [&](const QWidget *place) {
             const auto texts = place->findChildren<console::TextBlock *>();
             return std::any_of(texts.begin(), texts.end(), [&](const console::TextBlock *text) {
-                return text->isVisible() && text->toPlainText().endsWith(person);
+                return text->isVisible() &&
+                       text->toPlainText() == u"Ben Example's reason (developer@example.org)"_s;
             });
         };
         QVERIFY(showsRequester(&inbox->detail()));

@@ -391,7 +391,7 @@ private Q_SLOTS:
         // The events and the status come in two replies.
         QTRY_COMPARE(
             threadIn(inbox),
-            u"developer created the request.|admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) approved.|Yes|The agent “eu-1” has written 1 value."_s);
+            u"admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) approved.|Yes|The agent “eu-1” has written 1 value."_s);
         QCOMPARE(factIn(inbox, u"ID"_s), QString());
         clickOn(inbox, u"details"_s);
         QCOMPARE(factIn(inbox, u"ID"_s), id);
@@ -501,7 +501,7 @@ private Q_SLOTS:
         QVERIFY2(
             comesToList(inbox, {u"Bo, change 1 key, a (Files)"_s}),
             qPrintable(spokenRows(inbox).join(u'\n') + inbox->panel().filter().table().problem()));
-        QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?|An agent writes the values."_s);
+        QTRY_COMPARE(threadIn(inbox), u"Al commented|Why?"_s);
         QCOMPARE(factIn(inbox, u"Request"_s), u"Change 1 key in a"_s);
         QCOMPARE(broker.count(tooNew), 1);
     }

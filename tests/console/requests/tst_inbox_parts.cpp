@@ -222,8 +222,9 @@ private Q_SLOTS:
         submitChange(fixture, u"app/db"_s, u"x"_s, u"A B C D E F G H I J"_s.split(u' '));
         InboxPage *inbox = inboxWith(fixture, 1);
         QCOMPARE(test::cardIn(inbox).split(u'\n').size(), 8);
-        QCOMPARE(ConsoleFixture::child<QPushButton>(inbox, u"showAll"_s)->text(), u"Show all 10"_s);
-        test::clickOn(inbox, u"showAll"_s);
+        auto *keys = ConsoleFixture::child<QWidget>(inbox, u"requestKeys"_s);
+        QCOMPARE(ConsoleFixture::child<QPushButton>(keys, u"showAll"_s)->text(), u"Show all 10"_s);
+        test::clickOn(keys, u"showAll"_s);
         QCOMPARE(test::cardIn(inbox).split(u'\n').size(), 10);
     }
 
@@ -350,11 +351,12 @@ private Q_SLOTS:
         const QString odd = u"<b>x</b>"_s;
         fixture.broker.sql("UPDATE users SET display_name = '<b>x</b>'");
         const QString id = submitChange(fixture, u"app/"_s + odd, odd, {odd});
-        QCOMPARE(fixture.broker
-                     .post(u"/api/v1/requests/%1/comments"_s.arg(id), u"admin"_s,
-                           R"({"text":"<b>x</b>"})")
-                     .status,
-                 201);
+        for (const QString &author : {u"admin"_s, u"developer"_s})
+            QCOMPARE(fixture.broker
+                         .post(u"/api/v1/requests/%1/comments"_s.arg(id), author,
+                               R"({"text":"<b>x</b>"})")
+                         .status,
+                     201);
         InboxPage *inbox = inboxWith(fixture, 1);
         QCOMPARE(paintedIn(*inbox->panel().view().viewport()).count(odd), 3);
         QVERIFY(inbox->panel()
@@ -365,7 +367,7 @@ private Q_SLOTS:
                     .contains(odd.toHtmlEscaped()));
         QVERIFY(paintedIn(*fixture.window().findChild<Sidebar *>()).contains(odd));
         QVERIFY(paintedIn(*ConsoleFixture::child<QWidget>(inbox, u"people"_s)).contains(odd));
-        QCOMPARE(factIn(inbox, u"Step"_s), odd + u" created the request."_s);
+        QCOMPARE(factIn(inbox, u"Step"_s), odd + u" (admin@example.org) commented."_s);
         QCOMPARE(ConsoleFixture::child<TextBlock>(inbox, u"quote"_s)->toPlainText(), odd);
         test::clickOn(inbox, u"approve"_s);
         for (QWidget *view :
@@ -373,7 +375,9 @@ private Q_SLOTS:
             QCOMPARE(factIn(view, u"Request"_s), odd + u" asks to change 1 key of app/"_s + odd);
             QCOMPARE(factIn(view, u"Key"_s), odd);
             QCOMPARE(factIn(view, u"Reason"_s), odd);
-            QCOMPARE(factIn(view, u"Author"_s), u"Reason of <b>x</b> (developer@example.org)"_s);
+            QCOMPARE(factIn(view, u"Author"_s), u"<b>x</b>'s reason (developer@example.org)"_s);
+            QVERIFY(factIn(ConsoleFixture::child<QWidget>(view, u"colleagueComment"_s), u"Note"_s)
+                        .endsWith(u'\n' + odd));
         }
         Banner note;
         note.showMessage(Tone::Info, odd);

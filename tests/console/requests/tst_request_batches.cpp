@@ -306,8 +306,7 @@ private Q_SLOTS:
             test::chooseRow(inbox, u"staging/read"_s);
             expect(button, ofRead);
             test::chooseRow(inbox, u"staging/change"_s);
-            expect(button,
-                   ofChange + QStringList{u"OLD"_s, u"writes 2 values and removes 1 key"_s});
+            expect(button, ofChange + QStringList{u"OLD"_s, u"2 values"_s, u"1 key"_s});
         }
         pressShiftWith(Qt::Key_A, inbox);
         expectInView(fixture.dialog<DecideBatchDialog>(),
@@ -338,6 +337,7 @@ private Q_SLOTS:
         ConsoleFixture::click(awaitButton(fixture.page<console::InboxPage>(u"inbox"_s),
                                           u"approve"_s, u"&Approve 6…"_s));
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
+        fixture.stopPolling();
         const auto waitForResult = [&](const QString &name, const QString &text) {
             return waitForLabel(dialog, u"result-"_s + ids.value(name), text);
         };

@@ -391,10 +391,9 @@ private Q_SLOTS:
                      .status,
                  201);
         const auto *comments = ConsoleFixture::child<QWidget>(page, u"thread"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return comments->findChild<TextBlock *>(u"quote"_s) && noticeTitles.size() == 1;
-        }));
-        QCOMPARE(comments->findChild<TextBlock *>(u"quote"_s)->toPlainText(), u"<b>Why</b> now?"_s);
+        const auto *latest = ConsoleFixture::child<Banner>(page, u"colleagueComment"_s);
+        QTRY_VERIFY(latest->isVisible() && noticeTitles.size() == 1);
+        QVERIFY(latest->text().endsWith(u"<b>Why</b> now?"_s));
         QVERIFY(noticeTitles.front().endsWith(u"commented on a request"_s));
         clickOn(page, u"comment"_s);
         auto *replyDialog = fixture.dialog<CommentDialog>();

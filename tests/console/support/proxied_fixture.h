@@ -15,6 +15,12 @@ struct ProxiedFixture : ConsoleFixture
         store().setLastUsedId(profile.id);
     }
 
+    /// The proxy passes no events, so after this the console only learns what it asks for.
+    void stopPolling()
+    {
+        session().findChild<QTimer *>(QStringLiteral("poll"))->blockSignals(true);
+    }
+
     SpoilingProxy proxy{QUrl(broker.application->url())};
 };
 
