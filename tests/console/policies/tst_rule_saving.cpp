@@ -132,7 +132,7 @@ private Q_SLOTS:
         QVERIFY2(form->conflict().contains(u"In an emergency: admin → nobody"_s),
                  qPrintable(form->conflict()));
         // Saving again would bring the role back.
-        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"approve in an emergency"_s));
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"Also allows: emergency"_s));
 
         ConsoleFixture::child<QWidget>(form, u"conflict"_s)->findChild<QPushButton *>()->click();
         edit();
