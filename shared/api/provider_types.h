@@ -220,7 +220,7 @@ inline constexpr std::array providerTypes{
         .label = u"AWS Parameter Store",
         .mistakenNames = u"aws-ssm ssm",
         .agentSetting = u"SB_AWS_PARAMS_REGION=eu-central-1",
-        .settingField = {.label = u"Parameter Store r&egion",
+        .settingField = {.label = u"Parameter Store reg&ion",
                          .tip = u"The agent finds credentials the same way as the AWS CLI"},
         .needsOwnStoreName = true,
         .leadingSlash = LeadingSlash::Required,

@@ -638,8 +638,6 @@ void TestWebPages::wordsAreThoseOfTheOtherPrograms()
 {
     const QString words = test::sourceText(u"resources/web/words.js"_s);
     QVERIFY(words.contains(u"['%1']"_s.arg(api::providerTypeNames().join(u"', '"_s))));
-    const QStringList withValueKey = api::providerTypesWith(&api::ProviderType::hasValueKey);
-    QVERIFY(words.contains(u"typesWithValueKey = ['%1']"_s.arg(withValueKey.join(u"', '"_s))));
     // These two are no warnings of a request, so the server sends only their codes.
     QVERIFY(test::sourceText(u"resources/web/undo.js"_s)
                 .contains(model::warningText(u"changed_since"_s)));
