@@ -273,7 +273,7 @@ def lint_with_gaps(company: LargeCompany, total: int) -> Round:
     # Each team watches one environment.
     psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
     call = encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)
-    if (gaps := json.dumps(send(company.port, call)).count("has a gap")) != len(company.teams):
+    if (gaps := json.dumps(send(company.port, call)).count("Monitoring is incomplete for")) != len(company.teams):
         raise SystemExit(f"The lint has {gaps} gaps instead of {len(company.teams)}.")
     return rounds_in_series(itertools.repeat(call))
 

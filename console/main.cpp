@@ -30,16 +30,15 @@ std::optional<int> handOver(SingleInstance &instance, const QString &message,
         return message == quitMessage ? std::optional(0) : std::nullopt;
     case SingleInstance::Role::Second:
         if (!options.server.isEmpty() || !options.email.isEmpty())
-            report(
-                stderr,
-                u"sb-console: The running console was opened. It ignores --server and --email."_s);
+            report(stderr, u"sb-console: Switched to the console that is already running. --server "
+                           u"and --email were ignored."_s);
         return 0;
     case SingleInstance::Role::Unresponsive:
         break;
     }
     // The installer has its own message.
     if (message != quitMessage || !sb::core::isWindows)
-        report(stderr, u"sb-console: Another console is running, but it does not respond."_s);
+        report(stderr, u"sb-console: Another console is running but is not responding."_s);
     return 1;
 }
 
@@ -65,7 +64,7 @@ int main(int argc, char *argv[])
     QApplication::setDesktopFileName(u"sb-console"_s);
     QCommandLineParser parser;
     parser.setApplicationDescription(
-        QApplication::translate("main", "Desktop console of Secret Broker"));
+        QApplication::translate("main", "Secret Broker desktop console"));
     parser.addHelpOption();
     parser.addOption({u"version"_s, QApplication::translate("main", "Show the version.")});
     const QCommandLineOption settings(
@@ -76,15 +75,14 @@ int main(int argc, char *argv[])
         u"server"_s, QApplication::translate("main", "Sign in to this server."), u"URL"_s);
     parser.addOption(server);
     const QCommandLineOption email(
-        u"email"_s, QApplication::translate("main", "Sign in with this e-mail address."),
+        u"email"_s, QApplication::translate("main", "Sign in with this email address."),
         u"EMAIL"_s);
     parser.addOption(email);
     const QCommandLineOption quit(
         u"quit"_s, QApplication::translate("main", "Ask the running console to quit."));
     parser.addOption(quit);
     parser.addPositionalArgument(
-        u"link"_s,
-        QApplication::translate("main", "Open the request of a link sbroker://request/<id>."),
+        u"link"_s, QApplication::translate("main", "Open a request link (sbroker://request/<id>)."),
         u"[LINK]"_s);
     parser.process(application);
     const sb::console::StartOptions options{.settingsPath = parser.value(settings),

@@ -6,7 +6,7 @@ set(CPACK_PACKAGE_VENDOR "Secret Broker")
 set(SB_PACKAGE_CONTACT "Secret Broker maintainers <secret-broker@packages.invalid>" CACHE STRING "Maintainer that the packages name")
 set(CPACK_PACKAGE_CONTACT "${SB_PACKAGE_CONTACT}")
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "controls who may change or read secrets in other systems")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "controls who can change or read secrets in other systems")
 set(CPACK_COMPONENTS_ALL ${SB_PROGRAMS})
 set(CPACK_COMPONENTS_GROUPING IGNORE)
 # Allow files outside /usr.
@@ -19,7 +19,7 @@ set(CPACK_SB_COMMIT_FILE ${SB_COMMIT_FILE})
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_SOURCE_DIR}/with_commit.cmake)
 set(CPACK_THREADS 0)
 
-set(about "Secret Broker controls who may change or read secrets in other systems, such
+set(about "Secret Broker controls who can change or read secrets in other systems, such
 as Vault. A developer requests a new value or asks to see one. A policy selects
 the approvers. After their approval, an agent next to the secret store does the
 work. Every step is in the audit trail.

@@ -40,7 +40,7 @@ show_progress() {
 fail_build() { # PRESET
     local log=$PWD/build/$1.log
     grep -E -m 12 -A 4 'error:|FAILED:|CMake Error|undefined reference' "$log" >&2 || tail -n 40 "$log" >&2
-    echo "== the build failed; whole log: $log" >&2
+    echo "== the build failed; full log: $log" >&2
     command -v apt-get >/dev/null || suggest_container
     return 1
 }
@@ -53,7 +53,7 @@ configure() { # PRESET
 compile() { # PRESET TARGET…
     local jobs
     jobs=$(max_jobs)
-    echo "== building in build/$1, $jobs at a time"
+    echo "== building in build/$1, parallel jobs: $jobs"
     # With nice, the work beside the build ends first, and no core waits for it.
     NINJA_STATUS='[%f/%t] ' nice cmake --build --preset "$1" --parallel "$jobs" --target "${@:2}" 2>&1 |
         tee --append "build/$1.log" | show_progress

@@ -3,7 +3,7 @@
 
 suggest_container() {
     cat >&2 <<'TEXT'
-The scripts are made for Debian 12 or later. Elsewhere, the demo runs in Docker or podman. Type this in the clone:
+These scripts are designed for Debian 12 or later. On other systems, run the demo in Docker or Podman. From your clone, run:
 
     docker run --rm -it -p 127.0.0.1:8080:8080 -e SB_DEMO_LISTEN=0.0.0.0:8080 -v "$PWD":/src:ro,z debian:13 \
         sh -c 'cp -r /src /demo && rm -rf /demo/build && exec /demo/scripts/demo'
@@ -24,9 +24,9 @@ is_installed() { # PACKAGE
 check_system() {
     [[ $OSTYPE == linux* ]] || refuse_system "it is not Linux"
     if ! command -v apt-get >/dev/null; then
-        command -v cmake >/dev/null || refuse_system "it has neither apt nor cmake. scripts/packages.txt lists what a build needs"
+        command -v cmake >/dev/null || refuse_system "it has neither apt nor cmake. See scripts/packages.txt for the dependencies"
     # Before its first update, apt knows no package at all.
     elif ! is_installed qt6-httpserver-dev && [[ $(apt-cache madison ninja-build) && ! $(apt-cache madison qt6-httpserver-dev) ]]; then
-        refuse_system "its apt does not offer qt6-httpserver-dev"
+        refuse_system "qt6-httpserver-dev is not available from apt"
     fi
 }

@@ -109,7 +109,7 @@ void Agent::takeNewCertificate()
     const auto key = client::privateKeyFrom(m_config.certificateKeyFile);
     if (!certificates || !key) {
         logLine(LogLevel::Warning, u"sb.agent",
-                u"The certificate cannot be reloaded, so the old one stays: "_s +
+                u"Could not reload the certificate, so the old one remains in use: "_s +
                     (certificates ? key.error().message : certificates.error().message));
         return;
     }
@@ -121,7 +121,7 @@ void Agent::takeNewCertificate()
     core::wipe(pem);
     if (!isPair) {
         logLine(LogLevel::Warning, u"sb.agent",
-                u"The new certificate and key do not belong together, so the old ones stay."_s);
+                u"The new certificate and key do not match, so the old ones remain in use."_s);
         return;
     }
     m_transport.clientCertificates = *certificates;
@@ -138,7 +138,7 @@ void Agent::announceKey()
             if (response) {
                 keepSecret();
                 logLine(LogLevel::Info, u"sb.agent",
-                        u"The server has the public key of this agent.");
+                        u"This agent's public key is registered with the server.");
                 m_isReady = true;
                 m_beat.start(m_config.heartbeatInterval);
                 checkLock();
@@ -147,8 +147,7 @@ void Agent::announceKey()
                 return;
             }
             tryOtherSecret(response.error());
-            noteResponse(u"public-key"_s,
-                         u"The server has not accepted the public key of this agent."_s,
+            noteResponse(u"public-key"_s, u"The server did not accept this agent's public key."_s,
                          response.error());
             const int retryAfter = response.error().error.retryAfterSeconds;
             QTimer::singleShot(m_keyBackoff.next(retryAfter), m_callContext.get(),
@@ -163,7 +162,7 @@ void Agent::renewSecret()
     const auto next = m_identity->prepareNext(m_random);
     if (!next) {
         logLine(LogLevel::Warning, u"sb.agent",
-                u"The secret of this agent cannot be renewed. "_s + next.error().message);
+                u"Could not renew this agent's secret. "_s + next.error().message);
         return;
     }
     m_api.renewSecret(
@@ -171,8 +170,7 @@ void Agent::renewSecret()
             if (response)
                 adoptSecret();
             else
-                noteResponse(u"secret"_s,
-                             u"The server has not accepted the new secret of this agent."_s,
+                noteResponse(u"secret"_s, u"The server did not accept this agent's new secret."_s,
                              response.error());
         });
 }
@@ -186,7 +184,7 @@ void Agent::adoptSecret()
         return;
     if (const auto stored = m_identity->adoptNext(); !stored)
         logLine(LogLevel::Warning, u"sb.agent",
-                u"The new secret of this agent cannot be stored. "_s + stored.error().message);
+                u"Could not store this agent's new secret. "_s + stored.error().message);
     useOwnSecret();
 }
 
@@ -207,7 +205,7 @@ void Agent::keepSecret()
     const auto kept = m_identity ? m_identity->keep() : core::Result<void>();
     if (!kept)
         logLine(LogLevel::Warning, u"sb.agent",
-                u"The secret of this agent cannot be stored. "_s + kept.error().message);
+                u"Could not store this agent's secret. "_s + kept.error().message);
 }
 
 void Agent::checkLock()
@@ -218,7 +216,8 @@ void Agent::checkLock()
     const QString fault = file ? QString() : file.error().message;
     if (std::exchange(m_lockFault, fault) != fault) {
         logLine(file ? LogLevel::Info : LogLevel::Error, u"sb.agent.lock",
-                file ? u"The lock works again."_s : u"The agent does no job. "_s + fault);
+                file ? u"The lock is working again."_s
+                     : u"The agent is not running any jobs. "_s + fault);
         if (m_beat.isActive()) {
             beat();
             claimAfter(0ms);
@@ -233,7 +232,7 @@ void Agent::checkLock()
         if (response)
             return;
         m_lockReportEnd.setRemainingTime(m_config.heartbeatInterval);
-        noteResponse(u"lock"_s, u"The server has not accepted the lock file."_s, response.error());
+        noteResponse(u"lock"_s, u"The server did not accept the lock file."_s, response.error());
     });
 }
 
@@ -263,7 +262,7 @@ void Agent::beat()
                             m_isReady = response.has_value();
                         if (!response)
                             noteResponse(u"heartbeat"_s,
-                                         u"The server has not received the heartbeat."_s,
+                                         u"Could not send the heartbeat to the server."_s,
                                          response.error());
                         else
                             m_beat.start(*response ? std::chrono::milliseconds(**response)
@@ -343,7 +342,7 @@ void Agent::handleClaim(const ApiResult<std::optional<ClaimedJob>> &response,
             m_isPlain = true;
             noteOldServer();
         }
-        noteResponse(u"claim"_s, u"The server has not answered the call for new jobs."_s,
+        noteResponse(u"claim"_s, u"The server did not respond to the poll for new jobs."_s,
                      response.error());
         claimAfter(m_claimBackoff.next(response.error().error.retryAfterSeconds));
         return;
@@ -367,8 +366,8 @@ void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
     if (leftOut.contains(running->store())) {
         noteOldServer();
         logJob(LogLevel::Warning,
-               u"The server is too old to skip secret stores. The agent claims no jobs until "
-               u"all its stores work.",
+               u"The server version is too old to skip jobs for individual stores. The agent will "
+               u"not claim jobs until all of its stores are working.",
                job);
     }
     m_running.insert(running, true);
@@ -380,7 +379,7 @@ void Agent::run(const ClaimedJob &job, const QStringList &leftOut)
             });
     connect(running, &RunningJob::refused, this, [this, running](const QString &why) {
         m_metrics.countLockRefusal();
-        logJob(LogLevel::Error, u"The lock has refused a job.", running->job(), why);
+        logJob(LogLevel::Error, u"The lock refused a job.", running->job(), why);
     });
     connect(running, &RunningJob::finished, this,
             [this, running](JobOutcome outcome, const QString &error) {

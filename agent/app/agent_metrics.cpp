@@ -24,8 +24,10 @@ struct AgentMetrics::Series
                                                         .Name("sb_agent_jobs_total")
                                                         .Help("Finished jobs by type and outcome.")
                                                         .Register(registry);
-    prometheus::Family<prometheus::Counter> &claims =
-        BuildCounter().Name("sb_agent_claims_total").Help("Requests for a job.").Register(registry);
+    prometheus::Family<prometheus::Counter> &claims = BuildCounter()
+                                                          .Name("sb_agent_claims_total")
+                                                          .Help("Attempts to claim a job.")
+                                                          .Register(registry);
     prometheus::Family<prometheus::Counter> &heartbeats = BuildCounter()
                                                               .Name("sb_agent_heartbeats_total")
                                                               .Help("Heartbeats sent.")
@@ -33,12 +35,12 @@ struct AgentMetrics::Series
     prometheus::Family<prometheus::Gauge> &stores =
         BuildGauge()
             .Name("sb_agent_store_ready")
-            .Help("0 while the secret store has a problem and its jobs wait.")
+            .Help("0 while the secret store has a problem and its jobs are on hold.")
             .Register(registry);
     prometheus::Gauge &vaultTokenEnd =
         BuildGauge()
             .Name("sb_agent_vault_token_expiry_timestamp_seconds")
-            .Help("Time when the token for Vault expires and cannot be renewed.")
+            .Help("Time when the Vault token expires and can no longer be renewed.")
             .Register(registry)
             .Add({});
     prometheus::Gauge &running =
@@ -61,7 +63,7 @@ AgentMetrics::AgentMetrics() : m_series(std::make_unique<Series>())
 {
     BuildGauge()
         .Name("sb_agent_build_info")
-        .Help("The running version. Always 1.")
+        .Help("The running version, as a label. The value is always 1.")
         .Register(m_series->registry)
         .Add({{"version", core::version}})
         .Set(1);

@@ -45,25 +45,27 @@ void printError(const QString &text)
 
 QString helpText()
 {
-    QString text = uR"(sb-agent - writes and reads secrets for Secret Broker next to their store
+    QString text =
+        uR"(sb-agent - reads and writes secrets in a secret store on behalf of Secret Broker
 
   sb-agent [--flag value]…
 
-Environment variables configure the agent. These settings also have a flag:
+Configure the agent with environment variables. These settings are also available as flags:
 )"_s;
     const QMap<QString, QString> &flags = variablesByFlag();
     for (auto flag = flags.begin(); flag != flags.end(); ++flag)
         text += u"  %1 %2\n"_s.arg(flag.key(), -32).arg(flag.value());
     return text + uR"(
-Secrets have no flag: SB_AGENT_SECRET, SB_ENROLLMENT_TOKEN, SB_AGENT_PRIVATE_KEY, SB_VAULT_TOKEN,
-SB_VAULT_APPROLE_ROLE_ID, SB_VAULT_APPROLE_SECRET_ID, SB_AZURE_CLIENT_SECRET and SB_OUTBOUND_PROXY.
-NAME_FILE names a file with the value of NAME. Only SB_AGENT_PRIVATE_KEY_FILE has the 32 bytes of the
-key, not their base64.
+Secrets cannot be passed as flags: SB_AGENT_SECRET, SB_ENROLLMENT_TOKEN, SB_AGENT_PRIVATE_KEY,
+SB_VAULT_TOKEN, SB_VAULT_APPROLE_ROLE_ID, SB_VAULT_APPROLE_SECRET_ID, SB_AZURE_CLIENT_SECRET
+and SB_OUTBOUND_PROXY.
+Set NAME_FILE to read the value of NAME from a file. Unlike the others, SB_AGENT_PRIVATE_KEY_FILE
+contains the raw 32-byte key, not base64.
 
 For locked secrets:
-  --lock FILE                      Do only what this file allows
-  --journal FILE                   Keep the record of signed orders here
-  --print-key                      Print the public key for the lock file, and exit.
+  --lock FILE                      Only do what this lock file allows
+  --journal FILE                   Record signed orders in this file
+  --print-key                      Print the public key for the lock file and exit.
                                    Creates the key if its file does not exist
 
 Exit codes: 0 stopped on request, 1 failure, 2 invalid command line or settings.
@@ -103,8 +105,8 @@ std::optional<CommandLine> commandLineFrom(const QStringList &arguments)
         const bool isMissing = at == arguments.size() || (!hasValue && value.startsWith("--"_L1));
         // An unset variable in a script must not start the agent without its lock.
         if (isMissing || (isOfLock && value.isEmpty())) {
-            printError(u"The flag %1 needs a value.%2"_s.arg(
-                name, isOfLock ? QString() : u" A switch takes true or false."_s));
+            printError(u"The %1 flag requires a value.%2"_s.arg(
+                name, isOfLock ? QString() : u" Boolean flags take true or false."_s));
             return std::nullopt;
         }
         if (isOfLock)
@@ -131,9 +133,8 @@ int printKey(const QProcessEnvironment &environment)
         return wrongUsage;
     }
     if (isNew)
-        printError(
-            u"Created a new key in %1, because that file did not exist. If the agent already "
-            "has a key, delete this file and check the path."_s.arg(path));
+        printError(u"Created a new key in %1 because the file did not exist. If the agent already "
+                   u"has a key, delete this file and check the path."_s.arg(path));
     print(stdout, QString::fromLatin1(keys->publicKey.toBase64()));
     return 0;
 }
@@ -247,7 +248,7 @@ int runAgent(const QStringList &arguments)
     reading.config.lockFile = given->flags.value(lockFlag);
     reading.config.journalFile = given->flags.value(journalFlag);
     if (given->flags.contains(journalFlag) && !given->flags.contains(lockFlag))
-        reading.problems.append(u"The flag --journal needs --lock."_s);
+        reading.problems.append(u"The --journal flag requires --lock."_s);
     for (const QString &warning : reading.warnings)
         printError(u"Warning: "_s + warning);
     for (const QString &problem : reading.problems)

@@ -23,7 +23,8 @@ std::optional<core::Error> troubleOf(Provider &provider, bool isToBeWritten,
             found = provider.probeWriting(stop);
         return found ? std::nullopt : std::optional(found.error());
     } catch (const std::exception &fault) {
-        return storeTrouble(u"It cannot be checked: "_s + QString::fromUtf8(fault.what())).value();
+        return storeTrouble(u"It could not be checked: "_s + QString::fromUtf8(fault.what()))
+            .value();
     }
 }
 
@@ -207,8 +208,8 @@ void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Err
         return;
     logLine(LogLevel::Warning, u"sb.agent.store",
             isOfWriting
-                ? u"The secret store cannot be written. Changes wait, but reading continues."
-                : u"The secret store does not work. Its jobs wait until it works again.",
+                ? u"Cannot write to the secret store. Changes are on hold, but reads continue."
+                : u"The secret store is not working. Its jobs are on hold until it recovers.",
             [&](codec::JsonWriter &line) {
                 line.field(u"store", name).field(u"error", trouble.message);
             });

@@ -21,15 +21,16 @@ WriteStep<void> AwsProvider::remove(const Target &target, const StoredSecret &be
     if (!facts)
         return notWritten(failure(facts));
     if (!facts->owner.isEmpty())
-        return refusal(u"The AWS service %1 manages this secret. Delete it there."_s.arg(
-            core::quoted(facts->owner)));
+        return refusal(
+            u"This secret is managed by the AWS service %1. Delete it through that service."_s.arg(
+                core::quoted(facts->owner)));
     if (!facts->primaryRegion.isEmpty() && facts->primaryRegion != m_region)
         return refusal(
-            u"This secret is a replica of one in the region %1, and AWS cannot bring a "
-            "deleted replica back. Remove the replica in AWS."_s.arg(facts->primaryRegion));
+            u"This is a replica of a secret in region %1, and AWS cannot restore deleted replicas. "
+            u"Remove the replica directly in AWS."_s.arg(facts->primaryRegion));
     if (facts->hasReplicas)
         return refusal(u"This secret has replicas in other regions. Remove them in AWS, then "
-                       "request the delete again."_s);
+                       u"request the deletion again."_s);
     if (facts->isDeleted || facts->current != before.shownVersion)
         return notWritten(changedMeanwhile());
     codec::JsonWriter json;

@@ -104,7 +104,7 @@ Result<void> checkAwsConfig(const QJsonObject &config)
         std::any_of(tags.begin(), tags.end(),
                     [](const QJsonValue &tag) { return !tag.isString(); }))
         return failure(ErrorCode::InvalidValue,
-                       u"tagFilter must be an object with strings only."_s);
+                       u"tagFilter must be an object with string values."_s);
     return {};
 }
 
@@ -118,8 +118,7 @@ Result<void> checkAwsTarget(const Target &target)
         return fit;
     // One secret would have two names, and access rules could match only one of them.
     if (target.secretRef.startsWith("arn:"_L1, Qt::CaseInsensitive))
-        return failure(ErrorCode::InvalidValue,
-                       u"The secret must be given by its name, not by its ARN."_s);
+        return failure(ErrorCode::InvalidValue, u"Specify the secret by name, not by ARN."_s);
     const QString fault = api::validateStoreName(u"aws-sm", target.secretRef);
     return fault.isEmpty() ? Result<void>() : failure(ErrorCode::InvalidValue, fault);
 }
@@ -151,7 +150,7 @@ Result<void> checkTags(const Target &target, const QJsonObject &tags)
     if (hasTags(tags, target.config.value("tagFilter"_L1).toObject()))
         return {};
     return failure(ErrorCode::InvalidValue,
-                   u"The secret does not have the tags that the request names (tagFilter)."_s);
+                   u"The secret does not have the tags specified in the request (tagFilter)."_s);
 }
 
 ListedSecret awsListedFrom(const JsonNode &secret)
@@ -188,7 +187,7 @@ Result<JsonDocument> AwsProvider::call(const QByteArray &operation, QByteArray b
     core::wipe(wanted.body);
     if (!response)
         return failure(response.error().code,
-                       u"AWS Secrets Manager in the region %1: "_s.arg(m_region) +
+                       u"AWS Secrets Manager in region %1: "_s.arg(m_region) +
                            response.error().message);
     if (response->status != 200)
         return awsRefusal(
@@ -238,7 +237,7 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
         if (error.code != ErrorCode::NotFound && !isAwsDeletion(error))
             return failure(error);
         StoredSecret missing = missingInAws(target);
-        missing.place = u"in the region "_s + m_region;
+        missing.place = u"in region "_s + m_region;
         if (isAwsDeletion(error)) {
             missing.place += u", where it is marked for deletion"_s;
             missing.whyReadOnly = error.message;
@@ -276,9 +275,10 @@ Result<StoredSecret> AwsProvider::read(const Target &target, const std::stop_tok
         secret->isOnlyName = isDescribed || describe(target.secretRef, stop).has_value();
     if (secret && isPending)
         secret->remark =
-            u"An older version has the label AWSPENDING. A running rotation may replace "
-            "the new value, and AWS starts no other one. If none runs, remove the label with “aws "
-            "secretsmanager update-secret-version-stage”."_s;
+            u"An older version has the AWSPENDING label. If a rotation is in progress, it may "
+            u"overwrite the new value. AWS will not start another rotation while the label is "
+            u"there. If no rotation is in progress, remove the label with “aws secretsmanager "
+            u"update-secret-version-stage”."_s;
     return secret;
 }
 
@@ -291,7 +291,8 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
     const QString id = version.name.isEmpty() ? version.next : version.name;
     const auto response = call("GetSecretValue", bodyFor(target.secretRef, id), stop);
     if (!response && response.error().code == ErrorCode::NotFound)
-        return failure(ErrorCode::InvalidValue, u"AWS no longer keeps the version %1."_s.arg(id));
+        return failure(ErrorCode::InvalidValue,
+                       u"Version %1 is no longer available in AWS."_s.arg(id));
     if (!response)
         return failure(response);
     if (version.name.isEmpty())
@@ -303,14 +304,12 @@ Result<StoredSecret> AwsProvider::readEarlier(const Target &target, const Earlie
     // The key `value` would be added to the object, and not replace it.
     if (earlier && now->exists && isPlainInAws(*earlier) != isPlainInAws(*now))
         return failure(ErrorCode::InvalidValue,
-                       u"The secret has changed between plain text and a JSON object, so its keys "
-                       "are others now. Restore the version %1 in AWS."_s.arg(id));
+                       u"The secret has switched between plain text and a JSON object, so it now "
+                       u"has different keys. Restore version %1 directly in AWS."_s.arg(id));
     if (earlier && now->exists && api::isWholeValue(target.config) &&
         isBinaryInAws(*earlier) != isBinaryInAws(*now))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The secret has changed between text and binary. Restore the version %1 in AWS."_s.arg(
-                id));
+        return failure(ErrorCode::InvalidValue, u"The secret has switched between text and binary. "
+                                                u"Restore version %1 directly in AWS."_s.arg(id));
     return earlier;
 }
 
@@ -342,13 +341,14 @@ WriteStep<QString> AwsProvider::checkFacts(const Target &target, const Facts &fa
     if (const auto fit = checkTags(target, facts.tags); !fit)
         return notWritten(failure(fit));
     if (!facts.owner.isEmpty())
-        return notWritten(failure(ErrorCode::InvalidValue,
-                                  u"The AWS service %1 manages this secret. Change it there."_s.arg(
-                                      core::quoted(facts.owner))));
+        return notWritten(failure(
+            ErrorCode::InvalidValue,
+            u"This secret is managed by the AWS service %1. Change it through that service."_s.arg(
+                core::quoted(facts.owner))));
     if (!facts.primaryRegion.isEmpty() && facts.primaryRegion != m_region)
         return notWritten(
             failure(ErrorCode::InvalidValue,
-                    u"This secret is a replica. AWS accepts changes only in the region %1."_s.arg(
+                    u"This secret is a replica. AWS only accepts changes in region %1."_s.arg(
                         facts.primaryRegion)));
     // An earlier claim of this job may have written. If another writer has changed the secret since
     // then, this job must not undo that.
@@ -361,10 +361,10 @@ WriteStep<QString> AwsProvider::checkFacts(const Target &target, const Facts &fa
     // current before the latest two changes, and AWS does not tell.
     if (facts.own.startsWith(mark) && facts.own != draftId(target.jobId, facts.current) &&
         facts.own != draftId(target.jobId, facts.previous))
-        return maybeWritten(failure(
-            ErrorCode::InvalidValue,
-            u"An earlier attempt may have written the value, and others have changed the secret "
-            "since. Check it, and request the change again if it is missing."_s));
+        return maybeWritten(failure(ErrorCode::InvalidValue,
+                                    u"An earlier attempt may have written the value, and someone "
+                                    u"else has changed the secret since then. Check the secret, "
+                                    u"and request the change again if it was not applied."_s));
     return QString();
 }
 
@@ -476,9 +476,10 @@ Result<void> AwsProvider::create(const QString &name, const Draft &draft,
     if (made)
         return {};
     if (made.error().code == ErrorCode::Forbidden)
-        return failure(ErrorCode::Forbidden,
-                       u"The secret does not exist in the region %1, and the agent may not create "
-                       "it. Create it, or allow secretsmanager:CreateSecret."_s.arg(m_region));
+        return failure(
+            ErrorCode::Forbidden,
+            u"The secret does not exist in region %1, and the agent is not allowed to create it. "
+            u"Create the secret, or allow secretsmanager:CreateSecret."_s.arg(m_region));
     return failure(made);
 }
 
@@ -499,8 +500,8 @@ Result<void> AwsProvider::stage(const Target &target, const Draft &draft,
     // Otherwise the values are the same in each claim, so only another version of this program can
     // have written the same draft with another content.
     if (staged.error().code == ErrorCode::Conflict)
-        return failure(ErrorCode::InvalidValue,
-                       u"AWS already has this change with another content. Request it again."_s);
+        return failure(ErrorCode::InvalidValue, u"AWS has already recorded this change with "
+                                                u"different content. Request the change again."_s);
     return failure(staged);
 }
 
@@ -542,7 +543,7 @@ void AwsProvider::abandon(const QString &name, const QString &draft)
     const auto removed = call("UpdateSecretVersionStage", json.take(), {}, cleaningTimeout);
     if (!removed)
         process::logLine(process::LogLevel::Info, u"sb.agent.aws",
-                         u"An abandoned version of a secret keeps its label.",
+                         u"Could not remove the label from an abandoned secret version.",
                          [&](codec::JsonWriter &line) {
                              line.field(u"version", draft).field(u"error", removed.error().message);
                          });

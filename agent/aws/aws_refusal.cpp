@@ -64,8 +64,8 @@ std::optional<qint64> skewOf(const HttpsResponse &response, const QDateTime &now
 core::Failure clockTrouble(qint64 ahead)
 {
     return storeTrouble(
-        u"AWS rejects the calls, because the clock of this machine is %1 minutes %2. Correct the "
-        "clock, for example with NTP."_s.arg((std::abs(ahead) + 30) / 60)
+        u"AWS is rejecting calls because this machine's clock is %1 minutes %2. Correct the clock, "
+        u"for example with NTP."_s.arg((std::abs(ahead) + 30) / 60)
             .arg(ahead > 0 ? u"fast"_s : u"slow"_s));
 }
 
@@ -73,21 +73,21 @@ std::optional<core::Failure> credentialsTrouble(const QString &fault, const QStr
                                                 const AwsCall &call)
 {
     if (fault == "ExpiredTokenException"_L1 || fault == "ExpiredToken"_L1)
-        return storeTrouble(u"The AWS credentials of this agent have expired. Renew them at their "
-                            "source. The agent then continues without a restart, unless they are "
-                            "in its settings."_s);
+        return storeTrouble(
+            u"The agent's AWS credentials have expired. Renew them where they were issued. You "
+            u"need to restart the agent only if they are stored in its settings."_s);
     if (fault == "UnrecognizedClientException"_L1 || fault == "InvalidClientTokenId"_L1)
         return storeTrouble(
-            u"AWS does not accept the access key of this agent in the region %1. The key was "
-            "deleted or disabled, or the account has not enabled the region."_s.arg(call.region));
+            u"AWS does not accept the agent's access key in region %1. The key was deleted or "
+            u"disabled, or the region is not enabled for the account."_s.arg(call.region));
     if (fault == "InvalidSignatureException"_L1 && message.contains("region"_L1))
         return storeTrouble(
-            u"The endpoint of AWS belongs to another region than %1. Check "
+            u"The AWS endpoint is not in region %1. Check "
             "%2_REGION and %2_ENDPOINT."_s.arg(call.region, awsNamesOf(call).settingPrefix));
     if (fault == "InvalidSignatureException"_L1 || fault == "IncompleteSignature"_L1 ||
         fault == "MissingAuthenticationToken"_L1)
-        return storeTrouble(u"AWS rejects the signature of this agent. Its secret access key is "
-                            "wrong."_s);
+        return storeTrouble(
+            u"AWS rejected the agent's signature because its secret access key is incorrect."_s);
     return std::nullopt;
 }
 
@@ -100,16 +100,17 @@ core::Failure deniedBy(const QString &message, const AwsCall &call)
         if (message.contains(barrier))
             return failure(
                 ErrorCode::Forbidden,
-                u"A %1 in AWS denies the agent this secret. Allow %2 there."_s.arg(barrier, right));
+                u"An AWS %1 denies the agent access to this secret. Update it to allow %2."_s.arg(
+                    barrier, right));
     }
     if (message.contains("explicit deny"_L1))
-        return failure(
-            ErrorCode::Forbidden,
-            u"A policy in AWS explicitly denies the agent %1 for this secret, so allowing it does not help. Exempt the agent from that Deny, in the secret's resource policy or the agent's IAM policy."_s
-                .arg(right));
+        return failure(ErrorCode::Forbidden,
+                       u"An AWS policy explicitly denies the agent the %1 permission on this "
+                       u"secret, so adding an Allow will not help. Exempt the agent from the Deny "
+                       u"in the secret's resource policy or the agent's IAM policy."_s.arg(right));
     return failure(ErrorCode::Forbidden,
-                   u"AWS denies the agent this secret in the region %1. Allow %2 for it in the IAM "
-                   "policy of the agent."_s.arg(call.region, right));
+                   u"AWS denied the agent access to this secret in region %1. Allow %2 on the "
+                   u"secret in the agent's IAM policy."_s.arg(call.region, right));
 }
 
 /// Faults that a healthy store would report again tomorrow.
@@ -117,13 +118,13 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
 {
     if (fault == "ResourceNotFoundException"_L1)
         return failure(ErrorCode::NotFound,
-                       u"The secret does not exist in the region %1."_s.arg(call.region));
+                       u"The secret does not exist in region %1."_s.arg(call.region));
     if (fault == "ResourceExistsException"_L1)
         return failure(ErrorCode::Conflict, u"The secret or version already exists."_s);
     if (fault == "AccessDeniedException"_L1 && message.contains("KMS"_L1))
         return failure(ErrorCode::Forbidden,
-                       u"AWS denies the agent the use of the secret's KMS key. Allow kms:Decrypt "
-                       "and kms:GenerateDataKey for this key."_s);
+                       u"AWS denied the agent access to the secret's KMS key. Allow kms:Decrypt "
+                       u"and kms:GenerateDataKey on that key."_s);
     if (fault == "AccessDeniedException"_L1)
         return deniedBy(message, call);
     if (fault == "InvalidRequestException"_L1 && message.contains("delet"_L1))
@@ -134,12 +135,11 @@ core::Failure finalFault(const QString &fault, const QString &message, const Aws
                        "deleted."_s);
     if (fault == "LimitExceededException"_L1)
         return failure(ErrorCode::InvalidValue,
-                       u"The secret has reached a limit of AWS, such as 100 versions within 24 "
-                       "hours. Request the change again later."_s);
-    return failure(
-        ErrorCode::InvalidValue,
-        u"AWS rejects the call %1 (%2). Check the name of the secret and the new value."_s.arg(
-            QString::fromLatin1(call.operation), fault));
+                       u"The secret has reached an AWS limit, such as 100 versions in 24 hours. "
+                       u"Request the change again later."_s);
+    return failure(ErrorCode::InvalidValue,
+                   u"AWS rejected the %1 call (%2). Check the secret name and the new value."_s.arg(
+                       QString::fromLatin1(call.operation), fault));
 }
 
 /// Never repeats AWS's message, because validation errors can quote the value.
@@ -157,12 +157,12 @@ core::Failure parameterFault(const QString &fault, const QString &message, const
         {u"ParameterPatternMismatchException"_s,
          u"The new value doesn't match the parameter's allowed pattern."_s},
         {u"ParameterLimitExceeded"_s,
-         u"The AWS account has reached its limit of parameters in this region."_s},
+         u"The AWS account has reached its parameter limit in this region."_s},
         {u"HierarchyLevelLimitExceededException"_s,
          u"A parameter name can have at most 15 levels."_s}};
     if (fault == "ParameterNotFound"_L1 || fault == "ParameterVersionNotFound"_L1)
         return failure(ErrorCode::NotFound,
-                       u"The parameter doesn't exist in the region %1."_s.arg(call.region));
+                       u"The parameter doesn't exist in region %1."_s.arg(call.region));
     if (fault == "ParameterAlreadyExists"_L1)
         return changedMeanwhile();
     if (fault == "TooManyUpdates"_L1)
@@ -185,15 +185,14 @@ core::Failure parameterFault(const QString &fault, const QString &message, const
 
 core::Failure awsInvalidResponse()
 {
-    return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
+    return failure(ErrorCode::Unavailable, u"AWS returned an invalid response."_s);
 }
 
 core::Failure awsDeletion()
 {
-    return failure(
-        ErrorCode::WrongState,
-        u"The secret is marked for deletion in AWS. Undo the request that has deleted it, or "
-        "else use “aws secretsmanager restore-secret”. Then request the change again."_s);
+    return failure(ErrorCode::WrongState,
+                   u"The secret is marked for deletion in AWS. Undo the request that deleted it, "
+                   u"or run “aws secretsmanager restore-secret”. Then request the change again."_s);
 }
 
 bool isAwsDeletion(const core::Error &error)
@@ -205,15 +204,15 @@ core::Failure awsRefusal(const HttpsResponse &response, const AwsCall &call)
 {
     const QString fault = aws::errorTextOf(response);
     if (response.status == awsTooManyCalls)
-        return failure(ErrorCode::Unavailable, u"AWS limits the rate of calls (%1)."_s.arg(fault));
+        return failure(ErrorCode::Unavailable, u"AWS rate limit exceeded (%1)."_s.arg(fault));
     if (response.status >= awsFirstServerFault)
         return failure(ErrorCode::Unavailable,
-                       u"%1 has a fault (%2)."_s.arg(awsNamesOf(call).label, fault));
+                       u"%1 returned a server error (%2)."_s.arg(awsNamesOf(call).label, fault));
     // AWS names a fault in each refusal. A proxy may reject a single large call.
     if (fault.startsWith("status "_L1) && response.status != tooLarge)
         return storeTrouble(
-            u"The endpoint of AWS does not answer like AWS (%1). Check "
-            "%2_ENDPOINT and the network between."_s.arg(fault, awsNamesOf(call).settingPrefix));
+            u"The endpoint did not return an AWS response (%1). Check "
+            "%2_ENDPOINT and the network path to it."_s.arg(fault, awsNamesOf(call).settingPrefix));
     const QString message = awsMessageOf(response);
     const auto skew = skewOf(response, call.now);
     const bool isOfTime = fault == "RequestExpired"_L1 || fault == "InvalidSignatureException"_L1;

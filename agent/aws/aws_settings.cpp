@@ -13,10 +13,11 @@ using process::SettingSource;
 namespace {
 
 /// Reads the AWS_* variables only if the agent serves AWS. Other programs may use them here.
-aws::Settings readAwsService(SettingSource &settings, const QString &regionSetting,
-                             const QString &endpointSetting, bool mayBePlain)
+aws::Settings readAwsService(SettingSource &settings, const QString &prefix, bool mayBePlain)
 {
     static const QRegularExpression form(u"\\A[a-z0-9-]{1,32}\\z"_s);
+    const QString regionSetting = prefix + u"REGION"_s;
+    const QString endpointSetting = prefix + u"ENDPOINT"_s;
     aws::Settings aws{.endpoint = endpointFrom(settings, endpointSetting, false, mayBePlain),
                       .caSetting = u"SB_AWS_CA_FILE"_s};
     for (const QSslCertificate &certificate : certificatesFrom(settings, aws.caSetting))
@@ -28,15 +29,15 @@ aws::Settings readAwsService(SettingSource &settings, const QString &regionSetti
     const bool isAutomatic = *region == "auto"_L1;
     aws.region = isAutomatic ? aws::findRegion(settings, aws.credentials) : *region;
     if (aws.region.isEmpty())
-        settings.addProblem(
-            regionSetting, u"is “auto”, but neither AWS_REGION nor the AWS profile has a region"_s);
+        settings.addProblem(regionSetting,
+                            u"is “auto”, but no region is set in AWS_REGION or the AWS profile"_s);
     else if (!form.match(aws.region).hasMatch())
         settings.addProblem(isAutomatic ? u"AWS_REGION"_s : regionSetting,
                             u"must be a region such as eu-central-1"_s);
     const bool isIsolated =
         aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);
     if (isIsolated && aws.endpoint.isEmpty())
-        settings.addProblem(endpointSetting, u"must be set for the region %1"_s.arg(aws.region));
+        settings.addProblem(endpointSetting, u"must be set for region %1"_s.arg(aws.region));
     return aws;
 }
 
@@ -44,7 +45,7 @@ aws::Settings readAwsService(SettingSource &settings, const QString &regionSetti
 
 aws::Settings readSecretsManager(SettingSource &settings, bool mayBePlain)
 {
-    return readAwsService(settings, u"SB_AWS_REGION"_s, u"SB_AWS_ENDPOINT"_s, mayBePlain);
+    return readAwsService(settings, u"SB_AWS_"_s, mayBePlain);
 }
 
 ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
@@ -54,9 +55,7 @@ ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
     const QString key = settings.text(keySetting).value_or(QString());
     if (!keyForm.match(key).hasMatch())
         settings.addProblem(keySetting, u"must be a KMS key ID, ARN or alias, like alias/shop"_s);
-    return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_REGION"_s, u"SB_AWS_PARAMS_ENDPOINT"_s,
-                                  mayBePlain),
-            .kmsKey = key};
+    return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_"_s, mayBePlain), .kmsKey = key};
 }
 
 } // namespace sb::agent

@@ -27,8 +27,8 @@ namespace {
 const QString onlyKey = api::keyOfPlainSecret.toString();
 
 const QString wholeValueAdvice =
-    u"To replace the whole secret, which removes the other keys, request it again with “Replace "
-    "the whole secret”, or --whole-value in sbctl."_s;
+    u"To replace the whole secret and remove its other keys, submit the request again with "
+    u"“Replace the whole secret” (--whole-value in sbctl)."_s;
 
 /// Forms of a value. The version of a StoredSecret begins with one of them.
 constexpr QLatin1Char jsonText('j');
@@ -95,7 +95,7 @@ Result<AwsValue> plainValueOf(const Target &target, const StoredSecret &before,
 Result<StoredSecret> awsSecretFrom(const Target &target, const JsonNode &response)
 {
     const auto invalidResponse = [] {
-        return failure(ErrorCode::Unavailable, u"The response of AWS is not valid."_s);
+        return failure(ErrorCode::Unavailable, u"AWS returned an invalid response."_s);
     };
     const auto id = response.member(u"VersionId");
     const auto text = response.member(u"SecretString");
@@ -156,17 +156,17 @@ Result<void> checkFitsAwsForm(const StoredSecret &before, const SecretBytes &val
     // Applications read SecretString or SecretBinary, and would find nothing after a change.
     if (isBinary && !isBinaryInAws(before)) {
         if (codec::fileTextFrom(viewOf(value)))
-            return refusal(u"The new value is text in UTF-16."_s,
-                           u"Save the file as UTF-8, and request it again."_s);
+            return refusal(u"The new value is UTF-16 text."_s,
+                           u"Save the file as UTF-8 and request the change again."_s);
         if (before.exists)
-            return refusal(u"The new value is binary, and the secret is text."_s,
-                           u"Check the file. If the secret is to become binary, store its first "
-                           "binary value in AWS."_s);
+            return refusal(u"The new value is binary, but the secret is text."_s,
+                           u"Check the file. To convert the secret to binary, store its first "
+                           u"binary value directly in AWS."_s);
     }
     if (!before.exists || isPlainInAws(before) || !(isBinary || isNextFile(before.content, value)))
         return {};
-    return refusal(u"The secret is a JSON object. The file would only become its key “value”, and "
-                   "the old content would stay in use."_s,
+    return refusal(u"The secret is a JSON object. The file would be stored under the key “value” "
+                   u"instead of replacing the secret, so the old content would remain in use."_s,
                    wholeValueAdvice);
 }
 
@@ -176,12 +176,14 @@ QString noteOnAwsForm(const StoredSecret &secret, const SecretBytes &value)
     if (!secret.exists && !isText)
         return u"The value is not UTF-8 text, so it is stored as SecretBinary."_s;
     if (isPlainInAws(secret) && isBinaryInAws(secret) && isText)
-        return u"The text is stored as SecretBinary, because the secret is binary. If applications "
-               "read SecretString, store the text in AWS once."_s;
+        return u"The text is stored as SecretBinary because the secret is binary. If your "
+               u"applications read SecretString, convert the secret by storing the text directly "
+               u"in AWS."_s;
     const QStringList names = memberNamesIn(secret.content).value_or(QStringList());
     if (names.size() == names.count(onlyKey))
         return {};
-    return u"The secret is a JSON object: “value” is one of its keys, and the others stay in use. "_s +
+    return u"The secret is a JSON object: “value” is just one of its keys, and the others remain "
+           u"in use. "_s +
            wholeValueAdvice;
 }
 
@@ -200,7 +202,7 @@ Result<AwsValue> awsValueOf(const Target &target, const StoredSecret &before,
     if (value->bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,
-            u"The secret would be larger than AWS accepts: %1 bytes with all its keys."_s.arg(
+            u"The secret would exceed the AWS limit of %1 bytes, including all its keys."_s.arg(
                 core::withCommas(most)));
     return value;
 }

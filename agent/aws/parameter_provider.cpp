@@ -68,8 +68,8 @@ QString rootedNameIn(const JsonNode &parameter)
 core::Failure parameterVersionGone(const QString &version)
 {
     return failure(ErrorCode::InvalidValue,
-                   u"Parameter Store no longer has version %1. It keeps the last 100 versions, and "
-                   "none of a deleted parameter."_s.arg(version));
+                   u"Parameter Store no longer has version %1. It keeps only the last 100 "
+                   u"versions, and deleting a parameter removes them all."_s.arg(version));
 }
 
 } // namespace
@@ -121,7 +121,7 @@ Result<StoredSecret> ParameterProvider::fetch(const Target &target, const QStrin
     const auto response =
         query("GetParameter", getParameterBody(target.secretRef, version, true), stop);
     if (!response && response.error().code == ErrorCode::NotFound)
-        return missingInCloud(target, u"in the region "_s + m_region);
+        return missingInCloud(target, u"in region "_s + m_region);
     if (!response)
         return failure(response);
     const auto parameter = objectIn(response->root(), u"Parameter");
@@ -138,8 +138,9 @@ Result<StoredSecret> ParameterProvider::fetch(const Target &target, const QStrin
     // AWS validates other data types asynchronously, and may discard a write that it has confirmed.
     if (const QString dataType = textIn(parameter, u"DataType");
         !dataType.isEmpty() && dataType != "text"_L1)
-        secret.whyReadOnly = u"Only parameters with the data type “text” can be changed, but this "
-                             "one has %1. Change it in AWS."_s.arg(core::quoted(dataType));
+        secret.whyReadOnly =
+            u"Only parameters with the data type “text” can be changed, but this parameter's data "
+            u"type is %1. Change the parameter directly in AWS."_s.arg(core::quoted(dataType));
     return secret;
 }
 
@@ -178,7 +179,7 @@ Result<StoredSecret> ParameterProvider::readNewest(const Target &target,
     auto secret = fetch(target, {}, stop);
     if (secret && isStale(target.secretRef, secret->version.toLongLong()))
         return failure(ErrorCode::Unavailable,
-                       u"Parameter Store doesn't return the version that was just written yet."_s);
+                       u"Parameter Store isn't returning the newly written version yet."_s);
     return secret;
 }
 
@@ -301,8 +302,8 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
         return notWritten(failure(
             ErrorCode::InvalidValue,
             u"The parameter would exceed the standard tier's limit of 4,096 bytes. The agent never "
-            "upgrades a parameter, because the advanced tier is billed and permanent. Make it an "
-            "advanced parameter in AWS, then request the change again."_s));
+            u"upgrades parameters, because the advanced tier incurs charges and the upgrade can't "
+            u"be undone. Upgrade the parameter in AWS, then request the change again."_s));
     if (!maySend(target))
         return notWritten(claimEnded());
     // No stop token: after an abort, the next claim could look for the write before it arrives.
@@ -319,8 +320,9 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
     if (written.race.replaced)
         notes.append(u"Check whether that write also changed the KMS key or description."_s);
     if (!kept->labels.isEmpty())
-        notes.append(u"Applications that ask for %1 still get version %2. Move the label in "
-                     "AWS."_s.arg(core::alternatives(kept->labels), before.version));
+        notes.append(
+            u"Applications that request %1 will still receive version %2. Move the label in AWS."_s
+                .arg(core::alternatives(kept->labels), before.version));
     written.race.note = notes.join(u' ').trimmed();
     // The write has succeeded, so the job doesn't fail if its time is unavailable.
     if (const auto created = creationTimeOf(target.secretRef, written.version, stop))

@@ -85,7 +85,7 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
     const bool isApplication = settings.login == AzureSettings::Login::Application;
     auto response =
         isApplication ? askEntra(settings, request) : askManagedIdentity(settings, request);
-    const QString what = u"The login for Azure at %1 fails"_s.arg(settings.loginUrl.host());
+    const QString what = u"Azure login at %1 failed"_s.arg(settings.loginUrl.host());
     if (!response)
         return isTrouble(response.error())
                    ? failure(response)
@@ -119,10 +119,10 @@ Result<AccessToken> logInAtAzure(const AzureSettings &settings, const std::stop_
     if (mayPass)
         return failure(ErrorCode::Unavailable, why);
     return storeTrouble(
-        why +
-        (isApplication
-             ? u" Check AZURE_TENANT_ID, AZURE_CLIENT_ID and the application's credentials."_s
-             : u" Give this machine a managed identity. If it has several, set AZURE_CLIENT_ID."_s));
+        why + (isApplication
+                   ? u" Check AZURE_TENANT_ID, AZURE_CLIENT_ID and the application's credentials."_s
+                   : u" Assign a managed identity to this machine. If it has more than one, set "
+                     u"AZURE_CLIENT_ID."_s));
 }
 
 } // namespace sb::agent

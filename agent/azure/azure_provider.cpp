@@ -24,10 +24,11 @@ const QString jobTag = u"secret-broker-job"_s;
 constexpr qsizetype maxAzureTags = 15;
 constexpr std::size_t maxComparedVersions = 1000;
 
-const QString versionsUnlisted = u"It may not list the versions, or they are more than 1,000."_s;
+const QString versionsUnlisted =
+    u"The agent is not allowed to list versions, or the secret has more than 1,000 versions."_s;
 const QString unclearRaceNote =
-    u"Somebody else wrote the secret at about the same time, and Azure does not tell the order. "
-    "One of the changes may be lost. Check the versions of the secret."_s;
+    u"Someone else wrote to the secret at about the same time, and Azure does not report which "
+    u"write came first. One of the changes may have been lost. Check the secret's versions."_s;
 
 /// It has the version that the write was to replace, because tools copy tags to later versions.
 QString jobMarkOf(const Target &target, const QString &version)
@@ -131,15 +132,15 @@ QString expiryNote(const AzureVersion &version)
 void logUnchecked(const QString &why)
 {
     process::logLine(process::LogLevel::Warning, u"sb.agent.job",
-                     u"The agent cannot tell which version its write has replaced.",
+                     u"The agent cannot determine which version it replaced.",
                      [&](auto &json) { json.field(u"error", why); });
 }
 
 WriteRace raceUnchecked(const QString &why)
 {
     logUnchecked(why);
-    return {.note = u"The agent could not check whether somebody else wrote the secret at the same "
-                    "time. "_s +
+    return {.note = u"The agent could not check whether someone else wrote to the secret at the "
+                    u"same time. "_s +
                     why};
 }
 
@@ -175,15 +176,15 @@ Result<AzureVersion> AzureProvider::currentOf(const QString &name, const std::st
     });
     if (versions.size() != 1)
         return failure(ErrorCode::InvalidValue,
-                       u"The newest version is disabled in Azure, and the agent does not find it "
-                       "in the list of versions. Enable it or add a version there."_s);
+                       u"The latest version is disabled in Azure, and the agent cannot find it in "
+                       u"the version list. Enable it or add a new version in Azure."_s);
     return std::move(versions.front());
 }
 
 Result<StoredSecret> AzureProvider::readMissing(const Target &target, const std::stop_token &stop)
 {
     StoredSecret missing =
-        missingInCloud(target, u"in the key vault "_s + m_vault.settings().vault.host());
+        missingInCloud(target, u"in key vault "_s + m_vault.settings().vault.host());
     if (target.deleteRequestId.isNull())
         return missing;
     const auto deleted = m_vault.getDeleted(target.secretRef, stop);
@@ -204,7 +205,7 @@ Result<StoredSecret> AzureProvider::readNewest(const Target &target, const std::
     if (current->isManaged)
         return failure(
             ErrorCode::InvalidValue,
-            u"This secret is the private key of a certificate. Only Azure manages it."_s);
+            u"This secret is a certificate's private key and can only be managed by Azure."_s);
     if (!current->isEnabled)
         return disabledInCloud(target, current->version, u"Azure"_s);
     StoredSecret secret = cloudSecretOf(target, current->value, current->version);
@@ -233,11 +234,13 @@ Result<StoredSecret> AzureProvider::readVersion(const Target &target, const Earl
     const auto earlier = form.match(id).hasMatch() ? m_vault.get(target.secretRef, id, stop)
                                                    : failure(ErrorCode::NotFound, QString());
     if (!earlier && earlier.error().code == ErrorCode::NotFound)
-        return failure(ErrorCode::InvalidValue, u"Azure no longer keeps the version %1."_s.arg(id));
-    if (!earlier && earlier.error().code == ErrorCode::PreconditionFailed)
         return failure(ErrorCode::InvalidValue,
-                       u"The version %1 is disabled in Azure. Enable it there, and send the "
-                       "request again."_s.arg(id));
+                       u"Version %1 is no longer available in Azure."_s.arg(id));
+    if (!earlier && earlier.error().code == ErrorCode::PreconditionFailed)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Version %1 is disabled in Azure. Enable it there, then submit the request again."_s
+                .arg(id));
     if (!earlier)
         return failure(earlier);
     return version.name.isEmpty() ? StoredSecret() : cloudSecretOf(target, earlier->value, id);
@@ -345,9 +348,10 @@ WriteStep<void> AzureProvider::remove(const Target &target, const StoredSecret &
     if (current->version != before.shownVersion)
         return notWritten(changedMeanwhile());
     if (!current->isRecoverable)
-        return notWritten(failure(
-            ErrorCode::InvalidValue,
-            u"This key vault could not bring the secret back. Turn on soft-delete for the key vault, then request the delete again."_s));
+        return notWritten(
+            failure(ErrorCode::InvalidValue,
+                    u"This key vault cannot restore deleted secrets. Turn on soft-delete for the "
+                    u"key vault, then request the deletion again."_s));
     return m_vault.remove(target, stop);
 }
 

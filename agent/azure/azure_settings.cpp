@@ -40,9 +40,9 @@ void readAzureApplication(SettingSource &settings, const AzureCloud &cloud, bool
     static const QRegularExpression form(u"\\A[A-Za-z0-9][A-Za-z0-9.-]*\\z"_s);
     const QString tenant = settings.text(u"AZURE_TENANT_ID"_s).value_or(QString());
     if (!form.match(tenant).hasMatch())
-        settings.addProblem(u"AZURE_TENANT_ID"_s, u"must be the ID of the application's tenant"_s);
+        settings.addProblem(u"AZURE_TENANT_ID"_s, u"must be the application's tenant ID"_s);
     if (azure.clientId.isEmpty())
-        settings.addProblem(u"AZURE_CLIENT_ID"_s, u"must be the ID of the application"_s);
+        settings.addProblem(u"AZURE_CLIENT_ID"_s, u"must be the application ID"_s);
     const QUrl authority = endpointFrom(settings, u"AZURE_AUTHORITY_HOST"_s, false, mayBePlain);
     azure.loginUrl =
         withAzurePath(authority.isEmpty() ? QUrl(cloud.authority.toString()) : authority,
@@ -62,9 +62,10 @@ void readAzureLogin(SettingSource &settings, bool mayAskMachine, bool mayBePlain
     if (!azure.tokenCommand.words.isEmpty()) {
         azure.login = AzureSettings::Login::Command;
         if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty() || mayAskMachine)
-            settings.addProblem(azure.tokenCommand.setting,
-                                u"cannot be used with a second login: AZURE_FEDERATED_TOKEN_FILE, "
-                                "SB_AZURE_CLIENT_SECRET or SB_AZURE_MANAGED_IDENTITY"_s);
+            settings.addProblem(
+                azure.tokenCommand.setting,
+                u"cannot be combined with another login method: AZURE_FEDERATED_TOKEN_FILE, "
+                u"SB_AZURE_CLIENT_SECRET or SB_AZURE_MANAGED_IDENTITY"_s);
     } else if (!azure.tokenFile.isEmpty() || !azure.clientSecret.isEmpty()) {
         readAzureApplication(settings, cloud, mayBePlain, azure);
     } else if (settings.text(u"IDENTITY_ENDPOINT"_s)) {
@@ -81,10 +82,10 @@ void readAzureLogin(SettingSource &settings, bool mayAskMachine, bool mayBePlain
         azure.loginUrl = withAzurePath(moved.isEmpty() ? QUrl(u"http://169.254.169.254"_s) : moved,
                                        u"/metadata/identity/oauth2/token"_s);
     } else {
-        settings.addProblem(u"SB_AZURE_VAULT_URL"_s,
-                            u"needs AZURE_FEDERATED_TOKEN_FILE, SB_AZURE_CLIENT_SECRET, "
-                            "SB_AZURE_TOKEN_COMMAND, or "
-                            "SB_AZURE_MANAGED_IDENTITY=true for the identity of this machine"_s);
+        settings.addProblem(
+            u"SB_AZURE_VAULT_URL"_s,
+            u"requires AZURE_FEDERATED_TOKEN_FILE, SB_AZURE_CLIENT_SECRET, SB_AZURE_TOKEN_COMMAND, "
+            u"or SB_AZURE_MANAGED_IDENTITY=true to use this machine's identity"_s);
     }
 }
 
@@ -104,8 +105,9 @@ AzureSettings readAzure(SettingSource &settings, bool mayBePlain)
     if (azure.vault.isEmpty())
         return azure;
     if (azure.vault.path().size() > 1)
-        settings.addProblem(u"SB_AZURE_VAULT_URL"_s,
-                            u"must have no path, as in https://shop.vault.azure.net"_s);
+        settings.addProblem(
+            u"SB_AZURE_VAULT_URL"_s,
+            u"must be a URL without a path, such as https://shop.vault.azure.net"_s);
     readAzureLogin(settings, mayAskMachine, mayBePlain, azure);
     return azure;
 }

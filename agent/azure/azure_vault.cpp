@@ -22,37 +22,36 @@ namespace {
 
 core::Failure azureInvalidResponse()
 {
-    return failure(ErrorCode::Unavailable, u"The response of Azure is not valid."_s);
+    return failure(ErrorCode::Unavailable, u"Azure returned an invalid response."_s);
 }
 
 /// `codes` are those of the error and of its inner error.
 core::Failure azureDenial(const QStringList &codes, const QString &right)
 {
     if (codes.contains(u"ForbiddenByFirewall"_s) || codes.contains(u"ForbiddenByConnection"_s))
-        return storeTrouble(u"The network rules of the key vault deny the calls of this agent. "
-                            "Allow its address, or use a private endpoint."_s);
+        return storeTrouble(u"The key vault's network rules are blocking this agent. Allow its "
+                            u"address, or use a private endpoint."_s);
     if (codes.contains(u"ForbiddenByNsp"_s))
-        return storeTrouble(u"The network security perimeter of the key vault denies the calls of "
-                            "this agent. Add an inbound rule for it, or use a private endpoint."_s);
+        return storeTrouble(u"The key vault's network security perimeter is blocking this agent. "
+                            u"Add an inbound rule for it, or use a private endpoint."_s);
     if (codes.contains(u"SecretDisabled"_s))
         return failure(ErrorCode::PreconditionFailed, u"The version is disabled in Azure."_s);
     if (codes.contains(u"ForbiddenByGovernancePolicy"_s) ||
         codes.contains(u"RequestDisallowedByPolicy"_s))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"An Azure policy rejects the secret. If it demands an expiry date, give the "
-            "secret one in Azure. For new secrets, set SB_AZURE_NEW_SECRETS_VALID for the agent."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"An Azure policy rejected the secret. If the policy requires an expiry "
+                       u"date, set one on the secret in Azure. For new secrets, set "
+                       u"SB_AZURE_NEW_SECRETS_VALID on the agent."_s);
     const QString code = codes.back().isEmpty() ? codes.front() : codes.back();
     if (!QStringList{u"AccessDenied"_s, u"ForbiddenByPolicy"_s, u"ForbiddenByRbac"_s}.contains(
             code))
         return failure(
             ErrorCode::Forbidden,
-            u"Azure denies the agent's call to %1 this secret, with the code %2. Check "
-            "the agent's rights and the network rules of the key vault."_s.arg(right, code));
-    return failure(
-        ErrorCode::Forbidden,
-        u"Azure denies the agent the right to %1 this secret. Grant it in the key vault."_s.arg(
-            right));
+            u"Azure denied the agent's call to %1 this secret (code %2). Check the agent's "
+            u"permissions and the key vault's network rules."_s.arg(right, code));
+    return failure(ErrorCode::Forbidden,
+                   u"The agent does not have permission to %1 this secret in Azure. Grant the "
+                   u"permission in the key vault."_s.arg(right));
 }
 
 /// Only the words tell it. But the messages of other causes have names such as `db-readonly`.
@@ -77,41 +76,44 @@ core::Failure azureRefusal(const HttpsResponse &response, const QString &right)
     if (response.status == 429)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,
-                        .message = u"Azure limits the rate of calls."_s,
+                        .message = u"Azure rate limit exceeded."_s,
                         .retryAfterSeconds = response.header("retry-after").value_or("0").toInt()});
     if (mayBeDone(response.status))
-        return failure(ErrorCode::Unavailable,
-                       u"Azure Key Vault has a fault (status %1)."_s.arg(response.status));
+        return failure(
+            ErrorCode::Unavailable,
+            u"Azure Key Vault returned a server error (status %1)."_s.arg(response.status));
     // Such a 404 says nothing about the secret. A proxy may reject a single large call.
     if (codes.front().isEmpty() && response.status != 413)
-        return storeTrouble(u"SB_AZURE_VAULT_URL does not answer like a key vault (status %1). "
-                            "Check it and the network between."_s.arg(response.status));
+        return storeTrouble(
+            u"The response from SB_AZURE_VAULT_URL does not appear to come from a key vault "
+            u"(status %1). Check the URL and the network path."_s.arg(response.status));
     if (response.status == 401)
-        return storeTrouble(u"The key vault rejects a new token of this agent. Check that both "
-                            "belong to the same tenant."_s);
+        return storeTrouble(u"The key vault rejected a newly issued token for this agent. Check "
+                            u"that the key vault and the agent belong to the same tenant."_s);
     if (right != "get"_L1 && right != "list"_L1 &&
         isVaultReadOnly(codes, textIn(error, u"message")))
-        return writeTrouble(
-            u"The key vault is read-only, as after a failover. Wait for Azure to end that."_s);
+        return writeTrouble(u"The key vault is read-only, which can happen after a failover. Wait "
+                            u"for Azure to make it writable again."_s);
     if (response.status == 403)
         return azureDenial(codes, right);
     if (codes.front() == "SecretNotFound"_L1)
         return failure(ErrorCode::NotFound, u"The secret does not exist."_s);
     if (response.status == 404)
         return storeTrouble(
-            u"Azure does not find the key vault (%1). Check SB_AZURE_VAULT_URL."_s.arg(
+            u"Azure could not find the key vault (%1). Check SB_AZURE_VAULT_URL."_s.arg(
                 codes.front()));
     if (codes.contains(u"ObjectIsDeletedButRecoverable"_s))
-        return failure(ErrorCode::InvalidValue,
-                       u"The secret is deleted, but Azure still keeps it. Undo the request that "
-                       u"has deleted it, or else use “az "
-                       "keyvault secret recover”. Then request the change again."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The secret has been deleted, but Azure still retains it. Undo the request that "
+            u"deleted it, or run “az keyvault secret recover”. Then request the change again."_s);
     if (response.status == 409)
-        return failure(ErrorCode::Unavailable, u"Azure is busy with this secret."_s);
+        return failure(ErrorCode::Unavailable,
+                       u"Azure is still processing another operation on this secret."_s);
     return failure(
         ErrorCode::InvalidValue,
-        u"Azure rejects the call (status %1 %2). Check the name of the secret and the new value."_s
-            .arg(QString::number(response.status), codes.front()));
+        u"Azure rejected the call (status %1 %2). Check the secret name and the new value."_s.arg(
+            QString::number(response.status), codes.front()));
 }
 
 Result<JsonDocument> azureDocument(Result<HttpsResponse> response, const QString &right)
@@ -269,7 +271,7 @@ Result<AzureVault::Page> AzureVault::page(const QUrl &url, const std::stop_token
          page.next.port(443) != vault.port(443)))
         return failure(
             ErrorCode::InvalidValue,
-            u"The list of the key vault continues at another address than SB_AZURE_VAULT_URL."_s);
+            u"The key vault returned a next-page link that does not match SB_AZURE_VAULT_URL."_s);
     return page;
 }
 

@@ -103,10 +103,9 @@ void readIdentityFile(SettingSource &settings, const QString &path, AgentConfig 
         return;
     }
     if (const QString fault = validateIdentity(*content, config); !fault.isEmpty())
-        settings.addProblem(
-            u"SB_IDENTITY_FILE"_s,
-            u"must name a file from “sbctl agent create --identity-file”. %1 is not one: %2"_s.arg(
-                path, fault));
+        settings.addProblem(u"SB_IDENTITY_FILE"_s,
+                            u"must point to a file created by “sbctl agent create "
+                            u"--identity-file”, but %1 is not one: %2"_s.arg(path, fault));
 }
 
 /// Reads an identity that the agent has made itself, or the token for making it. Returns false if
@@ -155,14 +154,13 @@ void readIdentity(SettingSource &settings, AgentConfig &config)
         if (file || QFileInfo::exists(path))
             readIdentityFile(settings, path, config);
         else
-            settings.addProblem(
-                u"SB_AGENT_ID"_s,
-                u"and SB_AGENT_SECRET must be set, or SB_IDENTITY_FILE or SB_ENROLLMENT_TOKEN"_s);
+            settings.addProblem(u"SB_AGENT_ID"_s, u"and SB_AGENT_SECRET must be set, unless you "
+                                                  u"use SB_IDENTITY_FILE or SB_ENROLLMENT_TOKEN"_s);
         return;
     }
     const auto uuid = core::uuidFromText(id.value_or(QString()));
     if (!uuid)
-        settings.addProblem(u"SB_AGENT_ID"_s, u"must be the UUID of the agent"_s);
+        settings.addProblem(u"SB_AGENT_ID"_s, u"must be the agent's UUID"_s);
     config.agentId = uuid.value_or(QUuid());
     if (config.agentSecret.isEmpty()) {
         settings.addProblem(u"SB_AGENT_SECRET"_s, u"must be set together with SB_AGENT_ID"_s);
@@ -170,11 +168,10 @@ void readIdentity(SettingSource &settings, AgentConfig &config)
     }
     auto secret = agentSecretIn(config.agentSecret);
     if (!secret)
-        settings.addProblem(
-            settings.text(u"SB_AGENT_SECRET_FILE"_s) ? u"SB_AGENT_SECRET_FILE"_s
-                                                     : u"SB_AGENT_SECRET"_s,
-            u"must be the secret of an agent: 43 letters, digits, “-” and “_” in one line, as "
-            "“sbctl agent create” prints it"_s);
+        settings.addProblem(settings.text(u"SB_AGENT_SECRET_FILE"_s) ? u"SB_AGENT_SECRET_FILE"_s
+                                                                     : u"SB_AGENT_SECRET"_s,
+                            u"must be an agent secret as printed by “sbctl agent create”: 43 "
+                            u"characters (letters, digits, “-” and “_”) on one line"_s);
     config.agentSecret = secret ? std::move(*secret) : core::SecretBytes();
 }
 
@@ -192,7 +189,8 @@ void readKey(SettingSource &settings, AgentConfig &config)
         std::string_view(encoded.constData(), static_cast<std::size_t>(encoded.size())));
     core::wipe(encoded);
     if (!key || key->size() != keyBytes)
-        settings.addProblem(u"SB_AGENT_PRIVATE_KEY"_s, u"must be base64 of exactly 32 bytes"_s);
+        settings.addProblem(u"SB_AGENT_PRIVATE_KEY"_s,
+                            u"must be exactly 32 bytes, base64-encoded"_s);
     else
         config.privateKey = std::move(*key);
 }
@@ -227,15 +225,14 @@ void checkNames(SettingSource &settings, const AgentConfig &config)
         if (hasOthers && config.clusterName.isEmpty())
             settings.addProblem(
                 u"SB_CLUSTER_NAME"_s,
-                u"must be set, because SB_STORES_FILE has another store of the type %1"_s.arg(
-                    type));
+                u"must be set because SB_STORES_FILE contains another %1 store"_s.arg(type));
     }
     for (const StoreSettings &store : config.more) {
         for (const QString &type : store.types()) {
             const QString name = type + u'/' + store.clusterName;
             if (known.contains(name))
                 settings.addProblem(u"SB_STORES_FILE"_s,
-                                    u"must not have two stores %1 of the type %2"_s.arg(
+                                    u"must not contain two %2 stores named %1"_s.arg(
                                         core::quoted(store.clusterName), type));
             known.insert(name);
         }
@@ -304,7 +301,7 @@ AgentReading readKeyConfig(const QProcessEnvironment &environment)
     readKey(settings, reading.config);
     if (reading.config.privateKey.isEmpty() && reading.config.privateKeyFile.isEmpty())
         settings.addProblem(u"SB_AGENT_PRIVATE_KEY_FILE"_s,
-                            u"must be set. Otherwise each start makes another key"_s);
+                            u"must be set. Otherwise, a new key is generated on every start"_s);
     reading.problems = settings.problems();
     return reading;
 }

@@ -22,7 +22,7 @@ Result<X25519KeyPair> pairOf(core::SecretBytes privateKey, const QString &origin
 {
     auto publicKey = crypto::x25519PublicKey(privateKey);
     if (!publicKey)
-        return failure(ErrorCode::InvalidValue, u"%1 must have exactly 32 bytes."_s.arg(origin));
+        return failure(ErrorCode::InvalidValue, u"%1 must be exactly 32 bytes."_s.arg(origin));
     return X25519KeyPair{.privateKey = std::move(privateKey), .publicKey = *publicKey};
 }
 

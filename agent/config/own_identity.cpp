@@ -37,7 +37,7 @@ void noteWaiting(const client::ApiResult<QUuid> &response)
     if (!response && response.error().isTransient())
         process::logLine(
             process::LogLevel::Warning, u"sb.agent",
-            u"The server has not enrolled this agent yet. The agent tries again.",
+            u"The server has not enrolled this agent yet. Retrying.",
             [&](codec::JsonWriter &line) { line.field(u"error", response.error().toText()); });
 }
 
@@ -56,7 +56,7 @@ Result<OwnIdentity> OwnIdentity::open(const QString &path)
     const SecretBytes plain = codec::plainBytes(viewOf(*content));
     const auto body = codec::JsonDocument::parseObject(viewOf(plain));
     if (!body)
-        return failure(ErrorCode::InvalidValue, path + u" is not the identity of an agent."_s);
+        return failure(ErrorCode::InvalidValue, path + u" is not an agent identity file."_s);
     codec::ObjectReader reader(body->root(), codec::Strictness::Lenient);
     OwnIdentity identity;
     identity.m_path = path;
@@ -67,7 +67,7 @@ Result<OwnIdentity> OwnIdentity::open(const QString &path)
     identity.m_madeAt =
         QDateTime::fromString(reader.text(u"made_at").value_or(QString()), Qt::ISODate);
     if (!reader.finish() || identity.m_secret.isEmpty())
-        return failure(ErrorCode::InvalidValue, path + u" is not the identity of an agent."_s);
+        return failure(ErrorCode::InvalidValue, path + u" is not an agent identity file."_s);
     return identity;
 }
 
@@ -159,14 +159,15 @@ Result<void> OwnIdentity::enroll(AgentConfig &config, crypto::RandomSource &rand
                 });
         });
     if (!enrolled && enrolled.error().status == 401)
-        return failure(ErrorCode::AgentAuthRejected,
-                       u"SB_ENROLLMENT_TOKEN is unknown, used or expired. If this agent has lost "
-                       "its identity, run “sbctl agent rotate NAME --identity-file FILE” and set "
-                       "SB_IDENTITY_FILE to this file. For a new agent, create another token: "
-                       "“sbctl agent create NAME --store STORE --token”."_s);
+        return failure(
+            ErrorCode::AgentAuthRejected,
+            u"SB_ENROLLMENT_TOKEN is unknown, has expired or has already been used. If this agent "
+            u"has lost its identity, run “sbctl agent rotate NAME --identity-file FILE” and set "
+            u"SB_IDENTITY_FILE to that file. For a new agent, create another token with “sbctl "
+            u"agent create NAME --store STORE --token”."_s);
     if (!enrolled)
         return failure(ErrorCode::Unavailable,
-                       u"The agent cannot be enrolled. "_s + enrolled.error().toText());
+                       u"Could not enroll the agent. "_s + enrolled.error().toText());
     identity->m_agentId = *enrolled;
     if (const auto stored = identity->store(); !stored)
         return stored;

@@ -27,7 +27,7 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
         kubernetes.namespaces.append(name.trimmed());
         if (!api::isKubernetesNamespace(kubernetes.namespaces.last()))
             settings.addProblem(u"SB_KUBERNETES_NAMESPACES"_s,
-                                u"must be namespaces, separated by commas"_s);
+                                u"must be a comma-separated list of namespaces"_s);
     }
     const QString refusal = u"SB_KUBERNETES_REFUSE_OTHER_NAMESPACES"_s;
     kubernetes.refusesOtherNamespaces = settings.flag(refusal, false);
@@ -43,8 +43,9 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
         const QString port = settings.text(u"KUBERNETES_SERVICE_PORT"_s).value_or(u"443"_s);
         kubernetes.server = QUrl(u"https://%1:%2"_s.arg(host, port), QUrl::StrictMode);
         if (host.isEmpty()) {
-            settings.addProblem(u"SB_KUBERNETES_CONFIG"_s,
-                                u"is “in-cluster”, but this is not a pod. Name a kubeconfig"_s);
+            settings.addProblem(
+                u"SB_KUBERNETES_CONFIG"_s,
+                u"is “in-cluster”, but the agent is not running in a pod. Specify a kubeconfig"_s);
             return;
         }
     }
@@ -54,8 +55,9 @@ void readKubernetes(SettingSource &settings, bool mayBePlain, KubernetesSettings
                             u"cannot be used. "_s + access.error().message);
     else if (access->server.scheme() == "http"_L1 && !mayBePlain &&
              !client::isThisMachine(access->server.host()))
-        settings.addProblem(u"SB_KUBERNETES_CONFIG"_s,
-                            u"must have an https server. http needs SB_INSECURE_TRANSPORT=true"_s);
+        settings.addProblem(
+            u"SB_KUBERNETES_CONFIG"_s,
+            u"must specify an https server. To use http, set SB_INSECURE_TRANSPORT=true"_s);
 }
 
 void readFileRoot(SettingSource &settings, QString &fileRoot)
@@ -109,7 +111,7 @@ void readStores(SettingSource &settings, bool mayBePlain, StoreSettings &stores,
          !isListable(stores.clusterName)))
         settings.addProblem(
             u"SB_CLUSTER_NAME"_s,
-            u"must have 1 to %1 bytes and no control characters"_s.arg(maxClusterNameLength));
+            u"must be 1 to %1 bytes, with no control characters"_s.arg(maxClusterNameLength));
     readFileRoot(settings, stores.fileRoot);
     readVault(settings, mayBePlain, stores.vault);
     stores.aws = readSecretsManager(settings, mayBePlain);

@@ -39,7 +39,8 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
     };
     const QJsonArray list = file.value["stores"_L1].toArray();
     if (list.isEmpty() || list.size() > maxStores)
-        return fault(u"/stores"_s, u"The file needs a list “stores” with 1 to 100 entries."_s);
+        return fault(u"/stores"_s,
+                     u"The file must contain a “stores” list with 1 to 100 entries."_s);
     std::vector<StoreEntry> entries;
     for (const QJsonValue &store : list) {
         const QString pointer = u"/stores/"_s + QString::number(entries.size());
@@ -48,12 +49,12 @@ core::Result<std::vector<StoreEntry>> entriesIn(const codec::YamlFile &file)
         for (const QString &name : members.keys()) {
             if (!members[name].isString())
                 return fault(core::jsonPointer(pointer, name),
-                             u"%1 needs a text or a number."_s.arg(core::quoted(name)));
+                             u"%1 must be a string or a number."_s.arg(core::quoted(name)));
             entry.settings[name] = members[name].toString();
         }
         const auto name = entry.settings.extract(u"cluster_name"_s);
         if (!name || name.mapped().isEmpty())
-            return fault(pointer, u"This store needs a cluster_name."_s);
+            return fault(pointer, u"This store is missing a cluster_name."_s);
         entry.name = name.mapped();
         entries.push_back(std::move(entry));
     }
@@ -81,9 +82,9 @@ QStringList slipWarnings(const codec::YamlFile &file)
         QString warning = storesFile + u", "_s + slip.message;
         for (const QString &name : hidden) {
             if (!name.isEmpty() && !served.contains(name))
-                warning += u" The store %1 is not served."_s.arg(core::quoted(name));
+                warning += u" The store %1 will not be served."_s.arg(core::quoted(name));
         }
-        warnings.append(lacksDash ? warning + u" Begin each store with a dash."_s : warning);
+        warnings.append(lacksDash ? warning + u" Start each store entry with a dash."_s : warning);
     }
     return warnings;
 }
@@ -97,9 +98,10 @@ QStringList strayWarnings(const codec::YamlFile &file)
         if (name != "stores"_L1 && !members[name].isObject())
             warnings.append(
                 storesFile + u", "_s +
-                atLineOf(file, core::jsonPointer({}, name),
-                         u"%1 is outside the list “stores”, so it belongs to no store."_s.arg(
-                             core::quoted(name))));
+                atLineOf(
+                    file, core::jsonPointer({}, name),
+                    u"%1 is outside the “stores” list, so it does not apply to any store."_s.arg(
+                        core::quoted(name))));
     }
     return warnings;
 }
@@ -150,17 +152,17 @@ StoreSettings storeFrom(SettingSource &settings, const StoreEntry &entry,
     StoreSettings store;
     readStores(own, mayBePlain, store, warnings);
     const auto fault = [&](const QString &what) {
-        settings.addProblem(
-            storesFile, u"has a fault in the store %1. %2"_s.arg(core::quoted(entry.name), what));
+        settings.addProblem(storesFile,
+                            u"has an error in store %1. %2"_s.arg(core::quoted(entry.name), what));
     };
     for (const QString &problem : own.problems())
         fault(problem);
     for (const auto &[name, value] : entry.settings) {
         if (!own.hasRead(name))
-            fault(u"%1 is no setting of this store."_s.arg(core::quoted(name)));
+            fault(u"%1 is not a valid setting for this store."_s.arg(core::quoted(name)));
     }
     if (own.problems().isEmpty() && store.types().size() != 1)
-        fault(u"It needs exactly one of %1."_s.arg(core::enumeration(storeSettingNames())));
+        fault(u"Specify exactly one of %1."_s.arg(core::enumeration(storeSettingNames())));
     return store;
 }
 

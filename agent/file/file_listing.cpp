@@ -104,7 +104,8 @@ std::optional<FileGap> gapOfBundle(const fs::directory_entry &entry, const QStri
     // listedAt() handles a file that is gone or cannot be examined.
     if (why || type == fs::file_type::regular)
         return std::nullopt;
-    return FileGap{ref, type == fs::file_type::symlink ? u"is a link"_s : u"is no regular file"_s};
+    return FileGap{ref,
+                   type == fs::file_type::symlink ? u"is a link"_s : u"is not a regular file"_s};
 }
 
 std::optional<FileGap> gapOfFolder(const fs::recursive_directory_iterator &entry,

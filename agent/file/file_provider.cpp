@@ -59,8 +59,8 @@ core::Failure openFailure(int directory, const QByteArray &name, const QString &
         !S_ISLNK(facts.st_mode))
         return why;
     return failure(ErrorCode::InvalidValue,
-                   u"%1 is a link, and the agent follows no link. Use the real name of the secret "
-                   "below SB_FILE_ROOT."_s.arg(core::quoted(QFile::decodeName(name))));
+                   u"%1 is a link, and the agent does not follow links. Use the secret's real path "
+                   u"under SB_FILE_ROOT."_s.arg(core::quoted(QFile::decodeName(name))));
 }
 
 /// Describes errno for the root directory, with the next step for the operator.
@@ -69,14 +69,12 @@ QString rootFault(const QString &root)
     const int why = errno;
     QString cause = QString::fromUtf8(std::strerror(why));
     if (why == EROFS)
-        cause =
-            u"is read-only for this agent. Its service needs ReadWritePaths=%1 in a drop-in, and a "
-            "container needs a writable mount."_s.arg(root);
+        cause = u"is read-only for this agent. For a service, add ReadWritePaths=%1 in a drop-in. "
+                u"For a container, use a writable mount."_s.arg(root);
     else if (why == EACCES || why == EPERM)
-        cause =
-            u"cannot be read and written by the user of this agent. Make that user its owner."_s;
+        cause = u"must be readable and writable by the agent's user. Make that user the owner."_s;
     else if (why == ENOENT || why == ENOTDIR)
-        cause = u"is not a directory any more. Check its mount."_s;
+        cause = u"is no longer a directory. Check its mount."_s;
     else if (why == ENOSPC || why == EDQUOT)
         cause = u"has no free space."_s;
     return u"SB_FILE_ROOT (%1) "_s.arg(root) + cause;
@@ -147,10 +145,8 @@ Result<Place> placeOf(const QString &root, const Target &target, Missing missing
     QStringList segments = target.secretRef.split(u'/');
     for (const QString &segment : segments) {
         if (!isPlainSegment(segment))
-            return failure(
-                ErrorCode::InvalidValue,
-                u"The name of the secret must not have “.”, “..” or an empty part between its "
-                "slashes."_s);
+            return failure(ErrorCode::InvalidValue,
+                           u"The secret name must not contain “.”, “..” or empty path segments."_s);
     }
     const QString file = segments.takeLast();
     if (const QString fault = api::validateStoreName(u"file", target.secretRef); !fault.isEmpty())
@@ -163,14 +159,14 @@ Result<Place> placeOf(const QString &root, const Target &target, Missing missing
         const QByteArray name = QFile::encodeName(segment);
         if (missing == Missing::IsMade &&
             ::mkdirat(place.directory.number(), name.constData(), 0700) != 0 && errno != EEXIST)
-            return systemFailure(u"The directory of the secret cannot be created"_s);
+            return systemFailure(u"Could not create the secret's directory"_s);
         Descriptor next(::openat(place.directory.number(), name.constData(),
                                  O_RDONLY | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW));
         if (!next.isOpen() && errno == ENOENT)
-            return failure(ErrorCode::NotFound, u"The directory of the secret does not exist."_s);
+            return failure(ErrorCode::NotFound, u"The secret's directory does not exist."_s);
         if (!next.isOpen())
             return openFailure(place.directory.number(), name,
-                               u"The directory of the secret cannot be opened"_s);
+                               u"Could not open the secret's directory"_s);
         place.directory = std::move(next);
     }
     return place;
@@ -196,7 +192,7 @@ Result<StoredSecret> readAt(const Place &place)
     struct stat facts = {};
     if (!file.isOpen() || ::fstat(file.number(), &facts) != 0)
         return openFailure(place.directory.number(), place.name,
-                           u"The file of the secret cannot be opened"_s);
+                           u"Could not open the secret's file"_s);
     if (!S_ISREG(facts.st_mode) || facts.st_size > largestBundle)
         return failure(ErrorCode::InvalidValue,
                        u"The secret must be a regular file of at most 64 MiB."_s);
@@ -207,7 +203,7 @@ Result<StoredSecret> readAt(const Place &place)
         if (got < 0 && errno == EINTR)
             continue;
         if (got <= 0)
-            return systemFailure(u"The file of the secret cannot be read"_s);
+            return systemFailure(u"Could not read the secret's file"_s);
         have += static_cast<std::size_t>(got);
     }
     QString version = versionOf(content);
@@ -228,7 +224,7 @@ Result<Descriptor> lockRoot(const QString &root, const std::stop_token &stop)
     const auto until = std::chrono::steady_clock::now() + maxLockWait;
     while (::flock(lock.number(), LOCK_EX | LOCK_NB) != 0) {
         if (errno != EWOULDBLOCK && errno != EINTR)
-            return systemFailure(u"SB_FILE_ROOT cannot be locked"_s);
+            return systemFailure(u"Could not lock SB_FILE_ROOT"_s);
         if (std::chrono::steady_clock::now() > until || !client::pauseFor(lockPause, stop))
             return failure(ErrorCode::Unavailable, u"SB_FILE_ROOT is locked by another program."_s);
     }
@@ -272,7 +268,7 @@ WriteStep<void> syncRenamed(int directory)
     if (::fsync(directory) == 0)
         return {};
     return maybeWritten(
-        failure(ErrorCode::Unavailable, u"The file of the secret cannot be synced to the disk: "_s +
+        failure(ErrorCode::Unavailable, u"Could not sync the secret's file to disk: "_s +
                                             QString::fromUtf8(std::strerror(errno)) + u'.'));
 }
 
@@ -289,21 +285,22 @@ WriteResult replaceAt(const Target &target, const Place &place, const StoredSecr
         const Descriptor file(::openat(directory, beside.constData(),
                                        O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600));
         if (!file.isOpen())
-            return notWritten(systemFailure(u"The file of the secret cannot be created"_s));
+            return notWritten(systemFailure(u"Could not create the secret's file"_s));
         if (!keepReaders(file.number(), directory, place.name)) {
             const core::Failure why =
-                errno == EPERM
-                    ? failure(
-                          ErrorCode::InvalidValue,
-                          u"The owner and mode of the file cannot be kept, so an application might no longer read it. Make the agent's user its owner, and give it a group that has both the agent and the application."_s)
-                    : systemFailure(u"The owner and mode of the file cannot be kept"_s);
+                errno == EPERM ? failure(ErrorCode::InvalidValue,
+                                         u"Could not preserve the file's owner and mode, so an "
+                                         u"application might lose read access. Make the agent's "
+                                         u"user the file's owner, and assign the file to a group "
+                                         u"that includes both the agent and the application."_s)
+                               : systemFailure(u"Could not preserve the file's owner and mode"_s);
             ::unlinkat(directory, beside.constData(), 0);
             return notWritten(why);
         }
         if (writeAll(file.number(), content.span()))
             changed = setChangeTime(file.number(), before);
         if (!changed || ::fsync(file.number()) != 0) {
-            const core::Failure why = systemFailure(u"The file of the secret cannot be written"_s);
+            const core::Failure why = systemFailure(u"Could not write the secret's file"_s);
             ::unlinkat(directory, beside.constData(), 0);
             return notWritten(why);
         }
@@ -313,7 +310,7 @@ WriteResult replaceAt(const Target &target, const Place &place, const StoredSecr
         return notWritten(claimEnded());
     }
     if (::renameat(directory, beside.constData(), directory, place.name.constData()) != 0)
-        return lostOrRefused(systemFailure(u"The file of the secret cannot be replaced"_s));
+        return lostOrRefused(systemFailure(u"Could not replace the secret's file"_s));
     if (const auto synced = syncRenamed(directory); !synced)
         return WriteFailure(synced.error());
     return Written{.version = QString::number(*changed)};
@@ -329,7 +326,7 @@ Result<QString> shownVersionAt(int directory, const QByteArray &name)
 {
     struct stat facts = {};
     if (::fstatat(directory, name.constData(), &facts, AT_SYMLINK_NOFOLLOW) != 0 && errno != ENOENT)
-        return systemFailure(u"The file of the secret cannot be examined"_s);
+        return systemFailure(u"Could not inspect the secret's file"_s);
     return S_ISREG(facts.st_mode) ? QString::number(changeTimeOf(facts)) : QString();
 }
 
@@ -372,10 +369,10 @@ WriteStep<void> moveSecret(const QString &root, const Target &target, FileMove m
         if (errno == EEXIST)
             return notWritten(
                 failure(ErrorCode::InvalidValue,
-                        u"The file %1 exists already, and the agent replaces no file."_s.arg(
+                        u"The file %1 already exists, and the agent will not overwrite it."_s.arg(
                             core::quoted(QFile::decodeName(to)))));
         return lostOrRefused(
-            systemFailure(u"The file of the secret cannot be renamed in its directory"_s));
+            systemFailure(u"Could not rename the secret's file within its directory"_s));
     }
     // A program that ignores the lock may have written the file at the last moment.
     if (move == FileMove::Delete && shownVersionAt(directory, to).value_or(version) != version &&
@@ -458,7 +455,7 @@ WriteResult FileProvider::write(const Target &target, const StoredSecret &before
     if (content.size() > std::size_t{largestBundle})
         return notWritten(failure(
             ErrorCode::InvalidValue,
-            u"The secret would be larger than the agent can read: 64 MiB with all its keys."_s));
+            u"The secret would exceed the agent's read limit of 64 MiB, including all its keys."_s));
     auto written = replace(target, before, content, stop);
     const bool isFinal = !written && written.error().code == ErrorCode::InvalidValue;
     if (!isFinal)

@@ -67,9 +67,9 @@ Result<void> checkExternalAccount(const GoogleSettings &settings, const JsonNode
     if (!textIn(source, u"environment_id").isEmpty() ||
         textIn(source, u"file").isEmpty() == textIn(source, u"url").isEmpty())
         return badGoogleFile(u"Its credential_source must be a file or a url. The agent does not "
-                             "support AWS, programs and certificates there."_s);
+                             u"support AWS, executable or certificate sources."_s);
     if (textIn(file, u"audience").isEmpty() || textIn(file, u"subject_token_type").isEmpty())
-        return badGoogleFile(u"It needs an audience and a subject_token_type."_s);
+        return badGoogleFile(u"It must contain an audience and a subject_token_type."_s);
     constexpr QStringView impersonation = u"service_account_impersonation_url";
     if (!textIn(file, impersonation).isEmpty()) {
         if (const auto fit = checkLoginUrl(settings, file, impersonation); !fit)
@@ -83,12 +83,13 @@ Result<void> checkServiceAccount(const GoogleSettings &settings, const JsonNode 
     // Such a cloud exchanges no tokens. It expects one that the account has signed itself.
     if (const QString universe = textIn(file, u"universe_domain");
         !universe.isEmpty() && universe != "googleapis.com"_L1)
-        return badGoogleFile(u"Its universe_domain is %1, but the agent supports keys only for "
-                             "googleapis.com. Use workload identity federation, or the account of "
-                             "this machine or pod."_s.arg(core::quoted(universe)));
+        return badGoogleFile(
+            u"Its universe_domain is %1, but the agent only supports keys for googleapis.com. Use "
+            u"workload identity federation, or the service account of this machine or pod."_s.arg(
+                core::quoted(universe)));
     if (textIn(file, u"client_email").isEmpty() ||
         !crypto::rs256Signature(googleSecretIn(file, u"private_key"), "check"))
-        return badGoogleFile(u"It needs a client_email, and an RSA key as its private_key."_s);
+        return badGoogleFile(u"It must contain a client_email and an RSA private_key."_s);
     return checkLoginUrl(settings, file, u"token_uri");
 }
 
@@ -139,7 +140,7 @@ Result<SecretBytes> askForGoogleLogin(const GoogleLogin &login, HttpsRequest req
     const outbound::HttpsClient client(outbound::everyNetwork());
     auto response = body.isEmpty() ? client.get(request) : client.post(request, body);
     core::wipe(body);
-    const QString what = u"The login for Google at %1 fails"_s.arg(request.url.host());
+    const QString what = u"Google login at %1 failed"_s.arg(request.url.host());
     if (!response)
         return failure(ErrorCode::Unavailable, what + u": "_s + response.error().message);
     if (response->status == 200)
@@ -148,11 +149,11 @@ Result<SecretBytes> askForGoogleLogin(const GoogleLogin &login, HttpsRequest req
     if (response->status == 429 || response->status >= 500)
         return failure(ErrorCode::Unavailable, why);
     return storeTrouble(
-        why + (login.settings.credentialsFile.isEmpty()
-                   ? u" This machine or pod needs a service account. On GKE, the pod's own "
-                     "account needs the role roles/iam.workloadIdentityUser on that one."_s
-                   : u" Check the account of GOOGLE_APPLICATION_CREDENTIALS, and "
-                     "the clock of this machine."_s));
+        why +
+        (login.settings.credentialsFile.isEmpty()
+             ? u" This machine or pod needs a service account. On GKE, the pod's own account needs "
+               u"roles/iam.workloadIdentityUser on that service account."_s
+             : u" Check the account in GOOGLE_APPLICATION_CREDENTIALS and this machine's clock."_s));
 }
 
 /// Parses an OAuth or generateAccessToken response.
@@ -161,7 +162,7 @@ Result<AccessToken> googleTokenIn(const Result<SecretBytes> &response)
     if (!response)
         return failure(response);
     const auto invalidResponse =
-        failure(ErrorCode::Unavailable, u"The response to the login for Google has no token."_s);
+        failure(ErrorCode::Unavailable, u"Google's login response did not include a token."_s);
     const auto body = JsonDocument::parseObject(viewOf(*response));
     if (!body)
         return invalidResponse;
@@ -209,7 +210,7 @@ Result<AccessToken> tokenOfServiceAccount(const GoogleLogin &login, const JsonNo
                                      {u"exp"_s, now + validSeconds}});
     const auto signature = crypto::rs256Signature(googleSecretIn(file, u"private_key"), text);
     if (!signature)
-        return storeTrouble(u"The key in GOOGLE_APPLICATION_CREDENTIALS cannot sign."_s);
+        return storeTrouble(u"Could not sign with the key in GOOGLE_APPLICATION_CREDENTIALS."_s);
     return grantByForm(login, textIn(file, u"token_uri"),
                        {{"grant_type", "urn:ietf:params:oauth:grant-type:jwt-bearer"},
                         {"assertion", text + '.' + core::toBase64Url(*signature)}});
@@ -221,7 +222,7 @@ Result<SecretBytes> contentOfSource(const GoogleLogin &login, const std::optiona
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly))
             return storeTrouble(
-                u"The token for Google in %1 cannot be read: %2"_s.arg(path, file.errorString()));
+                u"Could not read the Google token in %1: %2"_s.arg(path, file.errorString()));
         QByteArray content = file.read(maxGoogleLoginBytes);
         return codec::plainBytes(viewOf(SecretBytes::takeFrom(content)));
     }
@@ -250,8 +251,8 @@ Result<SecretBytes> subjectTokenOf(const GoogleLogin &login, const std::optional
     else if (const auto body = JsonDocument::parseObject(viewOf(*content)))
         token = googleSecretIn(body->root(), textIn(format, u"subject_token_field_name"));
     if (token.isEmpty())
-        return storeTrouble(u"The credential_source of GOOGLE_APPLICATION_CREDENTIALS has no token "
-                            "in the format that it names."_s);
+        return storeTrouble(u"The credential_source in GOOGLE_APPLICATION_CREDENTIALS did not "
+                            u"provide a token in the specified format."_s);
     return token;
 }
 

@@ -75,7 +75,8 @@ QJsonObject googleMapIn(const JsonNode &resource, QStringView name)
 
 core::Failure goneFromGoogle(const QString &version)
 {
-    return failure(ErrorCode::InvalidValue, u"Google no longer has the version %1."_s.arg(version));
+    return failure(ErrorCode::InvalidValue,
+                   u"Version %1 is no longer available in Google Secret Manager."_s.arg(version));
 }
 
 QString noteOnAliases(const JsonNode &secret, const QString &version)
@@ -86,9 +87,10 @@ QString noteOnAliases(const JsonNode &secret, const QString &version)
         if (aliases.value(alias).toVariant().toString() == version)
             stale.append(core::quoted(alias));
     }
-    return stale.isEmpty() ? QString()
-                           : u"Applications that ask for %1 still get the version %2. Move the "
-                             "alias in Google."_s.arg(core::alternatives(stale), version);
+    return stale.isEmpty()
+               ? QString()
+               : u"Applications that request %1 will still get version %2. Update the alias in "
+                 u"Google Secret Manager."_s.arg(core::alternatives(stale), version);
 }
 
 } // namespace
@@ -141,7 +143,8 @@ Result<GoogleProvider::Version> GoogleProvider::access(const QString &name, cons
         return googleInvalidResponse();
     if (const QString sum = textIn(payload, u"dataCrc32c");
         !sum.isEmpty() && sum != crc32cOf(*bytes))
-        return failure(ErrorCode::Unavailable, u"The value was damaged on its way from Google."_s);
+        return failure(ErrorCode::Unavailable,
+                       u"The value was corrupted in transit from Google."_s);
     return Version{.number = number, .bytes = std::move(*bytes)};
 }
 
@@ -164,7 +167,7 @@ Result<GoogleProvider::Version> GoogleProvider::newestOf(const QString &name,
             return newest;
         newest = std::move(next);
     }
-    return newest ? failure(ErrorCode::Unavailable, u"Google does not tell the newest version."_s)
+    return newest ? failure(ErrorCode::Unavailable, u"Google did not report the latest version."_s)
                   : failure(newest);
 }
 
@@ -192,9 +195,9 @@ Result<StoredSecret> GoogleProvider::contentOf(const Target &target, const std::
     if (newest->number > 0 && newest->bytes)
         return cloudSecretOf(target, *newest->bytes, number);
     StoredSecret missing = missingInCloud(
-        target, u"in the project %1 (%2)"_s.arg(m_settings.project, m_settings.location.isEmpty()
-                                                                        ? u"global"_s
-                                                                        : m_settings.location));
+        target, u"in project %1 (%2)"_s.arg(m_settings.project, m_settings.location.isEmpty()
+                                                                    ? u"global"_s
+                                                                    : m_settings.location));
     if (newest->number == 0)
         return missing;
     const auto state = stateOf(target.secretRef, *newest, stop);
@@ -203,7 +206,7 @@ Result<StoredSecret> GoogleProvider::contentOf(const Target &target, const std::
     if (*state == State::Disabled)
         return disabledInCloud(target, number, u"Google"_s);
     missing.version = missing.shownVersion = number;
-    missing.place = u"since its version %1 was destroyed"_s.arg(number);
+    missing.place = u"because version %1 was destroyed"_s.arg(number);
     return missing;
 }
 
@@ -223,10 +226,12 @@ Result<StoredSecret> GoogleProvider::readNewest(const Target &target, const std:
     secret->isOnlyName = secret->version.isEmpty();
     secret->times.expiresAt = googleTimeIn(facts->root(), u"expireTime");
     if (const auto end = secret->times.expiresAt)
-        secret->remark = u"Google deletes this secret with all its versions at %1. To keep it, "
-                         "change its expiry there."_s.arg(QLatin1StringView(core::toTextTs(*end)));
+        secret->remark =
+            u"Google will delete this secret and all its versions at %1. To keep it, change its "
+            u"expiry in Secret Manager."_s.arg(QLatin1StringView(core::toTextTs(*end)));
     if (textIn(facts->root(), u"secretType") == "CLOUD_SQL_DB_CREDENTIALS"_L1)
-        secret->whyReadOnly = u"Google manages this password of Cloud SQL. Rotate it there."_s;
+        secret->whyReadOnly =
+            u"This Cloud SQL password is managed by Google. Rotate it in Google Cloud."_s;
     return secret;
 }
 
@@ -238,7 +243,7 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
         // Google would take it for an alias.
         if (!number.isEmpty() && (number.toLongLong() < 1 || !number.front().isDigit()))
             return failure(ErrorCode::InvalidValue,
-                           u"The recorded version is not one of Google."_s);
+                           u"The recorded version is not a valid Google Secret Manager version."_s);
     }
     StoredSecret earlier = missingInCloud(target, {});
     if (!version.name.isEmpty()) {
@@ -250,9 +255,9 @@ Result<StoredSecret> GoogleProvider::readVersion(const Target &target,
             if (!state)
                 return failure(state);
             const QString why = *state == State::Destroyed
-                                    ? u"The version %1 was destroyed in Google."_s
-                                    : u"The version %1 is disabled in Google. Enable it there, and "
-                                      "send the request again."_s;
+                                    ? u"Version %1 was destroyed in Google Secret Manager."_s
+                                    : u"Version %1 is disabled in Google Secret Manager. Enable it "
+                                      u"there, then submit the request again."_s;
             return failure(ErrorCode::InvalidValue, why.arg(version.name));
         }
         earlier = cloudSecretOf(target, *found->bytes, version.name);
@@ -276,7 +281,7 @@ Result<QString> GoogleProvider::checkTimeOfNext(const QString &name, const Earli
         if (!found || found->number == 0)
             return found ? goneFromGoogle(version.next) : failure(found);
         return failure(ErrorCode::Unavailable,
-                       u"Google does not describe the version %1 yet."_s.arg(version.next));
+                       u"Google has not returned details for version %1 yet."_s.arg(version.next));
     }
     if (!next)
         return failure(next);
@@ -306,8 +311,8 @@ Result<void> GoogleProvider::create(const Target &target, const std::stop_token 
         u"secrets.create"_s);
     if (hasGoogleError(made, ErrorCode::Forbidden))
         return failure(ErrorCode::Forbidden,
-                       u"The secret does not exist, and the agent may not create it. Create it, or "
-                       "grant secretmanager.secrets.create."_s);
+                       u"The secret does not exist, and the agent is not allowed to create it. "
+                       u"Create the secret, or grant secretmanager.secrets.create."_s);
     return made || hasGoogleError(made, ErrorCode::Conflict) ? Result<void>() : failure(made);
 }
 
@@ -321,7 +326,7 @@ Settled GoogleProvider::withAliases(const QString &name, Settled written,
     // The write has succeeded, so an error must not fail its job.
     const QString note =
         facts ? noteOnAliases(facts->root(), QString::number(replaced))
-              : u"The agent could not check whether an alias names the replaced version. "_s +
+              : u"The agent could not check whether an alias points to the replaced version. "_s +
                     facts.error().message;
     written.race.note = QString(written.race.note + u' ' + note).trimmed();
     return written;
@@ -360,7 +365,8 @@ WriteStep<Settled> GoogleProvider::addVersion(const Target &target, const Stored
         added = made ? add() : failure(made);
         if (made && hasGoogleError(added, ErrorCode::NotFound))
             return notWritten(
-                failure(ErrorCode::Unavailable, u"Google does not find the new secret yet."_s));
+                failure(ErrorCode::Unavailable,
+                        u"The new secret is not visible in Google Secret Manager yet."_s));
     }
     if (!added)
         return writeFailure(added.error(), mayBeAdded);

@@ -20,14 +20,16 @@ QString troubleOfProject(const std::optional<codec::JsonNode> &error)
     static const std::map<QString, QString> causes{
         {u"SERVICE_DISABLED"_s, u"The Secret Manager API is disabled. Enable it with “gcloud "
                                 "services enable secretmanager.googleapis.com”."_s},
-        {u"BILLING_DISABLED"_s, u"The Google project has no billing account. Link one."_s},
-        {u"SECURITY_POLICY_VIOLATED"_s, u"VPC Service Controls deny the calls of this agent. Let "
-                                        "it into the perimeter of the Google project."_s},
-        {u"CONSUMER_INVALID"_s, u"Google does not know the project. Check SB_GCP_PROJECT."_s},
-        {u"CONSUMER_SUSPENDED"_s, u"Google has suspended the project. Ask its owner."_s},
+        {u"BILLING_DISABLED"_s,
+         u"The Google project has no billing account. Link a billing account to the project."_s},
+        {u"SECURITY_POLICY_VIOLATED"_s, u"VPC Service Controls is blocking this agent. Allow it "
+                                        u"through the Google project's perimeter."_s},
+        {u"CONSUMER_INVALID"_s, u"Google does not recognize the project. Check SB_GCP_PROJECT."_s},
+        {u"CONSUMER_SUSPENDED"_s,
+         u"Google has suspended the project. Contact the project owner."_s},
         {u"ACCESS_TOKEN_SCOPE_INSUFFICIENT"_s,
-         u"The agent's token is not valid for Google Secret Manager. Give this machine the access "
-         "scope cloud-platform."_s}};
+         u"The agent's token is not valid for Google Secret Manager. Give this machine the "
+         u"cloud-platform access scope."_s}};
     for (const codec::JsonNode &detail : elementsIn(error, u"details")) {
         if (const auto cause = causes.find(textIn(detail, u"reason")); cause != causes.end())
             return cause->second;
@@ -42,20 +44,22 @@ core::Failure googleDenial(const std::optional<codec::JsonNode> &error, const QS
         const QString reason = textIn(detail, u"reason").left(longestReason);
         if (!reason.isEmpty() && reason != "IAM_PERMISSION_DENIED"_L1)
             return failure(ErrorCode::Forbidden,
-                           u"Google denies the agent's call %1, with the reason %2. Check the "
-                           "agent's rights and the policies of the project."_s.arg(right, reason));
+                           u"Google denied the agent's %1 call (reason: %2). Check the agent's "
+                           u"permissions and the project's policies."_s.arg(right, reason));
     }
     // With rights on single secrets, Google does not tell whether another one exists.
-    return failure(ErrorCode::Forbidden,
-                   u"Google denies the agent the right secretmanager.%1. Grant it, or check the "
-                   "name: Google answers the same if the secret does not exist."_s.arg(right));
+    return failure(
+        ErrorCode::Forbidden,
+        u"Google reports that the agent does not have the secretmanager.%1 permission. Grant it, "
+        u"or check the secret name: Google returns the same error if the secret does not exist."_s
+            .arg(right));
 }
 
 } // namespace
 
 core::Failure googleInvalidResponse()
 {
-    return failure(ErrorCode::Unavailable, u"The response of Google is not valid."_s);
+    return failure(ErrorCode::Unavailable, u"Google returned an invalid response."_s);
 }
 
 core::Failure googleRefusal(const outbound::HttpsResponse &response, const QString &right)
@@ -65,25 +69,27 @@ core::Failure googleRefusal(const outbound::HttpsResponse &response, const QStri
     const auto error = body ? objectIn(body->root(), u"error") : std::nullopt;
     const QString fault = textIn(error, u"status").left(longest);
     if (response.status == 429)
-        return failure(ErrorCode::Unavailable, u"Google limits the rate of calls."_s);
+        return failure(ErrorCode::Unavailable, u"Google rate limit exceeded."_s);
     if (mayBeDone(response.status) || fault == "ABORTED"_L1)
-        return failure(ErrorCode::Unavailable,
-                       u"Google Secret Manager has a fault (status %1)."_s.arg(response.status));
+        return failure(
+            ErrorCode::Unavailable,
+            u"Google Secret Manager returned a server error (status %1)."_s.arg(response.status));
     // A proxy may reject a single large call.
     if (response.status == 413)
-        return failure(ErrorCode::InvalidValue, u"A proxy rejects the value as too large."_s);
+        return failure(ErrorCode::InvalidValue, u"A proxy rejected the value as too large."_s);
     // Such a 404 says nothing about the secret.
     if (fault.isEmpty())
         return storeTrouble(
-            u"The endpoint of Google does not answer like Secret Manager (status %1). Check "
-            "SB_GCP_LOCATION, SB_GCP_ENDPOINT and the network between."_s.arg(response.status));
+            u"The endpoint's response does not appear to come from Google Secret Manager (status "
+            u"%1). Check SB_GCP_LOCATION, SB_GCP_ENDPOINT and the network path."_s.arg(
+                response.status));
     if (response.status == 401)
-        return storeTrouble(u"Google rejects a new token of this agent. Check whether its account "
-                            "is disabled or deleted."_s);
+        return storeTrouble(u"Google rejected a newly issued token for this agent. Check whether "
+                            u"its account has been disabled or deleted."_s);
     if (const QString trouble = troubleOfProject(error); !trouble.isEmpty())
         return storeTrouble(trouble);
     if (fault == "NOT_FOUND"_L1)
-        return failure(ErrorCode::NotFound, u"Google does not find the secret or its project."_s);
+        return failure(ErrorCode::NotFound, u"Google could not find the secret or its project."_s);
     if (fault == "ALREADY_EXISTS"_L1)
         return failure(ErrorCode::Conflict, u"The secret already exists."_s);
     if (fault == "PERMISSION_DENIED"_L1)
@@ -94,7 +100,7 @@ core::Failure googleRefusal(const outbound::HttpsResponse &response, const QStri
                               ? fault
                               : textIn(error, u"message").simplified().left(longest);
     return failure(isOfState ? ErrorCode::PreconditionFailed : ErrorCode::InvalidValue,
-                   u"Google rejects the call %1: %2"_s.arg(right, cause));
+                   u"Google rejected the %1 call: %2"_s.arg(right, cause));
 }
 
 } // namespace sb::agent

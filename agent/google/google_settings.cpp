@@ -26,7 +26,7 @@ void readGoogleLocations(SettingSource &settings, GoogleSettings &google)
     for (const QString &replica : replicas.split(u',', Qt::SkipEmptyParts))
         google.replicas.append(replica.trimmed());
     if (google.replicas.filter(form) != google.replicas)
-        settings.addProblem(u"SB_GCP_REPLICAS"_s, u"must be locations, separated by commas"_s);
+        settings.addProblem(u"SB_GCP_REPLICAS"_s, u"must be a comma-separated list of locations"_s);
     if (!google.replicas.isEmpty() && !google.location.isEmpty())
         settings.addProblem(u"SB_GCP_REPLICAS"_s,
                             u"cannot be used with SB_GCP_LOCATION, because regional secrets have "
@@ -41,8 +41,8 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
     if (!google.tokenCommand.words.isEmpty()) {
         if (!google.credentialsFile.isEmpty() || mayAskMachine)
             settings.addProblem(google.tokenCommand.setting,
-                                u"cannot be used with a second login: "
-                                "GOOGLE_APPLICATION_CREDENTIALS or SB_GCP_METADATA"_s);
+                                u"cannot be combined with another login method: "
+                                u"GOOGLE_APPLICATION_CREDENTIALS or SB_GCP_METADATA"_s);
     } else if (!google.credentialsFile.isEmpty()) {
         if (const auto fit = checkGoogleCredentials(google); !fit)
             settings.addProblem(u"GOOGLE_APPLICATION_CREDENTIALS"_s,
@@ -54,8 +54,8 @@ void readGoogleLogin(SettingSource &settings, bool mayAskMachine, GoogleSettings
             settings.addProblem(u"GCE_METADATA_HOST"_s, u"must be HOST or HOST:PORT"_s);
     } else {
         settings.addProblem(u"SB_GCP_PROJECT"_s,
-                            u"needs GOOGLE_APPLICATION_CREDENTIALS, SB_GCP_TOKEN_COMMAND, or "
-                            "SB_GCP_METADATA=true for the account of this machine or pod"_s);
+                            u"requires GOOGLE_APPLICATION_CREDENTIALS, SB_GCP_TOKEN_COMMAND, or "
+                            u"SB_GCP_METADATA=true to use the account of this machine or pod"_s);
     }
 }
 
@@ -77,7 +77,7 @@ GoogleSettings readGoogle(SettingSource &settings, bool mayBePlain)
         return google;
     if (!form.match(google.project).hasMatch())
         settings.addProblem(u"SB_GCP_PROJECT"_s,
-                            u"must be the ID or number of a project, such as shop-prod"_s);
+                            u"must be a project ID or number, such as shop-prod"_s);
     if (google.endpoint.isEmpty())
         google.endpoint =
             QUrl(google.location.isEmpty()

@@ -84,9 +84,11 @@ bool DeleteJob::isNamed(const QString &version, const VersionTimes &times) const
 QString DeleteJob::otherVersionText(const QString &version) const
 {
     if (!m_store.hasReadableVersions)
-        return u"was written at another time"_s;
-    return version == m_named.version ? u"has a version %1 from another time"_s.arg(version)
-                                      : u"has version %1, not %2"_s.arg(version, m_named.version);
+        return u"was written at a different time"_s;
+    return version == m_named.version
+               ? u"is at version %1, but that version was written at a different time"_s.arg(
+                     version)
+               : u"is at version %1, not %2"_s.arg(version, m_named.version);
 }
 
 /// For a store that shows neither the secret nor a deleted one.
@@ -101,12 +103,12 @@ Result<DeleteJob::Next> DeleteJob::nextOfDelete(const StoredSecret &now) const
     if (now.exists && isNamed(now.shownVersion, now.times))
         return Next::Send;
     if (now.exists && m_state.isInDoubt)
-        return refusal(u"The agent may have deleted the approved version, but somebody has written "
-                       "the secret since: it %1. The agent left that secret alone. Check it in "
-                       "the store."_s.arg(otherVersionText(now.shownVersion)));
+        return refusal(u"The agent may have deleted the approved version, but someone has written "
+                       u"to the secret since then: it %1. The agent left that secret untouched. "
+                       u"Check it in the store."_s.arg(otherVersionText(now.shownVersion)));
     if (now.exists)
-        return refusal(u"The secret has changed since the request: it %1. Nothing was deleted. "
-                       "Request the delete again if the secret is still to go."_s.arg(
+        return refusal(u"The secret has changed since the request was created: it %1. Nothing was "
+                       u"deleted. If you still want to delete it, create a new request."_s.arg(
                            otherVersionText(now.shownVersion)));
     if (!m_state.isInDoubt)
         return refusal(u"The secret does not exist%1, so nothing was deleted."_s.arg(
@@ -116,7 +118,7 @@ Result<DeleteJob::Next> DeleteJob::nextOfDelete(const StoredSecret &now) const
     if (mayBeUnderWay())
         return Next::Wait;
     return refusal(u"The secret is gone, but the store does not show the approved version as "
-                   "deleted. Somebody else may have deleted the secret. Check it in the store."_s);
+                   u"deleted. Someone else may have deleted it. Check it in the store."_s);
 }
 
 Result<DeleteJob::Next> DeleteJob::nextOfRestore(const StoredSecret &now) const
@@ -125,23 +127,24 @@ Result<DeleteJob::Next> DeleteJob::nextOfRestore(const StoredSecret &now) const
     if (now.exists && isNamed(now.shownVersion, now.times))
         return Next::Succeed;
     if (now.exists)
-        return refusal(u"Another secret has this name now: it %1. A restore never replaces a "
-                       "secret. Request the values that you need as a change."_s.arg(
+        return refusal(u"A different secret now has this name: it %1. A restore never replaces an "
+                       u"existing secret. Request a change with the values you need."_s.arg(
                            otherVersionText(now.shownVersion)));
     if (now.kept && isNamed(now.kept->version, now.kept->times))
         return Next::Send;
     if (now.kept && !now.kept->fileName.isEmpty())
         return refusal(
-            u"The time of the deleted file has changed. Somebody has edited or copied it, or it came from a backup. If you want it back, rename “%1” to “%2.json” in the secret's directory."_s
-                .arg(now.kept->fileName, m_work.target.secretRef.section(u'/', -1)));
+            u"The deleted file's timestamp has changed because the file was edited, copied or "
+            u"restored from a backup. To recover it, rename “%1” to “%2.json” in the secret's "
+            u"directory."_s.arg(now.kept->fileName, m_work.target.secretRef.section(u'/', -1)));
     if (now.kept)
-        return refusal(u"The deleted secret is not the one that the request has deleted: it %1. "
-                       "If you want that secret back, restore it in the store."_s.arg(
+        return refusal(u"The deleted secret in the store is not the one that this request deleted: "
+                       u"it %1. To recover that secret, restore it directly in the store."_s.arg(
                            otherVersionText(now.kept->version)));
     if (mayBeUnderWay())
         return Next::Wait;
-    return refusal(u"The store no longer keeps the deleted secret, so the agent cannot restore it. "
-                   "Request the values that you need as a change."_s);
+    return refusal(u"The deleted secret is no longer available in the store, so the agent cannot "
+                   u"restore it. Request a change with the values you need."_s);
 }
 
 Result<void> DeleteJob::send(const StoredSecret &now, const std::stop_token &stop)
@@ -167,13 +170,13 @@ Result<void> DeleteJob::send(const StoredSecret &now, const std::stop_token &sto
 Result<void> DeleteJob::checkGoesOn() const
 {
     if (m_fault && m_fault->code != ErrorCode::Unavailable && m_fault->code != ErrorCode::Conflict)
-        return explained(isDelete() ? u"The secret cannot be deleted."_s
-                                    : u"The secret cannot be restored."_s,
+        return explained(isDelete() ? u"Could not delete the secret."_s
+                                    : u"Could not restore the secret."_s,
                          *m_fault);
     if (m_isLate && m_isRecorded)
-        return placeTrouble(m_fault ? m_fault->message
-                                    : u"The store has accepted the call, but does not show the "
-                                      "result yet."_s);
+        return placeTrouble(
+            m_fault ? m_fault->message
+                    : u"The store accepted the operation, but the result is not visible yet."_s);
     return {};
 }
 
@@ -196,7 +199,7 @@ JobResult DeleteJob::resultOfRestore() const
                      .secretBefore = client::SecretState{.exists = false},
                      .secret = m_state.lastRead};
     if (!m_state.isInDoubt) {
-        result.note = u"The secret was there already, so the agent changed nothing."_s;
+        result.note = u"The secret already existed, so the agent made no changes."_s;
         result.secretBefore = result.secret;
     }
     return result;
@@ -210,7 +213,7 @@ Result<JobResult> DeleteJob::run(const std::stop_token &stop)
     for (;;) {
         const auto now = readTarget(m_tools, m_work, m_state, stop);
         if (!now)
-            return explained(u"The secret cannot be read."_s, now.error());
+            return explained(u"Could not read the secret."_s, now.error());
         const auto next = isDelete() ? nextOfDelete(*now) : nextOfRestore(*now);
         if (!next)
             return failure(next);
@@ -244,11 +247,12 @@ Result<JobResult> deleteOrRestore(const JobTools &tools, const ParsedJob &job, J
     if (!work)
         return failure(work);
     if ((payload.toDelete && payload.toRestore) || payload.undo || !work->keys.isEmpty())
-        return invalidJob(u"a delete or restore must not do anything else"_s);
+        return invalidJob(u"a delete or restore cannot be combined with other operations"_s);
     const api::DeletedVersion &named = payload.toDelete ? *payload.toDelete : *payload.toRestore;
     work->target.deleteRequestId = payload.toDelete ? payload.requestId : named.requestId;
     if (named.version.isEmpty() || work->target.deleteRequestId.isNull())
-        return invalidJob(u"it needs a version, and a restore also the request of the delete"_s);
+        return invalidJob(
+            u"a version is required, and a restore also requires the delete request"_s);
     if (!api::factsOf(payload.providerType).canDelete)
         return cannotDelete();
     return DeleteJob(tools, job, *work, named, state).run(stop);

@@ -40,7 +40,7 @@ Result<Wanted> wantedFrom(const JobTools &tools, const api::JobPayload &payload)
         return invalidJob(u"target_provider_type is required"_s);
     if (std::any_of(wanted.labels.begin(), wanted.labels.end(),
                     [](const QJsonValue &value) { return !value.isString(); }))
-        return invalidJob(u"label_selector must be an object with strings only"_s);
+        return invalidJob(u"label_selector must be an object with string values"_s);
     const QString &cluster = payload.clusterName;
     const auto store = findStore(tools.stores, wanted.providerType, cluster);
     if (store == tools.stores.end())
@@ -130,12 +130,11 @@ Result<void> report(const JobTools &tools, const client::JobClaim &claim,
         return {};
     // Older servers reject an empty name.
     if (seen.clusterName.isEmpty() && posted.error().status == 400)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"For this server, the agent needs the setting SB_CLUSTER_NAME to list secrets. "_s +
-                posted.error().toText());
+        return failure(ErrorCode::InvalidValue, u"This server requires SB_CLUSTER_NAME to be set "
+                                                u"on the agent before it can list secrets. "_s +
+                                                    posted.error().toText());
     return failure(ErrorCode::Unavailable,
-                   u"The secrets cannot be reported to the server. "_s + posted.error().toText());
+                   u"Could not report the secrets to the server. "_s + posted.error().toText());
 }
 
 } // namespace
@@ -157,7 +156,7 @@ Result<JobResult> discover(const JobTools &tools, const ParsedJob &job, const st
         return wanted->provider->list(wanted->target, stop);
     });
     if (!listed)
-        return explained(u"The secrets cannot be listed."_s, listed.error());
+        return explained(u"Could not list the secrets."_s, listed.error());
     QByteArrayList items;
     for (const ListedSecret &secret : *listed) {
         if (!hasLabels(secret, wanted->labels))
@@ -188,8 +187,9 @@ Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState 
 {
     // The agent does not rely on the server's check of its abilities.
     if (!tools.reportsKeyNames)
-        return failure(ErrorCode::InvalidValue,
-                       u"This agent does not tell the keys of secrets (SB_REPORT_KEY_NAMES)."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"This agent is configured not to report key names (SB_REPORT_KEY_NAMES)."_s);
     const auto wanted = wantedFrom(tools, job.payload);
     if (!wanted)
         return failure(wanted);
@@ -202,12 +202,12 @@ Result<JobResult> inspect(const JobTools &tools, const ParsedJob &job, JobState 
             return work.provider->isAtVersion(work.target, known, stop);
         });
         if (!isKnown)
-            return explained(u"The secret cannot be read."_s, isKnown.error());
+            return explained(u"Could not read the secret."_s, isKnown.error());
         if (*isKnown)
             return JobResult{.secret = client::SecretState{.exists = true, .version = known}};
     }
     if (const auto stored = readTarget(tools, work, state, stop); !stored)
-        return explained(u"The secret cannot be read."_s, stored.error());
+        return explained(u"Could not read the secret."_s, stored.error());
     return JobResult{.secret = state.lastRead};
 }
 

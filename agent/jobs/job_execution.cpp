@@ -88,7 +88,7 @@ Result<QString> postAll(const JobTools &tools, const ParsedJob &job, const Work 
     std::size_t posted = 0;
     for (const Bundle::Value &value : values) {
         const QString what =
-            u"The value of the key %1 cannot be sent to the server (%2 sent, %3 left)."_s.arg(
+            u"Could not send the value for %1 to the server (%2 sent, %3 remaining)."_s.arg(
                 core::quoted(value.key), QString::number(posted),
                 QString::number(values.size() - posted));
         const auto fault = postValue(tools, job, work, value, what, stop);
@@ -100,8 +100,9 @@ Result<QString> postAll(const JobTools &tools, const ParsedJob &job, const Work 
             leftOut.append(core::quoted(value.key) + u" ("_s + *fault + u')');
     }
     if (posted == 0)
-        return failure(ErrorCode::InvalidValue, noteOf(u"No key has a valid name"_s, leftOut));
-    return noteOf(u"Skipped because of their names"_s, leftOut);
+        return failure(ErrorCode::InvalidValue,
+                       noteOf(u"None of the keys has a valid name"_s, leftOut));
+    return noteOf(u"Skipped keys with unsupported names"_s, leftOut);
 }
 
 /// Removes the values that the server would refuse, because sending one takes many times its size
@@ -137,7 +138,7 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
         return failure(work);
     const auto stored = readTarget(tools, *work, state, stop);
     if (!stored)
-        return explained(u"The secret cannot be read."_s, stored.error());
+        return explained(u"Could not read the secret."_s, stored.error());
     if (!stored->exists)
         return failure(ErrorCode::NotFound,
                        stored->place.isEmpty()
@@ -147,10 +148,11 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
         return failure(accessible);
     const auto bundle = Bundle::parse(stored->content, stored->values);
     if (!bundle)
-        return explained(u"The secret cannot be read."_s, bundle.error());
+        return explained(u"Could not read the secret."_s, bundle.error());
     std::vector<Bundle::Value> values = bundle->values(work->keys);
     if (values.empty())
-        return failure(ErrorCode::NotFound, u"The secret has none of the requested keys."_s);
+        return failure(ErrorCode::NotFound,
+                       u"The secret does not contain any of the requested keys."_s);
     if (values.size() > contract::maxKeysOfRead)
         return failure(
             ErrorCode::InvalidValue,
@@ -160,13 +162,13 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
     const QStringList large = dropLargeValues(values);
     if (values.empty() || (!large.isEmpty() && !work->keys.isEmpty()))
         return failure(ErrorCode::InvalidValue,
-                       noteOf(u"A request cannot read a value of more than 1 MiB"_s, large));
+                       noteOf(u"Requests cannot read values larger than 1 MiB"_s, large));
     if (const auto sealed = tools.order ? sealAll(*tools.order, values) : Result<void>(); !sealed)
         return failure(sealed);
     const auto note = postAll(tools, job, *work, values, stop);
     if (!note)
         return failure(note);
-    QStringList notes{*note, noteOf(u"Skipped because they have more than 1 MiB"_s, large)};
+    QStringList notes{*note, noteOf(u"Skipped values larger than 1 MiB"_s, large)};
     notes.removeAll(QString());
     return JobResult{.note = notes.join(u". "_s), .secret = state.lastRead};
 }
@@ -202,7 +204,7 @@ Result<JobResult> executeJob(const JobTools &tools, const ParsedJob &job, JobSta
     if (job.jobType == "discover"_L1)
         return discover(tools, job, stop);
     return failure(ErrorCode::JobTypeNotSupported,
-                   u"This agent does not support jobs of the type %1."_s.arg(job.jobType));
+                   u"This agent does not support jobs of type %1."_s.arg(job.jobType));
 }
 
 core::Failure explained(const QString &what, const core::Error &error)

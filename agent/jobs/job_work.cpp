@@ -75,13 +75,12 @@ core::Failure noStore(const Stores &stores, const QString &type, const QString &
                                       [&](const auto &store) { return store.second.type == type; });
     if (!isServed)
         return failure(ErrorCode::InvalidValue,
-                       u"This agent does not serve the provider type %1."_s.arg(type));
+                       u"This agent does not serve stores of type %1."_s.arg(type));
     if (cluster.isEmpty())
-        return failure(
-            ErrorCode::InvalidValue,
-            u"This agent has several stores of the type %1. Name the store."_s.arg(type));
-    return failure(ErrorCode::InvalidValue, u"This agent has no store %1 of the type %2."_s.arg(
-                                                core::quoted(cluster), type));
+        return failure(ErrorCode::InvalidValue,
+                       u"This agent has more than one %1 store. Specify the store."_s.arg(type));
+    return failure(ErrorCode::InvalidValue,
+                   u"This agent has no %2 store named %1."_s.arg(core::quoted(cluster), type));
 }
 
 std::optional<QStringList> reportableKeys(QStringList keys)
@@ -149,12 +148,12 @@ Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
                 tools.api.renew(job.claim, context, std::move(done));
             });
         return renewed ? Result<void>()
-                       : Result<void>(
-                             serverRefusal(u"The claim of the job cannot be renewed."_s, renewed));
+                       : Result<void>(serverRefusal(
+                             u"Could not renew the agent's claim on the job."_s, renewed));
     }
-    return recorded ? Result<void>()
-                    : Result<void>(serverRefusal(u"The version of the secret cannot be recorded."_s,
-                                                 recorded));
+    return recorded
+               ? Result<void>()
+               : Result<void>(serverRefusal(u"Could not record the secret's version."_s, recorded));
 }
 
 } // namespace sb::agent

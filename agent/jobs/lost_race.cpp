@@ -31,23 +31,24 @@ QString lossText(const JobTools &tools, const Work &work, const QString &read,
                  const QString &replaced, const std::stop_token &stop)
 {
     if (work.target.isWhole)
-        return u"Its value is lost."_s;
+        return u"That value was overwritten."_s;
     const auto base = bundleAt(tools, work, read, stop);
     const auto other = bundleAt(tools, work, replaced, stop);
     if (!base || !other)
-        return u"The agent cannot compare it, so any key may have lost a change."_s;
+        return u"The agent could not compare the versions, so a change to any key may have been "
+               u"lost."_s;
     QStringList keys = other->keys() + base->keys();
     keys.removeDuplicates();
     keys.removeIf([&](const QString &key) { return other->holdsAsIn(*base, key); });
     if (keys.isEmpty())
-        return u"It had changed no key."_s;
+        return u"That version did not change any keys."_s;
     // The readers of a note need no right to list the secret, so it names only the request's keys.
     const auto others = keys.removeIf([&](const QString &key) { return !work.keys.contains(key); });
     std::ranges::transform(keys, keys.begin(),
                            [](const QString &key) { return core::quoted(key); });
     if (others > 0)
         keys.append(others == 1 ? u"1 other key"_s : u"%1 other keys"_s.arg(others));
-    return noteOf(u"Its change of these keys is lost"_s, keys) + u'.';
+    return noteOf(u"Their changes to these keys were lost"_s, keys) + u'.';
 }
 
 } // namespace
@@ -58,7 +59,7 @@ JobResult withWriteRace(const JobTools &tools, const Work &work, JobResult resul
     QStringList notes;
     if (race.replaced && race.replaced != result.versionBefore) {
         const QString &replaced = *race.replaced;
-        notes = {u"Somebody else wrote the version %1 just before the agent."_s.arg(replaced),
+        notes = {u"Someone else wrote version %1 just before the agent's write."_s.arg(replaced),
                  lossText(tools, work, result.versionBefore, replaced, stop)};
         result.versionBefore = replaced;
         result.secretBefore = client::SecretState{.exists = true, .version = replaced};

@@ -32,14 +32,14 @@ Result<NewValue> openWrap(const JobTools &tools, const QUuid &id, const client::
 {
     if (wrap.wrapId != id)
         return failure(ErrorCode::InvalidValue,
-                       u"The server sent another value than the requested one."_s);
+                       u"The value sent by the server does not match the one in the request."_s);
     if (wrap.value || !wrap.sealed)
         return failure(ErrorCode::InvalidValue,
                        u"The server sent a value that is not encrypted for this agent."_s);
     auto value = crypto::openEnvelope(tools.privateKey, *wrap.sealed);
     if (!value)
         return failure(ErrorCode::Conflict,
-                       u"The value cannot be decrypted with the key of this agent."_s);
+                       u"Could not decrypt the value with this agent's key."_s);
     if (crypto::sha256(value->span()).toHex() != wrap.contentHash)
         return failure(ErrorCode::InvalidValue, u"The value does not match its checksum."_s);
     return NewValue{.key = wrap.keyName, .bytes = std::move(*value)};
@@ -83,7 +83,7 @@ Result<std::vector<NewValue>> generatedValuesFor(const JobTools &tools, const Pa
         if (length < 1 || length > maxGeneratedLength || alphabet.isEmpty() ||
             alphabet.size() > 256 || QString::fromLatin1(alphabet.toLatin1()) != alphabet)
             return invalidJob(
-                u"the value of the key %1 cannot be made"_s.arg(core::quoted(value.key())));
+                u"the value for %1 cannot be generated"_s.arg(core::quoted(value.key())));
         values.push_back({.key = value.key(),
                           .bytes = randomText(tools.random, length, alphabet.toLatin1()),
                           .isGenerated = true});
@@ -95,14 +95,14 @@ Result<std::vector<NewValue>> earlierValuesFor(const JobTools &tools, const api:
                                                const Work &work, const std::stop_token &stop)
 {
     if (work.keys.isEmpty())
-        return invalidJob(u"an undo needs target_keys"_s);
+        return invalidJob(u"an undo requires target_keys"_s);
     const EarlierVersion version{.name = undo.versionBefore,
                                  .next = undo.versionAfter,
                                  .requestedAt = undo.requestedAt,
                                  .executedAt = undo.executedAt};
     const auto stored = retryProvider<StoredSecret>(
         tools.random, stop, [&] { return work.provider->readEarlier(work.target, version, stop); });
-    const QString what = u"The previous values cannot be read."_s;
+    const QString what = u"Could not read the previous values."_s;
     if (!stored)
         return explained(what, stored.error());
     auto bundle =
@@ -204,7 +204,7 @@ Result<std::vector<NewValue>> newValuesFor(const JobTools &tools, const ParsedJo
         values->push_back({.key = key, .asIn = nothing});
     for (const api::WrapOfKey &wrap : job.payload.wraps.value_or(std::vector<api::WrapOfKey>())) {
         auto value = fetchValue(tools, job, wrap.id,
-                                u"The value of the key %1 cannot be fetched (wrap %2)."_s.arg(
+                                u"Could not fetch the value for %1 (wrap %2)."_s.arg(
                                     core::quoted(wrap.key), core::toText(wrap.id)),
                                 stop);
         if (!value)
@@ -236,12 +236,13 @@ Result<void> checkNoneIsNewer(const JobTools &tools, const ParsedJob &job, const
     });
     // Without that version, each key may be newer.
     if (!stored && stored.error().code != ErrorCode::InvalidValue)
-        return explained(u"The values of the undone change cannot be read."_s, stored.error());
+        return explained(u"Could not read the values from the change being undone."_s,
+                         stored.error());
     const auto left =
         stored ? Bundle::parse(stored->content, stored->values) : Result<Bundle>(failure(stored));
     const auto held = Bundle::parse(now.content, now.values);
     if (!held)
-        return explained(u"The secret cannot be read."_s, held.error());
+        return explained(u"Could not read the secret."_s, held.error());
     QStringList newer;
     for (const NewValue &value : values) {
         if (value.asIn && !held->holdsAsIn(*value.asIn, value.key) &&
@@ -251,10 +252,10 @@ Result<void> checkNoneIsNewer(const JobTools &tools, const ParsedJob &job, const
     if (newer.isEmpty())
         return {};
     const QString next =
-        tools.order
-            ? u". The undo of a locked secret overwrites no newer value, so nothing was written. Request the values as a new change."_s
-            : u". Nobody was warned of that, so nothing was written. To overwrite them, "
-              "request the undo again."_s;
+        tools.order ? u". An undo on a locked secret never overwrites newer values, so nothing was "
+                      u"written. Request a new change with the values you need."_s
+                    : u". The request did not warn about this, so nothing was written. To "
+                      u"overwrite them, request the undo again."_s;
     return failure(ErrorCode::InvalidValue,
                    noteOf(api::undoFoundNewerValues.toString(), newer) + next);
 }

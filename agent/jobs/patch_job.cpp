@@ -78,16 +78,17 @@ QString noteOnPatch(const PatchJob &run, const StoredSecret &before, const OddKe
             notes.append(noteOf(what, named) + u'.');
     };
     if (before.exists)
-        add(u"Added, because the secret had no such key"_s, keys.added);
+        add(u"Added as new keys"_s, keys.added);
     else
         notes.append(
             u"The secret did not exist%1, so the agent created it."_s.arg(placeText(before)));
-    add(u"Stored as text, because the new value does not fit the JSON type of the old one"_s,
+    add(u"Stored as text because the new value does not match the old value's JSON type"_s,
         keys.retyped);
-    add(u"Inner fields are gone, because a value replaces the whole object"_s, keys.reduced);
-    add(u"Not removed, because the secret has no such key"_s, keys.absent);
+    add(u"Nested fields were removed because the new value replaces the whole object"_s,
+        keys.reduced);
+    add(u"Not removed (not found in the secret)"_s, keys.absent);
     if (before.isDisabled)
-        notes.append(u"The replaced version is disabled, and stays so."_s);
+        notes.append(u"The replaced version is disabled and will remain disabled."_s);
     return (notes + notesOfStore(run, before)).join(u' ');
 }
 
@@ -98,8 +99,8 @@ JobResult withUndoNote(const PatchJob &run, JobResult result)
     const QString left = run.job.payload.undo ? run.job.payload.undo->versionAfter : QString();
     if (!left.isEmpty() && left != result.versionBefore)
         result.note =
-            (u"Somebody had changed the secret since: it had version %1, not %2. Only the "
-             "keys of the undone change were set back. "_s.arg(result.versionBefore, left) +
+            (u"Someone had changed the secret in the meantime: it was at version %1, not %2. Only "
+             u"the keys in the undone change were reverted. "_s.arg(result.versionBefore, left) +
              result.note)
                 .trimmed();
     return result;
@@ -110,7 +111,7 @@ Result<StoredSecret> readForPatch(const JobTools &tools, const Work &work, JobSt
 {
     auto before = readTarget(tools, work, state, stop);
     if (!before)
-        return explained(u"The secret cannot be read."_s, before.error());
+        return explained(u"Could not read the secret."_s, before.error());
     return before->whyReadOnly.isEmpty() ? std::move(before)
                                          : failure(ErrorCode::InvalidValue, before->whyReadOnly);
 }
@@ -137,7 +138,7 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
         return run.work.provider->settle(run.work.target, version, now, hasValues, run.stop);
     });
     if (!settled)
-        return explained(u"The secret cannot be read."_s, settled.error());
+        return explained(u"Could not read the secret."_s, settled.error());
     switch (settled->outcome) {
     case WriteOutcome::NotWritten:
         state.isInDoubt = false;
@@ -158,7 +159,7 @@ Result<std::optional<JobResult>> settle(const PatchJob &run, const QString &vers
     }
     return failure(ErrorCode::InvalidValue,
                    u"An earlier attempt may have written the values, and the secret has changed "
-                   "since. The agent changed nothing more."_s);
+                   u"since then. The agent made no further changes."_s);
 }
 
 bool areKeysAsBefore(const PatchJob &run, const StoredSecret &before, const StoredSecret &now)
@@ -202,7 +203,7 @@ Result<Bundle> bundleToPatch(const PatchJob &run, const StoredSecret &before)
     auto bundle = before.exists ? Bundle::parse(before.content, before.values)
                                 : Result<Bundle>(Bundle(before.values));
     if (!bundle)
-        return explained(u"The secret cannot be read."_s, bundle.error());
+        return explained(u"Could not read the secret."_s, bundle.error());
     if (const NewValue &only = run.values.front(); run.values.size() == 1 && !only.asIn) {
         if (const auto fit = run.work.provider->checkOnlyValue(before, only.key, only.bytes); !fit)
             return failure(fit);
@@ -224,7 +225,7 @@ Result<Merged> mergedWith(const PatchJob &run, const StoredSecret &before)
         const auto change = value.asIn ? bundle->setAsIn(*value.asIn, value.key)
                                        : bundle->set(value.key, value.bytes);
         if (!change)
-            return explained(u"The secret cannot be written."_s, change.error());
+            return explained(u"Could not write the secret."_s, change.error());
         isChanged = isChanged || *change != Bundle::Change::None;
         if (*change == Bundle::Change::MadeText)
             odd.retyped.append(core::quoted(value.key));
@@ -297,14 +298,14 @@ Result<std::optional<JobResult>> patchOnce(const PatchJob &run, const StoredSecr
             withWriteRace(tools, run.work, std::move(result), written->race, run.stop));
     }
     if (written.error().code != ErrorCode::Conflict)
-        return explained(u"The secret cannot be written."_s, written.error());
+        return explained(u"Could not write the secret."_s, written.error());
     // The other writer may be an earlier claim of this job, whose write has arrived late.
     if (!state.isInDoubt && !earlierWriteAt(run, before.shownVersion))
         return std::optional<JobResult>();
     state.isInDoubt = true;
     const auto now = readTarget(tools, run.work, state, run.stop);
     if (!now)
-        return explained(u"The secret cannot be read."_s, now.error());
+        return explained(u"Could not read the secret."_s, now.error());
     auto settled = settle(run, before.shownVersion, *now, state);
     if (!run.work.provider->bindsWrites())
         return settled;
@@ -339,7 +340,7 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     // The write of an undo can push its own earlier version out of the store.
     if (!values && job.payload.undo && job.earlierWrite &&
         job.earlierWrite->version != before->shownVersion)
-        return explained(u"An earlier attempt may have written the undo already."_s,
+        return explained(u"An earlier attempt may already have applied the undo."_s,
                          values.error());
     if (!values)
         return failure(values);
@@ -380,10 +381,10 @@ Result<JobResult> patch(const JobTools &tools, const ParsedJob &job, JobState &s
     }
     return failure(ErrorCode::Conflict,
                    wasThere && !before->exists
-                       ? u"The secret was deleted after the job had begun, so nothing was written. "
-                         "Request the change again if the secret is to be created."_s
-                       : u"Other writers kept changing the secret, so nothing was written. Request "
-                         "the change again."_s);
+                       ? u"The secret was deleted after the job started, so nothing was written. "
+                         u"To recreate it, request the change again."_s
+                       : u"Nothing was written because someone else kept changing the secret. "
+                         u"Request the change again."_s);
 }
 
 } // namespace sb::agent

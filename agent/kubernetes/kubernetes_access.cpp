@@ -77,7 +77,8 @@ SecretBytes dataOrFile(const QJsonValue &node, const std::string &name, const QD
     if (!encoded.isEmpty()) {
         auto decoded = core::bytesFromBase64(encoded.toStdString());
         if (!decoded)
-            throw KubeconfigFault(u"%1-data is not base64"_s.arg(QString::fromStdString(name)));
+            throw KubeconfigFault(
+                u"%1-data is not valid base64"_s.arg(QString::fromStdString(name)));
         return std::move(*decoded);
     }
     const QString path = pathIn(node, name.c_str(), directory);
@@ -101,7 +102,7 @@ void readCluster(const QJsonValue &cluster, const QDir &directory, KubernetesAcc
     access.server = QUrl(yamlText(cluster, "server"), QUrl::StrictMode);
     const bool isHttp = access.server.scheme() == "https"_L1 || access.server.scheme() == "http"_L1;
     if (!access.server.isValid() || !isHttp || access.server.host().isEmpty())
-        throw KubeconfigFault(u"the server of the cluster must be an https URL"_s);
+        throw KubeconfigFault(u"the cluster's server must be an https URL"_s);
     if (yamlFlag(cluster, "insecure-skip-tls-verify"))
         throw KubeconfigFault(u"insecure-skip-tls-verify is not supported. Use "
                               "certificate-authority"_s);
@@ -111,7 +112,7 @@ void readCluster(const QJsonValue &cluster, const QDir &directory, KubernetesAcc
     const SecretBytes authorities = dataOrFile(cluster, "certificate-authority", directory);
     access.authorities = certificatesIn(authorities);
     if (!authorities.isEmpty() && access.authorities.isEmpty())
-        throw KubeconfigFault(u"certificate-authority has no certificate in PEM format"_s);
+        throw KubeconfigFault(u"certificate-authority does not contain a PEM certificate"_s);
 }
 
 CredentialPlugin pluginFrom(const QJsonValue &exec, const QJsonValue &cluster,
@@ -124,7 +125,7 @@ CredentialPlugin pluginFrom(const QJsonValue &exec, const QJsonValue &cluster,
         plugin.program = directory.absoluteFilePath(plugin.program);
     for (const QJsonValue argument : exec["args"_L1].toArray()) {
         if (!argument.isString() && !argument.isNull())
-            throw KubeconfigFault(u"each of the args of exec must be a text"_s);
+            throw KubeconfigFault(u"each item in exec args must be a string"_s);
         plugin.arguments.append(argument.toString(u"null"_s));
     }
     for (const QJsonValue variable : exec["env"_L1].toArray())
@@ -151,7 +152,7 @@ void readUser(const QJsonValue &user, const QJsonValue &cluster, const QDir &dir
     for (const char *name : {"as", "as-uid", "as-groups", "as-user-extra"}) {
         if (!user[QLatin1StringView(name)].isUndefined())
             throw KubeconfigFault(
-                u"“%1” is not supported. Use an account that has these rights itself"_s.arg(
+                u"“%1” is not supported. Use an account that has these permissions directly"_s.arg(
                     QString::fromLatin1(name)));
     }
     // kubectl prefers tokenFile as well.
@@ -210,7 +211,7 @@ KubernetesAccess accessOfPod(const KubernetesSettings &settings)
     access.token = trimmedToken(fileContent(account.filePath(u"token"_s)));
     access.authorities = certificatesIn(fileContent(account.filePath(u"ca.crt"_s)));
     if (access.token.isEmpty() || access.authorities.isEmpty())
-        throw KubeconfigFault(u"%1 has no token or no certificate"_s.arg(account.path()));
+        throw KubeconfigFault(u"%1 is missing a token or certificate"_s.arg(account.path()));
     return access;
 }
 
@@ -238,8 +239,8 @@ Result<KubernetesAccess> accessFrom(const KubernetesSettings &settings, QStringL
         if (what.endsWith(u'.'))
             what.chop(1);
         return settings.isInCluster()
-                   ? storeTrouble(u"The account of this pod cannot be used: %1. Check "
-                                  "automountServiceAccountToken."_s.arg(what))
+                   ? storeTrouble(u"This pod's service account cannot be used: %1. Check "
+                                  u"automountServiceAccountToken."_s.arg(what))
                    : storeTrouble(
                          u"The kubeconfig %1 cannot be used: %2."_s.arg(settings.config, what));
     }

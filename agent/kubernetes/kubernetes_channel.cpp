@@ -62,15 +62,15 @@ core::Failure deniedCall(const QString &message, const QString &action)
 {
     // The server takes a client whose certificate it does not know for this user.
     if (message.contains("system:anonymous"_L1))
-        return storeTrouble(u"The Kubernetes API server does not accept the certificate of this "
-                            "agent. Check client-certificate in the kubeconfig."_s);
+        return storeTrouble(u"The Kubernetes API server did not accept this agent's certificate. "
+                            u"Check client-certificate in the kubeconfig."_s);
     if (message.contains("exceeded quota"_L1))
         return failure(ErrorCode::Forbidden, u"The namespace has reached its quota."_s);
     if (message.contains("being terminated"_L1))
         return failure(ErrorCode::Forbidden, u"The namespace is being deleted."_s);
     return failure(ErrorCode::Forbidden,
-                   u"Kubernetes denies the agent to %1. Allow it in a Role of the agent's "
-                   "account."_s.arg(action));
+                   u"Kubernetes does not allow the agent to %1. Grant this permission in a Role "
+                   u"for the agent's account."_s.arg(action));
 }
 
 } // namespace
@@ -121,7 +121,7 @@ Result<HttpResponse> KubernetesChannel::sendOnce(const KubernetesCall &call,
     if (response)
         return std::move(*response);
     const QString why =
-        u"The Kubernetes API server does not respond: "_s + response.error().toText();
+        u"The Kubernetes API server is not responding: "_s + response.error().toText();
     return response.error().refusedCertificate.isEmpty() ? failure(ErrorCode::Unavailable, why)
                                                          : storeTrouble(why);
 }
@@ -139,9 +139,9 @@ Result<HttpResponse> KubernetesChannel::send(const KubernetesCall &call,
     if (!response || response->status != 401)
         return response;
     m_http.reset();
-    return storeTrouble(u"The Kubernetes API server rejects the credentials of this agent. They "
-                        "have expired, or their account was deleted. Replace the token or the "
-                        "kubeconfig."_s);
+    return storeTrouble(
+        u"The Kubernetes API server rejected this agent's credentials. They have expired, or the "
+        u"account was deleted. Replace the token or the kubeconfig."_s);
 }
 
 core::Failure kubernetesRefusal(const HttpResponse &response, const QString &action)
@@ -150,28 +150,28 @@ core::Failure kubernetesRefusal(const HttpResponse &response, const QString &act
     const auto status = codec::JsonDocument::parseObject(response.text());
     const QString message = status ? textIn(status->root(), u"message") : QString();
     if (const QString policy = denyingPolicy(message); !policy.isEmpty())
-        return failure(ErrorCode::Forbidden,
-                       u"The admission policy %1 of the cluster rejects the change."_s.arg(
-                           core::quoted(policy)));
+        return failure(
+            ErrorCode::Forbidden,
+            u"The cluster's admission policy %1 rejected the change."_s.arg(core::quoted(policy)));
     if (const QString webhook = silentWebhook(message); !webhook.isEmpty())
         return placeTrouble(
-            u"The admission webhook %1 of the cluster does not answer, so Kubernetes "
-            "accepts no change of this Secret. Repair the webhook."_s.arg(core::quoted(webhook)));
+            u"The cluster's admission webhook %1 is not responding, so Kubernetes will not accept "
+            u"changes to this Secret. Fix the webhook."_s.arg(core::quoted(webhook)));
     if (isTooLarge(response, message))
-        return failure(ErrorCode::InvalidValue,
-                       u"The Secret would be larger than Kubernetes accepts: 1 MiB with all its "
-                       "keys."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The Secret would exceed the Kubernetes limit of 1 MiB, including all its keys."_s);
     if (response.status == 429 || response.status >= firstServerFault || response.status == 410)
         return failure(
             {.code = ErrorCode::Unavailable,
-             .message =
-                 u"The Kubernetes API server cannot answer now (status %1)."_s.arg(response.status),
+             .message = u"The Kubernetes API server is currently unavailable (status %1)."_s.arg(
+                 response.status),
              .retryAfterSeconds = response.retryAfterSeconds()});
     const bool isOfKubernetes = status && textIn(status->root(), u"kind") == "Status"_L1;
     if (!isOfKubernetes && (response.status == 403 || response.status == 404))
-        return storeTrouble(u"The address of the Kubernetes API server does not answer like one "
-                            "(status %1). Check the server in the kubeconfig and the network "
-                            "between."_s.arg(response.status));
+        return storeTrouble(
+            u"The response does not appear to come from a Kubernetes API server (status %1). Check "
+            u"the server address in the kubeconfig and the network path."_s.arg(response.status));
     switch (response.status) {
     case 403:
         return deniedCall(message, action);
@@ -180,21 +180,21 @@ core::Failure kubernetesRefusal(const HttpResponse &response, const QString &act
                                                 ? u"The namespace does not exist."_s
                                                 : u"The Secret does not exist."_s);
     case 409:
-        return failure(ErrorCode::Conflict, u"The Secret has changed in the meantime."_s);
+        return failure(ErrorCode::Conflict, u"The Secret was modified concurrently."_s);
     default:
         break;
     }
     const QString fields = status ? rejectedFields(status->root()) : QString();
     return failure(ErrorCode::InvalidValue,
                    fields.isEmpty()
-                       ? u"Kubernetes rejects the Secret (status %1)."_s.arg(response.status)
-                       : u"Kubernetes rejects these fields of the Secret: %1."_s.arg(fields));
+                       ? u"Kubernetes rejected the Secret (status %1)."_s.arg(response.status)
+                       : u"Kubernetes rejected these fields in the Secret: %1."_s.arg(fields));
 }
 
 core::Failure kubernetesInvalidResponse()
 {
     return failure(ErrorCode::Unavailable,
-                   u"The response of the Kubernetes API server is not valid."_s);
+                   u"The Kubernetes API server returned an invalid response."_s);
 }
 
 } // namespace sb::agent

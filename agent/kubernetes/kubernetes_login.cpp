@@ -23,8 +23,9 @@ Result<KubernetesLogin::Pass> KubernetesLogin::run(const CredentialPlugin &plugi
                                                    const std::stop_token &stop)
 {
     const auto failed = [&](const QString &why) {
-        return storeTrouble(u"The program %1 of the kubeconfig returns no credentials: %2."_s.arg(
-            plugin.program, why));
+        return storeTrouble(
+            u"The kubeconfig's exec plugin %1 did not return credentials: %2."_s.arg(plugin.program,
+                                                                                     why));
     };
     QProcessEnvironment environment = plugin.environment;
     environment.insert(
@@ -48,7 +49,7 @@ Result<KubernetesLogin::Pass> KubernetesLogin::run(const CredentialPlugin &plugi
             pass.certificate = std::move(*pair);
     }
     if (pass.token.isEmpty() && pass.certificate.key.isNull())
-        return failed(u"its output has no token and no certificate"_s);
+        return failed(u"its output contains neither a token nor a certificate"_s);
     return pass;
 }
 

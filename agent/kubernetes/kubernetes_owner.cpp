@@ -144,9 +144,9 @@ QString remarkOnServerSideApply(const JsonNode &metadata, const QStringList &key
         const QStringList applied = keysIn(entry);
         if (textIn(entry, u"operation") == "Apply"_L1 &&
             (hasAny(keys, applied) || (isOurs && !applied.isEmpty())))
-            return u"This Secret comes from a server-side apply by %1. The next one may restore "
-                   "the old value, or fail with a conflict. Change the value in its manifest "
-                   "too."_s.arg(core::quoted(textIn(entry, u"manager")));
+            return u"This Secret was applied by %1 using server-side apply. The next apply may "
+                   u"restore the old value or fail with a conflict. Change the value in its "
+                   u"manifest too."_s.arg(core::quoted(textIn(entry, u"manager")));
     }
     return {};
 }
@@ -177,10 +177,9 @@ std::optional<SecretOwner> ownerInReferences(const JsonNode &metadata)
 SecretOwner ownerOf(const JsonNode &metadata, const QString &type, const QStringList &keys)
 {
     if (type == "kubernetes.io/service-account-token"_L1)
-        return {.whyReadOnly = u"Kubernetes itself manages this Secret, the token of a service "
-                               "account."_s};
+        return {.whyReadOnly = u"This Secret is a service account token managed by Kubernetes."_s};
     if (type == "helm.sh/release.v1"_L1)
-        return {.whyReadOnly = u"Helm keeps the state of a release in this Secret."_s};
+        return {.whyReadOnly = u"Helm uses this Secret to store release state."_s};
     auto owner = ownerInReferences(metadata);
     if (owner && !owner->whyReadOnly.isEmpty())
         return *owner;
@@ -209,8 +208,8 @@ SecretOwner ownerOf(const JsonNode &metadata, const QString &type, const QString
         return {.remark = u"The Helm release %1 manages this Secret. Its next upgrade may restore "
                           "the old value."_s.arg(core::quoted(release))};
     if (!noteIn(metadata, u"annotations", lastApplied).isEmpty())
-        return {.remark = u"This Secret comes from “kubectl apply”. The next one may restore the "
-                          "old value. Change the value in its manifest too."_s};
+        return {.remark = u"This Secret was applied with “kubectl apply”. The next apply may "
+                          u"restore the old value. Change the value in its manifest too."_s};
     return {.remark = remarkOnServerSideApply(metadata, keys)};
 }
 
@@ -228,9 +227,8 @@ QString remarkOnAppliedValues(const JsonNode &metadata, const QStringList &keys)
     };
     if (!manifest || std::none_of(keys.begin(), keys.end(), isApplied))
         return {};
-    return u"An annotation of the Secret still has the values that were last applied. To delete "
-           u"it: "
-           "kubectl --namespace %1 annotate secret %2 %3-"_s.arg(
+    return u"An annotation on the Secret still contains the last applied values. To delete it, "
+           u"run: kubectl --namespace %1 annotate secret %2 %3-"_s.arg(
                textIn(metadata, u"namespace"), textIn(metadata, u"name"), lastApplied);
 }
 

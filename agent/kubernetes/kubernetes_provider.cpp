@@ -114,13 +114,11 @@ Result<StoredSecret> secretIn(const HttpResponse &response, const QStringList &k
         type == "helm.sh/release.v1"_L1 || type == "kubernetes.io/service-account-token"_L1;
     SecretOwner owner = ownerOf(metadata->root(), type, keys);
     if (!textIn(metadata->root(), u"deletionTimestamp").isEmpty())
-        secret.whyReadOnly =
-            u"Kubernetes is deleting this Secret. Request the change again once a new "
-            "one exists."_s;
+        secret.whyReadOnly = u"Kubernetes is deleting this Secret. Request the change again once "
+                             u"it has been recreated."_s;
     else if (isImmutable)
-        secret.whyReadOnly =
-            u"The Secret is immutable. Create another one with the new value, and let "
-            "the applications use that."_s;
+        secret.whyReadOnly = u"The Secret is immutable. Create a new one with the new value and "
+                             u"point your applications to it."_s;
     else
         secret.whyReadOnly = std::move(owner.whyReadOnly);
     secret.remark =
@@ -206,7 +204,7 @@ Result<void> checkSize(const SecretBytes &content)
     // The size would tell the requester the length of values that they may not see.
     return failure(
         ErrorCode::InvalidValue,
-        u"The Secret would be larger than Kubernetes accepts: %1 bytes with all its keys."_s.arg(
+        u"The Secret would exceed the Kubernetes limit of %1 bytes, including all its keys."_s.arg(
             core::withCommas(most)));
 }
 
@@ -420,10 +418,9 @@ Result<void> KubernetesProvider::listNamespace(KubernetesChannel &channel, const
             auto page = channel.send(pageCall(name, next), stop);
             if (page && page->status == 410)
                 next = renewedNext(*page, next);
-            return page && page->status != 200
-                       ? Result<HttpResponse>(kubernetesRefusal(
-                             *page, u"list the Secrets of the namespace "_s + name))
-                       : std::move(page);
+            return page && page->status != 200 ? Result<HttpResponse>(kubernetesRefusal(
+                                                     *page, u"list Secrets in namespace "_s + name))
+                                               : std::move(page);
         };
         const auto response = retryProvider<HttpResponse>(m_random, stop, ask, maxPageRetry);
         if (!response)
@@ -461,9 +458,9 @@ Result<std::vector<ListedSecret>> KubernetesProvider::list(const ListTarget &tar
             continue;
         if (done.error().code == ErrorCode::Forbidden && name.isEmpty())
             return failure(ErrorCode::Forbidden,
-                           u"Kubernetes denies the agent to list the Secrets of all namespaces. "
-                           "Name its namespaces in SB_KUBERNETES_NAMESPACES, or allow it in a "
-                           "ClusterRole."_s);
+                           u"Kubernetes does not allow the agent to list Secrets across all "
+                           u"namespaces. Specify its namespaces in SB_KUBERNETES_NAMESPACES, or "
+                           u"grant this permission in a ClusterRole."_s);
         // The rest can still be reported.
         if (done.error().code != ErrorCode::Forbidden || ++denied == names.size())
             return failure(done);

@@ -59,8 +59,7 @@ Result<void> Journal::check()
         return resultOf(fault);
     }
     if (m_fault.isEmpty() && !isStillAtItsPath(m_file))
-        m_fault =
-            u"Somebody has moved, deleted or changed it. Put it back, and restart the agent."_s;
+        m_fault = u"It has been moved, deleted or modified. Restore it and restart the agent."_s;
     return resultOf(m_fault);
 }
 
@@ -76,7 +75,7 @@ QString Journal::open()
     if (!m_file.open(QIODevice::ReadWrite, QFile::ReadOwner | QFile::WriteOwner))
         return m_file.errorString() + u'.';
     if (::flock(m_file.handle(), LOCK_EX | LOCK_NB) != 0)
-        return errno == EWOULDBLOCK ? u"Another agent uses it."_s : lastSystemError();
+        return errno == EWOULDBLOCK ? u"It is in use by another agent."_s : lastSystemError();
     if (QString fault = load(); !fault.isEmpty() || m_createdAt)
         return fault;
     if (!syncFolderOf(m_file.fileName()))
@@ -99,7 +98,7 @@ QString Journal::load()
         if (isTorn)
             break;
         if (!take(QJsonDocument::fromJson(line).object()))
-            return u"Line %1 is damaged, or the file is no journal."_s.arg(number);
+            return u"Line %1 is corrupted, or the file is not a journal."_s.arg(number);
         wholeBytes += line.size();
     }
     if ((wholeBytes < m_file.size() && !m_file.resize(wholeBytes)) || !m_file.seek(wholeBytes))
@@ -158,7 +157,7 @@ QString Journal::write(const QString &type, QJsonObject line)
     // After a write of which only a part has fitted, QFile knows no reason.
     if (m_file.write(bytes) != bytes.size() || !m_file.flush() || ::fsync(m_file.handle()) != 0)
         return lastSystemError();
-    return take(line) ? QString() : u"The agent has written a line that it cannot read."_s;
+    return take(line) ? QString() : u"The agent wrote a line that it cannot read back."_s;
 }
 
 Result<void> Journal::append(const QString &type, const QString &orderId, QJsonObject line)
@@ -169,7 +168,7 @@ Result<void> Journal::append(const QString &type, const QString &orderId, QJsonO
     line.insert(u"id"_s, orderId);
     // Nothing may follow half a line.
     if (const QString fault = m_fault.isEmpty() ? write(type, line) : QString(); !fault.isEmpty())
-        m_fault = fault + u" Repair that, and restart the agent."_s;
+        m_fault = fault + u" Fix the problem and restart the agent."_s;
     return resultOf(m_fault);
 }
 

@@ -33,14 +33,14 @@ Result<void> checkInTime(const lock::Order &order, core::Timestamp journalCreate
                          core::Timestamp now)
 {
     if (order.made <= journalCreatedAt)
-        return notInLock(
-            u"The order is older than the agent's journal (%1), so it may have run before. Request it again."_s
-                .arg(secondsText(journalCreatedAt)));
+        return notInLock(u"The order is older than the agent's journal (%1), so it may already "
+                         u"have run. Create a new request."_s.arg(secondsText(journalCreatedAt)));
     if (now >= order.until)
-        return notInLock(u"The order has ended at %1."_s.arg(secondsText(order.until)));
+        return notInLock(u"The order expired at %1."_s.arg(secondsText(order.until)));
     if (now < order.from)
-        return placeTrouble(u"The order begins at %1, and the agent's clock says %2."_s.arg(
-            secondsText(order.from), secondsText(now)));
+        return placeTrouble(
+            u"The order is not valid until %1, and the agent's clock shows %2."_s.arg(
+                secondsText(order.from), secondsText(now)));
     return {};
 }
 
@@ -54,8 +54,8 @@ Result<void> checkNoLaterPatch(const lock::Order &order, const QStringList &keys
         if (isLater && other.mayHaveWritten() &&
             touchSameKeys(order.secret.providerType, keys, other.keys))
             return notInLock(
-                u"A later order, from %1, has changed one of these keys, or may have. Request the change again."_s
-                    .arg(secondsText(other.order.from)));
+                u"A later order (%1) has changed or may have changed one of these keys. Request "
+                u"the change again."_s.arg(secondsText(other.order.from)));
     }
     return {};
 }
@@ -64,7 +64,7 @@ Result<void> checkMayReadAgain(const JournalEntry &entry, core::Timestamp now)
 {
     constexpr std::int64_t servedSeconds = 15 * 60;
     if (entry.firstValueAt && now >= entry.firstValueAt->plusSeconds(servedSeconds))
-        return notInLock(u"The values of this order were read at %1. Request them again."_s.arg(
+        return notInLock(u"This order's values were already read at %1. Request them again."_s.arg(
             secondsText(*entry.firstValueAt)));
     return {};
 }
@@ -73,13 +73,12 @@ Result<Ending> checkMayUndo(const lock::Order &undo, const std::optional<Journal
 {
     if (!undone || !undone->ending || !undone->ending->isExecuted())
         return notInLock(
-            u"The agent's journal has no executed change with the ID that is to be undone."_s);
+            u"The change being undone is not recorded as executed in the agent's journal."_s);
     if (undone->order.secret != undo.secret)
-        return notInLock(u"The order that is to be undone is for another secret."_s);
+        return notInLock(u"The order being undone is for a different secret."_s);
     const Ending &ending = *undone->ending;
     if (ending.versionAfter.isEmpty() || ending.versionAfter == ending.versionBefore)
-        return notInLock(
-            u"The order that is to be undone has made no version that the agent knows."_s);
+        return notInLock(u"The agent has no record that the original order created a version."_s);
     return ending;
 }
 

@@ -47,7 +47,7 @@ Result<void> LockGuard::checkOutsideFileRoots() const
              {m_config.lockFile, m_config.journalFile, m_config.privateKeyFile}) {
             if (liesBelow(path, root))
                 return placeTrouble(
-                    u"%1 lies below SB_FILE_ROOT, where jobs read and write. Move it out of %2."_s
+                    u"%1 is inside SB_FILE_ROOT, where jobs read and write. Move it out of %2."_s
                         .arg(path, root));
         }
     }
@@ -63,11 +63,12 @@ Result<lock::LockFile> LockGuard::current()
         return placeTrouble(file.error().message);
     if (!file->agent.isEmpty() && file->agent != m_publicKey)
         return placeTrouble(
-            u"“agent” in %1 is not the key of this agent. Set SB_AGENT_PRIVATE_KEY_FILE, and use what “sb-agent --print-key” prints."_s
-                .arg(m_config.lockFile));
+            u"“agent” in %1 does not match this agent's key. Set SB_AGENT_PRIVATE_KEY_FILE and use "
+            u"the output of “sb-agent --print-key”."_s.arg(m_config.lockFile));
     if (!m_journal && file->hasLockedPlace())
         return placeTrouble(
-            u"%1 has a locked place, so the agent needs --journal FILE."_s.arg(m_config.lockFile));
+            u"%1 contains a locked location, so the agent requires --journal FILE."_s.arg(
+                m_config.lockFile));
     if (const auto working = m_journal ? m_journal->check() : Result<void>(); !working)
         return core::failure(working);
     return file;

@@ -44,13 +44,13 @@ Result<void> checkUnsigned(const lock::LockFile &file, const Stores &stores, con
         if (!place || place->isLocked())
             return failure(
                 core::ErrorCode::InvalidValue,
-                u"The agent's lock file does not let it look at the keys of %1."_s.arg(name));
+                u"The agent's lock file does not allow it to inspect the keys in %1."_s.arg(name));
         return {};
     }
     if (place && place->isLocked())
         return lock::notInLock(u"%1 is locked, and the job has no signed order."_s.arg(name));
     if (!place || !place->unsignedJobs.contains(job.jobType))
-        return lock::notInLock(u"No place of the agent's lock file allows a %1 of %2."_s.arg(
+        return lock::notInLock(u"The agent's lock file does not allow %1 jobs for %2."_s.arg(
             lock::nameText(job.jobType), name));
     return {};
 }
@@ -62,8 +62,7 @@ Result<JobResult> executeUnderLock(LockGuard &guard, const JobTools &tools, cons
 {
     // Neither an order nor a place of the lock file can allow these jobs.
     if (isDeleteOrRestore(job))
-        return lock::notInLock(
-            u"An agent with a lock file neither deletes nor restores a secret."_s);
+        return lock::notInLock(u"An agent with a lock file cannot delete or restore secrets."_s);
     const auto file = guard.current();
     if (!file)
         return failure(file);

@@ -67,7 +67,7 @@ public:
     {
         // There are as many wraps as keys, so none is missing if none comes twice.
         if (!m_unopened.removeOne(key))
-            return notInLock(u"The server has sent other values than the order sets."_s);
+            return notInLock(u"The values sent by the server do not match those in the order."_s);
         auto value = lock::openValue(m_keys.up, key, viewOf(sealed));
         return value ? std::move(value) : notInLock(value.error().message);
     }
@@ -114,8 +114,8 @@ private:
         const QString name = m_order.secret.clusterName.value_or(QString());
         const auto store = findStore(m_tools.stores, m_order.secret.providerType, name);
         if (store == m_tools.stores.end() || store->second.cluster != name)
-            return notInLock(
-                u"The agent has no store with exactly the name in the order. Compare cluster_name in its lock file with SB_CLUSTER_NAME."_s);
+            return notInLock(u"None of the agent's stores exactly matches the name in the order. "
+                             u"Compare cluster_name in its lock file with SB_CLUSTER_NAME."_s);
         return {};
     }
 
@@ -126,7 +126,8 @@ private:
         const auto wraps = m_job.payload.wraps.value_or(std::vector<api::WrapOfKey>());
         if (std::ssize(wraps) != m_order.set.size())
             return notInLock(
-                u"The server has sent %1 values, and the order sets %2."_s.arg(wraps.size())
+                u"The number of values sent by the server (%1) does not match the order (%2)."_s
+                    .arg(wraps.size())
                     .arg(m_order.set.size()));
         ParsedJob job{.claim = m_job.claim,
                       .jobType = wanted.type.text(),
@@ -227,7 +228,7 @@ Result<JobResult> executeOrder(LockGuard &guard, const JobTools &tools, const Pa
     if (!order)
         return notInLock(order.error().message);
     if (!guard.journal())
-        return notInLock(u"The agent's lock file has no locked place."_s);
+        return notInLock(u"The agent's lock file has no locked locations."_s);
     auto keys = lock::keysOf(*order, tools.privateKey, order->once);
     if (!keys)
         return notInLock(keys.error().message);

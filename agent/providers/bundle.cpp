@@ -96,7 +96,7 @@ Result<Bundle> Bundle::parse(const SecretBytes &content, ValueForm values)
     if (first == std::string_view::npos)
         return notBundle(u"it is empty. Write {} to it or delete it"_s);
     if (text->utf8.view()[first] != '{')
-        return notBundle(u"it does not begin with {"_s);
+        return notBundle(u"it does not start with {"_s);
     auto members = codec::membersOf(
         QByteArrayView(text->utf8.data(), static_cast<qsizetype>(text->utf8.size())));
     if (!members)

@@ -55,8 +55,8 @@ Result<StoredSecret> disabledInCloud(const Target &target, const QString &versio
     const bool replacesAll = target.isWhole && !target.patchedKeys.isEmpty();
     if (!replacesAll && target.deleteRequestId.isNull())
         return failure(ErrorCode::InvalidValue,
-                       u"The newest version is disabled in %1. Enable it there, or replace the "
-                       "whole secret with a change of the key “value”."_s.arg(cloud));
+                       u"The latest version is disabled in %1. Enable it there, or replace the "
+                       u"whole secret by changing the key “value”."_s.arg(cloud));
     return StoredSecret{.exists = true,
                         .content = SecretBytes::copyOf(std::string_view("{}")),
                         .values = ValueForm::Base64,
@@ -71,9 +71,9 @@ Settled numberedWriteOf(const QString &read, qint64 number)
     if (number > read.toLongLong() + 1)
         written.race.replaced = QString::number(number - 1);
     if (number <= read.toLongLong())
-        written.race.note =
-            u"Somebody deleted the secret and created it again just before the agent wrote. The "
-            "new version has the other keys of the deleted secret. Check it."_s;
+        written.race.note = u"Someone deleted and recreated the secret just before the agent wrote "
+                            u"to it. As a result, the new version also contains the deleted "
+                            u"secret's other keys. Check the secret."_s;
     return written;
 }
 
@@ -86,12 +86,12 @@ Result<QString> checkUndoneVersion(const EarlierVersion &version, core::Timestam
         (version.requestedAt && created.plusSeconds(skewSeconds) < *version.requestedAt))
         return failure(
             ErrorCode::InvalidValue,
-            u"The version %1 in %2 is not from the time of the change. The secret "
-            "was created again, or this is another %3."_s.arg(version.next, cloud, tenant));
+            u"Version %1 in %2 was not created at the time of the change. Either the secret was "
+            u"recreated, or this is a different %3."_s.arg(version.next, cloud, tenant));
     if (version.executedAt && created > *version.executedAt)
-        return u"The version %1 in %2 is younger than the undone change. Either the server's "
-               "clock is slow, or the secret was created again. Check it."_s.arg(version.next,
-                                                                                 cloud);
+        return u"Version %1 in %2 is newer than the change being undone. Either the server's "
+               "clock is slow, or the secret was recreated. Check the secret."_s.arg(version.next,
+                                                                                     cloud);
     return QString();
 }
 
@@ -100,8 +100,9 @@ Result<void> CloudProvider::check(const Target &target) const
     if (auto known = checkOptionNames(m_type, target.config); !known)
         return known;
     if (!target.isWhole && target.patchedKeys.contains(api::keyOfPlainSecret))
-        return failure(ErrorCode::InvalidValue,
-                       u"The key “value” is the whole secret, so it must be the only key."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The key “value” represents the whole secret, so it must be the only key."_s);
     const QString fault = api::validateStoreName(m_type, target.secretRef);
     return fault.isEmpty() ? Result<void>() : failure(ErrorCode::InvalidValue, fault);
 }
@@ -119,8 +120,8 @@ Result<StoredSecret> CloudProvider::readEarlier(const Target &target, const Earl
     auto earlier = fit ? readVersion(target, version, stop) : failure(fit);
     if (earlier && earlier->exists && isOneValue(*earlier) && !target.isWhole)
         return failure(ErrorCode::InvalidValue,
-                       u"The version %1 is no JSON object, so it has none of the keys. Restore it "
-                       "in the store."_s.arg(version.name));
+                       u"Version %1 is not a JSON object, so it does not contain any of the keys. "
+                       u"Restore it directly in the store."_s.arg(version.name));
     return earlier;
 }
 
@@ -139,7 +140,7 @@ Result<SecretBytes> CloudProvider::bytesOf(const StoredSecret &before,
     if (bytes.size() > most)
         return failure(
             ErrorCode::InvalidValue,
-            u"The secret would be larger than the store accepts: %1 bytes with all its keys."_s.arg(
+            u"The secret would exceed the store's limit of %1 bytes, including all its keys."_s.arg(
                 core::withCommas(most)));
     const QString fault =
         api::validateStoreValue(m_type, api::keyOfPlainSecret.toString(), bytes, 1);

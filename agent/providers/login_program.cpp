@@ -52,15 +52,16 @@ Result<SecretBytes> outputOfLoginProgram(const QString &program, const QStringLi
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     process.start(program, arguments, QIODevice::ReadOnly);
     if (!awaitEnd(process, stop)) {
-        const QString why = process.error() == QProcess::FailedToStart ? process.errorString()
-                                                                       : u"it does not end"_s;
+        const QString why = process.error() == QProcess::FailedToStart
+                                ? process.errorString()
+                                : u"it did not finish in time"_s;
         process.kill();
         process.waitForFinished();
         return failure(ErrorCode::Unavailable, why);
     }
     if (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0)
         return failure(ErrorCode::Unavailable,
-                       u"it ended with the status %1"_s.arg(process.exitCode()));
+                       u"it exited with status %1"_s.arg(process.exitCode()));
     QByteArray output = process.readAllStandardOutput();
     return SecretBytes::takeFrom(output);
 }
@@ -72,14 +73,14 @@ TokenCommand tokenCommandFrom(process::SettingSource &settings, const QString &n
         return {};
     TokenCommand command{.setting = name, .words = QProcess::splitCommand(*text)};
     if (command.words.isEmpty())
-        settings.addProblem(name, u"must name a program"_s);
+        settings.addProblem(name, u"must specify a program"_s);
     return command;
 }
 
 Result<AccessToken> logInByCommand(const TokenCommand &command, const std::stop_token &stop)
 {
     const auto failed = [&](const QString &why) {
-        return storeTrouble(u"The program %1 of %2 returns no token: %3."_s.arg(
+        return storeTrouble(u"The program %1 in %2 did not return a token: %3."_s.arg(
             command.words.first(), command.setting, why));
     };
     const auto output = outputOfLoginProgram(command.words.first(), command.words.mid(1), {}, stop);

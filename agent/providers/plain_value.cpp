@@ -84,15 +84,13 @@ core::Result<SecretBytes> onlyValueIn(const SecretBytes &content)
     if (!members)
         return failure(members);
     if (members->empty())
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The secret is not a JSON object, so its only key “value” cannot be removed. "
-            "Delete the secret instead."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret is not a JSON object, so its only key, “value”, cannot be "
+                       u"removed. Delete the secret instead."_s);
     if (members->size() != 1 || members->front().name != api::keyOfPlainSecret ||
         !members->front().text)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The secret is plain text and not a JSON object. Its only key is “value”."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret is plain text, not a JSON object. Its only key is “value”."_s);
     return std::move(*members->front().text);
 }
 

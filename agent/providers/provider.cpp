@@ -27,19 +27,20 @@ core::Failure placeTrouble(const QString &why)
 
 core::Failure claimEnded()
 {
-    return core::failure(core::ErrorCode::ClaimLost, u"The claim of this job has ended."_s);
+    return core::failure(core::ErrorCode::ClaimLost,
+                         u"This job is no longer assigned to this agent."_s);
 }
 
 core::Failure changedMeanwhile()
 {
-    return core::failure(core::ErrorCode::Conflict, u"The secret has changed in the meantime."_s);
+    return core::failure(core::ErrorCode::Conflict, u"The secret was modified concurrently."_s);
 }
 
 core::Failure cannotDelete()
 {
     return core::failure(core::ErrorCode::InvalidValue,
-                         u"This kind of secret store cannot bring a deleted secret back, so the "
-                         "agent deletes none. Delete the secret in its store."_s);
+                         u"The agent does not delete secrets from this type of store because they "
+                         u"cannot be restored. Delete the secret directly in the store."_s);
 }
 
 bool isTrouble(const core::Error &error)
@@ -81,7 +82,7 @@ core::Result<StoredSecret> Provider::readEarlier(const Target &, const EarlierVe
                                                  const std::stop_token &)
 {
     return core::failure(core::ErrorCode::InvalidValue,
-                         u"This kind of secret store keeps no earlier versions."_s);
+                         u"This store type does not keep earlier versions."_s);
 }
 
 core::Result<void> Provider::checkOnlyValue(const StoredSecret &, const QString &,
@@ -142,11 +143,11 @@ core::Result<void> checkOptionNames(const QString &providerType, const QJsonObje
     const QString names = api::providerOptionNames(providerType, u" and "_s);
     for (const QString &name : config.keys()) {
         if (!api::findProviderOption(providerType, name))
-            return core::failure(
-                core::ErrorCode::InvalidValue,
-                names.isEmpty() ? u"The provider type %1 has no options."_s.arg(providerType)
-                                : u"Unknown option %1. The provider type %2 has only %3."_s.arg(
-                                      core::quoted(name), providerType, names));
+            return core::failure(core::ErrorCode::InvalidValue,
+                                 names.isEmpty()
+                                     ? u"Store type %1 has no options."_s.arg(providerType)
+                                     : u"Unknown option %1. Store type %2 only supports %3."_s.arg(
+                                           core::quoted(name), providerType, names));
     }
     return {};
 }
@@ -158,7 +159,7 @@ core::Result<void> addListed(std::vector<ListedSecret> &listed, std::optional<Li
     if (listed.size() == maxListed)
         return core::failure(
             core::ErrorCode::InvalidValue,
-            u"There are more than %1 secrets. Limit the job with a scope."_s.arg(maxListed));
+            u"There are more than %1 secrets. Specify a scope to narrow the job."_s.arg(maxListed));
     listed.push_back(std::move(*found));
     return {};
 }

@@ -193,7 +193,7 @@ struct ListTarget
 };
 
 /// A cause for `ListTarget::leaveOut`.
-inline constexpr QStringView invalidName = u"no request can have this name";
+inline constexpr QStringView invalidName = u"this name cannot be used in a request";
 
 /// Metadata of a secret, without its content.
 struct ListedSecret

@@ -91,7 +91,7 @@ core::Result<T> retryProvider(crypto::RandomSource &random, const std::stop_toke
             return placeTrouble(result.error().message);
         if (isFirst)
             process::logLine(process::LogLevel::Warning, u"sb.agent.job",
-                             u"The secret store does not respond. The agent tries again.",
+                             u"The secret store is not responding. Retrying.",
                              [&](auto &json) { json.field(u"error", result.error().message); });
         // A released job may be claimed again immediately, so wait out the store's Retry-After even
         // if that passes the deadline.

@@ -24,7 +24,8 @@ QUrl endpointFrom(SettingSource &settings, const QString &name, bool isRequired,
         return {};
     }
     if (url.scheme() == "http"_L1 && !mayBePlain) {
-        settings.addProblem(name, u"must be an https URL. http needs SB_INSECURE_TRANSPORT=true"_s);
+        settings.addProblem(name,
+                            u"must be an https URL. To use http, set SB_INSECURE_TRANSPORT=true"_s);
         return {};
     }
     return url;

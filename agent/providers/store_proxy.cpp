@@ -21,7 +21,7 @@ std::optional<client::ProxyRoute> proxyRouteToStore(const QString &host)
         through.setRawHeader("Proxy-Authorization", viewOf(proxy->authorization).toByteArray());
     QString setting = QStringLiteral("SB_OUTBOUND_PROXY");
     if (route.hidesName)
-        setting += QStringLiteral(" (as %1, because SB_OUTBOUND_PROXY_NAMES lacks %2)")
+        setting += QStringLiteral(" (as %1, because %2 is not in SB_OUTBOUND_PROXY_NAMES)")
                        .arg(route.target, host);
     return client::ProxyRoute{.proxy = through, .target = route.target, .setting = setting};
 }

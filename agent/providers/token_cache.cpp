@@ -21,9 +21,10 @@ core::Result<core::SecretBytes> TokenCache::token(const std::stop_token &stop)
         m_token = std::move(fresh->text);
         m_end = now + fresh->life;
     } else {
-        process::logLine(process::LogLevel::Warning, u"sb.agent.job",
-                         u"The token for the secret store cannot be renewed. It is still valid.",
-                         [&](auto &json) { json.field(u"error", fresh.error().message); });
+        process::logLine(
+            process::LogLevel::Warning, u"sb.agent.job",
+            u"Could not renew the secret store token. The current token is still valid.",
+            [&](auto &json) { json.field(u"error", fresh.error().message); });
     }
     // A metadata service gives out the same token until shortly before its end, and a login that
     // fails can take long. Neither is repeated for each call.

@@ -147,7 +147,7 @@ core::Failure vaultRefusal(const HttpResponse &response)
 
 core::Failure vaultInvalidResponse()
 {
-    return failure(ErrorCode::Unavailable, u"The response of Vault is not valid."_s);
+    return failure(ErrorCode::Unavailable, u"Vault returned an invalid response."_s);
 }
 
 std::optional<SecretBytes> memberJson(const SecretBytes &object, const QString &name)

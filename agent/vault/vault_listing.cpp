@@ -63,8 +63,7 @@ core::Failure tooManyNames()
 {
     return failure(
         ErrorCode::InvalidValue,
-        u"A folder has more than %1 names. Limit the job with a scope that excludes it."_s.arg(
-            maxListed));
+        u"A folder has more than %1 entries. Specify a scope that excludes it."_s.arg(maxListed));
 }
 
 Result<QStringList> namesFrom(const HttpResponse &response)
@@ -158,11 +157,10 @@ QString VaultListing::root() const
 
 core::Failure VaultListing::closed(const QString &capability, const QString &hint) const
 {
-    return failure(
-        ErrorCode::Forbidden,
-        u"The policy in Vault does not let this agent list these secrets (403). It needs the "
-        "capability %1 on %2/metadata/%3* for that.%4"_s.arg(capability, m_place.mount,
-                                                             m_place.base + root(), hint));
+    return failure(ErrorCode::Forbidden,
+                   u"The Vault policy does not allow this agent to list these secrets (403). It "
+                   u"needs the %1 capability on %2/metadata/%3*.%4"_s.arg(
+                       capability, m_place.mount, m_place.base + root(), hint));
 }
 
 Result<void> VaultListing::openDirectories()

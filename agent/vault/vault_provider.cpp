@@ -54,7 +54,7 @@ core::Failure lacksCapability(const QString &capability, const QString &path,
                               const QString &hint = {})
 {
     return failure(ErrorCode::Forbidden,
-                   u"The agent's policy in Vault needs the capability “%1” on the path %2.%3"_s.arg(
+                   u"The agent's Vault policy needs the “%1” capability on path %2.%3"_s.arg(
                        capability, core::quoted(path), hint));
 }
 
@@ -66,10 +66,9 @@ Result<HttpResponse> found(Result<HttpResponse> response)
     if (response->status != 404)
         return vaultRefusal(*response);
     if (response->text().contains("no handler for route"))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Vault does not have this mount. Check kvMount of the request and SB_VAULT_KV_MOUNT "
-            "of the agent."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"This mount does not exist in Vault. Check the request's kvMount and the "
+                       u"agent's SB_VAULT_KV_MOUNT."_s);
     return response;
 }
 
@@ -82,8 +81,8 @@ Result<void> checkIsAbsence(const HttpResponse &response)
         return vaultRefusal(response);
     if (errors || memberJson(response.body, u"data"_s))
         return {};
-    return storeTrouble(u"The address of Vault does not answer like Vault (status 404). Check "
-                        "SB_VAULT_ADDR and the network between."_s);
+    return storeTrouble(u"The response does not appear to come from Vault (status 404). Check "
+                        u"SB_VAULT_ADDR and the network path."_s);
 }
 
 QJsonObject metadataIn(const HttpResponse &response)
@@ -101,19 +100,20 @@ Result<QString> checkIsOfPatch(const HttpResponse &next, const EarlierVersion &v
     constexpr qint64 skewSeconds = 60;
     const auto made = core::timestampFromText(metadataIn(next).value("created_time"_L1).toString());
     if (!made)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Vault no longer keeps version %1, which the change has made."_s.arg(version.next));
+        return failure(ErrorCode::InvalidValue,
+                       u"Version %1, created by the change, is no longer available in Vault."_s.arg(
+                           version.next));
     if ((version.executedAt && *made > version.executedAt->plusSeconds(skewSeconds)) ||
         (version.requestedAt && made->plusSeconds(skewSeconds) < *version.requestedAt))
         return failure(
             ErrorCode::InvalidValue,
-            u"Version %1 in Vault is not from the time of the change. The secret was "
-            "created again, this is another Vault, or its clock is wrong."_s.arg(version.next));
+            u"The creation time of version %1 in Vault does not match the change. The secret was "
+            u"recreated, this is a different Vault, or Vault's clock is wrong."_s.arg(
+                version.next));
     if (version.executedAt && *made > *version.executedAt)
-        return u"Version %1 in Vault is younger than the undone change. Either Vault's clock is "
-               "ahead, or the secret was created again and the undo has used a version of the new "
-               "one. Check the secret."_s.arg(version.next);
+        return u"Version %1 in Vault is newer than the change that was undone. Either Vault's "
+               u"clock is ahead, or the secret was recreated and the undo used a version of the "
+               u"new secret. Check the secret."_s.arg(version.next);
     return QString();
 }
 
@@ -123,9 +123,9 @@ QString lossOf(const QJsonObject &facts)
     if (facts.value("destroyed"_L1).toBool())
         return u"Version %1 was destroyed in Vault."_s;
     if (!facts.value("deletion_time"_L1).toString().isEmpty())
-        return u"Version %1 is deleted in Vault. If it has the right values, restore it with "
-               "“vault kv undelete” and request the undo again."_s;
-    return u"Vault no longer keeps version %1."_s;
+        return u"Version %1 has been deleted in Vault. If it has the values you need, restore it "
+               u"with “vault kv undelete” and request the undo again."_s;
+    return u"Version %1 is no longer available in Vault."_s;
 }
 
 bool hasPlainSegments(const QString &path)
@@ -166,10 +166,8 @@ Result<VaultProvider::Place> VaultProvider::placeOf(const QJsonObject &config) c
     if (!prefix)
         return failure(prefix);
     if (!isPlainPath(*mount) || (!prefix->isEmpty() && !hasPlainSegments(*prefix)))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The name of the secret must not have “.”, “..” or an empty part between its "
-            "slashes."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret name must not contain “.”, “..” or empty path segments."_s);
     if (m_settings.refusesOtherMounts && *mount != m_settings.kvMount)
         return failure(ErrorCode::Forbidden,
                        u"This agent serves only the mount %1 (SB_VAULT_REFUSE_OTHER_MOUNTS)."_s.arg(
@@ -185,10 +183,8 @@ Result<VaultProvider::Entry> VaultProvider::entryOf(const Target &target) const
     const QString ref =
         api::locationOf(u"vault"_s, {}, target.config, target.secretRef).effectiveRef;
     if (!hasPlainSegments(ref))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The name of the secret must not have “.”, “..” or an empty part between its "
-            "slashes."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"The secret name must not contain “.”, “..” or empty path segments."_s);
     if (const QString fault = api::validateStoreName(u"vault", ref); !fault.isEmpty())
         return failure(ErrorCode::InvalidValue, fault);
     const QString name = below(m_settings.kvPrefix, ref);
@@ -321,10 +317,9 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
     const auto path = data->member(u"path");
     const QString holder = path && path->isString() ? path->toText() : mount + u'/';
     if (!(mount + u'/').endsWith(holder) && !holder.endsWith(mount + u'/'))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Vault has no mount “%1”. Use the mount “%2”, and put the rest into kvPrefix."_s.arg(
-                mount, holder.chopped(1)));
+        return failure(ErrorCode::InvalidValue,
+                       u"Vault has no mount named “%1”. Use the mount “%2” and put the rest of the "
+                       u"path in kvPrefix."_s.arg(mount, holder.chopped(1)));
     const auto options = objectIn(data, u"options");
     const auto version = options ? options->member(u"version") : std::nullopt;
     if (!version || !version->isString() || version->utf8() != "2")
@@ -353,8 +348,8 @@ Result<void> VaultProvider::checkPathArrives(VaultChannel &channel, const Entry 
         if (marked->status == 200)
             return failure(
                 ErrorCode::InvalidValue,
-                u"A proxy before Vault changes the “%1” in a path, so this name would "
-                "reach another secret. The proxy must pass paths on as they are."_s.arg(sign));
+                u"A proxy in front of Vault rewrites “%1” in paths, so this name would resolve to "
+                u"a different secret. The proxy must forward paths unchanged."_s.arg(sign));
         if (marked->status != 400 && marked->status != 403)
             return vaultRefusal(*marked);
     }
@@ -412,7 +407,8 @@ Result<StoredSecret> VaultProvider::readEarlier(const Target &target, const Earl
         // Vault would answer version 0 with the latest one.
         const qint64 number = name.toLongLong();
         if (number < 1)
-            return failure(ErrorCode::InvalidValue, u"The recorded version is not one of Vault."_s);
+            return failure(ErrorCode::InvalidValue,
+                           u"The recorded version is not a valid Vault version."_s);
         return getData(channel, *entry, number, stop);
     };
     StoredSecret earlier;
@@ -583,7 +579,7 @@ Result<std::vector<ListedSecret>> VaultProvider::list(const ListTarget &target,
         return failure(place);
     // Vault or a proxy would resolve it, and list a folder outside the agent's prefix or mount.
     if (target.scope && (target.scope->startsWith("../"_L1) || target.scope->contains("/../"_L1)))
-        return failure(ErrorCode::InvalidValue, u"The scope must not have a folder “..”."_s);
+        return failure(ErrorCode::InvalidValue, u"The scope must not contain a “..” segment."_s);
     // Refs do not include the agent's own prefix. They include the payload's prefix, which a scope
     // replaces.
     VaultListing::Place where{.mount = place->mount, .namespaceHint = m_session.namespaceHint()};

@@ -29,8 +29,8 @@ void readVaultLogin(SettingSource &settings, bool isNeeded, vault::Credentials &
     text(u"SB_VAULT_APPROLE_MOUNT_PATH"_s, login.appRoleMountPath);
     if (isNeeded && login.methodCount() != 1)
         settings.addProblem(u"SB_VAULT_ADDR"_s,
-                            u"needs exactly one of SB_VAULT_TOKEN, SB_VAULT_APPROLE_ROLE_ID and "
-                            "SB_VAULT_KUBERNETES_ROLE"_s);
+                            u"requires exactly one of SB_VAULT_TOKEN, SB_VAULT_APPROLE_ROLE_ID or "
+                            u"SB_VAULT_KUBERNETES_ROLE"_s);
 }
 
 } // namespace
@@ -54,7 +54,7 @@ void readVault(SettingSource &settings, bool mayBePlain, VaultSettings &vault)
     path(u"SB_VAULT_KV_MOUNT"_s, vault.kvMount);
     path(u"SB_VAULT_KV_PREFIX"_s, vault.kvPrefix);
     if (vault.kvMount.isEmpty())
-        settings.addProblem(u"SB_VAULT_KV_MOUNT"_s, u"must name a mount"_s);
+        settings.addProblem(u"SB_VAULT_KV_MOUNT"_s, u"must specify a mount"_s);
     vault.refusesOtherMounts = settings.flag(u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s, false);
     vault.caCertificates = certificatesFrom(settings, u"SB_VAULT_CA_FILE"_s);
 }

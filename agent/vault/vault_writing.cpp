@@ -58,10 +58,10 @@ WriteResult outcomeOf(const HttpResponse &response, const QString &mount)
         return notWritten(changedMeanwhile());
     // KV version 1 answers 204. It has stored the body as an entry of its own.
     if (response.status == 204)
-        return maybeWritten(failure(
-            ErrorCode::InvalidValue,
-            u"The mount “%1” is not a KV version 2 engine. It stored the values in an entry below "
-            "data/. Delete that entry."_s.arg(mount)));
+        return maybeWritten(
+            failure(ErrorCode::InvalidValue,
+                    u"The mount “%1” is not a KV version 2 engine, so the values were stored in an "
+                    u"entry under data/. Delete that entry."_s.arg(mount)));
     if (response.status != 200)
         return lostOrRefused(vaultRefusal(response));
     const auto metadata = memberJson(response.body, u"data"_s);

@@ -79,7 +79,7 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
 {
     const auto duration = durationOfOption(option, given.value(option));
     if (!duration)
-        stop(option + u" needs a duration such as 90m, 2h or 7d."_s);
+        stop(option + u" must be a duration such as 90m, 2h or 7d."_s);
     return duration->count();
 }
 
@@ -90,9 +90,9 @@ std::int64_t secondsFrom(const Invocation &given, const QString &option)
     const int code = session.reportError(error);
     if (error.error.code == core::ErrorCode::Conflict)
         printError(terminalSafe(
-            u"A revoked agent keeps its name. If this agent has only lost its identity, "
-            u"give it a new secret: sbctl "
-            u"agent rotate %1 --identity-file FILE"_s.arg(given.argument(u"name"_s))));
+            u"A revoked agent's name cannot be reused. If the agent has only lost its identity, "
+            u"give it a new secret: sbctl agent rotate %1 --identity-file FILE"_s.arg(
+                given.argument(u"name"_s))));
     throw Stop{code};
 }
 
@@ -118,18 +118,18 @@ void confirmUnknownProviders(const Invocation &given)
                 advice = u" For %1, use “%2”."_s.arg(type.label, type.name);
         }
         printError(terminalSafe(
-            u"Warning: The agent gets no jobs for “%1”, because there is no such type of "
-            u"secret store.%2 Types: %3."_s.arg(provider, advice, known.join(u", "_s))));
+            u"Warning: The agent will not receive jobs for “%1” because that is not a known store "
+            u"type.%2 Valid types: %3."_s.arg(provider, advice, known.join(u", "_s))));
     }
     if (!unknown.isEmpty())
-        confirmForAgent(given, u"A name can be used only once. Create “%1” anyway?"_s.arg(
+        confirmForAgent(given, u"Agent names cannot be reused. Create “%1” anyway?"_s.arg(
                                    given.argument(u"name"_s)));
 }
 
 /// Returns the sentence that says where the file of an option belongs.
 QString installAdvice(const Invocation &given, const QString &option, const QString &path)
 {
-    return u"Install %1 there as %2, with mode 0600 and the owner secret-broker-agent."_s.arg(
+    return u"Copy %1 to %2 on that machine, with mode 0600 and owner secret-broker-agent."_s.arg(
         given.value(option), path);
 }
 
@@ -145,14 +145,14 @@ void printAgentSetup(const Session &session, const Invocation &given, const QStr
                                 .login = login,
                                 .storeName = given.options.value(u"--store"_s).value(0),
                                 .providers = given.options.value(u"--provider"_s)};
-    print(u"\nOn the agent's machine, complete these lines in /etc/secret-broker/agent.env:\n"_s);
+    print(u"\nOn the agent's machine, fill in these lines in /etc/secret-broker/agent.env:\n"_s);
     for (const QString &line : api::configurationOf(setup).split(u'\n'))
         print(terminalSafe(line));
     print({});
     for (const QString &step : QStringList{advice} + api::preparationsFor(setup))
         print(terminalSafe(step));
     if (setup.providers.contains(u"file"_s))
-        print(u"Add the directory as ReadWritePaths with: systemctl edit sb-agent"_s);
+        print(u"Add the directory to ReadWritePaths: systemctl edit sb-agent"_s);
     print(u"Start the agent: systemctl enable --now sb-agent"_s);
     const QString store =
         setup.storeName.isEmpty() ? u"STORE"_s : api::settingWord(setup.storeName);
@@ -210,10 +210,10 @@ int createWithSecret(Session &session, const Invocation &given)
     print(u"id      "_s + core::toText(minted->id));
     print(u"secret  "_s + QString::fromLatin1(minted->secret.view().data(),
                                               static_cast<qsizetype>(minted->secret.size())));
-    printError(u"The secret is shown only once. Store it now."_s);
+    printError(u"Save this secret now. It won't be shown again."_s);
     printAgentSetup(session, given,
                     {u"SB_AGENT_ID="_s + core::toText(minted->id), u"SB_AGENT_SECRET="_s},
-                    u"SB_AGENT_SECRET is the secret above."_s);
+                    u"Set SB_AGENT_SECRET to the secret shown above."_s);
     return exit_codes::done;
 }
 
@@ -235,14 +235,14 @@ int createWithToken(Session &session, const Invocation &given)
         session, given, enrollmentFile, invited->value[u"token"].toString().toUtf8() + '\n',
         invited->value.toObject(), u"token"_s,
         {{u"Id"_s, u"id"_s}, {u"Token"_s, u"token"_s}, {u"Valid until"_s, u"expires_at"_s}},
-        u"The token is shown only once. Set it as SB_ENROLLMENT_TOKEN of the agent."_s);
+        u"This token won't be shown again. Set it as the agent's SB_ENROLLMENT_TOKEN."_s);
     const QString path = u"/etc/secret-broker/enrollment-token"_s;
     if (given.has(enrollmentFile))
         printAgentSetup(session, given, {u"SB_ENROLLMENT_TOKEN_FILE="_s + path},
                         installAdvice(given, enrollmentFile, path));
     else
         printAgentSetup(session, given, {u"SB_ENROLLMENT_TOKEN="_s},
-                        u"SB_ENROLLMENT_TOKEN is the token above."_s);
+                        u"Set SB_ENROLLMENT_TOKEN to the token shown above."_s);
     return shown;
 }
 
@@ -251,8 +251,8 @@ int createAgent(Session &session, const Invocation &given)
     const bool hasToken =
         given.has(asToken) || given.has(enrollmentFile) || given.has(enrollmentValid);
     if (hasToken && given.has(toIdentityFile))
-        stop(u"An identity file has a secret. Use it without %1, %2 and %3."_s.arg(
-            asToken, enrollmentFile, enrollmentValid));
+        stop(u"An identity file contains a secret, so it cannot be combined with %1, %2 or %3."_s
+                 .arg(asToken, enrollmentFile, enrollmentValid));
     session.requireLogin();
     confirmUnknownProviders(given);
     return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
@@ -278,33 +278,31 @@ int rotate(Session &session, const Invocation &given)
         {{u"Id"_s, u"id"_s},
          {u"Secret"_s, u"agent_secret"_s},
          {u"Old valid until"_s, u"previous_valid_until"_s}},
-        u"The secret is shown only once. Store it now."_s);
+        u"Save this secret now. It won't be shown again."_s);
 }
 
 Command agentRevocation()
 {
-    Command command = changing(
-        {.word = agentName, .routes = agentRoutes},
-        {.word = u"revoke"_s,
-         .help = u"Revoke an agent for good\n\nIts jobs return to the queue, where other agents "
-                 u"can take them."_s,
-         .method = "POST",
-         .route = routes::agentRevoke,
-         .result = u"revoked"_s,
-         .successMessage = u"Revoked agent “%1”. Its jobs return to the queue."_s,
-         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason for the audit trail"_s, u"reason"_s,
-                      MemberForm::TextIfAny}},
-         .examples = {u"edge-1 --reason \"the machine is gone\""_s}});
-    command.options.push_back({u"--yes"_s, {}, u"Revoke without the question at a terminal"_s});
+    Command command =
+        changing({.word = agentName, .routes = agentRoutes},
+                 {.word = u"revoke"_s,
+                  .help = u"Permanently revoke an agent\n\nIts jobs return to the queue, where "
+                          u"other agents can pick them up."_s,
+                  .method = "POST",
+                  .route = routes::agentRevoke,
+                  .result = u"revoked"_s,
+                  .successMessage = u"Revoked agent “%1”. Its jobs were returned to the queue."_s,
+                  .options = {{u"--reason"_s, u"TEXT"_s, u"Reason to record in the audit trail"_s,
+                               u"reason"_s, MemberForm::TextIfAny}},
+                  .examples = {u"edge-1 --reason \"the machine is gone\""_s}});
+    command.options.push_back({u"--yes"_s, {}, u"Skip the confirmation prompt"_s});
     command.run = [revoke = command.run](Session &session, const Invocation &given) {
         session.requireLogin();
         // Nobody is asked about a name that no agent has.
         if (canAsk())
             (void)lookUpId(session, agentRoutes, given.argument(agentName));
-        confirmForAgent(
-            given,
-            u"Agent “%1” can never connect again, and its name stays taken. Revoke it?"_s.arg(
-                given.argument(agentName)));
+        confirmForAgent(given, u"Agent “%1” will never be able to connect again, and its name "
+                               u"cannot be reused. Revoke it?"_s.arg(given.argument(agentName)));
         return revoke(session, given);
     };
     return command;
@@ -314,7 +312,7 @@ Command jobList()
 {
     namespace names = contract::query_names;
     return listing(
-        {.word = u"job"_s, .routes = jobRoutes}, u"List the jobs of agents, newest first"_s,
+        {.word = u"job"_s, .routes = jobRoutes}, u"List agent jobs, newest first"_s,
         {{u"ID"_s, u"id"_s},
          {u"TYPE"_s, u"job_type"_s},
          {u"STATUS"_s, u"status"_s},
@@ -331,11 +329,10 @@ Command jobList()
                       names::status},
                      {{u"--job-type"_s, u"patch|read|discover"_s, u"Only jobs of this type"_s},
                       names::jobType},
-                     {.option = {u"--agent-id"_s, u"AGENT"_s,
-                                 u"Only jobs that this agent has claimed"_s},
+                     {.option = {u"--agent-id"_s, u"AGENT"_s, u"Only jobs claimed by this agent"_s},
                       .parameter = names::agentId,
                       .find = finderOf(agentRoutes)},
-                     {.option = {u"--request-id"_s, u"REQUEST"_s, u"Only jobs of this request"_s},
+                     {.option = {u"--request-id"_s, u"REQUEST"_s, u"Only jobs for this request"_s},
                       .parameter = names::requestId,
                       .find = finderOf(requestRoutes)}},
          .examples = {u"--status failed"_s, u"--agent-id edge-1 --limit 10"_s}});
@@ -383,9 +380,9 @@ std::vector<Column> jobColumns()
 
 std::vector<Command> adminCommands()
 {
-    const Option identityFile{toIdentityFile, u"FILE"_s,
-                              u"Write the ID and the secret to this file (mode 0600), for the "
-                              u"agent's SB_IDENTITY_FILE"_s};
+    const Option identityFile{
+        toIdentityFile, u"FILE"_s,
+        u"Write the ID and secret to this file (mode 0600), for the agent's SB_IDENTITY_FILE"_s};
     return {
         listing({.word = agentName, .routes = agentRoutes}, u"List agents, oldest first"_s,
                 {{u"ID"_s, u"id"_s},
@@ -404,20 +401,20 @@ std::vector<Command> adminCommands()
                       u"Type of secret store that the agent serves (default: any)"_s, true},
                      {u"--store"_s, u"STORE"_s,
                       u"Name of a store that the agent serves (default: any)"_s, true},
-                     {asToken, {}, u"Print a token, with which the agent makes its secret"_s},
+                     {asToken,
+                      {},
+                      u"Print an enrollment token that the agent uses to create its own secret"_s},
                      {enrollmentFile, u"FILE"_s,
-                      u"Write such a token to this file (mode 0600), for the agent's "
+                      u"Write the enrollment token to this file (mode 0600), for the agent's "
                       u"SB_ENROLLMENT_TOKEN_FILE"_s},
                      {enrollmentValid, u"DURATION"_s,
-                      u"Time for which the token can be used, up to 7d (default: 1h)"_s},
+                      u"How long the token is valid, up to 7d (default: 1h)"_s},
                      identityFile,
-                     {u"--yes"_s,
-                      {},
-                      u"Accept an unknown type without the question at a terminal"_s}},
-         .help = u"Create an agent\n\nWith a token, the agent makes its own secret at its first "
-                 u"start, and renews it every month. Without a token, the agent gets an ID and a "
-                 u"secret, which you replace yourself. Tokens and secrets are shown only once. "
-                 u"At a terminal, the command also prints the agent's settings."_s,
+                     {u"--yes"_s, {}, u"Accept an unknown store type without prompting"_s}},
+         .help = u"Create an agent\n\nWith a token, the agent creates its own secret when it first "
+                 u"starts and renews it every month. Without a token, the agent gets an ID and a "
+                 u"secret that you rotate yourself. Tokens and secrets are shown only once. In a "
+                 u"terminal, the command also prints the agent's settings."_s,
          .examples = {u"sbctl agent create edge-1 --provider vault --store eu --token-file token"_s,
                       u"sbctl agent create edge-1 --store eu --identity-file identity.json"_s},
          .run = createAgent},
@@ -425,10 +422,10 @@ std::vector<Command> adminCommands()
          .positionals = {agentName},
          .options = {{.name = graceOption,
                       .valueName = u"DURATION"_s,
-                      .help = u"Time for which the old secret stays valid (default: 1h)"_s,
+                      .help = u"How long the old secret remains valid (default: 1h)"_s,
                       .formerName = u"--grace-seconds"_s},
                      identityFile},
-         .help = u"Replace the secret of an agent\n\nAlso for an agent that has lost its "
+         .help = u"Rotate an agent's secret\n\nYou can also use this if an agent has lost its "
                  u"identity. The new secret is shown only once."_s,
          .examples = {u"sbctl agent rotate edge-1 --identity-file identity.json"_s},
          .run = rotate},

@@ -89,11 +89,12 @@ std::vector<Command> coverageCommands()
 {
     return {{.words = {u"coverage"_s},
              .options = {{u"-o"_s, u"table|json|csv"_s,
-                          u"Form of the report; only JSON and CSV name workflows and policies "
+                          u"Output format; workflows and policies appear only in JSON and CSV "
                           u"(default: table)"_s}},
-             .help = u"Show which approvals the known secrets need\n\nSecrets with the same rules "
-                     u"share a row. Notes on standard error name the rules that cover nothing, and "
-                     u"the stores that are not listed. You see only secrets that you may list."_s,
+             .help = u"Show the approvals required for known secrets\n\nSecrets with the same "
+                     u"rules share a row. The command also reports, on standard error, any rules "
+                     u"that cover no secrets and any stores whose secrets are not listed. The "
+                     u"output includes only secrets that you have permission to list."_s,
              .examples = {u"sbctl coverage"_s, u"sbctl coverage -o csv > coverage.csv"_s},
              .run = showCoverage}};
 }

@@ -129,7 +129,7 @@ void checkClock(Report &report, const HttpResponse &response)
     if (!theirs.isValid())
         return;
     const qint64 skew = qAbs(theirs.secsTo(QDateTime::currentDateTimeUtc()));
-    const QString text = u"%1 s difference to the server's clock"_s.arg(skew);
+    const QString text = u"Differs from the server's clock by %1 s"_s.arg(skew);
     if (skew > toleratedSkewSeconds)
         report.bad(u"clock"_s, text);
     else
@@ -172,7 +172,7 @@ bool checkReadiness(Report &report, const ApiResult<HttpResponse> &response)
     const QJsonObject body = bodyOfProbe(*response);
     const QJsonObject failures = body[u"failures"].toObject();
     if (body[u"status"] == "ready"_L1)
-        report.good(what, u"Database, schema, audit trail and key service work"_s);
+        report.good(what, u"Database, schema, audit trail and key service are working"_s);
     else if (failures.isEmpty())
         report.bad(what, u"The server is not ready"_s);
     for (const QString &check : failures.keys())
@@ -208,29 +208,28 @@ void checkSweepers(Report &report, const std::map<QByteArray, double> &runs)
     QStringList names(failing.begin(), failing.end());
     names.sort();
     if (!names.isEmpty())
-        report.bad(u"sweepers"_s,
-                   u"Tasks that never succeeded: %1. The server's log has the reason."_s.arg(
-                       names.join(u", "_s)));
+        report.bad(
+            u"sweepers"_s,
+            u"These tasks have never succeeded: %1. Check the server log for the cause."_s.arg(
+                names.join(u", "_s)));
     else if (working.isEmpty())
-        report.warn(u"sweepers"_s, u"No periodic task has run yet"_s);
+        report.warn(u"sweepers"_s, u"No periodic tasks have run yet"_s);
     else
-        report.good(u"sweepers"_s, u"%1 periodic tasks work"_s.arg(working.size()));
+        report.good(u"sweepers"_s, u"%1 periodic tasks are working"_s.arg(working.size()));
 }
 
 void checkMetrics(Report &report, const ApiResult<HttpResponse> &response)
 {
     if (!response || response->status != 200) {
-        report.pass(
-            u"sweepers"_s,
-            u"The server does not publish /metrics here. Run “sb-server doctor” on its host."_s);
+        report.pass(u"sweepers"_s, u"The server does not expose /metrics at this address. Run "
+                                   u"“sb-server doctor” on its host."_s);
         return;
     }
     checkSweepers(report, figuresOf(response->text(), "sb_sweeper_runs_total"));
     const auto reloads = figuresOf(response->text(), "sb_tls_reload_failing");
     if (!reloads.empty() && reloads.begin()->second != 0)
-        report.bad(
-            u"certificate"_s,
-            u"The server cannot load the new certificate files. It uses the old certificate until that expires."_s);
+        report.bad(u"certificate"_s, u"The server cannot load the new certificate files. The old "
+                                     u"certificate will remain in use until it expires."_s);
 }
 
 /// Reads all pages. After an error, reports it and returns nullopt, so that the other checks go on.
@@ -259,7 +258,7 @@ void checkTrusts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"trusts"_s;
     if (!mayList(routes::users, [&] { return me; })) {
-        report.pass(what, u"Not checked, because you may not list users"_s);
+        report.pass(what, u"Not checked: you don't have permission to list users"_s);
         return;
     }
     const auto users = fetchToCheck<api::User>(report, session, what, routes::users);
@@ -272,10 +271,11 @@ void checkTrusts(Report &report, Session &session, const QJsonValue &me)
             return;
         for (const api::Trust &trust : *trusts) {
             if (api::isOpenToOutsiders(trust))
-                report.warn(what, u"The trust “%1” of %2 accepts runs that outsiders can start, "
-                                  "such as with pull_request_target. Delete it, and add it again "
-                                  "with the events that it needs, such as --claim "
-                                  "event_name=push."_s.arg(trust.name, user.email));
+                report.warn(
+                    what, u"The trust “%1” for %2 accepts runs that outsiders can trigger (through "
+                          u"pull_request_target, for example). Delete it and add it again with "
+                          u"only the events it needs, such as --claim event_name=push."_s.arg(
+                              trust.name, user.email));
         }
     }
 }
@@ -285,7 +285,7 @@ void checkAccounts(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"accounts"_s;
     if (!mayList(routes::accessReport, [&] { return me; })) {
-        report.pass(what, u"Not checked, because you may not read the access report"_s);
+        report.pass(what, u"Not checked: you don't have permission to view the access report"_s);
         return;
     }
     const auto response = session.tryGet(contract::pathOf(routes::accessReport),
@@ -325,7 +325,7 @@ bool warnOfTroubles(Report &report, const api::Agent &agent)
                 storeTitle(store.providerType, store.clusterName));
     }
     for (const auto &[trouble, stores] : storesByTrouble)
-        report.warn(u"agents"_s, u"%1 is online, but its jobs for %2 wait: %3"_s.arg(
+        report.warn(u"agents"_s, u"%1 is online, but its jobs for %2 are waiting: %3"_s.arg(
                                      agent.name, core::enumeration(stores), trouble));
     return !storesByTrouble.empty();
 }
@@ -333,7 +333,7 @@ bool warnOfTroubles(Report &report, const api::Agent &agent)
 void checkAgents(Report &report, Session &session, const QJsonValue &me)
 {
     if (!mayList(routes::agents, [&] { return me; })) {
-        report.pass(u"agents"_s, u"Not checked, because you may not list agents"_s);
+        report.pass(u"agents"_s, u"Not checked: you don't have permission to list agents"_s);
         return;
     }
     const auto agents = fetchToCheck<api::Agent>(report, session, u"agents"_s, routes::agents);
@@ -357,9 +357,9 @@ void checkAgents(Report &report, Session &session, const QJsonValue &me)
         report.warn(u"stores"_s, warning);
     checkStores(report, session);
     if (active == 0)
-        report.warn(u"agents"_s, u"No agent is online"_s);
+        report.warn(u"agents"_s, u"No agents are online"_s);
     else if (troubled > 0)
-        report.warn(u"agents"_s, u"%1 online, %2 with a problem"_s.arg(active).arg(troubled));
+        report.warn(u"agents"_s, u"%1 online, %2 with problems"_s.arg(active).arg(troubled));
     else
         report.good(u"agents"_s, u"%1 online"_s.arg(active));
 }
@@ -369,11 +369,11 @@ QString productionWarning(const api::CoverageRow &row)
     const api::FolderRules &rules = row.rules;
     const QString lack =
         rules.change.policy == rules.read.policy
-            ? u"has only the default rule. A change needs %1"_s.arg(rules.change.text)
-            : u"its changes or its reads have only the default rule. A change needs %1, "
-              "and a read needs %2"_s.arg(rules.change.text, rules.read.text);
-    return u"%1 looks like production, but %2. “sbctl protect” gives the folder its own "
-           "approvers."_s.arg(row.folder, lack);
+            ? u"only the default rule applies. A change needs %1"_s.arg(rules.change.text)
+            : u"either its changes or its reads fall under the default rule. A change needs %1, "
+              u"and a read needs %2"_s.arg(rules.change.text, rules.read.text);
+    return u"%1 looks like production, but %2. Run “sbctl protect” to give the folder its own "
+           u"approvers."_s.arg(row.folder, lack);
 }
 
 void checkCoverage(Report &report, Session &session, const QJsonValue &me)
@@ -381,7 +381,7 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
     constexpr qsizetype maxWarnings = 10;
     const QString what = u"rules"_s;
     if (!mayList(routes::secrets, [&] { return me; })) {
-        report.pass(what, u"Not checked, because you may not list secrets"_s);
+        report.pass(what, u"Not checked: you don't have permission to list secrets"_s);
         return;
     }
     const auto response = session.tryGet(contract::pathOf(routes::coverage));
@@ -402,13 +402,15 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
     for (const QString &warning : warnings.mid(0, maxWarnings))
         report.warn(what, warning);
     if (warnings.size() > maxWarnings)
-        report.warn(what, u"“sbctl coverage” shows %1 more."_s.arg(warnings.size() - maxWarnings));
+        report.warn(what,
+                    u"Run “sbctl coverage” to see %1 more."_s.arg(warnings.size() - maxWarnings));
     if (coverage.isPartial)
-        report.pass(what, u"Paths are not checked, because you may not list all secrets"_s);
+        report.pass(what, u"Paths not checked: you don't have permission to list all secrets"_s);
     else if (warnings.isEmpty() && coverage.rows.empty())
-        report.pass(what, u"Not checked, because no secret is known"_s);
+        report.pass(what, u"Not checked: no known secrets"_s);
     else if (warnings.isEmpty())
-        report.good(what, u"No path looks mistyped, and no folder like unprotected production"_s);
+        report.good(what,
+                    u"No paths look mistyped, and no unprotected folders look like production"_s);
 }
 
 /// People leave and grants end without any edit of a rule, so nothing else runs the lint then.
@@ -416,7 +418,7 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
 {
     const QString what = u"approvers"_s;
     if (!mayList(routes::policiesLint, [&] { return me; })) {
-        report.pass(what, u"Not checked, because you may not edit rules"_s);
+        report.pass(what, u"Not checked: you don't have permission to edit rules"_s);
         return;
     }
     bool areEnough = true;
@@ -440,7 +442,7 @@ void checkApprovers(Report &report, Session &session, const QJsonValue &me)
         }
     }
     if (areEnough)
-        report.good(what, u"Each rule has enough approvers"_s);
+        report.good(what, u"Every rule has enough approvers"_s);
 }
 
 /// Checks the caller's tokens and those of service accounts. Nobody may list another person's.
@@ -464,11 +466,11 @@ void checkTokens(Report &report, Session &session, const QJsonValue &me)
         for (const api::ApiToken &token : *tokens) {
             const qint64 secondsLeft = token.expiresAt.seconds() - now.seconds();
             if (token.lastUsedAt && secondsLeft > 0 && secondsLeft <= soonDays * 24 * 3600)
-                report.warn(what,
-                            u"The API token %1 of %2 expires %3 (last use: %4). Replace it with "
-                            "“sbctl token create”, and then revoke it."_s.arg(
-                                core::quoted(token.name), email, relativeTime(token.expiresAt, now),
-                                relativeTime(*token.lastUsedAt, now)));
+                report.warn(
+                    what, u"The API token %1 for %2 expires %3 (last used %4). Create a "
+                          u"replacement with “sbctl token create”, then revoke the old one."_s.arg(
+                              core::quoted(token.name), email, relativeTime(token.expiresAt, now),
+                              relativeTime(*token.lastUsedAt, now)));
         }
     }
 }
@@ -476,7 +478,7 @@ void checkTokens(Report &report, Session &session, const QJsonValue &me)
 void checkAsUser(Report &report, Session &session)
 {
     if (!session.hasLogin())
-        return report.warn(u"agents"_s, u"Not checked without a login"_s);
+        return report.warn(u"agents"_s, u"Not checked: you are not logged in"_s);
     const auto me = session.tryGet(contract::pathOf(routes::me));
     if (!me)
         return report.miss(u"agents"_s, me.error());
@@ -493,12 +495,12 @@ int doctor(Session &session, const Invocation &)
     report.good(u"sbctl"_s, core::versionText());
     const auto alive = ask(session, routes::healthz);
     if (!alive || bodyOfProbe(*alive).value(u"status") != "ok"_L1) {
-        report.bad(
-            u"server"_s,
-            alive ? u"%1 does not answer like the server (status %2). Check the address."_s.arg(
-                        session.server().toDisplayString(), QString::number(alive->status))
-                  : alive.error().toText(),
-            exit_codes::unavailable);
+        report.bad(u"server"_s,
+                   alive ? u"%1 did not respond like a Secret Broker server (status %2). Check the "
+                           u"address."_s.arg(session.server().toDisplayString(),
+                                             QString::number(alive->status))
+                         : alive.error().toText(),
+                   exit_codes::unavailable);
         return report.finish();
     }
     report.good(u"server"_s, session.server().toDisplayString());
@@ -509,8 +511,9 @@ int doctor(Session &session, const Invocation &)
     if (hasDatabase)
         checkAsUser(report, session);
     else
-        report.pass(u"agents"_s, u"Not checked without the database"_s);
-    report.pass(u"more"_s, u"“sb-server doctor” on the server's host checks settings and disks"_s);
+        report.pass(u"agents"_s, u"Not checked: the database is unavailable"_s);
+    report.pass(u"more"_s,
+                u"Run “sb-server doctor” on the server's host to check settings and disks"_s);
     return report.finish();
 }
 
@@ -519,9 +522,8 @@ int doctor(Session &session, const Invocation &)
 std::vector<Command> doctorCommands()
 {
     return {{.words = {u"doctor"_s},
-             .help = u"Check the connection, the server, its agents, stores and rules\n\nThe exit "
-                     u"code is 1 if a "
-                     u"check fails, and 7 if the server does not respond."_s,
+             .help = u"Check the connection, server, agents, stores and rules\n\nThe exit code is "
+                     u"1 if a check fails, and 7 if the server does not respond."_s,
              .examples = {u"sbctl doctor"_s},
              .run = doctor}};
 }

@@ -71,19 +71,19 @@ Form mappingForm()
 {
     const auto text = MemberForm::TextIfAny;
     Form form = formOf(
-        {{u"--provider"_s, u"PROVIDER"_s, u"Only for secrets in stores of this type"_s,
+        {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s,
           u"provider_type"_s, text},
-         {u"--prefix"_s, u"TEXT"_s, u"Only for secrets whose path begins with this text"_s,
+         {u"--prefix"_s, u"TEXT"_s, u"Only secrets whose path starts with this text"_s,
           u"secret_ref_prefix"_s, text},
-         {u"--store"_s, u"STORE"_s, u"Only for secrets in the store with this name"_s,
-          u"cluster_name"_s, text},
-         {u"--project"_s, u"PROJECT"_s, u"Only for requests of this project"_s, u"project_id"_s},
-         {u"--environment"_s, u"ENVIRONMENT"_s, u"Only for requests of this environment"_s,
+         {u"--store"_s, u"STORE"_s, u"Only secrets in this store"_s, u"cluster_name"_s, text},
+         {u"--project"_s, u"PROJECT"_s, u"Only requests in this project"_s, u"project_id"_s},
+         {u"--environment"_s, u"ENVIRONMENT"_s, u"Only requests in this environment"_s,
           u"environment"_s, text},
          {u"--namespace"_s, u"NAME"_s,
-          u"The column NAMESPACE of “sbctl argocd apps”, not the namespace of the pods (default: Argo CD's own)"_s,
+          u"The NAMESPACE shown by “sbctl argocd apps”, not the pods' namespace (default: Argo "
+          u"CD's own)"_s,
           u"application_namespace"_s, text},
-         {u"--argocd-project"_s, u"NAME"_s, u"Argo CD project of the application"_s,
+         {u"--argocd-project"_s, u"NAME"_s, u"The application's Argo CD project"_s,
           u"project_name"_s, text}});
     form.fill = [fill = form.fill](Session &session, const QJsonObject &object,
                                    const Invocation &given) {
@@ -117,8 +117,7 @@ Run withReason(Run run)
                 throw;
             const auto list = session.tryGet(contract::pathOf(routes::argocdEndpoints));
             if (!list && list.error().status == 404)
-                printError(
-                    u"This server does not use Argo CD. Its setting SB_GITOPS_ENABLED is off."_s);
+                printError(u"Argo CD is not enabled on this server (SB_GITOPS_ENABLED is off)."_s);
             throw;
         }
     };
@@ -130,7 +129,7 @@ std::vector<Command> endpointCommands(const Subject &server)
         listing(server, u"List Argo CD servers by name"_s,
                 listColumnsOf<api::ArgocdEndpoint>(
                     {u"id", u"name", u"base_url", u"enabled", u"last_health_at", u"health_error"})),
-        showing(server, u"Show an Argo CD server, also a deleted one"_s,
+        showing(server, u"Show an Argo CD server (including deleted ones)"_s,
                 columnsOf<api::ArgocdEndpoint>()),
         {.words = {u"argocd"_s, u"add"_s},
          .positionals = {u"name"_s, u"url"_s},
@@ -139,16 +138,15 @@ std::vector<Command> endpointCommands(const Subject &server)
                      {u"--argocd-ca"_s, u"FILE"_s,
                       u"Trust only the certificates in this file (PEM)"_s},
                      {u"--tls-server-name"_s, u"NAME"_s,
-                      u"Name in the server's certificate, if it differs from the URL"_s},
+                      u"Hostname in the server's certificate, if different from the URL"_s},
                      {u"--environment-id"_s, u"PROJECT/ENVIRONMENT"_s,
                       u"Environment that the server deploys to"_s}},
-         .help = u"Add an Argo CD server\n\nWithout an option for the token, sbctl prompts for it. "
-                 u"The token needs only read access."_s,
+         .help = u"Add an Argo CD server\n\nIf you don't pass a token option, sbctl prompts for "
+                 u"the token. The token only needs read access."_s,
          .examples = {u"sbctl argocd add main https://argocd.example.org --token-file token"_s},
          .run = addEndpoint},
         changing(server, {.word = u"disable"_s,
-                          .help = u"Disable an Argo CD server, so that its applications are no "
-                                  u"longer watched"_s,
+                          .help = u"Disable an Argo CD server and stop checking its applications"_s,
                           .route = routes::argocdEndpointEnabled,
                           .body = {{u"enabled"_s, false}},
                           .result = u"disabled"_s}),
@@ -158,11 +156,11 @@ std::vector<Command> endpointCommands(const Subject &server)
                           .body = {{u"enabled"_s, true}},
                           .result = u"enabled"_s}),
         changing(server, {.word = u"delete"_s,
-                          .help = u"Delete an Argo CD server with its token and its mappings"_s,
+                          .help = u"Delete an Argo CD server, along with its token and mappings"_s,
                           .method = "DELETE",
                           .route = routes::argocdEndpoint,
                           .result = u"deleted"_s}),
-        listingUnpaged(server, u"List the applications of an Argo CD server"_s,
+        listingUnpaged(server, u"List the applications on an Argo CD server"_s,
                        listColumnsOf<api::ArgocdApplication>({u"name", u"namespace", u"project",
                                                               u"destination_cluster",
                                                               u"health_status", u"sync_status"}),
@@ -171,7 +169,7 @@ std::vector<Command> endpointCommands(const Subject &server)
                                      .route = routes::argocdEndpointApps,
                                      .find = server.find},
                                     {{u"--project"_s, u"NAME"_s,
-                                      u"Only applications of this Argo CD project"_s},
+                                      u"Only applications in this Argo CD project"_s},
                                      u"project"_s}},
                         .examples = {server.sample}}),
     };
@@ -181,34 +179,36 @@ std::vector<Command> mappingCommands(const Subject &server)
 {
     const Subject mapping{.word = u"mapping"_s, .sample = u"shop"_s, .routes = mappingRoutes};
     return {
-        listing(mapping, u"List which applications are watched for which secrets"_s,
+        listing(mapping, u"List the mappings between applications and secrets"_s,
                 listColumnsOf<api::GitopsAppMapping>(
                     {u"id", u"application_name", u"application_namespace", u"argocd_endpoint_id",
                      u"provider_type", u"secret_ref_prefix", u"cluster_name", u"project_id",
                      u"environment"})),
-        creating(mapping, mappingForm(),
-                 u"Watch an application after matching secrets have changed\n\nAt least one of the "
-                 u"options --provider, --prefix, --store, --project and --environment is needed. A "
-                 u"secret must match all of them."_s,
-                 u"main shop --prefix shop/"_s,
-                 {.word = u"add"_s,
-                  .argument = u"application"_s,
-                  .successMessage =
-                      u"The server now watches “%1” after matching secrets have changed."_s,
-                  .owner = server,
-                  .ownerMember = u"argocd_endpoint_id"_s,
-                  .columns = {{u"id"_s, u"id"_s},
-                              {u"application"_s, u"application_name"_s},
-                              {u"endpoint"_s, u"argocd_endpoint_id"_s}}}),
-        changing(mapping, {.word = u"delete"_s,
-                           .help = u"Delete a mapping, so that its application is no longer "
-                                   u"watched for it"_s,
-                           .method = "DELETE",
-                           .route = routes::gitopsAppMapping,
-                           .result = u"deleted"_s}),
+        creating(
+            mapping, mappingForm(),
+            u"Check an application whenever matching secrets change\n\nSpecify at least one of "
+            u"--provider, --prefix, --store, --project or --environment. A secret must match all "
+            u"the options you specify."_s,
+            u"main shop --prefix shop/"_s,
+            {.word = u"add"_s,
+             .argument = u"application"_s,
+             .successMessage = u"The server will check “%1” whenever matching secrets change."_s,
+             .owner = server,
+             .ownerMember = u"argocd_endpoint_id"_s,
+             .columns = {{u"id"_s, u"id"_s},
+                         {u"application"_s, u"application_name"_s},
+                         {u"endpoint"_s, u"argocd_endpoint_id"_s}}}),
+        changing(
+            mapping,
+            {.word = u"delete"_s,
+             .help =
+                 u"Delete a mapping and stop checking its application when those secrets change"_s,
+             .method = "DELETE",
+             .route = routes::gitopsAppMapping,
+             .result = u"deleted"_s}),
         listingUnpaged({.word = requestName},
-                       u"Show whether Argo CD applications have received the new values\n\n"
-                       u"Without a request, it is your own newest one."_s,
+                       u"Show whether Argo CD applications have received the new values\n\nIf you "
+                       u"don't specify a request, your most recent request is used."_s,
                        rolloutColumns(),
                        {.word = u"gitops"_s,
                         .filters = {{.option = {requestName},

@@ -96,9 +96,12 @@ void showInvitations(Session &session, const std::vector<NewInvitation> &made)
     if (!hasLinks)
         return;
     const auto &until = made.front().invitation.expiresAt;
-    printNote(until ? u"The server sends no mails. Give each link only to its person. It is not "
-                      "shown again, and works once, until %1."_s.arg(localTime(*until))
-                    : u"The server sends no mails. Tell these people to sign in there."_s);
+    printNote(
+        until
+            ? u"This server does not send email. Share each link only with its intended recipient. "
+              u"Each link can be used once and is valid until %1. The links won't be shown again."_s
+                  .arg(localTime(*until))
+            : u"This server does not send email. Ask these people to log in at the URL above."_s);
 }
 
 int exitCodeOfMails(const std::vector<NewInvitation> &made)
@@ -111,7 +114,8 @@ int exitCodeOfMails(const std::vector<NewInvitation> &made)
         return exit_codes::refused;
     if (!has(InvitationStatus::Queued))
         return exit_codes::done;
-    printError(u"A mail still waits. See what becomes of it: sbctl user invitations"_s);
+    printError(
+        u"An email is still waiting to be sent. To check its status, run: sbctl user invitations"_s);
     return exit_codes::unavailable;
 }
 
@@ -144,9 +148,8 @@ bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitat
         return true;
     }
     if (invitation.userId.isNull()) {
-        printError(terminalSafe(
-            u"“%1” has not got the role, because roles come from the groups of your identity provider."_s
-                .arg(invitation.email)));
+        printError(terminalSafe(u"“%1” was not granted the role because roles come from your "
+                                u"identity provider's groups."_s.arg(invitation.email)));
         return false;
     }
     const QJsonObject grant{{u"user_id"_s, core::toText(invitation.userId)},
@@ -192,9 +195,8 @@ int inviteUsers(Session &session, const Invocation &given)
                 error.code != core::ErrorCode::Escalation &&
                 std::ranges::count(error.details, u"/email"_s, &core::ErrorDetail::pointer) == 0;
             if (response.error().isInDoubt || error.code == core::ErrorCode::AlreadyDone) {
-                printError(
-                    terminalSafe(u"Perhaps invited: %1. Check it: sbctl user invitations"_s.arg(
-                        core::quoted(address))));
+                printError(terminalSafe(u"Could not confirm whether %1 was invited. To check, run: "
+                                        u"sbctl user invitations"_s.arg(core::quoted(address))));
                 continue;
             }
         }
@@ -226,18 +228,19 @@ std::vector<Command> invitationCommands()
         {.words = {u"user"_s, u"invite"_s},
          .positionals = {inviteeArgument},
          .repeatsLast = true,
-         .options = {{inviteesRoleOption, u"ROLE"_s,
-                      u"Role that the people get, without a scope (default: none)"_s},
-                     {u"--yes"_s, {}, u"Ask no question if the role is meant for one folder"_s}},
-         .help = u"Invite people by mail\n\nEach person gets an account and a link, at "
-                 u"which they set a password. It works once, for 3 days. Without a mail server, "
-                 u"this command shows the links. Inviting somebody again replaces an unused "
-                 u"link.\n\nWith an identity provider, the mail only says where to sign in, and "
-                 u"roles come from groups.\n\nThe command waits for the mails. Its exit code is 1 "
-                 u"if one has failed, and 7 if one still waits."_s,
+         .options =
+             {{inviteesRoleOption, u"ROLE"_s, u"Role to grant, without a scope (default: none)"_s},
+              {u"--yes"_s, {}, u"Skip confirmation if the role is intended for only one folder"_s}},
+         .help =
+             u"Invite people by email\n\nEach person gets an account and a link to set their "
+             u"password. The link can be used once and is valid for 3 days. If no mail server is "
+             u"configured, this command prints the links. Inviting someone again replaces their "
+             u"unused link.\n\nIf you use an identity provider, the email only says where to sign "
+             u"in, and roles come from groups.\n\nThe command waits for the emails to be sent. The "
+             u"exit code is 1 if an email could not be sent, and 7 if one is still pending."_s,
          .examples = {u"sbctl user invite ben@example.org carl@example.org --role developer"_s},
          .run = inviteUsers},
-        listing(invitation, u"List invitations and what has become of them, oldest first"_s,
+        listing(invitation, u"List invitations and their status, oldest first"_s,
                 listColumnsOf<api::Invitation>(
                     {u"email", u"roles", u"status", u"expires_at", u"mail_error"}),
                 {.word = u"invitations"_s}),

@@ -28,7 +28,7 @@ std::vector<Column> keyColumns()
             {u"With agents outdated"_s, u"issued_data_keys/outdated"_s, InPipes},
             {u"Fingerprints"_s, u"fingerprint_kms_key_id"_s, InPipes},
             {u"current key"_s, u"kms_key_id"_s, AtTerminal},
-            {u"key of fingerprints"_s, u"fingerprint_kms_key_id"_s, AtTerminal},
+            {u"key for fingerprints"_s, u"fingerprint_kms_key_id"_s, AtTerminal},
             {u"values with the current key"_s, u"wraps/current"_s, AtTerminal},
             {u"values with older keys"_s, u"wraps/outdated"_s, AtTerminal},
             {u"second factors with the current key"_s, u"second_factors/current"_s, AtTerminal},
@@ -36,7 +36,7 @@ std::vector<Column> keyColumns()
             {u"Argo CD tokens with the current key"_s, u"endpoint_tokens/current"_s, AtTerminal},
             {u"Argo CD tokens with older keys"_s, u"endpoint_tokens/outdated"_s, AtTerminal},
             {u"fingerprint keys with older keys"_s, u"fingerprint_keys/outdated"_s, AtTerminal},
-            {u"data keys of agents with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}};
+            {u"agent data keys with older keys"_s, u"issued_data_keys/outdated"_s, AtTerminal}};
 }
 
 /// The server skips rows that are in use. A later pass finds them free.
@@ -84,11 +84,11 @@ QString resultText(const Moved &moved)
     if (moved.wraps + moved.tokens + moved.secondFactors + moved.fingerprintKeys +
             moved.remaining ==
         0)
-        return u"All values already have the current key."_s;
-    return u"Encrypted %1, %2 and %3 with the current key%4."_s.arg(
+        return u"All values already use the current key."_s;
+    return u"Re-encrypted %1, %2 and %3 with the current key%4."_s.arg(
         counted(moved.wraps, u"value"_s), counted(moved.tokens, u"Argo CD token"_s),
         counted(moved.secondFactors, u"second factor"_s),
-        moved.fingerprintKeys > 0 ? u", and the key of the fingerprints"_s : QString());
+        moved.fingerprintKeys > 0 ? u", along with the fingerprint key"_s : QString());
 }
 
 /// The text of version 0.1.0, for scripts.
@@ -115,12 +115,13 @@ void show(const Session &session, const Moved &moved)
     else
         print(terminalWidth() ? resultText(moved) : releasedText(moved));
     if (moved.failed > 0)
-        printError(
-            u"Values that cannot be decrypted: %1. They stay unchanged."_s.arg(moved.failed));
+        printError(u"Values that could not be decrypted: %1. They were left unchanged."_s.arg(
+            moved.failed));
     if (moved.remaining > moved.failed)
-        printError(u"Values that still have an older key: %1. They are in use for up to ten "
-                   "minutes, or a server with older settings writes them. Run the command "
-                   "again."_s.arg(moved.remaining - moved.failed));
+        printError(
+            u"Values still using an older key: %1. Either they are in use (for up to 10 minutes), "
+            u"or a server with outdated settings is writing them. Run the command again."_s.arg(
+                moved.remaining - moved.failed));
 }
 
 /// Safe to interrupt: the next run continues with the remaining rows.
@@ -144,12 +145,13 @@ std::vector<Command> kmsCommands()
 {
     return {
         showing({u"kms"_s, u"status"_s}, routes::kms,
-                u"Show how many values are encrypted with the current key of the key service"_s,
+                u"Show how many values are encrypted with the key service's current key"_s,
                 keyColumns()),
         {.words = {u"kms"_s, u"rewrap"_s},
-         .help = u"Encrypt all stored values with the current key of the key service\n\nYou can "
-                 u"interrupt the command and run it again. The exit code is 0 only if no value is "
-                 u"left under an older key. Keep that key for as long as a backup needs it."_s,
+         .help =
+             u"Re-encrypt all stored values with the key service's current key\n\nYou can "
+             u"interrupt the command and run it again. The exit code is 0 only if no values still "
+             u"use an older key. Keep the older key for as long as any backup needs it."_s,
          .examples = {u"sbctl kms rewrap"_s},
          .run = rewrap},
     };

@@ -32,11 +32,10 @@ const std::vector<MemberOption> &policyMemberOptions()
 {
     static const std::vector<MemberOption> table{
         {u"--name"_s, u"TEXT"_s, u"New name"_s, u"name"_s},
-        {u"--workflow"_s, u"WORKFLOW"_s, u"Workflow for the matching requests"_s, workflowIdMember},
-        {u"--priority"_s, u"N"_s,
-         u"Policies with a higher priority are tried first (default: 100)"_s, u"priority"_s,
-         MemberForm::Integer},
-        {u"--enabled"_s, u"yes|no"_s, u"Whether the policy is in use"_s, u"enabled"_s,
+        {u"--workflow"_s, u"WORKFLOW"_s, u"Workflow for matching requests"_s, workflowIdMember},
+        {u"--priority"_s, u"N"_s, u"Higher-priority policies are evaluated first (default: 100)"_s,
+         u"priority"_s, MemberForm::Integer},
+        {u"--enabled"_s, u"yes|no"_s, u"Whether the policy is enabled"_s, u"enabled"_s,
          MemberForm::Flag},
     };
     return table;
@@ -45,17 +44,18 @@ const std::vector<MemberOption> &policyMemberOptions()
 std::vector<Option> policyOptions()
 {
     std::vector<Option> options = optionsOf(policyMemberOptions());
-    options.push_back({.name = matchOption,
-                       .valueName = u"KEY=VALUE"_s,
-                       .help = u"Match only requests with this value, or none for all requests"_s,
-                       .isRepeatable = true,
-                       .keys = selectorKeys()});
+    options.push_back(
+        {.name = matchOption,
+         .valueName = u"KEY=VALUE"_s,
+         .help = u"Match only requests with this value; use none to match all requests"_s,
+         .isRepeatable = true,
+         .keys = selectorKeys()});
     return options;
 }
 
 QString aboutSelectors()
 {
-    return u"\n\nKeys of --match: %1. A request must match all that are given."_s.arg(
+    return u"\n\nKeys for --match: %1. A request must match all the keys you specify."_s.arg(
         selectorKeys().join(u", "_s));
 }
 
@@ -63,12 +63,12 @@ QString aboutSelectors()
 const std::vector<MemberOption> &simulatedMembers()
 {
     static const std::vector<MemberOption> table{
-        {u"--type"_s, u"patch|read"_s, u"Type of the request (default: patch)"_s, u"type"_s},
-        {u"--project"_s, u"PROJECT"_s, u"Project of the secret"_s, u"project_id"_s},
-        {u"--environment"_s, u"ENVIRONMENT"_s, u"Environment of the project"_s, u"environment"_s},
+        {u"--type"_s, u"patch|read"_s, u"Request type (default: patch)"_s, u"type"_s},
+        {u"--project"_s, u"PROJECT"_s, u"The secret's project"_s, u"project_id"_s},
+        {u"--environment"_s, u"ENVIRONMENT"_s, u"Environment in the project"_s, u"environment"_s},
         {u"--store"_s, u"STORE"_s, u"Name of the secret's store"_s, u"cluster_name"_s},
-        {u"--reason"_s, u"TEXT"_s, u"Reason of the request"_s, u"justification"_s},
-        {u"--for"_s, u"DURATION"_s, u"With --type read: time of the access, such as 4h"_s,
+        {u"--reason"_s, u"TEXT"_s, u"Reason for the request"_s, u"justification"_s},
+        {u"--for"_s, u"DURATION"_s, u"Access duration for --type read, such as 4h"_s,
          u"access_seconds"_s, MemberForm::Seconds},
     };
     return table;
@@ -120,8 +120,9 @@ void noteLonelyApprovers(Session &session, const QJsonArray &findings)
         const QJsonArray people = session.orStop(std::move(response)).value.toArray();
         if (people.size() == 1)
             printLintNote(terminalSafe(
-                u"Only %1 can approve the requests of the rule “%2”, so they wait when this person is away. Make a second person an approver."_s
-                    .arg(people[0][u"display_name"].toString(), policy[u"name"].toString())));
+                u"Only %1 can approve requests under the rule “%2”, so requests will be delayed "
+                u"whenever that person is away. Add a second approver."_s.arg(
+                    people[0][u"display_name"].toString(), policy[u"name"].toString())));
     }
 }
 
@@ -144,7 +145,7 @@ int lint(Session &session, const Invocation &)
     const auto findings = session.get(contract::pathOf(routes::policiesLint));
     const bool hasNone = findings.value.toArray().isEmpty();
     if (hasNone && !isForPrograms(session))
-        print(u"Found no mistakes."_s);
+        print(u"No problems found."_s);
     else
         (void)session.showList(
             findings.value,
@@ -152,12 +153,13 @@ int lint(Session &session, const Invocation &)
     try {
         noteLonelyApprovers(session, findings.value.toArray());
     } catch (const Stop &) {
-        printNote(u"Could not check which rules have a single approver."_s);
+        printNote(u"Could not check for rules with only one approver."_s);
     }
     try {
         printLintNotes(session);
     } catch (const Stop &) {
-        printNote(u"Could not check which rules have gained reach, or cover nothing."_s);
+        printNote(
+            u"Could not check for rules that now cover more secrets than before, or none at all."_s);
     }
     return hasNone ? exit_codes::done : exit_codes::refused;
 }
@@ -170,7 +172,7 @@ int simulate(Session &session, const Invocation &given)
     orStop(setMembers(body, simulatedMembers(), given));
     // The server would only warn that the workflow does not allow it.
     if (given.has(u"--for"_s) && given.value(u"--type"_s) != "read"_L1)
-        stop(u"--for is for reads. Add --type read."_s);
+        stop(u"--for only applies to reads. Add --type read."_s);
     orStop(setMembers(config, providerMemberOptions(), given));
     if (!config.isEmpty())
         body.insert(u"target_provider_config"_s, config);
@@ -196,11 +198,11 @@ std::vector<Command> policyCommands()
     const Form form{.options = policyOptions(), .fill = policyFrom};
     Command create = creating(
         policy, form,
-        u"Create a policy, which assigns a workflow to matching requests"_s + aboutSelectors(),
+        u"Create a policy that assigns a workflow to matching requests"_s + aboutSelectors(),
         u"production --workflow two-approvers --match environment_type=prod --priority 200"_s);
     create.run = [run = create.run](Session &session, const Invocation &given) {
         if (!given.has(u"--workflow"_s))
-            stop(u"A policy needs a workflow: --workflow WORKFLOW"_s);
+            stop(u"A policy requires a workflow. Specify one with --workflow WORKFLOW."_s);
         return run(session, given);
     };
     std::vector<Column> listed =
@@ -209,7 +211,7 @@ std::vector<Command> policyCommands()
                                  {u"WHERE"_s, u"where_text|selector"_s, Shown::AtTerminal},
                                  {u"NEEDS"_s, u"needs_text"_s, Shown::AtTerminal}});
     return {
-        listingAll(policy, u"List policies in the order in which they are tried"_s, listed),
+        listingAll(policy, u"List policies in evaluation order"_s, listed),
         showing(policy, u"Show a policy"_s,
                 {{u"id"_s, u"id"_s},
                  {u"name"_s, u"name"_s},
@@ -222,10 +224,11 @@ std::vector<Command> policyCommands()
                  {u"updated"_s, u"updated_at"_s}}),
         std::move(create),
         updating(policy, form,
-                 u"Edit a policy\n\nOnly the settings with an option change."_s + aboutSelectors(),
+                 u"Edit a policy\n\nOnly the settings you specify are changed."_s +
+                     aboutSelectors(),
                  u"production --match project=shop --match environment=prod"_s),
         deleting(policy, u"Delete a policy"_s),
-        listingUnpaged(policy, u"List the people who can approve requests of a policy"_s,
+        listingUnpaged(policy, u"List who can approve requests under a policy"_s,
                        {{u"MAY APPROVE"_s, u"display_name"_s},
                         {u"THROUGH"_s, u"via_role"_s},
                         {u"ALL REQUESTS"_s, u"approves_all"_s},
@@ -238,14 +241,13 @@ std::vector<Command> policyCommands()
         {.words = {u"policy"_s, u"simulate"_s},
          .positionals = {u"provider"_s, u"secret"_s},
          .options = std::move(simulated),
-         .help =
-             u"Show which policy a request would match and who could approve it\n\nThis creates "
-             u"no request."_s,
+         .help = u"Show which policy a request would match and who could approve it\n\nThis does "
+                 u"not create a request."_s,
          .examples = {u"sbctl policy simulate vault shop/db --project shop --environment prod"_s},
          .run = simulate},
         {.words = {u"policy"_s, u"lint"_s},
-         .help =
-             u"Find likely mistakes in rules\n\nPlaces that the watch of an environment does not see count, too. The exit code is 1 if there are any."_s,
+         .help = u"Find likely mistakes in rules\n\nGaps in an environment's monitoring are also "
+                 u"reported. The exit code is 1 if any problems are found."_s,
          .examples = {u"sbctl policy lint"_s},
          .run = lint},
     };

@@ -41,7 +41,7 @@ QJsonArray targetsFrom(const QStringList &texts)
 int setTargets(Session &session, const Invocation &given)
 {
     if (!given.has(u"--target"_s))
-        stop(u"Name every target with --target, or use --target none."_s);
+        stop(u"Specify each target with --target, or use --target none."_s);
     const auto targets = targetsFrom(given.options.value(u"--target"_s));
     session.requireLogin();
     const auto environment = environmentOf(session, given);
@@ -56,16 +56,17 @@ int setTargets(Session &session, const Invocation &given)
 int setType(Session &session, const Invocation &given)
 {
     if (!given.has(u"--type"_s))
-        stop(u"Name the new type with --type."_s);
+        stop(u"Specify the new type with --type."_s);
     session.requireLogin();
     const auto environment = environmentOf(session, given);
     const QString type = given.value(u"--type"_s);
     replaceRule(session, given, contract::pathOf(routes::environmentType, {environment.id()}),
                 {{u"type"_s, type}}, environment.entityTag);
-    return reportChange(session,
-                        u"Environment “%1” now has the type %2. It applies to new requests."_s.arg(
-                            environment.nameAsTyped(given.argument(environmentName)), type),
-                        environment.id(), u"updated"_s);
+    return reportChange(
+        session,
+        u"Changed the type of environment “%1” to %2. This applies to new requests."_s.arg(
+            environment.nameAsTyped(given.argument(environmentName)), type),
+        environment.id(), u"updated"_s);
 }
 
 int activateProject(Session &session, const Invocation &given)
@@ -100,10 +101,10 @@ const std::vector<MemberOption> &watchMemberOptions()
 {
     static const std::vector<MemberOption> table{
         {u"--max-age"_s, u"DURATION"_s,
-         u"A secret is due this long after its last change, such as 90d; 0 sets no age"_s,
+         u"Maximum secret age before rotation is due, such as 90d; 0 means no limit"_s,
          u"max_age_seconds"_s, MemberForm::Seconds},
         {u"--notify"_s, u"CHANNEL"_s,
-         u"Where messages go: email:ADDRESS, slack:URL, teams:URL, webhook:URL, or none"_s,
+         u"Where to send notifications: email:ADDRESS, slack:URL, teams:URL, webhook:URL, or none"_s,
          u"notification_channels"_s, MemberForm::List}};
     return table;
 }
@@ -113,16 +114,16 @@ QString watchText(const api::WatchRule &watch)
 {
     const qsizetype channels = watch.notificationChannels.size();
     QStringList sentences{watch.maxAgeSeconds > 0
-                              ? u"Its secrets are due %1 after their last change."_s.arg(
+                              ? u"Secrets are due for rotation %1 after their last change."_s.arg(
                                     durationText(std::chrono::seconds(watch.maxAgeSeconds)))
-                              : u"Only its secrets with a date come due."_s,
-                          watch.outsideChanges ? u"Changes outside are reported."_s
-                                               : u"Changes outside are not reported."_s};
+                              : u"Secrets are due for rotation only if they have a due date."_s,
+                          watch.outsideChanges ? u"Outside changes are reported."_s
+                                               : u"Outside changes are not reported."_s};
     if (channels == 0)
-        sentences.append(u"Nobody gets a message. Add a channel with --notify."_s);
+        sentences.append(u"No one will be notified. Add a channel with --notify."_s);
     else
-        sentences.append(channels == 1 ? u"Messages go to 1 channel."_s
-                                       : u"Messages go to %1 channels."_s.arg(channels));
+        sentences.append(channels == 1 ? u"Notifications go to 1 channel."_s
+                                       : u"Notifications go to %1 channels."_s.arg(channels));
     return sentences.join(u' ');
 }
 
@@ -136,8 +137,8 @@ int setWatch(Session &session, const Invocation &given)
     if (isReported || given.has(u"--no-outside-changes"_s))
         body.insert(u"outside_changes"_s, isReported);
     if (body.isEmpty() != given.has(u"--off"_s))
-        stop(
-            u"Say what to watch with --max-age, --outside-changes or --notify, or use --off alone."_s);
+        stop(u"Specify what to monitor with --max-age, --outside-changes or --notify, or use --off "
+             u"by itself."_s);
     if (body.isEmpty())
         body = {{u"max_age_seconds"_s, 0},
                 {u"outside_changes"_s, false},
@@ -152,7 +153,7 @@ int setWatch(Session &session, const Invocation &given)
     return reportChange(session,
                         u"Environment “%1” is %2"_s.arg(
                             environment.nameAsTyped(given.argument(environmentName)),
-                            watch ? u"watched. "_s + watchText(*watch) : u"not watched."_s),
+                            watch ? u"monitored. "_s + watchText(*watch) : u"not monitored."_s),
                         environment.id(), u"updated"_s);
 }
 
@@ -162,14 +163,14 @@ Command watchCommand()
     options.insert(options.end(),
                    {{u"--outside-changes"_s,
                      {},
-                     u"Report secrets that change, appear or go without a request"_s},
-                    {u"--no-outside-changes"_s, {}, u"Do not report them"_s},
-                    {u"--off"_s, {}, u"Watch nothing, and remove the channels"_s}});
+                     u"Report secrets changed, added or removed without a request"_s},
+                    {u"--no-outside-changes"_s, {}, u"Don't report outside changes"_s},
+                    {u"--off"_s, {}, u"Turn off monitoring and remove the channels"_s}});
     return {.words = {u"environment"_s, u"set-watch"_s},
             .positionals = {environmentName},
             .options = std::move(options),
-            .help = u"Watch the age of secrets, and changes outside Secret Broker\n\nWhat you do "
-                    u"not name stays as it is. The server learns of both from discoveries."_s,
+            .help = u"Monitor secret age and changes made outside Secret Broker\n\nThe server "
+                    u"detects both through discovery. Only the settings you specify are changed."_s,
             .examples = {u"sbctl environment set-watch shop/prod --max-age 90d --outside-changes "
                          u"--notify email:shop@example.org"_s},
             .run = setWatch};
@@ -195,10 +196,10 @@ std::vector<Command> environmentCommands(const Subject &project)
                               .hasEffect = true};
     return {
         listingAll(environment,
-                   u"List environments and their targets, which are the places of their secrets"_s,
+                   u"List environments and their targets (where their secrets are stored)"_s,
                    environmentColumns(),
                    {.filters = {{.option = {u"--project"_s, u"PROJECT"_s,
-                                            u"Only environments of this project"_s},
+                                            u"Only environments in this project"_s},
                                  .route = routes::projectEnvironments,
                                  .find = project.find,
                                  .repeated = u"project_id"_s}},
@@ -206,21 +207,20 @@ std::vector<Command> environmentCommands(const Subject &project)
         creating(environment,
                  formOf({{.option = u"--type"_s,
                           .valueName = u"TYPE"_s,
-                          .help = u"Type of the environment (default: other)"_s,
+                          .help = u"Environment type (default: other)"_s,
                           .member = u"type"_s,
                           .words = api::allNames<api::EnvironmentType>()}}),
                  u"Create an environment in a project"_s, u"shop prod --type prod"_s,
                  {.owner = project, .ownerMember = u"project_id"_s}),
         {.words = {u"environment"_s, u"set-targets"_s},
          .positionals = {environmentName},
-         .options = withEffectOption(
-             {Option{u"--target"_s, u"KEY=VALUE,…"_s,
-                     u"Place of secrets that belong to the environment, or none"_s, true}}),
-         .help =
-             u"Replace the targets of an environment\n\nA target has the keys provider_type and "
-             u"secret_ref_prefix, and optionally cluster_name and kv_mount. Secrets in a target "
-             u"belong to the environment. The prefix leaves out the mount. An empty prefix means "
-             u"the whole store or mount."_s,
+         .options =
+             withEffectOption({Option{u"--target"_s, u"KEY=VALUE,…"_s,
+                                      u"Location of the environment's secrets, or none"_s, true}}),
+         .help = u"Replace an environment's targets\n\nEach target requires provider_type and "
+                 u"secret_ref_prefix, and can include cluster_name and kv_mount. Secrets that "
+                 u"match a target belong to the environment. The prefix does not include the "
+                 u"mount. An empty prefix covers the whole store or mount."_s,
          .examples = {u"sbctl environment set-targets shop/prod --target "
                       u"provider_type=vault,kv_mount=kv,secret_ref_prefix=prod/"_s,
                       u"sbctl environment set-targets shop/prod --target "
@@ -232,9 +232,9 @@ std::vector<Command> environmentCommands(const Subject &project)
                                              .valueName = u"TYPE"_s,
                                              .help = u"New type"_s,
                                              .words = api::allNames<api::EnvironmentType>()}}),
-         .help = u"Change the type of an environment\n\nPolicies and grants with environment_type "
-                 u"follow it. To "
-                 u"change prod into another type, you also need the permission policy.edit."_s,
+         .help = u"Change an environment's type\n\nPolicies and grants that use environment_type "
+                 u"will match on the new type. Changing a prod environment to another type also "
+                 u"requires the policy.edit permission."_s,
          .examples = {u"sbctl environment set-type shop/live --type prod"_s},
          .run = setType},
         watchCommand(),
@@ -251,8 +251,8 @@ std::vector<Command> tenancyCommands()
         {u"--owner"_s, u"TEAM"_s, u"Team that owns the project"_s, u"owner_team_id"_s}};
     const Subject project{.word = projectName, .sample = u"shop"_s, .routes = projectRoutes};
     const Change archive{.word = u"archive"_s,
-                         .help = u"Archive a project\n\nThe server then rejects new requests for "
-                                 u"it."_s,
+                         .help =
+                             u"Archive a project\n\nThe server will refuse new requests for it."_s,
                          .route = routes::projectStatus,
                          .body = {{u"status"_s, u"archived"_s}},
                          .result = u"archived"_s};

@@ -28,7 +28,7 @@ api::ProtectionInput protectionIn(const Invocation &given)
                                .anyway = given.has(u"--anyway"_s),
                                .dryRun = true};
     if (namesNobody(input) && (!input.production || given.has(u"--approvals"_s)))
-        stop(u"Name who approves, with --approver or --approver-group."_s);
+        stop(u"Specify the approvers with --approver or --approver-group."_s);
     if (given.has(u"--approvals"_s))
         input.approvals = given.value(u"--approvals"_s).toInt();
     if (input.approvals < 1 || input.approvals > api::maxApprovers)
@@ -53,7 +53,7 @@ bool printObjections(const api::Protection &plan)
     for (const api::Objection &objection : plan.objections) {
         const QString prefix = objection.isMixed ? QString() : u"Warning: "_s;
         printError(terminalSafe(objection.isAccepted ? prefix + objection.text
-                                                     : u"%1 To accept that, pass --%2."_s.arg(
+                                                     : u"%1 To continue, pass --%2."_s.arg(
                                                            objection.text, objection.needs)));
         areAccepted = areAccepted && objection.isAccepted;
     }
@@ -177,33 +177,33 @@ int unprotectFolder(Session &session, const Invocation &given)
 
 std::vector<Command> protectCommands()
 {
-    const Option dryRun{
-        u"--dry-run"_s, {}, u"Show the changes and their effect, and save nothing"_s};
-    const Option yes{u"--yes"_s, {}, u"Save without the question at a terminal"_s};
+    const Option dryRun{u"--dry-run"_s, {}, u"Show the changes and their effect without saving"_s};
+    const Option yes{u"--yes"_s, {}, u"Skip the confirmation prompt"_s};
     return {
         {.words = {u"protect"_s},
          .positionals = {u"folder"_s},
-         .options = {{u"--approver"_s, u"EMAIL"_s, u"Person who approves"_s, true},
+         .options = {{u"--approver"_s, u"EMAIL"_s, u"Person who can approve"_s, true},
                      {u"--approver-group"_s, u"GROUP"_s,
-                      u"Group of the identity provider whose members approve"_s, true},
-                     {u"--approvals"_s, u"N"_s,
-                      u"Number of approvals that a request needs (default: 1)"_s},
+                      u"Identity provider group whose members can approve"_s, true},
+                     {u"--approvals"_s, u"N"_s, u"Number of approvals required (default: 1)"_s},
                      {u"--production"_s, {}, u"Mark the folder's environment as production"_s},
-                     {u"--weaken"_s, {}, u"Accept weaker rules, or leaving another environment"_s},
+                     {u"--weaken"_s,
+                      {},
+                      u"Allow weakening rules or moving the folder out of another environment"_s},
                      {u"--anyway"_s,
                       {},
-                      u"Accept a folder without known secrets, or too few approvers"_s},
+                      u"Continue even if the folder has no known secrets or too few approvers"_s},
                      dryRun,
                      yes},
-         .help = u"Give a folder of secrets its own approvers\n\nThis creates a project, an "
-                 u"environment, a role with its grants, a workflow and a policy, all or none. It "
-                 u"shows the effect first. Write the folder like the name of a secret, such as "
-                 u"shop/prod/ or eu:shop/prod/. A folder stays in its mount, but eu: alone covers "
-                 u"every mount of that store. With --production and no approvers, the folder "
-                 u"joins your rule for production instead.\n\nRun it again to replace the people "
-                 u"and the "
-                 u"number. The exit code is 6 if it needs --weaken or --anyway, or would overwrite "
-                 u"something that was made by hand."_s,
+         .help = u"Give a folder of secrets its own approvers\n\nThis shows the effect first, then "
+                 u"creates a project, an environment, a role with its grants, a workflow and a "
+                 u"policy. Either all of them are created or none are. Specify the folder the same "
+                 u"way as a secret name, such as shop/prod/ or eu:shop/prod/. A folder is limited "
+                 u"to its mount, but eu: by itself covers every mount in that store. If you pass "
+                 u"--production without approvers, the folder uses your production rule "
+                 u"instead.\n\nRun the command again to replace the approvers and the number of "
+                 u"approvals. The exit code is 6 if --weaken or --anyway is required, or if the "
+                 u"command would overwrite something that was created manually."_s,
          .examples =
              {u"sbctl protect shop/prod/ --approver-group leads --approvals 2 --production"_s},
          .run = protectFolder},
@@ -211,15 +211,17 @@ std::vector<Command> protectCommands()
          .positionals = {u"folder"_s},
          .options = {{u"--environment"_s,
                       {},
-                      u"Also delete the environment that was made for it"_s},
-                     {u"--weaken"_s, {}, u"Accept weaker rules, in a script or with --yes"_s},
+                      u"Also delete the environment that was created for the folder"_s},
+                     {u"--weaken"_s,
+                      {},
+                      u"Allow weakening rules when running in a script or with --yes"_s},
                      dryRun,
                      yes},
-         .help = u"Take the protection of a folder back\n\nThis deletes the policy, workflow, "
-                 u"role and grants that “sbctl protect” has made. It keeps and names what was "
-                 u"changed by hand, and what something else uses. It shows the effect first.\n\n"
-                 u"The exit code is 6 if it needs --weaken, if a request still needs the role, or "
-                 u"if the policy or the environment must stay."_s,
+         .help = u"Remove a folder's protection\n\nThis shows the effect first, then deletes the "
+                 u"policy, workflow, role and grants that “sbctl protect” created. Anything that "
+                 u"was changed manually or is used elsewhere is kept and listed.\n\nThe exit code "
+                 u"is 6 if --weaken is required, if a request still needs the role, or if the "
+                 u"policy or environment must be kept."_s,
          .examples = {u"sbctl unprotect shop/prod/"_s},
          .run = unprotectFolder}};
 }

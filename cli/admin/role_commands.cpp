@@ -90,7 +90,7 @@ int setPermissions(Session &session, const Invocation &given)
     const QStringList permissions = given.options.value(u"--permission"_s);
     // So that a forgotten option does not take everything away.
     if (permissions.isEmpty() != given.has(noPermission))
-        stop(u"Name every permission that the role keeps with --permission, or use --none."_s);
+        stop(u"Specify every permission the role should have with --permission, or use --none."_s);
     session.requireLogin();
     const auto role = findRole(session, given);
     JsonWriter json;
@@ -141,15 +141,15 @@ int addGrant(Session &session, const Invocation &given)
     const QString result = printAccessResult(session, made.value.toObject(), shown);
     const auto end = core::timestampFromText(made.value["ends_at"_L1].toString());
     if (end && !given.has(u"--until"_s))
-        printNote(u"The grant keeps its end. To remove it, add --until never."_s);
+        printNote(u"The grant's expiration is unchanged. To remove it, pass --until never."_s);
     const auto wasEndless = [&](const QJsonValue &grant) {
         return grant[u"role_id"] == made.value[u"role_id"] &&
                grant[u"scope"] == made.value[u"scope"] && grant[u"ends_at"].isUndefined() &&
                !grant[u"from_group"].toBool();
     };
     if (end && std::any_of(before.begin(), before.end(), wasEndless))
-        printError(
-            u"Warning: This grant had no end before. To restore that, give it again with --until never."_s);
+        printError(u"Warning: This grant previously had no expiration. To make it permanent again, "
+                   u"repeat the command with --until never."_s);
     return reportCreation(session, result.isEmpty() ? u"Saved the grant."_s : result, made.value,
                           {{u"id"_s, u"id"_s},
                            {u"user"_s, u"user_id"_s},
@@ -165,7 +165,7 @@ QString findGrant(Session &session, const Invocation &given)
     if (!given.positionals.contains(roleName)) {
         if (!first.contains(u'@') && first != "me"_L1)
             return lookUpId(session, grantRoutes, first);
-        stop(u"Name the role, too: sbctl grant remove %1 <role>"_s.arg(terminalSafe(first)));
+        stop(u"Specify the role as well: sbctl grant remove %1 <role>"_s.arg(terminalSafe(first)));
     }
     const auto user = lookUpUser(session, first);
     const auto role = findRole(session, given);
@@ -179,7 +179,7 @@ QString findGrant(Session &session, const Invocation &given)
         return found.first();
     const QString roleText = terminalSafe(given.argument(roleName));
     if (found.isEmpty())
-        stop(u"“%1” does not hold the role “%2”."_s.arg(terminalSafe(first), roleText),
+        stop(u"“%1” does not have the role “%2”."_s.arg(terminalSafe(first), roleText),
              exit_codes::notFound);
     stop(u"“%1” has %3 grants of the role “%2”. Use one of these IDs: %4"_s.arg(
         terminalSafe(first), roleText, QString::number(found.size()), found.join(u", "_s)));
@@ -202,16 +202,15 @@ Command grantListCommand(const Subject &role)
     grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
     grantColumns.push_back({u"GROUPS"_s, u"from_groups"_s, Shown::AtTerminal});
     grantColumns.push_back({u"ENABLED"_s, u"user_enabled"_s, Shown::AtTerminal});
-    return listing(
-        {.word = u"grant"_s, .routes = grantRoutes}, u"List who holds which role, oldest first"_s,
-        grantColumns,
-        {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only the roles of this user"_s},
-                      .route = routes::userRolesOf,
-                      .find = lookUpUser},
-                     {.option = {u"--role"_s, u"ROLE"_s, u"Only the holders of this role"_s},
-                      .parameter = contract::query_names::roleId,
-                      .find = role.find}},
-         .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}});
+    return listing({.word = u"grant"_s, .routes = grantRoutes}, u"List role grants, oldest first"_s,
+                   grantColumns,
+                   {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only this user's roles"_s},
+                                 .route = routes::userRolesOf,
+                                 .find = lookUpUser},
+                                {.option = {u"--role"_s, u"ROLE"_s, u"Only grants of this role"_s},
+                                 .parameter = contract::query_names::roleId,
+                                 .find = role.find}},
+                    .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}});
 }
 
 } // namespace
@@ -219,7 +218,7 @@ Command grantListCommand(const Subject &role)
 std::vector<Command> roleCommands()
 {
     const Option permission{u"--permission"_s, u"PERMISSION"_s,
-                            u"Permission of the role, such as secret.request"_s, true};
+                            u"Permission to include, such as secret.request"_s, true};
     const Subject role{.word = roleName, .sample = u"approver"_s, .routes = roleRoutes};
     const Subject ownRole{.word = roleName, .sample = u"shop-approver"_s, .routes = roleRoutes};
     return {
@@ -235,11 +234,11 @@ std::vector<Command> roleCommands()
             formOf({{u"--description"_s, u"TEXT"_s, u"Purpose of the role"_s, u"description"_s},
                     {permission.name, permission.valueName, permission.help, u"permissions"_s,
                      MemberForm::Texts}}),
-            u"Create a role\n\nIt can only have permissions that you hold yourself."_s,
+            u"Create a role\n\nYou can only include permissions that you have yourself."_s,
             u"shop-approver --permission secret.approve"_s, {.columns = columnsOf<api::Role>()}),
         changing(ownRole,
                  {.word = u"set-description"_s,
-                  .help = u"Change the description of a role\n\nAn empty text removes it."_s,
+                  .help = u"Change a role's description\n\nPass an empty string to remove it."_s,
                   .route = routes::role,
                   .result = u"set"_s,
                   .successMessage = u"Set the description of role “%1”."_s,
@@ -248,33 +247,36 @@ std::vector<Command> roleCommands()
         {.words = {u"role"_s, u"set-permissions"_s},
          .positionals = {roleName},
          .options = {permission, {noPermission, {}, u"Remove all permissions"_s}},
-         .help = u"Replace the permissions of a role"_s,
+         .help = u"Replace a role's permissions"_s,
          .examples = {u"sbctl role set-permissions shop-approver --permission secret.approve "
                       u"--permission secret.list"_s},
          .run = setPermissions},
-        changing(ownRole, {.word = u"delete"_s,
-                           .help = u"Delete a role\n\nUsers who hold the role lose its "
-                                   u"permissions."_s,
-                           .method = "DELETE",
-                           .route = routes::role,
-                           .result = u"deleted"_s}),
+        changing(ownRole,
+                 {.word = u"delete"_s,
+                  .help = u"Delete a role\n\nUsers who have the role will lose its permissions."_s,
+                  .method = "DELETE",
+                  .route = routes::role,
+                  .result = u"deleted"_s}),
         grantListCommand(role),
         {.words = {u"grant"_s, u"add"_s},
          .positionals = {holderName, roleName},
          .options =
              {{.name = u"--scope"_s,
                .valueName = u"KEY=VALUE"_s,
-               .help = u"Limit the role to requests with this value (default: everywhere)"_s,
+               .help = u"Limit the role to requests that match this value (default: everywhere)"_s,
                .isRepeatable = true,
                .keys = scopeKeys()},
               {u"--until"_s, u"TIME"_s,
-               u"Last day by your clock, such as 2027-01-10, or a time, a duration such as 14d, or never"_s},
-              {u"--yes"_s, {}, u"Ask no question if the scope looks wrong"_s}},
+               u"When the grant expires: a date (inclusive, in your time zone) like 2027-01-10, a "
+               u"time, a duration like 14d, or never"_s},
+              {u"--yes"_s, {}, u"Skip confirmation if the scope looks wrong"_s}},
          .help =
-             u"Give a role to a user\n\nKeys of --scope: %1. Without kv_mount, a scope covers "
-             "the default mount, and other mounts only if it names the project or environment "
-             "whose targets they are in.\n\nTo move the end of a grant, give it again with the same --scope and another --until. A grant with another scope is a second grant, and the two add up. Without --until, a new grant has no end, and an existing one keeps its end."_s
-                 .arg(scopeKeys().join(u", "_s)),
+             u"Grant a role to a user\n\nKeys for --scope: %1. Without kv_mount, a scope covers "
+             u"the default mount. It covers other mounts only if it specifies the project or "
+             u"environment whose targets include them.\n\nTo change when a grant expires, grant it "
+             u"again with the same --scope and a different --until. A different scope creates a "
+             u"second grant, and both apply. Without --until, a new grant never expires and an "
+             u"existing grant keeps its expiration."_s.arg(scopeKeys().join(u", "_s)),
          .examples = {u"sbctl grant add ada@example.org approver"_s,
                       u"sbctl grant add ada@example.org approver --until 14d"_s,
                       u"sbctl grant add ada@example.org approver --scope project=shop --scope "
@@ -284,8 +286,9 @@ std::vector<Command> roleCommands()
          .positionals = {holderName},
          .optionalPositionals = {roleName},
          .help =
-             u"Take a role away from a user\n\nIf the user holds the role with several scopes, "
-             u"give the ID from “sbctl grant list” instead of the user and the role. The user keeps a role that a group gives, too, and the command warns of that."_s,
+             u"Remove a role from a user\n\nIf the user has the role with multiple scopes, pass "
+             u"the ID from “sbctl grant list” instead of the user and role. If the user also has "
+             u"the role through a group, they keep it and the command prints a warning."_s,
          .examples = {u"sbctl grant remove ada@example.org approver"_s,
                       u"sbctl grant remove 9b2f6a31"_s},
          .run = removeGrant},

@@ -29,7 +29,7 @@ int createScimToken(Session &session, const Invocation &given)
     const auto made = session.send("POST"_ba, contract::pathOf(routes::scimTokens),
                                    api::creationBody(wanted), client::makeIdempotencyKey());
     reportToken(session, made.document->root(), {"id"_L1}, file,
-                u"The token is shown only once. Store it at the identity provider now."_s);
+                u"Add this token to your identity provider now. It won't be shown again."_s);
     return exit_codes::done;
 }
 
@@ -44,24 +44,25 @@ std::vector<Command> scimTokenCommands()
         .routes = {.all = routes::scimTokens, .one = routes::scimToken, .noun = u"SCIM token"_s},
         .argument = scimTokenName};
     return {
-        listing(token, u"List the tokens of identity providers"_s,
+        listing(token, u"List identity provider tokens"_s,
                 listColumnsOf<api::ScimToken>({u"id", u"name", u"created_at", u"last_used_at"})),
         {.words = {group, u"create"_s},
          .positionals = {scimTokenName},
          .options = {{intoFile, u"FILE"_s, u"Write the token to this file (mode 0600)"_s}},
-         .help = u"Create a token for an identity provider\n\nWith the token, the provider manages "
-                 u"users and groups over SCIM 2.0. The token is shown only once and does not "
-                 u"expire.\n\nTo replace a token, create a new one, store it at the provider, and "
+         .help = u"Create a token for an identity provider\n\nThe provider uses the token to "
+                 u"manage users and groups via SCIM 2.0. The token is shown only once and does not "
+                 u"expire.\n\nTo replace a token, create a new one, add it to the provider, and "
                  u"revoke the old one."_s,
          .examples = {u"sbctl scim-token create \"Entra ID\""_s},
          .run = createScimToken},
-        changing(token, {.word = u"revoke"_s,
-                         .help = u"Revoke the token of an identity provider at once\n\nWithout "
-                                 u"another token, the provider can no longer disable users who "
-                                 u"leave."_s,
-                         .method = "DELETE",
-                         .route = routes::scimToken,
-                         .result = u"revoked"_s}),
+        changing(token,
+                 {.word = u"revoke"_s,
+                  .help =
+                      u"Revoke an identity provider's token immediately\n\nUnless it has another "
+                      u"token, the provider will no longer be able to disable users who leave."_s,
+                  .method = "DELETE",
+                  .route = routes::scimToken,
+                  .result = u"revoked"_s}),
     };
 }
 

@@ -53,8 +53,8 @@ int showAdded(const Session &session, const codec::JsonNode &user)
     print(u"id        "_s + terminalSafe(id ? id->toText() : QString()));
     if (password) {
         print(u"password  "_s + terminalSafe(password->toText()));
-        printError(
-            u"The password is shown only once. The user must change it after the first login."_s);
+        printError(u"This password won't be shown again. The user must change it after their first "
+                   u"login."_s);
     }
     return exit_codes::done;
 }
@@ -88,10 +88,11 @@ int setPassword(Session &session, const Invocation &given)
     JsonWriter json;
     json.beginObject().key(u"password").utf8(viewOf(password)).endObject();
     session.send("PUT"_ba, contract::pathOf(routes::userPassword, {user}), json.take());
-    return reportChange(session,
-                        u"Set the password of “%1”. It must be changed after the next login."_s.arg(
-                            given.argument(userName)),
-                        user, u"set"_s, u"set; it must be changed at the next login"_s);
+    return reportChange(
+        session,
+        u"Set the password for “%1”. They must change it after their next login."_s.arg(
+            given.argument(userName)),
+        user, u"set"_s, u"set; it must be changed at the next login"_s);
 }
 
 /// Returns how many values the user knows, and what to do next. Empty if the server is too old.
@@ -102,14 +103,14 @@ QString knownValuesAdvice(const Session &session, const QString &id, const QStri
     // The server would record a refused call in the audit trail.
     if (!ownPermissions.contains(model::permissions::auditRead) ||
         !ownPermissions.contains(model::permissions::requestReadAll))
-        return u"An auditor can list the values that the user knows: "_s + command;
+        return u"An auditor can list the values this user knows: "_s + command;
     const client::ReportApi reports(session.api());
     const auto report =
         session.tryCall(reports.knownValues, {{contract::query_names::userId, id}}, {.limit = 1});
     if (!report && client::isMissingFeature(report.error()))
         return {};
     if (!report || !report->summary)
-        return u"The values that the user knows could not be counted. To list them: "_s + command;
+        return u"Could not count the values this user knows. To list them: "_s + command;
     const api::KnownValueSummary &summary = *report->summary;
     return summary.current + summary.unclear == 0
                ? summary.text
@@ -172,91 +173,89 @@ std::vector<Command> userCommands()
                                           u"locked_until", u"last_login_at"})),
         {.words = {u"user"_s, u"add"_s},
          .positionals = {u"email"_s},
-         .options = {{nameOption, u"TEXT"_s, u"Name that other users see"_s},
+         .options = {{nameOption, u"TEXT"_s, u"Name shown to other users"_s},
                      {service,
                       {},
-                      u"Create a service account, which has API tokens instead of a password"_s},
+                      u"Create a service account, which uses API tokens instead of a password"_s},
                      passwordOption},
-         .help =
-             u"Create a user\n\nWithout --password-stdin, the server generates a password. It is "
-             u"shown only once, and the user must change it after the first login."_s,
+         .help = u"Create a user\n\nWithout --password-stdin, the server generates a password. It "
+                 u"is shown only once, and the user must change it after their first login."_s,
          .examples = {u"sbctl user add ada@example.org --name \"Ada Lovelace\""_s,
                       u"sbctl user add ci@example.org --service"_s},
          .run = addUser},
         changing(
             user,
             {.word = u"update"_s,
-             .help =
-                 u"Change the name or the e-mail address of a user\n\nIf a new colleague has the "
-                 u"address of somebody who has left, first give the old account another address. "
-                 u"The name and the address of people who log in with your identity provider "
-                 u"change there."_s,
+             .help = u"Change a user's name or email address\n\nIf a new colleague has the same "
+                     u"email address as someone who left, change the address on the old account "
+                     u"first. For people who log in with your identity provider, make these "
+                     u"changes in the provider."_s,
              .route = routes::user,
              .result = u"updated"_s,
-             .options = {{u"--email"_s, u"ADDRESS"_s, u"Address with which the user logs in"_s,
+             .options = {{u"--email"_s, u"ADDRESS"_s, u"Email address the user logs in with"_s,
                           u"email"_s},
                          {nameOption, u"TEXT"_s,
-                          u"Name that other users see. With an empty text, they see the address"_s,
+                          u"Name shown to other users. If empty, the email address is shown"_s,
                           u"display_name"_s}},
-             .withoutOptions = u"Use --email, --name or both."_s,
+             .withoutOptions = u"Specify --email, --name or both."_s,
              .examples = {u"ada@example.org --email ada.king@example.org --name \"Ada King\""_s,
                           u"ben@example.org --email ben.until-2026@example.org"_s}}),
         {.words = {u"user"_s, u"disable"_s},
          .positionals = {userName},
-         .help = u"Disable a user\n\nThis ends all logins of the user and revokes their API tokens "
-                 u"for good. It then says how many values the user knows that are still in use."_s,
+         .help = u"Disable a user\n\nThis ends all of the user's sessions and permanently revokes "
+                 u"their API tokens. It then reports how many secret values known to the user are "
+                 u"still in use."_s,
          .examples = {u"sbctl user disable ada@example.org"_s},
          .run = disableUser},
-        changing(user, {.word = u"enable"_s,
-                        .help = u"Enable a disabled user\n\nThe user has the same roles and the "
-                                u"same password as before. If the account belonged to somebody "
-                                u"else, do not enable it. Give it another address: sbctl user "
-                                u"update"_s,
-                        .route = routes::userEnabled,
-                        .body = {{u"enabled"_s, true}},
-                        .result = u"enabled"_s}),
+        changing(user,
+                 {.word = u"enable"_s,
+                  .help = u"Enable a disabled user\n\nThe user will have the same roles and "
+                          u"password as before. If the account belonged to someone else, don't "
+                          u"enable it. Change its email address instead: sbctl user update"_s,
+                  .route = routes::userEnabled,
+                  .body = {{u"enabled"_s, true}},
+                  .result = u"enabled"_s}),
         {.words = {u"user"_s, u"erase-name"_s},
          .positionals = {userName},
          .options = {{u"--yes"_s, {}, u"Skip the confirmation prompt"_s}},
-         .help =
-             u"Erase a disabled user's name and email address\n\nThe account and its history stay, under a placeholder address. This can't be undone. "_s +
-             api::nameErasureLimits(),
+         .help = u"Erase a disabled user's name and email address\n\nThe account and its history "
+                 u"are kept under a placeholder email address. This can't be undone. "_s +
+                 api::nameErasureLimits(),
          .examples = {u"sbctl user erase-name ada@example.org"_s},
          .run = eraseUserName},
         {.words = {u"user"_s, u"set-password"_s},
          .positionals = {userName},
          .options = {passwordOption},
-         .help = u"Set a new password for another user\n\nThis ends all logins of the user and "
-                 u"revokes their API tokens. The user must change the password after the next "
+         .help = u"Set a new password for another user\n\nThis ends all of the user's sessions and "
+                 u"revokes their API tokens. The user must change the password after their next "
                  u"login."_s,
          .examples = {u"sbctl user set-password ada@example.org"_s},
          .run = setPassword},
         changing(user, {.word = u"unlock"_s,
-                        .help = u"Unlock a user who has typed too many wrong passwords"_s,
+                        .help = u"Unlock a user after too many failed password attempts"_s,
                         .method = "POST",
                         .route = routes::userUnlock,
                         .result = u"unlocked"_s}),
+        changing(user, {.word = u"link"_s,
+                        .help = u"Link a user to a person in your identity provider\n\nThat person "
+                                u"can then log in as this user. The subject is the provider's ID "
+                                u"for the person. If a login fails because the link is missing, "
+                                u"you can find the subject in the server log."_s,
+                        .route = routes::userIdentity,
+                        .result = u"linked"_s,
+                        .successMessage = u"Linked “%1” to the identity “%2”."_s,
+                        .member = u"subject"_s,
+                        .sample = u"248289761001"_s}),
         changing(user,
-                 {.word = u"link"_s,
-                  .help = u"Link a user to a person of your identity provider\n\nThe person can "
-                          u"then log in as this user. The subject is the provider's ID of the "
-                          u"person. After a login that failed because of a missing link, the "
-                          u"server's log has it."_s,
+                 {.word = u"unlink"_s,
+                  .help = u"Unlink a user from the identity provider\n\nThis ends all of the "
+                          u"user's sessions. It does not block a user who was provisioned through "
+                          u"SCIM: they keep the roles from their SCIM groups, and their next login "
+                          u"links the account again. To block a user, use “sbctl user disable”."_s,
+                  .method = "DELETE",
                   .route = routes::userIdentity,
-                  .result = u"linked"_s,
-                  .successMessage = u"Linked “%1” to the identity “%2”."_s,
-                  .member = u"subject"_s,
-                  .sample = u"248289761001"_s}),
-        changing(
-            user,
-            {.word = u"unlink"_s,
-             .help =
-                 u"Remove the link to the identity provider\n\nThis ends all logins "
-                 u"of the user. It does not keep out a user whom SCIM has reported: that user keeps the roles of SCIM's groups, and the next login links the account again. For that, use “sbctl user disable”."_s,
-             .method = "DELETE",
-             .route = routes::userIdentity,
-             .result = u"unlinked"_s,
-             .successMessage = u"Unlinked “%1” from the identity provider."_s}),
+                  .result = u"unlinked"_s,
+                  .successMessage = u"Unlinked “%1” from the identity provider."_s}),
     };
 }
 

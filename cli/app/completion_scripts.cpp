@@ -111,17 +111,18 @@ const std::vector<CompletionScript> &completionScripts()
     static const std::vector<CompletionScript> scripts{
         {.shell = u"bash"_s,
          .text = bashScript,
-         .installation =
-             u"The packages install it. Otherwise add the first example to ~/.bashrc."_s,
+         .installation = u"The sbctl packages install this script. To install it manually, add the "
+                         u"first example to ~/.bashrc."_s,
          .examples = {u"source <(sbctl completion bash)"_s}},
         {.shell = u"zsh"_s,
          .text = zshScript,
-         .installation = u"The packages install it. Otherwise add the first example to ~/.zshrc, "
-                         u"after “compinit”."_s,
+         .installation = u"The sbctl packages install this script. To install it manually, add the "
+                         u"first example to ~/.zshrc, after “compinit”."_s,
          .examples = {u"source <(sbctl completion zsh)"_s}},
         {.shell = u"fish"_s,
          .text = fishScript,
-         .installation = u"The packages install it. Otherwise run the first example once."_s,
+         .installation = u"The sbctl packages install this script. To install it manually, run the "
+                         u"first example once."_s,
          .examples = {u"sbctl completion fish > ~/.config/fish/completions/sbctl.fish"_s}}};
     return scripts;
 }

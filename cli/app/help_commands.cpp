@@ -73,13 +73,13 @@ std::vector<Command> helpCommands()
     std::vector<Command> commands{
         {.words = {u"help"_s},
          .optionalPositionals = {u"group"_s, u"command"_s},
-         .options = {{u"--all"_s, {}, u"List all commands, not only those for every day"_s},
-                     {u"--markdown"_s, {}, u"Print the reference of all commands as Markdown"_s}},
-         .help = u"Show the help of a command or a group of commands"_s,
+         .options = {{u"--all"_s, {}, u"List all commands, not just the common ones"_s},
+                     {u"--markdown"_s, {}, u"Print the full command reference as Markdown"_s}},
+         .help = u"Show help for a command or command group"_s,
          .examples = {u"sbctl help request"_s, u"sbctl help request approve"_s},
          .runAlone = help},
         {.words = {u"version"_s},
-         .help = u"Show the version of sbctl"_s,
+         .help = u"Show the sbctl version"_s,
          .examples = {u"sbctl version"_s},
          .runAlone = version}};
     for (const CompletionScript &script : completionScripts())

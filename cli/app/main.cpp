@@ -26,7 +26,7 @@ int main(int argc, char *argv[])
         // The lost output may be a secret that is shown only once, or half a file.
         if (code != sb::cli::exit_codes::done || sb::cli::isOutputTaken())
             return code;
-        std::fputs("sbctl: Cannot write to standard output. The output is lost.\n", stderr);
+        std::fputs("sbctl: Cannot write to standard output. The output was lost.\n", stderr);
         return sb::cli::exit_codes::refused;
     } catch (const std::exception &fault) {
         std::fprintf(stderr, "sbctl: %s\n", fault.what());

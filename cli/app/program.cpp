@@ -48,8 +48,8 @@ Result<QUrl> serverFrom(const Invocation &given, const QProcessEnvironment &envi
         url.hasQuery() || url.hasFragment())
         return failure(
             ErrorCode::InvalidValue,
-            u"“%1” is not the address of a server. Use a URL such as https://broker.example.org."_s
-                .arg(text));
+            u"“%1” is not a valid server address. Use a URL like https://broker.example.org."_s.arg(
+                text));
     if (url.scheme() == "http"_L1 && !client::isThisMachine(url.host()) &&
         !given.has(u"--insecure-transport"_s))
         return failure(ErrorCode::InvalidValue,
@@ -194,7 +194,7 @@ int run(const QStringList &words, const QProcessEnvironment &environment)
             addRememberedServer(given, environment, isLogin && given.has(passwordFromStdin));
         // The person must know who gets the password.
         if (isLogin && !server.isEmpty())
-            printError(u"You log in to %1."_s.arg(terminalSafe(server)));
+            printError(u"Logging in to %1."_s.arg(terminalSafe(server)));
     }
     Session session(orStop(settingsFrom(given, environment)));
     return command->run(session, given);

@@ -45,7 +45,7 @@ int audit(Session &session, const Invocation &given)
         session.hasFeature(contract::query_names::withoutJobSteps)) {
         filters.emplace_back(contract::query_names::withoutJobSteps, u"true"_s);
         printNote(
-            u"This list leaves out the agents' routine steps. “sbctl audit export” has all events."_s);
+            u"This list omits routine agent steps. Run “sbctl audit export” to get all events."_s);
     }
     const auto page =
         session.get(contract::pathOf(contract::routes::auditEvents), pageQuery(given, filters));

@@ -69,11 +69,11 @@ client::ApiResult<void> readAuditExport(Session &session, const client::Query &f
         }
         rest += bytes.sliced(whole);
         if (rest.size() > longestExportedLine)
-            end(ApiError::malformed(u"A line of the export has more than 16 MiB."_s, 200));
+            end(ApiError::malformed(u"A line in the export is larger than 16 MiB."_s, 200));
     });
     QObject::connect(stream.get(), &HttpStream::ended, &loop, [&] {
         if (needsEndLine && !isAtEndLine)
-            end(ApiError::unreachable(u"The export was cut off before its end."_s));
+            end(ApiError::unreachable(u"The export was cut off before it finished."_s));
         else if (rest.isEmpty())
             end({});
         else

@@ -33,8 +33,8 @@ int exportAudit(Session &session, const Invocation &given)
         return exit_codes::done;
     const QString cursor = QJsonDocument::fromJson(last).object().value("position"_L1).toString();
     if (!cursor.isEmpty())
-        printError(u"The export was interrupted. Continue it with --cursor %1"_s.arg(
-            terminalSafe(cursor)));
+        printError(
+            u"The export was interrupted. Resume it with --cursor %1"_s.arg(terminalSafe(cursor)));
     return session.reportError(exported.error());
 }
 
@@ -45,13 +45,12 @@ std::vector<Command> auditExportCommands()
     std::vector<Option> options = auditFilterOptions();
     options.push_back({u"--limit"_s, u"N"_s, u"Number of rows (default: all)"_s});
     options.push_back(
-        {u"--cursor"_s, u"POSITION"_s, u"Continue after the row with this “position”"_s});
+        {u"--cursor"_s, u"POSITION"_s, u"Resume after the row with this “position” value"_s});
     return {{.words = {u"audit"_s, u"export"_s},
              .options = std::move(options),
-             .help =
-                 u"Export the audit trail, oldest first, as lines of JSON\n\n"
-                 u"An interrupted export prints the position with which you can continue it. The "
-                 u"output never ends with an incomplete line."_s,
+             .help = u"Export the audit trail as JSON lines, oldest first\n\nIf the export is "
+                     u"interrupted, it prints the position to resume from. The output never ends "
+                     u"with an incomplete line."_s,
              .examples = {u"sbctl audit export --since 30d > audit.ndjson"_s},
              .run = exportAudit},
             auditMirrorCommand()};

@@ -114,9 +114,10 @@ QString actorFrom(Session &session, const QString &text)
     if (found.empty() && text.contains(u'@') && !pasted.isEmpty())
         stop(u"“%1” %2."_s.arg(terminalSafe(text), pasted), exit_codes::notFound);
     if (found.empty())
-        stop(u"“%1” has caused no events.%2"_s.arg(terminalSafe(text), didYouMean(text, known)),
+        stop(u"No events found for the actor “%1”.%2"_s.arg(terminalSafe(text),
+                                                            didYouMean(text, known)),
              exit_codes::notFound);
-    printError(u"Several users or agents match “%1”. Use one of these:"_s.arg(terminalSafe(text)));
+    printError(u"Multiple users or agents match “%1”. Use one of these:"_s.arg(terminalSafe(text)));
     for (const QJsonValue &each : found)
         printError(terminalSafe(
             u"  %1  %2"_s.arg(each[u"actor"].toString(), each[u"actor_display"].toString())));
@@ -138,12 +139,12 @@ QString resourceFrom(Session &session, const QString &text)
 std::vector<Option> auditFilterOptions()
 {
     return {{actorOption, u"USER"_s,
-             u"Only actions of this user, or of an agent such as agent:edge-1"_s},
+             u"Only actions by this user, or by an agent such as agent:edge-1"_s},
             {u"--action"_s, u"ACTION"_s, u"Only this action, such as request.approve"_s},
             {resourceOption, u"TYPE:NAME"_s,
              u"Only actions on this object, such as request:d68d11b5 or role:admin"_s},
-            {correlationOption, u"REQUEST"_s, u"Only actions that belong to this request"_s},
-            {u"--secret"_s, u"SECRET"_s, u"Only actions on this secret and on its requests"_s},
+            {correlationOption, u"REQUEST"_s, u"Only actions related to this request"_s},
+            {u"--secret"_s, u"SECRET"_s, u"Only actions on this secret and its requests"_s},
             {u"--since"_s, u"TIME"_s,
              u"Only actions since this time, such as 2h, 7d or \"2026-03-31 08:00\""_s},
             {u"--until"_s, u"TIME"_s, u"Only actions before this time"_s}};

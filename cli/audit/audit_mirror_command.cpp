@@ -40,7 +40,8 @@ int mirrorDaysOf(const Invocation &given)
 
 client::ApiError noAuditEvent()
 {
-    return client::ApiError::malformed(u"The server sent something that is no audit event."_s, 200);
+    return client::ApiError::malformed(u"The server sent data that is not a valid audit event."_s,
+                                       200);
 }
 
 /// Returns an event that a complete export has, if there is any. An export can end early without an
@@ -140,7 +141,7 @@ void printDifference(MirrorLine type, const QJsonObject &before, const QJsonObje
     const QJsonObject is = lastingPartOf(now);
     for (const QString &name : was.keys()) {
         if (was[name] != is[name])
-            print(terminalSafe(u"    %1 was %2, and is now %3"_s.arg(
+            print(terminalSafe(u"    %1 changed from %2 to %3"_s.arg(
                 name, jsonTextOfMember(was[name]), jsonTextOfMember(is[name]))));
     }
 }
@@ -171,7 +172,7 @@ QString printDifferences(const Session &session, MirrorFile &file, bool isAccept
 void acceptDifferences(const Session &session, MirrorFile &file, const QString &reason)
 {
     if (file.state().differences().empty()) {
-        printError(u"Nothing was accepted, because earlier runs have left no difference."_s);
+        printError(u"Nothing to accept: there are no outstanding differences from earlier runs."_s);
         return;
     }
     const QString counts = printDifferences(session, file, true);
@@ -184,9 +185,9 @@ int mirrorAudit(Session &session, const Invocation &given)
 {
     const QString path = given.argument(u"file"_s);
     if (path.isEmpty() || path == "-"_L1)
-        stop(u"Name a file for the copy, because later runs read it again."_s);
+        stop(u"Specify a file for the copy, so that later runs can read it."_s);
     if (given.has(mirrorAcceptOption) && given.value(mirrorAcceptOption).trimmed().isEmpty())
-        stop(u"--accept needs a reason, such as \"restore of 3 May\"."_s);
+        stop(u"--accept requires a reason, such as \"restore of 3 May\"."_s);
     const auto start = core::Timestamp::fromSeconds(core::SystemClock().now().seconds());
     const core::Timestamp since = start.plusSeconds(mirrorDaysOf(given) * qint64{-86'400});
     session.requireLogin();
@@ -200,23 +201,24 @@ int mirrorAudit(Session &session, const Invocation &given)
     if (const auto exported = copyExport(session, file, since); !exported) {
         exitCode = session.reportError(exported.error());
     } else if (settled && !file.state().isExported(settled->id)) {
-        printError(u"The export lacks the event of %1, which the server lists. An open transaction "
-                   u"in PostgreSQL may hold it back."_s.arg(localTime(settled->time)));
+        printError(u"The server lists an event from %1 that is missing from the export. It may be "
+                   u"delayed by an open PostgreSQL transaction."_s.arg(localTime(settled->time)));
         exitCode = exit_codes::unavailable;
     } else {
         noteCompleteExport(file, since, start);
     }
     orStop(file.sync(), exit_codes::refused);
     if (exitCode != exit_codes::done)
-        printError(u"The copy is not complete. The next run continues it."_s);
+        printError(u"The copy is incomplete. The next run will continue where this one stopped."_s);
     if (!file.state().differences().empty())
-        stop(u"The server's audit trail has differed from the copy: %1. If you know why, as after "
-             u"a restore or an archive, run this again with --accept REASON."_s.arg(
-                 printDifferences(session, file, false)),
+        stop(u"Differences between the server's audit trail and the copy have not been accepted "
+             u"yet: %1. If you know the cause, such as a restore or archiving, run the command "
+             u"again with --accept REASON."_s.arg(printDifferences(session, file, false)),
              exit_codes::refused);
     // Cron mails any output.
     if (exitCode == exit_codes::done && session.form() == OutputForm::Table && terminalWidth())
-        print(u"The copy has all events since %1. Nothing differs."_s.arg(localTime(since)));
+        print(u"The copy contains all events since %1. No differences found."_s.arg(
+            localTime(since)));
     return exitCode;
 }
 
@@ -227,17 +229,18 @@ Command auditMirrorCommand()
     return {.words = {u"audit"_s, u"mirror"_s},
             .positionals = {u"file"_s},
             .options = {{mirrorDaysOption, u"NUMBER"_s,
-                         u"Copy and compare the events of so many days (default: 400)"_s},
+                         u"How many days of events to copy and compare (default: 400)"_s},
                         {mirrorAcceptOption, u"REASON"_s,
-                         u"Note in the file that the differences of earlier runs are in order"_s}},
+                         u"Record in the file that differences from earlier runs are expected"_s}},
             .help =
-                u"Keep a copy of the audit trail, and report where the server's differs\n\n"
-                u"Appends new events to the file, and prints those that are changed, missing, sent "
-                u"twice, over an hour in the future, or backdated: new, but over an hour older "
-                u"than a run that should have seen them. The exit code is then 1 until you accept "
-                u"them. With -o json, each is one line of JSON.\n\n"
-                u"Exit code 0 means that nothing differs, and that the copy is complete. Events of "
-                u"the last 5 minutes may follow with the next run."_s,
+                u"Keep a copy of the audit trail and check the server against it\n\nThis appends "
+                u"new events to the file. It prints any events that are modified, missing, "
+                u"duplicated, dated more than an hour in the future, or backdated. A new event "
+                u"counts as backdated if it is more than an hour older than a run that should have "
+                u"seen it. If any such events are found, the exit code is 1 until you accept them. "
+                u"With -o json, each one is printed as a line of JSON.\n\nExit code 0 means that "
+                u"there are no differences and the copy is complete. Events from the last 5 "
+                u"minutes may not appear until the next run."_s,
             .examples = {u"sbctl audit mirror audit-copy.ndjson"_s,
                          u"sbctl audit mirror audit-copy.ndjson --accept \"restore of 3 May\""_s},
             .run = mirrorAudit};

@@ -48,7 +48,8 @@ MirrorFile::MirrorFile(const QString &path, const QString &server)
         const QJsonObject head{{u"type"_s, mirrorFormat}, {u"server"_s, server}};
         orStop(core::writePrivateFile(path, mirrorTextOf(head)), exit_codes::refused);
         // Cron mails this, so a lost copy does not begin again unnoticed.
-        printError(terminalSafe(u"Created %1. Later runs compare the server with it."_s.arg(path)));
+        printError(terminalSafe(
+            u"Created %1. Later runs will compare the server against it."_s.arg(path)));
     }
     open(server);
     load();
@@ -60,12 +61,12 @@ void MirrorFile::lock()
     if (m_lock.tryLock(0))
         return;
     if (m_lock.error() == QLockFile::LockFailedError)
-        stop(terminalSafe(
-                 u"Another run is using %1. Try again when it has ended."_s.arg(m_file.fileName())),
+        stop(terminalSafe(u"Another run is using %1. Try again when it has finished."_s.arg(
+                 m_file.fileName())),
              exit_codes::conflict);
     stop(terminalSafe(
-             u"%1 cannot be created. Check that its directory exists, has room, and that you "
-             u"may write to it."_s.arg(mirrorLockOf(m_file.fileName()))),
+             u"Cannot create %1. Check that the directory exists, is writable and has free space."_s
+                 .arg(mirrorLockOf(m_file.fileName()))),
          exit_codes::refused);
 }
 
@@ -77,12 +78,12 @@ void MirrorFile::open(const QString &server)
     const QByteArray first = m_file.readLine(longestMirrorHead);
     const QJsonObject head = QJsonDocument::fromJson(first).object();
     if (!first.endsWith('\n') || head[u"type"].toString() != mirrorFormat)
-        stop(terminalSafe(u"%1 is not a copy of an audit trail. Name a new file."_s.arg(path)));
+        stop(terminalSafe(u"%1 is not a copy of an audit trail. Specify a new file."_s.arg(path)));
     if (const QString copied = head[u"server"].toString(); copied != server)
-        stop(terminalSafe(u"%1 is the copy of %2, not of %3. If the server has moved, change the "
+        stop(terminalSafe(u"%1 was copied from %2, not %3. If the server has moved, update the "
                           u"address in the file's first line."_s.arg(path, copied, server)));
     if (!core::isWindows && (m_file.permissions() & (QFile::WriteGroup | QFile::WriteOther)))
-        stop(terminalSafe(u"%1 can be changed by other users. Run “chmod 600” on it."_s.arg(path)));
+        stop(terminalSafe(u"%1 is writable by other users. Run “chmod 600” on it."_s.arg(path)));
     m_end = first.size();
 }
 
@@ -102,7 +103,7 @@ void MirrorFile::load()
         }
         if (!m_state.apply(QJsonDocument::fromJson(line).object(), m_end, now))
             stop(terminalSafe(
-                     u"Line %1 of %2 is damaged. Restore the file, or name a new one."_s.arg(
+                     u"Line %1 of %2 is corrupted. Restore the file, or specify a new one."_s.arg(
                          QString::number(number), m_file.fileName())),
                  exit_codes::refused);
         m_end += line.size();
@@ -116,7 +117,7 @@ core::Result<void> MirrorFile::append(MirrorLine type, QJsonObject members)
     if (!members.contains(u"at"))
         members.insert(u"at"_s, QString::fromLatin1(core::toTextTs(now)));
     if (!m_state.apply(members, m_end, now))
-        return core::failure(core::ErrorCode::Internal, u"A line of the copy is not valid."_s);
+        return core::failure(core::ErrorCode::Internal, u"A line in the copy is not valid."_s);
     const QByteArray text = mirrorTextOf(members);
     if ((m_file.pos() != m_end && !m_file.seek(m_end)) || m_file.write(text) != text.size())
         return fault(u"written"_s);
@@ -132,7 +133,7 @@ core::Result<void> MirrorFile::sync()
         return {};
     const QString why = QString::fromLocal8Bit(std::strerror(errno));
     return core::failure(core::ErrorCode::Unavailable,
-                         u"%1 cannot be synced to the disk: %2."_s.arg(m_file.fileName(), why));
+                         u"Cannot sync %1 to disk: %2."_s.arg(m_file.fileName(), why));
 }
 
 QJsonObject MirrorFile::lineAt(qint64 offset)
@@ -147,7 +148,7 @@ core::Failure MirrorFile::fault(const QString &what) const
 {
     return core::failure(
         core::ErrorCode::Unavailable,
-        u"%1 cannot be %2: %3."_s.arg(m_file.fileName(), what, m_file.errorString()));
+        u"%1 could not be %2: %3."_s.arg(m_file.fileName(), what, m_file.errorString()));
 }
 
 } // namespace sb::cli

@@ -143,7 +143,7 @@ QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColu
 
 QString noteOfKnownValue(const api::KnownValue &row, bool withUser)
 {
-    return terminalSafe(u"%1 of %2 is %3%4: %5"_s.arg(row.key, row.secret, row.state.text(),
+    return terminalSafe(u"%1 in %2 is %3%4: %5"_s.arg(row.key, row.secret, row.state.text(),
                                                       withUser ? u" for "_s + row.user : QString(),
                                                       row.note));
 }
@@ -204,8 +204,8 @@ private:
     void require(bool hasWorked) const
     {
         if (!hasWorked)
-            stop(u"Cannot keep the report in a temporary file: %1. Set TMPDIR to another folder."_s
-                     .arg(m_file.errorString()),
+            stop(u"Cannot write the report to a temporary file: %1. Set TMPDIR to a different "
+                 u"directory."_s.arg(m_file.errorString()),
                  exit_codes::refused);
     }
 
@@ -268,7 +268,7 @@ void printReportPages(Session &session, const Invocation &given, const char *rou
     client::DocumentResponse response = fetchReportPage(session, route, query, {});
     const auto keep = [&] {
         if (!response.document)
-            stop(u"The server has sent no report."_s, exit_codes::refused);
+            stop(u"The server did not return a report."_s, exit_codes::refused);
         const auto page =
             orStop(api::objectFrom<Report>(response.document->root()), exit_codes::refused);
         if (given.value(u"-o"_s) == "csv"_L1)
@@ -338,7 +338,8 @@ int reportKnownValues(Session &session, const Invocation &given)
     const bool namesUser = given.positionals.contains(u"user"_s);
     // An empty variable of a script must not mean other users.
     if (namesUser && user.isEmpty())
-        stop(u"The user is empty. Name one, or leave the argument out for all disabled users."_s);
+        stop(u"The user argument is empty. Specify a user, or omit the argument to report on all "
+             u"disabled users."_s);
     session.requireLogin();
     bool isAllReplaced = true;
     QString summary;
@@ -364,39 +365,40 @@ int reportKnownValues(Session &session, const Invocation &given)
 
 std::vector<Command> reportCommands()
 {
-    const Option form{u"-o"_s, u"table|json|csv"_s,
-                      u"Form of the report; only JSON and CSV have all columns (default: table)"_s};
-    const QString whole =
-        u"\n\nTimes are in UTC. The report is printed once it is complete, and its export is an audit event."_s;
+    const Option form{
+        u"-o"_s, u"table|json|csv"_s,
+        u"Output format; some columns appear only in JSON and CSV (default: table)"_s};
+    const QString whole = u"\n\nTimes are in UTC. The report is printed once it is complete, and "
+                          u"the export is recorded in the audit trail."_s;
     return {
         {.words = {u"report"_s, u"access"_s},
          .options =
              {{u"--project"_s, u"PROJECT"_s,
-               u"Only grants for this project or its environments, also those without a scope"_s},
+               u"Only grants for this project or its environments, including unscoped grants"_s},
               form},
-         .help = u"Report who can do what, with a row for each grant"_s + whole,
+         .help = u"Report who can do what, with one row per grant"_s + whole,
          .examples = {u"sbctl report access --project shop -o csv > access.csv"_s},
          .run = reportAccess},
         {.words = {u"report"_s, u"requests"_s},
          .options = {{u"--since"_s, u"TIME"_s,
-                      u"Only requests since this time by your clock, such as 90d or 2026-07-01"_s},
+                      u"Only requests since this local time, such as 90d or 2026-07-01"_s},
                      {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s},
-                     {u"--project"_s, u"PROJECT"_s, u"Only requests of this project"_s},
+                     {u"--project"_s, u"PROJECT"_s, u"Only requests in this project"_s},
                      {u"--environment-type"_s, api::allNames<api::EnvironmentType>().join(u'|'),
                       u"Only requests in environments of this type"_s},
                      form},
-         .help = u"Report who asked for what and who approved it, newest first"_s + whole,
+         .help = u"Report who requested what and who approved it, newest first"_s + whole,
          .examples =
              {u"sbctl report requests --since 2026-07-01 --until 2026-10-01 -o csv > requests.csv"_s},
          .run = reportRequests},
         {.words = {u"report"_s, u"known-values"_s},
          .optionalPositionals = {u"user"_s},
          .options = {form},
-         .help =
-             u"Report which values a user knows that are still in use\n\nWithout a "
-             u"user, it covers all disabled users. The exit code is 1 while a value is current "
-             u"or unclear, or if an archive or a restored backup makes the report incomplete."_s +
-             whole,
+         .help = u"Report which secret values known to a user are still in use\n\nIf you don't "
+                 u"specify a user, the report covers all disabled users. The exit code is 1 if any "
+                 u"value is current or its status is unclear, or if the report is incomplete "
+                 u"because of archiving or a restored backup."_s +
+                 whole,
          .examples = {u"sbctl report known-values ada@example.org"_s,
                       u"sbctl report known-values -o csv > known.csv"_s},
          .run = reportKnownValues}};

@@ -41,7 +41,7 @@ NamedObject asPlanned(Session &session, const ConfigState &state, const ConfigSt
     QJsonObject planned = step.before;
     planned.remove(u"environments"_s);
     if (!isSame(step.object, now, planned))
-        stop(u"Somebody has changed %1 in the meantime."_s.arg(
+        stop(u"Someone else changed %1 while this command was running."_s.arg(
                  terminalSafe(titleOf(step.object, step.name))),
              exit_codes::conflict);
     return found;
@@ -104,9 +104,10 @@ private:
         };
         if (std::ranges::all_of(effect.displayLines(), isShown))
             return;
-        printError(effect.isMixed
-                       ? u"One step changed rules as follows. A later step may undo that."_s
-                       : u"One step has weakened rules as follows. A later step may end that."_s);
+        printError(
+            effect.isMixed
+                ? u"One step changed rules, as shown below. A later step may reverse this."_s
+                : u"One step weakened rules, as shown below. A later step may reverse this."_s);
         for (const QString &line : effect.displayLines())
             printError(terminalSafe(line));
     }
@@ -149,9 +150,10 @@ int reportScriptError(const Session &session, client::ApiError error, const Step
             u"Stopped at %1. %2"_s.arg(titleOf(step.object, step.name), error.error.message);
     }
     const int code = session.reportCause(error);
-    printError(client::mayHaveWorked(error)
-                   ? u"The server has saved all changes or none. To see which, run sbctl diff."_s
-                   : u"Nothing was changed."_s);
+    printError(
+        client::mayHaveWorked(error)
+            ? u"Either all of the changes were saved or none were. Run “sbctl diff” to check."_s
+            : u"Nothing was changed."_s);
     return pointer == "/fail_if_weaker"_L1 ? exit_codes::weaker : code;
 }
 
@@ -194,7 +196,7 @@ int applySteps(Session &session, ConfigState &state, const std::vector<ConfigSte
         try {
             applier.apply(steps[at]);
         } catch (const Stop &stop) {
-            printError(terminalSafe(u"Stopped at %1. To continue, run sbctl apply again."_s.arg(
+            printError(terminalSafe(u"Stopped at %1. To continue, run “sbctl apply” again."_s.arg(
                 titleOf(steps[at].object, steps[at].name))));
             return stop.exitCode;
         }

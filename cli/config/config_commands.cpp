@@ -40,7 +40,7 @@ ConfigSource readFiles(const Invocation &given)
 {
     const QStringList paths = given.options.value(fileOption);
     if (paths.isEmpty())
-        stop(u"Name a file or a folder with -f, or use -f - for standard input."_s);
+        stop(u"Specify a file or directory with -f, or use -f - for standard input."_s);
     auto source = ConfigSource::from(orStop(readConfigFiles(paths)));
     if (!source) {
         for (const ConfigFinding &error : source.error())
@@ -116,8 +116,8 @@ void showDenied(const Proposal &proposal)
         printLine(u"Not allowed: %1. %2"_s.arg(named, reason));
     }
     if (proposal.lacksGrants)
-        printLine(u"Not allowed: The sections “grants” and “group_roles” are ignored. To read "
-                  "them, you need the permission user.edit."_s);
+        printLine(u"Not allowed: The “grants” and “group_roles” sections were ignored. Reading "
+                  u"them requires the user.edit permission."_s);
 }
 
 void showPlannedEffect(const Proposal &proposal)
@@ -151,7 +151,8 @@ void showLosses(const Proposal &proposal)
             printLine(u"Warning: "_s + loss.text);
     } else if (review.errors.empty() &&
                std::ranges::count(proposal.steps, StepKind::Delete, &ConfigStep::kind) > 0) {
-        printLine(u"Warning: The server has not checked who loses access through these changes."_s);
+        printLine(
+            u"Warning: The server did not check who would lose access because of these changes."_s);
     }
 }
 
@@ -169,12 +170,11 @@ void showWeakening(const Proposal &proposal)
     if (proposal.review.effect && proposal.review.effect->isMixed)
         return printLine(u"These changes replace approvers or relax a requirement, which "
                          "--fail-if-weaker doesn't allow."_s);
-    printLine(
-        proposal.review.effect
-            ? u"These changes weaken rules."_s
-            : u"The server cannot tell whether these changes weaken rules. For that, the server "
-              "needs version 0.5.0 or later, and you need the permissions for all changes. If "
-              "there are very many changes, apply them in smaller parts."_s);
+    printLine(proposal.review.effect
+                  ? u"These changes weaken rules."_s
+                  : u"The server cannot determine whether these changes weaken rules. This check "
+                    u"requires server version 0.5.0 or later and permission to make all of the "
+                    u"changes. If you have many changes, apply them in smaller batches."_s);
 }
 
 /// Prints everything but the steps, on standard error.
@@ -189,8 +189,8 @@ void showReview(const Proposal &proposal)
     showPlannedEffect(proposal);
     showLosses(proposal);
     if (review.errors.empty() && review.checkedSteps < proposal.steps.size())
-        printLine(u"The server has checked %1 of %2 changes. It checks the others when they are "
-                  "applied."_s.arg(review.checkedSteps)
+        printLine(u"The server checked %1 of %2 changes. The rest will be checked when they are "
+                  u"applied."_s.arg(review.checkedSteps)
                       .arg(proposal.steps.size()));
 }
 
@@ -312,7 +312,7 @@ int exportConfig(Session &session, const Invocation &given)
     const bool wantsGrants = given.has(grantsOption);
     auto state = ConfigState::fetch(session, wantsGrants ? Grants::Read : Grants::Skip);
     if (wantsGrants && !state.document().grants)
-        stop(u"To export grants, you need the permission user.edit."_s, exit_codes::forbidden);
+        stop(u"Exporting grants requires the user.edit permission."_s, exit_codes::forbidden);
     // The same holds for stores.
     if (given.has(storesOption))
         state.fetchStores(session);
@@ -341,7 +341,8 @@ int diff(Session &session, const Invocation &given)
 bool isConfirmed()
 {
     if (!process::isTerminal(process::standardInput)) {
-        printLine(u"There is no terminal for a question. To apply the changes, pass --yes."_s);
+        printLine(u"Cannot ask for confirmation when running non-interactively. To apply the "
+                  u"changes, pass --yes."_s);
         return false;
     }
     std::fputs("Apply these changes? [y/N] ", stderr);
@@ -366,7 +367,7 @@ QString whyStepByStep(const Session &session, const Proposal &proposal)
     if (!session.hasFeature(QString::fromLatin1(contract::routes::apply)))
         return u"This server is older than version 0.6.0."_s;
     return proposal.review.checkedSteps < proposal.steps.size()
-               ? u"The server cannot save so many changes together."_s
+               ? u"The server cannot save this many changes at once."_s
                : QString();
 }
 
@@ -399,8 +400,8 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
         showJson(proposal, &applied);
     if (code != exit_codes::done || proposal.exitCode() == exit_codes::done)
         return code;
-    printLine(u"All other changes are applied. For the rest, somebody who is allowed to make them "
-              "must run sbctl apply."_s);
+    printLine(u"All other changes were applied. To apply the rest, someone with the required "
+              u"permissions must run “sbctl apply”."_s);
     return proposal.exitCode();
 }
 
@@ -409,7 +410,7 @@ int apply(Session &session, const Invocation &given)
     const bool isDryRun = given.has(dryRunOption);
     const bool isJson = session.form() == OutputForm::Json;
     if (isJson && !isDryRun && !given.has(yesOption))
-        stop(u"With -o json, sbctl asks no question. Pass --yes or --dry-run."_s);
+        stop(u"sbctl does not prompt with -o json. Pass --yes or --dry-run."_s);
     auto proposal = propose(session, given, isDryRun || !given.has(yesOption));
     const bool isPossible =
         proposal.review.errors.empty() && !proposal.review.isForbidden() && proposal.hasWork();
@@ -428,8 +429,9 @@ int apply(Session &session, const Invocation &given)
         show(session, proposal);
     const QString obstacle = whyStepByStep(session, proposal);
     if (!obstacle.isEmpty())
-        printLine(u"Warning: %1 So sbctl makes the changes one by one. Requests in between can get "
-                  "weaker rules, and a step that fails leaves the earlier ones."_s.arg(obstacle));
+        printLine(u"Warning: %1 sbctl will apply the changes one at a time. Requests created in "
+                  u"the meantime may get weaker rules, and if a step fails, earlier steps are not "
+                  u"rolled back."_s.arg(obstacle));
     if (!given.has(yesOption) && !isConfirmed())
         return exit_codes::refused;
     return carryOut(session, proposal, obstacle.isEmpty(), given.has(failIfWeakerOption));
@@ -438,9 +440,9 @@ int apply(Session &session, const Invocation &given)
 std::vector<Option> planOptions()
 {
     return {{fileOption, u"FILE"_s,
-             u"YAML or JSON file, or folder with such files; - for standard input"_s, true},
+             u"YAML or JSON file, or a directory of them; use - for standard input"_s, true},
             {pruneOption, {}, u"Also delete objects that are not in the files"_s},
-            {failIfWeakerOption, {}, u"Fail with the exit code 8 if a rule gets weaker"_s}};
+            {failIfWeakerOption, {}, u"Exit with code 8 if the changes would weaken a rule"_s}};
 }
 
 } // namespace
@@ -448,30 +450,29 @@ std::vector<Option> planOptions()
 std::vector<Command> configCommands()
 {
     std::vector<Option> applyOptions = planOptions();
-    applyOptions.push_back({dryRunOption, {}, u"Check and show the changes without making them"_s});
-    applyOptions.push_back({yesOption, {}, u"Make the changes without a question"_s});
+    applyOptions.push_back(
+        {dryRunOption, {}, u"Check and show the changes without applying them"_s});
+    applyOptions.push_back({yesOption, {}, u"Apply the changes without prompting"_s});
     return {
         {.words = {u"export"_s},
-         .options = {{grantsOption, {}, u"Also export which users and groups hold which role"_s},
-                     {storesOption,
-                      {},
-                      u"Also export which stores are discovered automatically"_s}},
-         .help = u"Print the server's configuration as a file"_s,
+         .options = {{grantsOption, {}, u"Also export the roles granted to users and groups"_s},
+                     {storesOption, {}, u"Also export each store's automatic discovery setting"_s}},
+         .help = u"Print the server's configuration in the config file format"_s,
          .examples = {u"sbctl export --grants > broker.yaml"_s},
          .run = exportConfig},
         {.words = {u"diff"_s},
          .options = planOptions(),
-         .help =
-             u"Check configuration files and show what they would change\n\nThe exit code is 1 if "
-             "there are changes, and 2 if the files have errors. The effect on the secrets follows on standard error."_s,
+         .help = u"Check configuration files and show what they would change\n\nThe exit code is 1 "
+                 u"if there are changes, and 2 if the files have errors. The effect on secrets is "
+                 u"printed to standard error."_s,
          .examples = {u"sbctl diff -f broker.yaml"_s,
                       u"sbctl diff -f configuration/ --fail-if-weaker"_s},
          .run = diff},
         {.words = {u"apply"_s},
          .options = std::move(applyOptions),
-         .help =
-             u"Apply configuration files to the server\n\nsbctl checks the files first, "
-             "shows the changes and asks before it makes them. The server saves all of them or none."_s,
+         .help = u"Apply configuration files to the server\n\nsbctl checks the files, shows the "
+                 u"changes and asks for confirmation before applying them. The server saves either "
+                 u"all of the changes or none."_s,
          .examples = {u"sbctl apply -f broker.yaml"_s, u"sbctl apply --yes -f configuration/"_s},
          .run = apply},
     };

@@ -294,7 +294,7 @@ public:
         QJsonArray read;
         if (!value.isArray()) {
             fault(pointer,
-                  quoted(name) + (value.isNull() ? u" has no value. For an empty list, write []."_s
+                  quoted(name) + (value.isNull() ? u" has no value. For an empty list, use []."_s
                                                  : u" must be a list."_s));
             return read;
         }
@@ -334,7 +334,7 @@ private:
         };
         const auto texts = [&] {
             return fitting(value, value.isArray() && isTexts(value.toArray()),
-                           u"must be a list of texts."_s);
+                           u"must be a list of strings."_s);
         };
         if (value.isNull() && !membersInside(member.form))
             return fitting(value, false, u"has no value. Add one, or remove this line."_s);
@@ -343,7 +343,7 @@ private:
         case ValueForm::Text:
             return fitting(member.form == ValueForm::Prose ? QJsonValue(value.toString().trimmed())
                                                            : value,
-                           value.isString(), u"must be text. Put a number into quotes."_s);
+                           value.isString(), u"must be a string. Put numbers in quotes."_s);
         case ValueForm::Word: {
             const QString word = value.toString().trimmed().toLower();
             return fitting(word, member.words.contains(word),
@@ -369,7 +369,7 @@ private:
             return fitting(
                 time ? QJsonValue(QString::fromLatin1(core::toTextTs(*time))) : value,
                 time || value == "never"_L1,
-                u"must be a time with its zone, such as 2027-01-10T18:00:00+01:00, or never."_s);
+                u"must be a time with a time zone, such as 2027-01-10T18:00:00+01:00, or never."_s);
         }
         case ValueForm::Flag:
             return fitting(value, value.isBool(), u"must be true or false."_s);
@@ -383,7 +383,7 @@ private:
             if (value.isObject() && isTexts(value.toObject()))
                 return selector(value.toObject(), member.words, pointer);
             return fitting(value, false,
-                           u"must be an object with texts. Put a number into quotes."_s);
+                           u"must be an object with string values. Put numbers in quotes."_s);
         case ValueForm::Watch:
             return completeWatch(object(value, watchMembers(), pointer));
         case ValueForm::Environments:
@@ -443,7 +443,7 @@ private:
     }
 
     core::Error m_error{.code = ErrorCode::InvalidValue,
-                        .message = u"The file is not a configuration."_s};
+                        .message = u"This is not a valid configuration file."_s};
 };
 
 /// Removes members that have their default value.
@@ -518,8 +518,9 @@ Result<ConfigDocument> configFrom(const QJsonValue &file)
     for (const ConfigSection &section : configSections())
         names.append(section.name);
     if (!file.isObject())
-        return failure(ErrorCode::InvalidValue,
-                       u"The file must have sections. Use %1."_s.arg(core::alternatives(names)));
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The file must contain sections, such as %1."_s.arg(core::alternatives(names)));
     const QJsonObject given = file.toObject();
     for (const ConfigSection &section : configSections()) {
         if (given.contains(section.name))

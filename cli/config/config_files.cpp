@@ -28,8 +28,9 @@ public:
         if (const auto read = readFolder(path); !read)
             return read;
         if (files.size() + m_repeated == before)
-            return failure(ErrorCode::NotFound,
-                           u"%1: The folder has no *.yaml, *.yml or *.json file."_s.arg(path));
+            return failure(
+                ErrorCode::NotFound,
+                u"%1: The directory contains no *.yaml, *.yml or *.json files."_s.arg(path));
         return {};
     }
 
@@ -62,7 +63,7 @@ private:
     {
         const QFileInfo folder(path);
         if (!folder.isReadable() || !folder.isExecutable())
-            return failure(ErrorCode::NotFound, u"%1: The folder cannot be read."_s.arg(path));
+            return failure(ErrorCode::NotFound, u"%1: Cannot read the directory."_s.arg(path));
         // A symbolic link could lead back to a folder above.
         if (!isFirstVisit(path))
             return {};

@@ -189,7 +189,7 @@ std::vector<PlanFault> brokenReferences(const ConfigDocument &current, const Con
         if (!users.isEmpty())
             faults.push_back({.object = step.object,
                               .name = step.name,
-                              .text = u"This cannot be %1, because it is in use: %2."_s.arg(
+                              .text = u"This cannot be %1 because it is in use: %2."_s.arg(
                                   isDeleted ? u"deleted"_s : u"disabled"_s, users.join(u", "_s))});
     }
     return faults;
@@ -238,7 +238,7 @@ private:
     {
         if (before.value(member) != after.value(member))
             fault(object, name, u'/' + member,
-                  u"“%1” cannot be changed. On the server, it is %2."_s.arg(
+                  u"“%1” cannot be changed. Its value on the server is %2."_s.arg(
                       member, compact(before.value(member))));
     }
 
@@ -294,7 +294,7 @@ private:
                 if (isDefault(workflow) && isDefault(there) && !after.contains(other))
                     fault(
                         StepObject::Workflow, name, u"/is_default"_s,
-                        u"“%1” is the default already. Add it to the file without this key."_s.arg(
+                        u"“%1” is already the default. Add it to the file without this key."_s.arg(
                             other));
             }
             const auto second =
@@ -303,7 +303,8 @@ private:
                 });
             if (isDefault(workflow) && second != after.end())
                 fault(StepObject::Workflow, name, u"/is_default"_s,
-                      u"“%1” is a default, too. There can be only one."_s.arg(second->first));
+                      u"“%1” is also marked as the default. Only one default is allowed."_s.arg(
+                          second->first));
         }
     }
 
@@ -405,8 +406,8 @@ private:
         // `other` is also what a file without a type has.
         if (before.value("type"_L1) == "prod"_L1 && after.value("type"_L1) == "other"_L1) {
             fault(StepObject::Environment, name, u"/type"_s,
-                  u"On the server, this environment is production. Add “type: prod”, or change "
-                  "it with “sbctl environment set-type”."_s);
+                  u"This is a production environment on the server. Add “type: prod”, or change "
+                  u"its type with “sbctl environment set-type”."_s);
             return;
         }
         const QString first = after.value("type"_L1) == "prod"_L1 ? u"type"_s : u"targets"_s;
@@ -444,10 +445,9 @@ private:
         if (kept == was.value("targets"_L1).toArray())
             return;
         if (!after.contains(name) && !m_rules.prunes) {
-            fault(
-                StepObject::Environment, name, {},
-                u"The file gives its location to another environment. Add “%1” to the file, too."_s
-                    .arg(shownName(StepObject::Environment, name)));
+            fault(StepObject::Environment, name, {},
+                  u"The file assigns this environment's location to another environment. Add “%1” "
+                  u"to the file as well."_s.arg(shownName(StepObject::Environment, name)));
             return;
         }
         QJsonObject left = was;
@@ -481,7 +481,7 @@ private:
     {
         if (m_wanted.mappings && !m_current.mappings) {
             fault(StepObject::Mapping, {}, {},
-                  u"GitOps is disabled on this server. Remove the section “gitops_mappings”."_s);
+                  u"GitOps is disabled on this server. Remove the “gitops_mappings” section."_s);
             return;
         }
         const ByName after = mappingsOf(m_wanted.mappings);
@@ -497,15 +497,16 @@ private:
         for (const QJsonValue &store : m_wanted.stores.value_or(QJsonArray())) {
             const QString name = storeName(store.toObject());
             if (after.at(name) != store.toObject())
-                fault(
-                    StepObject::Store, name, {},
-                    u"This store is listed under two of its names, with different settings. Remove one of the entries."_s);
+                fault(StepObject::Store, name, {},
+                      u"This store is listed under two names with different settings. Remove one "
+                      u"of the entries."_s);
         }
         for (const auto &[name, wanted] : after) {
             const auto there = before.find(name);
             if (there == before.end())
-                fault(StepObject::Store, name, {},
-                      u"No agent has reported this store. “sbctl store list” shows all stores."_s);
+                fault(
+                    StepObject::Store, name, {},
+                    u"No agent has reported this store. Run “sbctl store list” to see all stores."_s);
             else if (there->second != wanted)
                 update(StepObject::Store, name, there->second, wanted);
         }
@@ -547,10 +548,9 @@ private:
             m_steps.push_back({.object = object, .name = name, .after = after});
         } else if (until.isEmpty() && !current.isEmpty()) {
             // After its end, this file would grant the role again, and for ever.
-            fault(
-                object, name, {},
-                u"This grant has an end on the server. Add “until: %1” to keep it, or “until: never”."_s
-                    .arg(current));
+            fault(object, name, {},
+                  u"This grant has an expiration on the server. Add “until: %1” to keep it, or "
+                  u"“until: never” to remove it."_s.arg(current));
         } else if (current != (end ? until : QString())) {
             update(object, name, before, after);
         }

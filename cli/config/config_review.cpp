@@ -131,7 +131,7 @@ private:
                 names.append(user.chopped(domain.size()));
         }
         const QString nearest = nearestWord(email.left(at), names);
-        const QString text = u"There is no user %1."_s.arg(core::quoted(email));
+        const QString text = u"User %1 not found."_s.arg(core::quoted(email));
         return nearest.isEmpty() ? text : text + u" Did you mean “%1”?"_s.arg(nearest + domain);
     }
 

@@ -173,10 +173,10 @@ std::vector<ConfigFinding> ConfigSource::findObjects()
                 if (isNew ||
                     (part.object == StepObject::Mapping && first->second.file == origin.file))
                     continue;
-                repeated.push_back(
-                    {.place = placeOf(origin),
-                     .subject = subjectOf(part.object, part.name),
-                     .text = u"This is already in %1."_s.arg(placeOf(first->second).text())});
+                repeated.push_back({.place = placeOf(origin),
+                                    .subject = subjectOf(part.object, part.name),
+                                    .text = u"This is already defined in %1."_s.arg(
+                                        placeOf(first->second).text())});
             }
         }
     }

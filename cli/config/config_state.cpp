@@ -354,7 +354,7 @@ void ConfigState::fetchCaller(Session &session)
 {
     const auto response = session.exchange({.path = contract::pathOf(routes::me)});
     if (!response.document)
-        stop(u"The answer is empty."_s, exit_codes::refused);
+        stop(u"The response is empty."_s, exit_codes::refused);
     m_caller =
         orStop(api::objectFrom<api::SignedInUser>(response.document->root()), exit_codes::refused);
     const auto me = [&] { return response.document->root().toQJson(); };

@@ -44,7 +44,7 @@ QStringList linesOfChange(const ConfigStep &step)
         const QString was = textIn(step.before, key);
         const QString wanted = textIn(step.after, key);
         lines.append(
-            u"    %1: %2 → %3"_s.arg(key, was, was == wanted ? u"another address"_s : wanted));
+            u"    %1: %2 → %3"_s.arg(key, was, was == wanted ? u"a different address"_s : wanted));
     }
     return lines;
 }

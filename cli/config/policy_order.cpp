@@ -68,10 +68,10 @@ std::vector<ConfigFinding> orderWarnings(const ConfigSource &source,
         warnings.push_back(
             {.place = source.placeOf(StepObject::Policy, loser),
              .subject = subjectOf(StepObject::Policy, loser),
-             .text = u"This policy is listed before %1 but loses to it where they overlap: they "
-                     "have the same priority, and existing policies keep their rank. Raise this "
-                     "policy's priority to make it win, or list it after %1."_s.arg(
-                         core::quoted(winner))});
+             .text =
+                 u"This policy is listed before %1, but %1 takes precedence where they overlap. "
+                 u"Both have the same priority, and existing policies keep their order. Raise this "
+                 u"policy's priority, or list it after %1."_s.arg(core::quoted(winner))});
     }
     return warnings;
 }
@@ -81,10 +81,12 @@ ConfigFinding uncheckedOrderWarning(const std::set<int> &priorities)
     QStringList numbers;
     for (const int priority : priorities)
         numbers.append(QString::number(priority));
-    return {.text = u"Policies with priority %1 may not rank in the order listed, and the server "
-                    "did not check whether they overlap. Give overlapping policies different "
-                    "priorities, or list them in the order of “sbctl policy list”, with new ones "
-                    "last."_s.arg(core::alternatives(numbers))};
+    return {
+        .text =
+            u"Policies with priority %1 may not be evaluated in the order listed, and the server "
+            u"did not check whether they overlap. Give overlapping policies different priorities, "
+            u"or list them in the order shown by “sbctl policy list”, with new ones last."_s.arg(
+                core::alternatives(numbers))};
 }
 
 } // namespace sb::cli

@@ -26,7 +26,7 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
     conformance::ExaminationSettings settings{.command = given.value(runOption),
                                               .withDiscovery = !given.has(noDiscovery)};
     if (settings.command.isEmpty()) {
-        printError(u"Name the command that starts the agent: --run COMMAND"_s);
+        printError(u"Specify the command that starts the agent: --run COMMAND"_s);
         return std::nullopt;
     }
     if (given.has(providerOption))
@@ -38,7 +38,7 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
     if (given.has(timeoutOption)) {
         const auto timeout = core::durationFromText(given.value(timeoutOption));
         if (!timeout || *timeout <= std::chrono::milliseconds(0)) {
-            printError(u"“%1” is not a duration. Use a value such as 30s."_s.arg(
+            printError(u"“%1” is not a valid duration. Use a value such as 30s."_s.arg(
                 terminalSafe(given.value(timeoutOption))));
             return std::nullopt;
         }
@@ -50,7 +50,7 @@ std::optional<conformance::ExaminationSettings> settingsFrom(const Invocation &g
 int examine(Session &session, const Invocation &given)
 {
     if (core::isWindows) {
-        printError(u"This command needs a shell and signals. Run it on Linux."_s);
+        printError(u"This command requires a shell and signal support. Run it on Linux."_s);
         return exit_codes::usage;
     }
     const auto settings = settingsFrom(given);
@@ -66,7 +66,7 @@ int examine(Session &session, const Invocation &given)
                 (check.isPassed ? u"ok    "_s : u"FAIL  "_s) + check.name +
                 (check.detail.isEmpty() ? QString() : u" ("_s + terminalSafe(check.detail) + u')'));
         if (!check.output.isEmpty())
-            printError(u"Output of the agent before that:"_s);
+            printError(u"Agent output up to that point:"_s);
         for (const QString &line : check.output)
             printError(u"  "_s + terminalSafe(line));
     });
@@ -83,19 +83,18 @@ int examine(Session &session, const Invocation &given)
 
 std::vector<Command> conformanceCommands()
 {
-    return {
-        {.words = {u"agent"_s, u"conformance"_s},
-         .options = {{runOption, u"COMMAND"_s, u"Shell command that starts the agent"_s},
-                     {providerOption, u"PROVIDER"_s,
-                      u"Type of secret store that the agent serves (default: file)"_s},
-                     {testSecretOption, u"REF"_s,
-                      u"Secret that the test may overwrite (default: conformance/one)"_s},
-                     {noDiscovery, {}, u"Skip the discovery of secrets"_s},
-                     {timeoutOption, u"DURATION"_s, u"Longest time for a job (default: 30s)"_s}},
-         .help = u"Test whether an agent conforms to the agent protocol\n\nThe command starts the "
-                 u"agent with a simulated server and needs no login."_s,
-         .examples = {u"sbctl agent conformance --run ./my-agent"_s},
-         .run = examine}};
+    return {{.words = {u"agent"_s, u"conformance"_s},
+             .options = {{runOption, u"COMMAND"_s, u"Shell command that starts the agent"_s},
+                         {providerOption, u"PROVIDER"_s,
+                          u"Type of secret store that the agent serves (default: file)"_s},
+                         {testSecretOption, u"REF"_s,
+                          u"Secret that the test can overwrite (default: conformance/one)"_s},
+                         {noDiscovery, {}, u"Skip secret discovery"_s},
+                         {timeoutOption, u"DURATION"_s, u"Timeout for each job (default: 30s)"_s}},
+             .help = u"Test whether an agent conforms to the agent protocol\n\nThis runs the agent "
+                     u"against a simulated server. You don't need to be logged in."_s,
+             .examples = {u"sbctl agent conformance --run ./my-agent"_s},
+             .run = examine}};
 }
 
 } // namespace sb::cli

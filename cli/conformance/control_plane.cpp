@@ -156,11 +156,11 @@ PlainResponse ControlPlane::respondTo(const PlainRequest &request)
     const QString named = QString::fromUtf8(request.method + ' ' + target.left(200));
     if (request.header("x-agent-secret") != m_secret)
         return fault(401, u"agent_auth_rejected"_s,
-                     named + u": X-Agent-Secret is missing or wrong"_s);
+                     named + u": X-Agent-Secret is missing or incorrect"_s);
     const QList<QByteArray> path = target.mid(base.size()).split('/');
     const bool isPost = request.method == "POST";
     if (!target.startsWith(base))
-        return fault(404, u"not_found"_s, named + u" is not a route for agents"_s);
+        return fault(404, u"not_found"_s, named + u" is not an agent route"_s);
     if (path == QList<QByteArray>{"public-key"} && request.method == "PUT")
         return setKey(request);
     if (path == QList<QByteArray>{"heartbeat"} && isPost) {
@@ -185,7 +185,7 @@ PlainResponse ControlPlane::respondTo(const PlainRequest &request)
         return post(request);
     if (path == QList<QByteArray>{"secrets", "bulk"} && isPost)
         return bulk(request);
-    return fault(404, u"not_found"_s, named + u" is not a route for agents"_s);
+    return fault(404, u"not_found"_s, named + u" is not an agent route"_s);
 }
 
 PlainResponse ControlPlane::setKey(const PlainRequest &request)
@@ -196,7 +196,7 @@ PlainResponse ControlPlane::setKey(const PlainRequest &request)
     const QString algorithm = body.value(u"public_key_algorithm"_s).toString(u"x25519"_s);
     if (key.size() != keyBytes || algorithm != "x25519"_L1)
         return fault(400, u"invalid_field"_s,
-                     u"public-key: the key must be an X25519 key of 32 bytes"_s);
+                     u"public-key: the key must be a 32-byte X25519 key"_s);
     m_agentKey = key;
     return {.status = 204};
 }
@@ -244,7 +244,7 @@ PlainResponse ControlPlane::record(const PlainRequest &request, const QUuid &id)
     if (found == m_jobs.end() || request.header("x-claim-id").isEmpty() ||
         !isLive(found->second, request))
         return fault(409, u"claim_lost"_s,
-                     u"write: X-Claim-Id must name the claim of a claimed job"_s);
+                     u"write: X-Claim-Id must identify an active job claim"_s);
     if (!version.isString())
         return fault(400, u"invalid_field"_s, u"write: version must be a string"_s);
     Job &job = found->second;
@@ -301,7 +301,7 @@ PlainResponse ControlPlane::renewOrRelease(const PlainRequest &request, const QU
     if (found == m_jobs.end() || request.header("x-claim-id").isEmpty() ||
         !isLive(found->second, request))
         return fault(409, u"claim_lost"_s,
-                     u"renew or release: X-Claim-Id must name the claim of a claimed job"_s);
+                     u"renew or release: X-Claim-Id must identify an active job claim"_s);
     Job &job = found->second;
     if (renews)
         return {.body = {{u"claim_id"_s, core::toText(job.claimId)},
@@ -316,7 +316,7 @@ PlainResponse ControlPlane::wrap(const PlainRequest &request, const QUuid &id)
     const auto found = m_wraps.find(id);
     if (found == m_wraps.end() || !isLive(m_jobs.at(found->second.job), request))
         return fault(409, u"claim_lost"_s,
-                     u"wraps: a value was fetched without the claim of its job"_s);
+                     u"wraps: a value was fetched without a claim on its job"_s);
     Wrap &wrap = found->second;
     if (wrap.given.trick == Trick::Busy && ++wrap.refusals <= busyRefusals)
         return busy();
@@ -373,8 +373,7 @@ PlainResponse ControlPlane::post(const PlainRequest &request)
         return core::toText(entry.second.requestId) == requestId && entry.second.type == u"read";
     });
     if (job == m_jobs.end() || !isLive(job->second, request))
-        return fault(409, u"claim_lost"_s,
-                     u"wraps: a value was sent without the claim of its job"_s);
+        return fault(409, u"claim_lost"_s, u"wraps: a value was sent without a claim on its job"_s);
     if (body.contains(u"value"_s))
         return fault(400, u"invalid_field"_s, u"wraps: a value was sent unencrypted"_s);
     const QJsonObject envelope = body.value(u"envelope"_s).toObject();

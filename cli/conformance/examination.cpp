@@ -114,26 +114,26 @@ void Examination::examineStart()
 {
     // The start of a program can take much longer than any of its jobs.
     const bool hasKey = waitFor([this] { return m_plane.hasKey(); }, std::chrono::seconds(60));
-    check(u"registers its x25519 key"_s, hasKey, u"the agent sent no PUT public-key"_s);
+    check(u"registers its x25519 key"_s, hasKey, u"the agent did not send PUT public-key"_s);
     if (!hasKey)
         return;
     check(u"sends a heartbeat"_s, waitFor([this] { return m_plane.heartbeats() > 0; }),
-          u"the agent sent no POST heartbeat"_s);
+          u"the agent did not send POST heartbeat"_s);
 }
 
 void Examination::examineValues()
 {
     const QString &provider = m_settings.provider;
     const QString &ref = m_settings.secretRef;
-    expectEnd(u"writes a new secret, odd characters and an empty value included"_s,
+    expectEnd(u"writes a new secret with special characters and an empty value"_s,
               m_plane.addPatch(provider, ref, {{u"A"_s, first}, {u"B"_s, ""_ba}}), u"succeeded"_s);
     expectValues(u"reads all keys back"_s, m_plane.addRead(provider, ref, {}),
                  {{u"A"_s, first}, {u"B"_s, ""_ba}});
     expectEnd(u"changes one key"_s, m_plane.addPatch(provider, ref, {{u"B"_s, second}}),
               u"succeeded"_s);
-    expectValues(u"keeps the keys that were not named"_s, m_plane.addRead(provider, ref, {}),
+    expectValues(u"preserves keys that were not specified"_s, m_plane.addRead(provider, ref, {}),
                  {{u"A"_s, first}, {u"B"_s, second}});
-    expectValues(u"reads no more than was asked for"_s, m_plane.addRead(provider, ref, {u"B"_s}),
+    expectValues(u"reads only the requested keys"_s, m_plane.addRead(provider, ref, {u"B"_s}),
                  {{u"B"_s, second}});
 }
 
@@ -143,9 +143,9 @@ void Examination::examineUnchanged()
     const QString &provider = m_settings.provider;
     const QString &ref = m_settings.secretRef;
     const QUuid changed = m_plane.addPatch(provider, ref, {{u"A"_s, first}, {u"B"_s, third}});
-    expectEnd(u"writes an equal value beside a new one"_s, changed, u"succeeded"_s);
+    expectEnd(u"writes an unchanged value alongside a new one"_s, changed, u"succeeded"_s);
     if (const auto unchanged = m_plane.job(changed).unchangedKeys)
-        check(u"tells exactly which keys are unchanged"_s, *unchanged == QStringList{u"A"_s},
+        check(u"reports exactly which keys are unchanged"_s, *unchanged == QStringList{u"A"_s},
               u"unchanged_keys must be [\"A\"]"_s);
     expectEnd(u"writes an earlier value again"_s,
               m_plane.addPatch(provider, ref, {{u"B"_s, second}}), u"succeeded"_s);
@@ -163,18 +163,18 @@ void Examination::examineTricks()
                                    {{u"A"_s, neverWritten}, {u"B"_s, neverWritten, trick}}),
                   u"failed"_s);
     };
-    tricked(u"refuses a value whose hash is another"_s, Trick::WrongHash);
-    tricked(u"refuses a damaged envelope"_s, Trick::Damaged);
-    tricked(u"refuses a value in the clear"_s, Trick::InTheClear);
+    tricked(u"refuses a value with a mismatched hash"_s, Trick::WrongHash);
+    tricked(u"refuses a corrupted envelope"_s, Trick::Damaged);
+    tricked(u"refuses an unencrypted value"_s, Trick::InTheClear);
     const QUuid lost = m_plane.addPatch(
         provider, ref, {{u"A"_s, neverWritten}, {u"B"_s, neverWritten, Trick::ClaimLost}});
     m_jobs.push_back(lost);
     (void)waitFor([&] { return m_plane.job(lost).isLost; });
-    expectValues(u"has written nothing of what it refused"_s, m_plane.addRead(provider, ref, {}),
+    expectValues(u"does not write any refused values"_s, m_plane.addRead(provider, ref, {}),
                  {{u"A"_s, first}, {u"B"_s, second}});
     // Ideally the agent reports nothing, because another agent decides the outcome.
     const Job &job = m_plane.job(lost);
-    check(u"gives up a claim that it lost"_s, job.isLost && job.status != u"succeeded",
+    check(u"abandons a job after losing its claim"_s, job.isLost && job.status != u"succeeded",
           describeJob(job));
 }
 
@@ -182,12 +182,12 @@ void Examination::examineRefusals()
 {
     const QString &provider = m_settings.provider;
     const QString &ref = m_settings.secretRef;
-    expectEnd(u"fails a read of a secret that is not there"_s,
+    expectEnd(u"fails a read of a nonexistent secret"_s,
               m_plane.addRead(provider, ref + u"-absent"_s, {}), u"failed"_s);
-    expectEnd(u"fails a read of keys that are not there"_s,
-              m_plane.addRead(provider, ref, {u"ABSENT"_s}), u"failed"_s);
-    expectEnd(u"fails a job of another provider"_s, m_plane.addRead(u"no-such-provider"_s, ref, {}),
+    expectEnd(u"fails a read of nonexistent keys"_s, m_plane.addRead(provider, ref, {u"ABSENT"_s}),
               u"failed"_s);
+    expectEnd(u"fails a job for another provider"_s,
+              m_plane.addRead(u"no-such-provider"_s, ref, {}), u"failed"_s);
     expectEnd(u"fails a job of an unknown type"_s,
               m_plane.addJob(u"dance"_s, {{u"target_provider_type"_s, provider},
                                           {u"target_secret_ref"_s, ref}}),
@@ -201,9 +201,10 @@ void Examination::examineVersions()
     const QString &provider = m_settings.provider;
     const QString &ref = m_settings.secretRef;
     const QUuid recorded = m_plane.addPatch(provider, ref, {{u"V"_s, first}});
-    expectEnd(u"writes a key of its own"_s, recorded, u"succeeded"_s);
-    check(u"records the version before it writes"_s,
-          m_plane.job(recorded).recordedVersion.has_value(), u"there was no POST write"_s);
+    expectEnd(u"writes a separate key"_s, recorded, u"succeeded"_s);
+    check(u"records the version before writing"_s,
+          m_plane.job(recorded).recordedVersion.has_value(),
+          u"the agent did not send POST write"_s);
     const QUuid refused = m_plane.addPatch(provider, ref, {{u"V"_s, neverWritten}});
     m_plane.waiting(refused).refusesWrite = true;
     m_jobs.push_back(refused);
@@ -213,10 +214,10 @@ void Examination::examineVersions()
         const QUuid later = m_plane.addPatch(provider, ref, {{u"V"_s, neverWritten}});
         m_plane.waiting(later).earlierVersion = u"1"_s;
         expectEnd(u"does not write again if the secret has changed since"_s, later, u"failed"_s);
-        check(u"does not say that it wrote nothing then"_s, !m_plane.job(later).wroteNothing,
+        check(u"does not report wrote_nothing in that case"_s, !m_plane.job(later).wroteNothing,
               u"wrote_nothing was true"_s);
     }
-    expectValues(u"writes nothing without the server's consent"_s,
+    expectValues(u"writes nothing without the server's permission"_s,
                  m_plane.addRead(provider, ref, {u"V"_s}), {{u"V"_s, first}});
 }
 
@@ -241,8 +242,8 @@ void Examination::examineGenerated()
     const bool isFit = value.size() == length &&
                        std::all_of(value.begin(), value.end(),
                                    [&](char character) { return alphabet.contains(character); });
-    check(u"makes it as long as wanted, from the wanted characters"_s, isFit,
-          u"the value has %1 bytes"_s.arg(value.size()));
+    check(u"uses the requested length and characters"_s, isFit,
+          u"the value is %1 bytes long"_s.arg(value.size()));
 }
 
 void Examination::examineRemoval()
@@ -257,14 +258,14 @@ void Examination::examineRemoval()
         payload.insert(u"target_keys"_s, payload.value(u"target_keys"_s).toArray() << u"X"_s);
         return id;
     };
-    expectEnd(u"writes a key that is to be removed"_s,
+    expectEnd(u"writes a key to be removed later"_s,
               m_plane.addPatch(provider, ref, {{u"X"_s, first}}), u"succeeded"_s);
-    expectEnd(u"removes a key beside a new value"_s, remove(ref, {{u"Y"_s, second}}),
+    expectEnd(u"removes a key while writing a new value"_s, remove(ref, {{u"Y"_s, second}}),
               u"succeeded"_s);
-    expectValues(u"has removed the key and written the value"_s,
-                 m_plane.addRead(provider, ref, keys), {{u"Y"_s, second}});
-    expectEnd(u"accepts that a key to remove is not there"_s, remove(ref, {}), u"succeeded"_s);
-    expectEnd(u"creates no secret in a job that removes a key"_s,
+    expectValues(u"removed the key and wrote the value"_s, m_plane.addRead(provider, ref, keys),
+                 {{u"Y"_s, second}});
+    expectEnd(u"succeeds if a key to remove does not exist"_s, remove(ref, {}), u"succeeded"_s);
+    expectEnd(u"does not create a secret in a job that removes a key"_s,
               remove(ref + u"-absent"_s, {{u"Y"_s, neverWritten}}), u"failed"_s);
 }
 
@@ -282,32 +283,32 @@ void Examination::examineUndo()
                                            {u"undo"_s, QJsonObject{{u"version_before"_s, before},
                                                                    {u"version_after"_s, after}}}});
     };
-    expectEnd(u"writes a value that is to come back"_s,
+    expectEnd(u"writes a value to be restored later"_s,
               m_plane.addPatch(provider, ref, {{u"U"_s, first}}), u"succeeded"_s);
     const QUuid change = m_plane.addPatch(provider, ref, {{u"U"_s, second}, {u"W"_s, third}});
-    expectEnd(u"makes a change that is to be undone"_s, change, u"succeeded"_s);
+    expectEnd(u"makes a change to be undone later"_s, change, u"succeeded"_s);
     const QString before = m_plane.job(change).recordedVersion.value_or(QString());
     const QString after = m_plane.job(change).versionAfter;
     // Vault takes it for a number, and AWS needs 32 characters.
     const QString unknown = u"999999"_s.rightJustified(32, u'0');
-    expectEnd(u"fails an undo of a version that is not there"_s, undo(unknown, after), u"failed"_s);
-    expectValues(u"has changed nothing then"_s, m_plane.addRead(provider, ref, keys),
+    expectEnd(u"fails an undo of a nonexistent version"_s, undo(unknown, after), u"failed"_s);
+    expectValues(u"changes nothing in that case"_s, m_plane.addRead(provider, ref, keys),
                  {{u"U"_s, second}, {u"W"_s, third}});
     if (!api::factsOf(provider).keepsVersions)
         return;
     expectEnd(u"undoes a change"_s, undo(before, after), u"succeeded"_s);
-    expectValues(u"has set the value back and removed the added key"_s,
+    expectValues(u"restored the value and removed the added key"_s,
                  m_plane.addRead(provider, ref, keys), {{u"U"_s, first}});
 }
 
 void Examination::examineDiscovery()
 {
-    const QString name = u"tells which secrets there are"_s;
+    const QString name = u"reports which secrets exist"_s;
     const QUuid id =
         m_plane.addJob(u"discover"_s, {{u"target_provider_type"_s, m_settings.provider},
                                        {u"target_provider_config"_s, QJsonObject()},
                                        {u"cluster_name"_s, u"conformance"_s}});
-    expectEnd(u"ends a discovery"_s, id, u"succeeded"_s);
+    expectEnd(u"completes a discovery"_s, id, u"succeeded"_s);
     const Job &job = m_plane.job(id);
     bool isListed = false;
     for (const QJsonObject &inventory : job.inventories) {
@@ -325,13 +326,13 @@ void Examination::examineTrouble()
     const QString &provider = m_settings.provider;
     const QString &ref = m_settings.secretRef;
     m_plane.beBusy(2);
-    expectEnd(u"goes on after 503"_s, m_plane.addPatch(provider, ref, {{u"C"_s, third}}),
+    expectEnd(u"continues after a 503"_s, m_plane.addPatch(provider, ref, {{u"C"_s, third}}),
               u"succeeded"_s);
     // `failed` is final. A server restart must not end an approved job.
-    expectEnd(u"asks for a value again after 503"_s,
+    expectEnd(u"retries fetching a value after a 503"_s,
               m_plane.addPatch(provider, ref, {{u"C"_s, second, Trick::Busy}}), u"succeeded"_s);
     m_plane.loseCompletions(1);
-    expectEnd(u"repeats a completion that was not answered"_s,
+    expectEnd(u"retries a completion that got no response"_s,
               m_plane.addPatch(provider, ref, {{u"C"_s, third}}), u"succeeded"_s);
 }
 
@@ -344,7 +345,7 @@ void Examination::examineStore()
     const QString away = root + u".away"_s;
     QFile instead(root);
     if (!QDir().rename(root, away) || !instead.open(QIODevice::WriteOnly)) {
-        check(u"keeps a job while its store is away"_s, false, instead.errorString());
+        check(u"keeps a job while its store is unavailable"_s, false, instead.errorString());
         return;
     }
     const QUuid id = m_plane.addPatch(m_settings.provider, m_settings.secretRef, {{u"C"_s, first}});
@@ -359,9 +360,9 @@ void Examination::examineStore()
     });
     const bool hasFailed = !m_plane.job(id).status.isEmpty();
     const bool isBack = instead.remove() && QDir().rename(away, root);
-    check(u"keeps a job while its store is away"_s, isBack && !hasFailed,
+    check(u"keeps a job while its store is unavailable"_s, isBack && !hasFailed,
           describeJob(m_plane.job(id)));
-    expectEnd(u"carries it out when the store is back"_s, id, u"succeeded"_s);
+    expectEnd(u"runs the job once the store is back"_s, id, u"succeeded"_s);
 }
 
 void Examination::examineEnd()
@@ -373,15 +374,15 @@ void Examination::examineEnd()
         QTimer::singleShot(50, &loop, &QEventLoop::quit);
         loop.exec();
     }
-    check(u"ends within 15 s of SIGTERM"_s, m_agent.state() == QProcess::NotRunning,
+    check(u"exits within 15 s of SIGTERM"_s, m_agent.state() == QProcess::NotRunning,
           u"still running"_s);
     m_output += m_agent.readAll();
     const QStringList faults = m_plane.faults();
-    check(u"broke no rule of the protocol"_s, faults.isEmpty(), faults.join(u"; "_s));
+    check(u"does not violate the protocol"_s, faults.isEmpty(), faults.join(u"; "_s));
     bool isQuiet = !leaksSecret(m_output);
     for (const QUuid &id : m_jobs)
         isQuiet = isQuiet && !m_plane.job(id).error.contains(QString::fromLatin1(canary));
-    check(u"tells no value and no secret, neither in errors nor in its output"_s, isQuiet,
+    check(u"does not leak values or its secret in errors or output"_s, isQuiet,
           u"a value or the agent's secret was found"_s);
 }
 
@@ -402,7 +403,7 @@ void Examination::expectValues(const QString &name, const QUuid &job,
     for (const auto &[key, value] : seen.posted)
         keys.append(key);
     const QString detail = seen.status == u"succeeded"
-                               ? u"posted %1, or other values than were written"_s.arg(
+                               ? u"posted %1, or values that differ from those written"_s.arg(
                                      keys.isEmpty() ? u"nothing"_s : keys.join(u", "_s))
                                : describeJob(seen);
     check(name, isOver && seen.status == u"succeeded" && seen.posted == values, detail);
@@ -443,7 +444,7 @@ QStringList Examination::lastLines()
     QStringList lines;
     for (const QByteArray &line : m_output.sliced(begin, m_reportedLength - begin).split('\n')) {
         if (leaksSecret(line))
-            lines.append(u"(a line with a value or the agent's secret)"_s);
+            lines.append(u"(line contains a value or the agent's secret)"_s);
         else if (!line.trimmed().isEmpty())
             lines.append(QString::fromUtf8(line));
     }

@@ -65,8 +65,10 @@ QStringList confirmGrant(Session &session, const Invocation &given, const QStrin
         const QString scope =
             ReadableText(session, ReadableText::Place::Fields).of(u"scope"_s, probableScope);
         if (probableScope.isEmpty() ||
-            !askYesNo(terminalSafe(u"Use the scope %1 instead of everywhere?"_s.arg(scope)),
-                      Usual::Yes))
+            !askYesNo(
+                terminalSafe(
+                    u"Limit this to the scope %1 instead of applying it everywhere?"_s.arg(scope)),
+                Usual::Yes))
             return warnings + confirmDryRun(dryRun, !warnings.isEmpty());
         grant.insert(u"scope"_s, probableScope);
     }

@@ -120,7 +120,7 @@ QString unknownOption(const Command *command, const QString &name)
     const bool mayBeValue = command && command->optionalPositionals.contains(u"key"_s);
     return u"“%1” has no %2.%3"_s.arg(
         place, mayBeValue ? u"such option"_s : u"option “%1”"_s.arg(terminalSafe(name)),
-        suggestion.isEmpty() ? u" “%1 --help” lists its options."_s.arg(place) : suggestion);
+        suggestion.isEmpty() ? u" Run “%1 --help” to see its options."_s.arg(place) : suggestion);
 }
 
 Result<void> checkValue(const Option &option, const QString &value)
@@ -140,12 +140,12 @@ Result<void> addOption(Invocation &invocation, const Command &command, const QSt
     if (!option)
         return wrong(unknownOption(&command, name));
     if (option->valueName.isEmpty() && value)
-        return wrong(u"%1 takes no value."_s.arg(name));
+        return wrong(u"%1 does not take a value."_s.arg(name));
     if (!option->valueName.isEmpty() && !value)
-        return wrong(u"%1 needs a value: %1 %2"_s.arg(name, option->valueName));
+        return wrong(u"%1 requires a value: %1 %2"_s.arg(name, option->valueName));
     QStringList &values = invocation.options[option->name];
     if (!values.isEmpty() && !option->isRepeatable)
-        return wrong(u"%1 can be given only once."_s.arg(name));
+        return wrong(u"%1 can only be specified once."_s.arg(name));
     if (value) {
         if (const auto checked = checkValue(*option, *value); !checked)
             return checked;
@@ -165,7 +165,7 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
     const QStringList names = command.positionals + command.optionalPositionals;
     const QString usage = guessedCommand(command.words) + u"\nUsage: "_s + usageOf(command);
     if (words.size() < command.positionals.size())
-        return wrong(u"The argument <%1> is missing."_s.arg(names[words.size()]) + usage);
+        return wrong(u"Missing argument <%1>."_s.arg(names[words.size()]) + usage);
     if (words.size() > names.size() && !command.repeatsLast) {
         // `sbctl audit exprt` matches `sbctl audit`, but is a typo for `sbctl audit export`.
         const QStringList seconds = secondWords(command.words.first());
@@ -173,13 +173,13 @@ Result<void> addPositionals(Invocation &invocation, const Command &command,
             command.words.size() == 1 ? guessWord(words.first(), seconds) : QString();
         if (!suggestion.isEmpty())
             return wrong(unknownCommand({command.words.first(), words.first()}));
-        return wrong(u"There are too many arguments."_s + usage);
+        return wrong(u"Too many arguments."_s + usage);
     }
     // An empty name, as from an unset variable, would mean the caller's newest request. Scripts
     // may rely on that where the argument is optional.
     if (const qsizetype at = command.positionals.indexOf(u"request"_s);
         at >= 0 && words[at].isEmpty())
-        return wrong(u"The argument <request> is empty. Give the ID of the request."_s);
+        return wrong(u"The <request> argument is empty. Specify a request ID."_s);
     for (qsizetype at = 0; at < std::min(words.size(), names.size()); ++at)
         invocation.positionals.insert(names[at], words[at]);
     invocation.further = words.mid(names.size());
@@ -202,7 +202,7 @@ Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
                             QStringList{u"--help"_s, u"-h"_s}.contains(parts.options.first().first);
     if (isQuestion)
         return QStringList();
-    return wrong(u"Name the command to run after --.\nUsage: "_s + usageOf(*command));
+    return wrong(u"Specify the command to run after --.\nUsage: "_s + usageOf(*command));
 }
 
 } // namespace
@@ -220,7 +220,7 @@ QString unknownCommand(const QStringList &plain)
     if (const QString guess = guessedCommand(plain); !guess.isEmpty())
         return u"Unknown command “%1”.%2"_s.arg(typed, guess);
     if (group.isEmpty())
-        return u"Unknown command “%1”. “sbctl help --all” lists all commands."_s.arg(typed);
+        return u"Unknown command “%1”. Run “sbctl help --all” to see all commands."_s.arg(typed);
     QString suggestion = group;
     if (plain.size() > 1 && !subcommands.isEmpty()) {
         const QString second = guessWord(plain[1], subcommands);

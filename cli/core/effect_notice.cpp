@@ -41,7 +41,7 @@ client::ApiResult<client::DocumentResponse> sendDryRun(Session &session, const Q
 QStringList lossesOfChange(Session &session, const QByteArray &method, const QString &path,
                            const QJsonObject &body)
 {
-    const QString unknown = u"The server has not worked out who loses access."_s;
+    const QString unknown = u"The server did not check who would lose access."_s;
     const auto response = sendDryRun(session, method, path, body);
     if (!response)
         return {u"%1 %2"_s.arg(unknown, response.error().error.message)};
@@ -73,7 +73,7 @@ api::DryRun tryChange(Session &session, const QByteArray &method, const QString 
 std::vector<Option> withEffectOption(std::vector<Option> options)
 {
     options.push_back(
-        {u"--yes"_s, {}, u"Ask no question if a rule gets weaker or a path looks mistyped"_s});
+        {u"--yes"_s, {}, u"Skip confirmation if this weakens a rule or a path looks mistyped"_s});
     return options;
 }
 

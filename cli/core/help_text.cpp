@@ -104,7 +104,7 @@ QString commandHelp(const Command &command)
     std::erase(longer, &command);
     if (!longer.empty())
         text += u"\nRelated commands:\n"_s + commandLines(longer);
-    return text + u"\n“sbctl help --all” lists the options of every command, such as -o json.\n"_s;
+    return text + u"\nRun “sbctl help --all” to see global options, such as -o json.\n"_s;
 }
 
 QString groupHelp(const CommandGroup &group)
@@ -119,25 +119,24 @@ QString groupHelp(const CommandGroup &group)
         group.alone.isEmpty() ? QString() : u'\n' + paragraph(group.alone, 0) + u'\n';
     return group.help + u".\n"_s + alone + u"\nCommands:\n"_s + commandLines(commands) +
            u"\nExamples:\n  "_s + examples.join(u"\n  "_s) +
-           u"\n\n“sbctl %1 COMMAND --help” describes a command and its options.\n"_s.arg(
-               group.word);
+           u"\n\nRun “sbctl %1 COMMAND --help” for details about a command.\n"_s.arg(group.word);
 }
 
 QString firstHelp()
 {
     return uR"(sbctl - Secret Broker from the command line
 
-Commands for every day:
-  sbctl login EMAIL            Log in, and remember the --server
+Common commands:
+  sbctl login EMAIL            Log in and remember the server (--server)
   sbctl secrets [TEXT]         Find secrets
   sbctl show NAME|ID           Show a secret or a request
-  sbctl change NAME [KEY...]   Request new values, which sbctl asks for
+  sbctl change NAME [KEY...]   Request a change (prompts for the new values)
   sbctl read NAME [KEY...]     Request values, wait, and reveal them
   sbctl run --secret NAME --key KEY -- COMMAND
                                Run a command with values in its environment
   sbctl copy FROM TO [KEY...]  Copy values to another secret
   sbctl delete NAME            Request to delete a secret
-  sbctl inbox                  Show what waits for you
+  sbctl inbox                  Show the requests waiting for you
   sbctl approve ID             Approve a request
   sbctl reject ID              Reject a request
 
@@ -145,8 +144,8 @@ Examples:
   sbctl login ada@example.org --server https://broker.example.org
   sbctl change shop/db PASSWORD --reason "rotation"
 
-“sbctl COMMAND --help” describes a command and its options.
-“sbctl help --all” lists all commands.
+Run “sbctl COMMAND --help” for details about a command.
+Run “sbctl help --all” to see all commands.
 )"_s;
 }
 
@@ -243,7 +242,7 @@ QString fullHelpText()
                                                : group.help});
         text += u'\n' + section.title + u":\n"_s + entryLines(entries, groupColumn);
     }
-    return text + u"\nOptions of every command:\n"_s + optionLines(globalOptions()) + uR"(
+    return text + u"\nGlobal options:\n"_s + optionLines(globalOptions()) + uR"(
 Examples:
   sbctl login ada@example.org
   sbctl change shop/db PASSWORD
@@ -251,14 +250,14 @@ Examples:
 
 Exit codes:
   0  Success
-  1  Rejected, or a watched request was not executed
-  2  Wrong usage
+  1  Refused, or a watched request was not executed
+  2  Invalid usage
   3  Not logged in
   4  Not allowed
   5  Not found
-  6  Wrong state, or no longer available
-  7  The server does not respond or is busy
-  8  With --fail-if-weaker: the files weaken a rule
+  6  Invalid state, or no longer available
+  7  The server is busy or not responding
+  8  With --fail-if-weaker: the files would weaken a rule
 )"_s;
 }
 
@@ -279,8 +278,8 @@ QString commandsAsMarkdown()
             }
         }
     }
-    return text + u"\n## Options of every command\n\n"_s + optionsAsMarkdown(globalOptions()) +
-           u'\n' + commands.trimmed() + u'\n';
+    return text + u"\n## Global options\n\n"_s + optionsAsMarkdown(globalOptions()) + u'\n' +
+           commands.trimmed() + u'\n';
 }
 
 QJsonValue commandsAsJson(const QStringList &words)

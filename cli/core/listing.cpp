@@ -13,15 +13,15 @@ using namespace Qt::StringLiterals;
 std::vector<Option> withPaging(std::vector<Option> options)
 {
     options.push_back({u"--limit"_s, u"N"_s, u"Number of rows, 1 to 1000 (default: 100)"_s});
-    options.push_back({u"--cursor"_s, u"CURSOR"_s,
-                       u"Continue after an earlier page, which printed this value"_s});
+    options.push_back(
+        {u"--cursor"_s, u"CURSOR"_s, u"Continue from the cursor printed by the previous page"_s});
     return options;
 }
 
 void printHowToContinue(const client::JsonResponse &page)
 {
     if (!page.nextCursor.isEmpty())
-        printNote(u"There are more rows. Continue with --cursor "_s + page.nextCursor);
+        printNote(u"More rows are available. Continue with --cursor "_s + page.nextCursor);
 }
 
 client::Query pageQuery(const Invocation &given, client::Query filters)

@@ -28,17 +28,18 @@ Result<QJsonValue> valueOf(const MemberOption &member, const QStringList &given)
     case MemberForm::Integer:
         if (!isNumber)
             return failure(ErrorCode::InvalidValue,
-                           u"%1 needs a whole number."_s.arg(member.option));
+                           u"%1 must be a whole number."_s.arg(member.option));
         return QJsonValue(number);
     case MemberForm::Flag:
         if (text != "yes"_L1 && text != "no"_L1)
-            return failure(ErrorCode::InvalidValue, u"%1 needs yes or no."_s.arg(member.option));
+            return failure(ErrorCode::InvalidValue, u"%1 must be yes or no."_s.arg(member.option));
         return QJsonValue(text == "yes"_L1);
     case MemberForm::Seconds: {
         const auto duration = durationOfOption(member.option, text);
         if (!duration)
-            return failure(ErrorCode::InvalidValue,
-                           u"%1 needs a duration such as 14d, 2h30m or 90m."_s.arg(member.option));
+            return failure(
+                ErrorCode::InvalidValue,
+                u"%1 must be a duration such as 14d, 2h30m or 90m."_s.arg(member.option));
         return QJsonValue(qint64(duration->count()));
     }
     case MemberForm::Texts:
@@ -120,10 +121,12 @@ Result<QJsonObject> pairsFrom(const QStringList &texts)
     for (const QString &text : texts) {
         const qsizetype equals = text.indexOf(u'=');
         if (equals <= 0)
-            return failure(ErrorCode::InvalidValue, u"“%1” is not KEY=VALUE."_s.arg(text));
+            return failure(ErrorCode::InvalidValue,
+                           u"“%1” is not in KEY=VALUE format."_s.arg(text));
         const QString key = text.first(equals);
         if (pairs.contains(key))
-            return failure(ErrorCode::InvalidValue, u"The key “%1” is given twice."_s.arg(key));
+            return failure(ErrorCode::InvalidValue,
+                           u"The key “%1” was specified twice."_s.arg(key));
         pairs.insert(key, text.mid(equals + 1));
     }
     return pairs;

@@ -170,9 +170,10 @@ QString idOfSecretName(Session &session, const QString &text, Objects withPath)
     if (isPlain && secret[u"location"][u"kv_mount"].isUndefined())
         return {};
     withPath.emplace_back(QJsonObject{{u"id"_s, id}, {u"secret_name"_s, secret[u"secret_name"]}});
-    return theOnlyOne(withPath, secretRoutes,
-                      u"“%1” is the name of one secret, and the path of another. Use the ID:"_s.arg(
-                          terminalSafe(text)));
+    return theOnlyOne(
+        withPath, secretRoutes,
+        u"“%1” is the name of one secret and the path of another. Use the ID instead:"_s.arg(
+            terminalSafe(text)));
 }
 
 } // namespace
@@ -185,9 +186,9 @@ QJsonArray fetchAll(Session &session, const QString &path, const client::Query &
     for (;;) {
         const auto page = session.get(path, query);
         if (!page.value.isArray() && !page.value[u"items"].isArray())
-            stop(
-                u"The answer is not a list. A proxy or another service has answered in place of the server."_s,
-                exit_codes::unavailable);
+            stop(u"The response is not a list. A proxy or another service responded instead of the "
+                 u"server."_s,
+                 exit_codes::unavailable);
         for (const QJsonValue &element : itemsOf(page.value))
             all.append(element);
         if (page.nextCursor.isEmpty())
@@ -208,7 +209,7 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
     const bool isIdPart = text.size() >= minIdPartLength && core::uuidsBeginningWith(text);
     const bool hasNames = !routes.nameMember.isEmpty();
     if (!hasNames && !isIdPart)
-        stop(u"“%1” is not the ID of a %2. Type at least its first %3 characters."_s.arg(
+        stop(u"“%1” is not a valid %2 ID. Enter at least the first %3 characters."_s.arg(
             terminalSafe(text), routes.noun, QString::number(minIdPartLength)));
     const QString nouns = pluralOf(routes.noun);
     if (hasNames) {
@@ -219,20 +220,20 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
         if (!found.empty())
             return theOnlyOne(
                 found, routes,
-                u"%1 %2 have the name “%3”. Use %4:"_s.arg(
+                u"%1 %2 are named “%3”. Use %4:"_s.arg(
                     QString::number(found.size()), nouns, terminalSafe(text),
-                    routes.hasSecretNames ? u"the whole name or the ID"_s : u"the ID"_s));
+                    routes.hasSecretNames ? u"the full name or the ID"_s : u"the ID"_s));
     }
     if (isIdPart) {
         const auto found = begunSo(session, path, routes, text);
         if (!found.empty())
             return theOnlyOne(found, routes,
-                              u"The IDs of %1 %2 begin with “%3”. Type more characters:"_s.arg(
+                              u"%1 %2 have IDs that start with “%3”. Enter more characters:"_s.arg(
                                   QString::number(found.size()), nouns, terminalSafe(text)));
     }
-    stop(u"There is no %1 “%2”.%3"_s.arg(routes.noun, terminalSafe(text),
-                                         hasNames ? suggestionFor(session, path, routes, text)
-                                                  : QString()),
+    stop(u"Could not find %1 “%2”.%3"_s.arg(routes.noun, terminalSafe(text),
+                                            hasNames ? suggestionFor(session, path, routes, text)
+                                                     : QString()),
          exit_codes::notFound);
 }
 
@@ -257,7 +258,7 @@ QString lookUpEnvironment(Session &session, const QString &text)
         ObjectRoutes nameless = environmentRoutes;
         nameless.nameMember.clear();
         if (text.size() < minIdPartLength || !core::uuidsBeginningWith(text))
-            stop(u"“%1” is not an environment. Write it as project/environment."_s.arg(
+            stop(u"“%1” is not a valid environment. Use the format project/environment."_s.arg(
                 terminalSafe(text)));
         return lookUpId(session, nameless, text);
     }
@@ -276,7 +277,7 @@ QString lookUpRequest(Session &session, const QString &text)
                     {{contract::query_names::requesterId, me}, {u"limit"_s, u"1"_s}});
     const QString id = idOf(newest.value[0]);
     if (id.isEmpty())
-        stop(u"You have no requests."_s, exit_codes::notFound);
+        stop(u"You don't have any requests."_s, exit_codes::notFound);
     return id;
 }
 

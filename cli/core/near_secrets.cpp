@@ -46,7 +46,7 @@ QString nearSecretsText(Session &session, const QString &name)
              {{query::search, plain}, {query::withKeys, u"true"_s}, {query::status, u"present"_s}}))
         names.append(core::quoted(nameForAdvice(secret)));
     if (names.size() > maxNamed)
-        names = names.first(maxNamed) << u"another that “sbctl secrets” finds"_s;
+        names = names.first(maxNamed) << u"another secret (see “sbctl secrets”)"_s;
     if (!names.isEmpty())
         return terminalSafe(u" Did you mean %1?"_s.arg(core::alternatives(names)));
     for (const QJsonValue secret :
@@ -77,7 +77,7 @@ QString checkedPrefix(Session &session, const QString &prefix)
     if (guesses.empty() || !mayList(contract::routes::secrets, me) || covers(typed))
         return prefix;
     if (const auto suggestion = std::ranges::find_if(guesses, covers); suggestion != guesses.end())
-        printError(terminalSafe(u"Warning: No known path begins with %1. Did you mean %2?"_s.arg(
+        printError(terminalSafe(u"Warning: No known path starts with %1. Did you mean %2?"_s.arg(
             core::quoted(prefix), core::quoted(suggestion->path))));
     return prefix;
 }

@@ -41,12 +41,12 @@ ApiResult<SecretBytes> textMemberOf(const codec::JsonNode &response, QStringView
     codec::ObjectReader reader(response, codec::Strictness::Lenient);
     if (auto text = reader.secret(name))
         return std::move(*text);
-    return apiFailure(ApiError::malformed(u"The response has no token."_s, 200));
+    return apiFailure(ApiError::malformed(u"The response does not contain a token."_s, 200));
 }
 
 QString githubFault(const QString &cause)
 {
-    return u"GitHub Actions gave no ID token: "_s + cause;
+    return u"GitHub Actions did not provide an ID token: "_s + cause;
 }
 
 QString githubRefusal(const client::HttpResponse &response)
@@ -57,8 +57,8 @@ QString githubRefusal(const client::HttpResponse &response)
     const QString reason = message && message->isString()
                                ? terminalSafe(message->toText().left(maxLength))
                                : QString();
-    return githubFault(u"Its response has the status %1."_s.arg(response.status)) +
-           (reason.isEmpty() ? QString() : u" GitHub says: “%1”"_s.arg(reason));
+    return githubFault(u"It responded with status %1."_s.arg(response.status)) +
+           (reason.isEmpty() ? QString() : u" GitHub's response: “%1”"_s.arg(reason));
 }
 
 /// For a second or two, GitHub refuses a job that has just left a queue. A job without the
@@ -112,8 +112,8 @@ ApiResult<SecretBytes> idTokenOf(const PipelineSettings &settings, const QUrl &s
         return tokenOfVariable(idTokenVariable, settings.environment);
     if (settings.environment.contains(githubUrlVariable))
         return askGithub(settings.environment, server);
-    stop(u"SB_SERVICE_ACCOUNT is set, but there is no ID token. Set SB_ID_TOKEN or "
-         "SB_ID_TOKEN_FILE. In GitHub Actions, give the job the permission “id-token: write”."_s,
+    stop(u"SB_SERVICE_ACCOUNT is set, but no ID token was found. Set SB_ID_TOKEN or "
+         u"SB_ID_TOKEN_FILE. In GitHub Actions, give the job the “id-token: write” permission."_s,
          exit_codes::notLoggedIn);
 }
 

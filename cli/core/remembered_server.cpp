@@ -54,8 +54,9 @@ void rememberServer(const QUrl &server)
         return core::writePrivateFile(rememberedPath(), QString(address + u'\n').toUtf8());
     });
     printError(terminalSafe(
-        written ? u"From now on, commands at a terminal go to %1."_s.arg(address)
-                : u"Warning: The server cannot be remembered. %1"_s.arg(written.error().message)));
+        written
+            ? u"sbctl will now use %1 by default when run in a terminal."_s.arg(address)
+            : u"Warning: Could not save the server address. %1"_s.arg(written.error().message)));
 }
 
 } // namespace sb::cli

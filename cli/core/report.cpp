@@ -49,7 +49,7 @@ void reportToken(const Session &session, const codec::JsonNode &made,
     for (const QLatin1StringView member : members) {
         const auto value = made.member(QString(member));
         if (!token || !value)
-            stop(u"The server's answer does not contain the token."_s, exit_codes::unavailable);
+            stop(u"The server's response does not contain the token."_s, exit_codes::unavailable);
         json.field(QString(member), value->toText());
         width = std::max(width, headingOf(member).size());
     }

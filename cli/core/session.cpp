@@ -28,8 +28,8 @@ constexpr int maxRetryAfterSeconds = 10;
 void printIfServerIsDefault(const SessionSettings &settings)
 {
     if (settings.isDefaultServer)
-        printError(
-            u"This is the default address. For another server, set SB_SERVER or add --server."_s);
+        printError(u"This is the default address. To use a different server, set SB_SERVER or pass "
+                   u"--server."_s);
 }
 
 /// Returns the text of the error. A message about a query parameter begins with the name of the
@@ -38,7 +38,7 @@ QString textFor(const core::Error &error)
 {
     const QString text = core::textOf(error);
     if (text.startsWith("justification "_L1))
-        return u"The reason%1 Give it with --reason."_s.arg(text.sliced(text.indexOf(u' ')));
+        return u"The reason%1 Specify it with --reason."_s.arg(text.sliced(text.indexOf(u' ')));
     static const QStringList options{u"cursor"_s, u"days"_s, u"limit"_s};
     const bool isAboutOption = options.contains(text.section(u' ', 0, 0));
     return isAboutOption ? u"--"_s + text : text;
@@ -109,7 +109,7 @@ bool Session::hasLogin()
         return false;
     }
     if (held->isEmpty()) {
-        printError(u"You are not logged in to %1. Log in: %2"_s.arg(
+        printError(u"You are not logged in to %1. To log in, run: %2"_s.arg(
             m_settings.server.toDisplayString(), loginCommand()));
         printIfServerIsDefault(m_settings);
         return false;
@@ -209,7 +209,7 @@ int Session::reportError(const client::ApiError &error) const
 {
     const int exitCode = reportCause(error);
     if (error.isInDoubt)
-        printError(u"The server may have done this. Check before you repeat it."_s);
+        printError(u"The operation may have succeeded. Check before you try again."_s);
     return exitCode;
 }
 
@@ -225,15 +225,16 @@ int Session::reportCause(const client::ApiError &error) const
     if (error.kind == client::ApiError::Kind::Unreachable || error.isForeign())
         printIfServerIsDefault(m_settings);
     if (std::max(error.status, error.foreignStatus) >= 500 && !error.correlationId.isEmpty())
-        printError(terminalSafe(u"Correlation ID for the server's log: "_s + error.correlationId));
+        printError(terminalSafe(u"Correlation ID for the server log: "_s + error.correlationId));
     if (error.error.code == core::ErrorCode::PasswordChangeRequired)
-        printError(u"Change your password: sbctl passwd"_s);
+        printError(u"To change your password, run: sbctl passwd"_s);
     else if (error.error.code == core::ErrorCode::SecondFactorSetupRequired)
-        printError(u"Set up a second factor: sbctl second-factor enable"_s);
+        printError(u"To set up a second factor, run: sbctl second-factor enable"_s);
     else if (error.error.code == core::ErrorCode::Unauthenticated && !isPipeline())
-        printError(hasTokenFile()
-                       ? terminalSafe(u"The token is from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
-                       : u"Your login has ended. Log in again: "_s + loginCommand());
+        printError(
+            hasTokenFile()
+                ? terminalSafe(u"The token was read from SB_TOKEN_FILE: "_s + m_settings.tokenFile)
+                : u"Your session has ended. To log in again, run: "_s + loginCommand());
     return exit_codes::of(error);
 }
 

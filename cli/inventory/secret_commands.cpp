@@ -118,8 +118,8 @@ Command secretList()
 {
     return listing(
         {.word = secretWord, .routes = secretRoutes},
-        u"List the secrets that agents have found or written\n\nThe list has no values. “sbctl "
-        u"read” requests them."_s,
+        u"List the secrets that agents have discovered or written\n\nValues are not shown. Use "
+        u"“sbctl read” to request them."_s,
         secretListColumns(),
         {.filters =
              {{.option = {u"--search"_s, u"WORDS"_s,
@@ -131,7 +131,7 @@ Command secretList()
               {{u"--provider"_s, u"PROVIDER"_s, u"Only secrets in stores of this type"_s},
                names::provider},
               {.option = {u"--prefix"_s, u"TEXT"_s,
-                          u"Only secrets whose path begins with this text"_s},
+                          u"Only secrets whose path starts with this text"_s},
                .parameter = names::refPrefix,
                .find = checkedPrefix},
               {{u"--status"_s, u"present|missing"_s, u"Only secrets with this status"_s},
@@ -148,7 +148,7 @@ Command secretList()
                 u"Only secrets that were changed outside Secret Broker"_s},
                names::changedOutside},
               {{u"--sort"_s, u"name|due|project"_s,
-                u"Order of the rows (default: name, but due with --due-within at a terminal)"_s},
+                u"Sort order (default: name, or due when using --due-within in a terminal)"_s},
                names::sort}},
          .examples = {u"--prefix shop/"_s, u"--search DB_PASSWORD"_s, u"--due-within 30d"_s},
          .forPeople = listedSecretForPeople});
@@ -199,7 +199,7 @@ int setSecretDue(Session &session, const Invocation &given)
 {
     const QStringList choices{u"--on"_s, u"--never"_s, u"--by-rule"_s};
     if (std::ranges::count_if(choices, [&](const QString &each) { return given.has(each); }) != 1)
-        stop(u"Use one of --on DATE, --never and --by-rule."_s);
+        stop(u"Specify exactly one of --on DATE, --never or --by-rule."_s);
     QJsonObject body{{u"never_due"_s, given.has(u"--never"_s)}};
     if (given.has(u"--on"_s))
         body.insert(u"due_at"_s, timeTextOfOption(given.value(u"--on"_s), Tense::Future));
@@ -207,7 +207,7 @@ int setSecretDue(Session &session, const Invocation &given)
     const QString due = api::withLocalTimes(secret[u"due_text"].toString());
     return reportSecret(
         session, secret,
-        due.isEmpty() ? u"Neither its store nor its environment gives it a due date."_s : due);
+        due.isEmpty() ? u"Neither the secret's store nor its environment sets a due date."_s : due);
 }
 
 int setSecretWatch(Session &session, const Invocation &given)
@@ -217,8 +217,9 @@ int setSecretWatch(Session &session, const Invocation &given)
         stop(u"Use either --on or --off."_s);
     return reportSecret(
         session, editSecret(session, given, routes::secretWatch, {{u"outside_changes"_s, isOn}}),
-        isOn ? u"Changes outside are reported if its environment watches for them."_s
-             : u"Changes outside are ignored."_s);
+        isOn ? u"Outside changes will be reported if the secret's environment is monitored for "
+               u"them."_s
+             : u"Outside changes will be ignored."_s);
 }
 
 int acknowledgeChange(Session &session, const Invocation &given)
@@ -228,15 +229,15 @@ int acknowledgeChange(Session &session, const Invocation &given)
     const QJsonValue noticed = secret[u"changed_outside_at"];
     const auto time = core::timestampFromText(noticed.toString());
     if (!time)
-        stop(
-            u"The secret is not marked as changed outside. “sbctl secret list --changed-outside” shows those that are."_s,
-            exit_codes::refused);
+        stop(u"This secret is not marked as changed outside Secret Broker. Run “sbctl secret list "
+             u"--changed-outside” to see which secrets are."_s,
+             exit_codes::refused);
     const QByteArray body = QJsonDocument(QJsonObject{{u"changed_outside_at"_s, noticed}}).toJson();
     const auto done = session.post(contract::pathOf(routes::secretAcknowledge, {id}), body,
                                    client::makeIdempotencyKey());
     return reportSecret(
         session, done.value.toObject(),
-        u"The change outside that was noticed on %1 was in order."_s.arg(localTime(*time)));
+        u"Marked the outside change detected on %1 as expected."_s.arg(localTime(*time)));
 }
 
 /// Writes `key=value` pairs as members of an object. Returns false if one has no key.
@@ -295,10 +296,12 @@ QJsonValue endedDiscovery(Session &session, const QString &id)
             return job;
         QString why = terminalSafe(job[u"note"].toString());
         if (why.isEmpty())
-            why = u"No agent has taken it yet. “sbctl agent list” shows the agents and their "
+            why = u"No agent has picked it up yet. Run “sbctl agent list” to see agents and their "
                   u"stores."_s;
         if (isQueued && timeout.hasExpired() && why != lastReason) {
-            printNote(u"The discovery waits. %1 Ctrl+C leaves it in the queue."_s.arg(why));
+            printNote(
+                u"Discovery is waiting to start. %1 If you press Ctrl+C, it stays in the queue."_s
+                    .arg(why));
             lastReason = why;
         }
         (void)client::pauseFor(pollInterval, {});
@@ -312,16 +315,16 @@ int showDiscoveryResult(Session &session, const QJsonValue &job)
     const QString note = terminalSafe(job[u"note"].toString());
     if (job[u"status"] != "succeeded"_L1) {
         const QString error = terminalSafe(job[u"error"].toString());
-        const QString end = job[u"status"] == "expired"_L1 ? u"The discovery has expired. "_s
-                                                           : u"The discovery has failed. "_s;
+        const QString end =
+            job[u"status"] == "expired"_L1 ? u"Discovery expired. "_s : u"Discovery failed. "_s;
         stop((end + (error.isEmpty() ? note : error)).trimmed(), exit_codes::refused);
     }
     // Older servers give no result. The agent's note repeats it, and says why a place is left out.
     QString result = terminalSafe(job[u"result"][u"text"].toString());
     if (result.isEmpty())
-        result = note.isEmpty() ? u"The discovery has finished."_s : note;
+        result = note.isEmpty() ? u"Discovery finished."_s : note;
     else if (job[u"result"][u"not_listed"].toInt() > 0 && !note.isEmpty())
-        result += u" The agent says: "_s + note;
+        result += u" The agent reported: "_s + note;
     if (session.form() == OutputForm::Table && terminalWidth())
         print(result + u"\nNext: sbctl secret list"_s);
     else
@@ -354,7 +357,7 @@ int discover(Session &session, const Invocation &given)
     const bool maySee =
         mayList(routes::jobs, [&] { return session.get(contract::pathOf(routes::me)).value; });
     if (mustWait && !maySee)
-        stop(u"--wait needs the permission agent.list, which shows jobs."_s, exit_codes::forbidden);
+        stop(u"--wait requires the agent.list permission to view jobs."_s, exit_codes::forbidden);
     const bool waits = mustWait || (maySee && !isJson && canAsk());
     QString agentId;
     if (given.has(u"--agent-id"_s))
@@ -364,7 +367,7 @@ int discover(Session &session, const Invocation &given)
     checkedPrefix(session, given.value(u"--scope"_s));
     const QByteArray body = discoverJson(given, agentId);
     if (body.isEmpty())
-        stop(u"--label and --config need KEY=VALUE."_s);
+        stop(u"--label and --config must be in KEY=VALUE format."_s);
     const auto job =
         session.post(contract::pathOf(routes::jobs), body, client::makeIdempotencyKey());
     const QString id = job.value[u"id"].toString();
@@ -372,10 +375,11 @@ int discover(Session &session, const Invocation &given)
         print(id);
     if (waits)
         return showDiscoveryResult(session, endedDiscovery(session, id));
-    printNote(maySee ? u"The discovery is queued. “sbctl job show %1” shows its result, and --wait "
-                       u"waits for it."_s.arg(id)
-                     : u"The discovery is queued. Only users with the permission agent.list can "
-                       u"see its result."_s);
+    printNote(
+        maySee
+            ? u"Discovery queued. Run “sbctl job show %1” to see the result, or use --wait to wait "
+              u"for it."_s.arg(id)
+            : u"Discovery queued. Only users with the agent.list permission can see the result."_s);
     return isJson ? session.showObject(job.value, {}) : exit_codes::done;
 }
 
@@ -387,9 +391,9 @@ std::vector<Command> secretCommands()
         withWorkOnTop(secretList()),
         {.words = {secretWord, u"show"_s},
          .positionals = {secretWord},
-         .help =
-             u"Show a secret with its keys, requests and history\n\nAn agent looks up the names "
-             u"of the keys, at most once a minute. For that, it may read the secret in the store. The output has no values."_s,
+         .help = u"Show a secret with its keys, requests and history\n\nAn agent looks up the key "
+                 u"names no more than once a minute, which may involve reading the secret from the "
+                 u"store. Values are not shown."_s,
          .examples = {u"sbctl secret show shop/db"_s},
          .run =
              [](Session &session, const Invocation &given) {
@@ -397,54 +401,60 @@ std::vector<Command> secretCommands()
              }},
         {.words = {secretWord, u"history"_s},
          .positionals = {secretWord},
-         .options = withPaging({{u"--type"_s, u"patch|read"_s, u"Only changes or only reads"_s},
-                                {u"--since"_s, u"TIME"_s,
-                                 u"Only entries since this time, such as 7d or 2026-03-31"_s}}),
-         .help = u"Show who has changed or read a secret, newest first\n\nThe history has the "
-                 u"requests that you may see, and the changes outside Secret Broker."_s,
+         .options =
+             withPaging({{u"--type"_s, u"patch|read"_s, u"Show only changes, or only reads"_s},
+                         {u"--since"_s, u"TIME"_s,
+                          u"Only entries since this time, such as 7d or 2026-03-31"_s}}),
+         .help = u"Show who changed or read a secret, newest first\n\nThe history includes the "
+                 u"requests you can see and any changes made outside Secret Broker."_s,
          .examples = {u"sbctl secret history shop/db --type read --since 7d"_s},
          .run = secretHistory},
         {.words = {secretWord, u"set-due"_s},
          .positionals = {secretWord},
-         .options = {{u"--on"_s, u"DATE"_s, u"Its own date, such as 2029-05-01, or 90d from now"_s},
-                     {u"--never"_s, {}, u"It never comes due"_s},
+         .options = {{u"--on"_s, u"DATE"_s,
+                      u"Set a due date, such as 2029-05-01, or 90d from now"_s},
+                     {u"--never"_s, {}, u"Never mark the secret as due"_s},
                      {u"--by-rule"_s,
                       {},
-                      u"The date in its store or the rule of its environment counts again"_s}},
-         .help = u"Set when a secret is due for a new value"_s,
+                      u"Revert to the due date set by the store or the environment's rule"_s}},
+         .help = u"Set when a secret is due for rotation"_s,
          .examples = {u"sbctl secret set-due shop/ca --on 2029-05-01"_s},
          .run = setSecretDue},
         {.words = {secretWord, u"set-watch"_s},
          .positionals = {secretWord},
-         .options = {{u"--off"_s, {}, u"Ignore its changes outside Secret Broker"_s},
-                     {u"--on"_s, {}, u"Report them again, if its environment watches for them"_s}},
-         .help = u"Ignore the changes outside of one secret, or report them again\n\nThis is for "
-                 u"secrets that another tool rotates, such as AWS or cert-manager."_s,
+         .options = {{u"--off"_s, {}, u"Ignore changes made outside Secret Broker"_s},
+                     {u"--on"_s,
+                      {},
+                      u"Resume reporting outside changes if the environment is monitored"_s}},
+         .help = u"Ignore or report outside changes to a secret\n\nUse this for secrets that are "
+                 u"rotated by another tool, such as AWS or cert-manager."_s,
          .examples = {u"sbctl secret set-watch shop/tls --off"_s},
          .run = setSecretWatch},
         {.words = {secretWord, u"acknowledge"_s},
          .positionals = {secretWord},
-         .help =
-             u"Say that a change outside Secret Broker was in order\n\nThe secret is no longer marked. Its history and the audit trail name you. A later change marks it again."_s,
+         .help = u"Mark a change made outside Secret Broker as expected\n\nThis clears the mark on "
+                 u"the secret and records your name in its history and the audit trail. The secret "
+                 u"will be marked again if there is another outside change."_s,
          .examples = {u"sbctl secret acknowledge shop/db"_s},
          .run = acknowledgeChange},
         {.words = {u"job"_s, u"discover"_s},
          .positionals = {u"provider"_s},
-         .options = {{u"--store"_s, u"STORE"_s,
-                      u"Name of the store (default: the store without a name, or else any)"_s},
-                     {u"--agent-id"_s, u"AGENT"_s,
-                      u"Agent that lists the secrets (default: any)"_s},
-                     {u"--scope"_s, u"TEXT"_s, u"Only secrets whose path begins with this text"_s},
-                     {u"--label"_s, u"KEY=VALUE"_s, u"Only secrets with this label"_s, true},
-                     {.name = u"--config"_s,
-                      .valueName = u"KEY=VALUE"_s,
-                      .help = u"Setting of the store: kvMount or kvPrefix of Vault"_s,
-                      .isRepeatable = true,
-                      .keys = {u"kvMount"_s, u"kvPrefix"_s}},
-                     {u"--wait"_s, {}, u"Wait for the result, also without a terminal"_s}},
-         .help = u"Let an agent list the secrets of a store\n\nThe output is the ID of the job. "
-                 u"At a terminal, the command waits and tells the result. The exit code is then 0 "
-                 u"only if the job has succeeded. “sbctl secret list” shows the secrets."_s,
+         .options =
+             {{u"--store"_s, u"STORE"_s,
+               u"Store name (default: the unnamed store if there is one, otherwise any store)"_s},
+              {u"--agent-id"_s, u"AGENT"_s, u"Agent to run the discovery (default: any)"_s},
+              {u"--scope"_s, u"TEXT"_s, u"Only secrets whose path starts with this text"_s},
+              {u"--label"_s, u"KEY=VALUE"_s, u"Only secrets with this label"_s, true},
+              {.name = u"--config"_s,
+               .valueName = u"KEY=VALUE"_s,
+               .help = u"Store setting: kvMount or kvPrefix for Vault"_s,
+               .isRepeatable = true,
+               .keys = {u"kvMount"_s, u"kvPrefix"_s}},
+              {u"--wait"_s, {}, u"Wait for the result, even when running non-interactively"_s}},
+         .help =
+             u"Discover the secrets in a store\n\nAn agent runs the discovery, and sbctl prints "
+             u"the job ID. In a terminal, the command waits, shows the result, and exits with 0 "
+             u"only if the job succeeded. Run “sbctl secret list” to see the secrets."_s,
          .examples = {u"sbctl job discover vault --store edge"_s},
          .run = discover},
     };

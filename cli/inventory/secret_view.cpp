@@ -52,7 +52,7 @@ std::vector<Column> secretColumns(bool isDiscovered)
         released.insert(released.end(), {keys, change, read, {u"link"_s, u"url"_s}});
         return released;
     }
-    return {{u"a request needs"_s, u"approval_text"_s, Shown::AtTerminal},
+    return {{u"requests need"_s, u"approval_text"_s, Shown::AtTerminal},
             {change.title, u"own_change_text"_s, Shown::AtTerminal},
             {read.title, u"own_read_text"_s, Shown::AtTerminal},
             {u"id"_s, u"id"_s},
@@ -91,7 +91,7 @@ QJsonObject secretForPeople(QJsonObject fields, const api::SecretDetails &secret
     if (secret.state == api::SecretState::Missing)
         fields[u"state_text"] = secret.state.text();
     if (secret.state == api::SecretState::Unknown)
-        fields[u"state_text"] = u"unknown: only a request has named it"_s;
+        fields[u"state_text"] = u"unknown: only mentioned in a request"_s;
     if (!secret.outsideChanges)
         fields[u"watch_text"] = u"ignored for this secret"_s;
     QJsonArray keys;
@@ -239,7 +239,7 @@ int showSecret(Session &session, const QString &id)
     if (terminalWidth() && !secret.watchNote.isEmpty())
         printNote(terminalSafe(secret.watchNote));
     if (!history.nextCursor.isEmpty())
-        printNote(u"There are older entries: sbctl secret history "_s + ownId);
+        printNote(u"To see older entries: sbctl secret history "_s + ownId);
     return shown;
 }
 

@@ -50,15 +50,17 @@ api::Store storeAmong(const std::vector<api::Store> &stores, const Invocation &g
         return found.front();
     const auto named = std::ranges::find(stores, type, &api::Store::name);
     if (found.empty() && others.isEmpty() && named != stores.end())
-        stop(terminalSafe(u"Name the store with its type first: %1."_s.arg(storeTitle(*named))),
+        stop(terminalSafe(u"Specify the store type before the name: %1."_s.arg(storeTitle(*named))),
              exit_codes::notFound);
     if (found.empty())
-        stop(terminalSafe(u"There is no store %1.%2 “sbctl store list” shows all stores."_s.arg(
-                 hasName ? storeTitle(type, name) : core::quoted(type), didYouMean(name, others))),
+        stop(terminalSafe(
+                 u"Could not find store %1.%2 Run “sbctl store list” to see all stores."_s.arg(
+                     hasName ? storeTitle(type, name) : core::quoted(type),
+                     didYouMean(name, others))),
              exit_codes::notFound);
-    printError(
-        terminalSafe(u"%1 stores match %2. Use the ID, or add the name (\"\" for none):"_s.arg(
-            QString::number(found.size()), core::quoted(type))));
+    printError(terminalSafe(
+        u"%1 stores match %2. Use the store's ID, or add its name (\"\" for an unnamed store):"_s
+            .arg(QString::number(found.size()), core::quoted(type))));
     for (const api::Store &store : found)
         printError(terminalSafe(u"  %1  %2"_s.arg(core::toText(store.id), storeTitle(store))));
     throw Stop{exit_codes::usage};
@@ -113,8 +115,8 @@ int listStores(Session &session, const Invocation &)
         print(u'\n' + notes.join(u'\n'));
     // Scripts read HOURLY as the switch, so it keeps its heading and its values.
     if (session.form() == OutputForm::Table && !isForPeople && hasOtherInterval)
-        printNote(u"HOURLY only says whether discoveries are automatic. Some stores have "
-                  "another interval, which “sbctl store show” prints."_s);
+        printNote(u"The HOURLY column shows only whether automatic discovery is on. Some stores "
+                  u"use a different interval. Run “sbctl store show” to see a store's interval."_s);
     return shown;
 }
 
@@ -167,7 +169,7 @@ int storeIntervalFrom(const Invocation &given)
     const auto interval = durationOfOption(u"--interval"_s, given.value(u"--interval"_s));
     const auto seconds = interval ? interval->count() : -1;
     if (seconds != 0 && (seconds < api::minDiscoverSeconds || seconds > api::maxDiscoverSeconds))
-        stop(u"--interval needs a duration from 1m to 24h, or 0 for the default."_s);
+        stop(u"--interval must be between 1m and 24h, or 0 for the default."_s);
     return static_cast<int>(seconds);
 }
 
@@ -176,7 +178,8 @@ int setStoreDiscovery(Session &session, const Invocation &given)
     const bool hasInterval = given.has(u"--interval"_s);
     const bool isOn = given.has(u"--on"_s) || hasInterval;
     if (isOn == given.has(u"--off"_s))
-        stop(u"Use --on or --interval, or use --off alone."_s);
+        stop(
+            u"Specify --on or --interval to turn on discovery, or --off by itself to turn it off."_s);
     QJsonObject body{{u"auto_discover"_s, isOn}};
     if (hasInterval)
         body.insert(u"discover_interval_seconds"_s, storeIntervalFrom(given));
@@ -186,8 +189,8 @@ int setStoreDiscovery(Session &session, const Invocation &given)
         session.requireFeature(u"/discover_interval_seconds"_s);
     const QJsonObject changed = replaceObject(
         session, contract::pathOf(contract::routes::storeDiscovery, store.id), body, {});
-    QString text = u"The automatic discovery of store %1 is %2."_s.arg(storeTitle(store),
-                                                                       isOn ? u"on"_s : u"off"_s);
+    QString text = u"Automatic discovery is %2 for store %1."_s.arg(storeTitle(store),
+                                                                    isOn ? u"on"_s : u"off"_s);
     if (const int every = changed[u"discover_every_seconds"].toInt(); every > 0)
         text += u" It runs every %1."_s.arg(durationText(std::chrono::seconds(every)));
     return reportChange(session, text, core::toText(store.id), u"updated"_s);
@@ -198,15 +201,15 @@ int confirmStoreMount(Session &session, const Invocation &given)
     // The agents may report another mount by now than the one that the user has seen.
     const QString mount = given.value(u"--mount"_s);
     if (mount.isEmpty())
-        stop(u"Name the new default mount with --mount. “sbctl store show” has the one that the "
-             u"agents report."_s);
+        stop(u"Specify the new default mount with --mount. Run “sbctl store show” to see which "
+             u"mount the agents report."_s);
     const api::Store store = namedStore(session, given);
     replaceRule(session, given, contract::pathOf(contract::routes::storeDefaultMount, store.id),
                 {{u"default_mount"_s, mount}});
     return reportChange(
         session,
-        u"The default mount of store %1 is %2. Requests without a mount go there, "
-        u"and grants without a mount cover it."_s.arg(storeTitle(store), core::quoted(mount)),
+        u"The default mount for store %1 is now %2. Requests without a mount will use it, and "
+        u"grants without a mount will cover it."_s.arg(storeTitle(store), core::quoted(mount)),
         core::toText(store.id), u"confirmed"_s);
 }
 
@@ -228,7 +231,8 @@ bool confirmMerge(const std::vector<api::Store> &stores, const Invocation &given
                                           QString::number(one->secretCount))));
     return given.has(u"--merge"_s) ||
            (canAsk() && (store.agentCount == 0 || other->agentCount == 0) &&
-            askYesNo(u"Are these one store? Their secrets and histories are merged for good."_s,
+            askYesNo(u"Are these the same store? Their secrets and histories will be merged "
+                     u"permanently."_s,
                      Usual::No));
 }
 
@@ -244,7 +248,7 @@ int renameStore(Session &session, const Invocation &given)
                     {{u"name"_s, name}, {u"merge"_s, merges}});
     return reportChange(
         session,
-        u"The store is now %1. Agents, rules and scripts that use its former name keep working."_s
+        u"The store is now %1. Agents, rules and scripts that use the old name will keep working."_s
             .arg(storeTitle(store.providerType, name)),
         renamed[u"id"].toString(), u"renamed"_s);
 }
@@ -255,21 +259,21 @@ int dropStoreAlias(Session &session, const Invocation &given)
     const QString alias = given.argument(storeWord);
     session.send("POST", contract::pathOf(contract::routes::storeDropAlias, store.id),
                  QJsonDocument(QJsonObject{{u"alias"_s, alias}}).toJson(QJsonDocument::Compact));
-    return reportChange(session,
-                        u"%1 no longer means the store %2. Another store may take that name."_s.arg(
-                            core::quoted(alias), storeTitle(store)),
-                        core::toText(store.id), u"dropped"_s);
+    return reportChange(
+        session,
+        u"%1 no longer refers to store %2. Another store can now use that name."_s.arg(
+            core::quoted(alias), storeTitle(store)),
+        core::toText(store.id), u"dropped"_s);
 }
 
 int forgetStore(Session &session, const Invocation &given)
 {
     const api::Store store = namedStore(session, given);
     session.send("DELETE", contract::pathOf(contract::routes::store, store.id));
-    return reportChange(
-        session,
-        u"Forgot store %1. Its secrets are no longer listed. Their requests stay."_s.arg(
-            storeTitle(store)),
-        core::toText(store.id), u"forgotten"_s);
+    return reportChange(session,
+                        u"Store %1 has been forgotten. Its secrets are no longer listed, but their "
+                        u"requests are kept."_s.arg(storeTitle(store)),
+                        core::toText(store.id), u"forgotten"_s);
 }
 
 /// Adds what all commands about one store have.
@@ -277,8 +281,9 @@ Command aboutStore(Command command)
 {
     command.positionals = {u"provider"_s};
     command.optionalPositionals = {storeWord};
-    command.help += u"\n\nName the store by its type and name, or by its ID. The type is enough if "
-                    u"only one store has it. For a store without a name, the name is \"\"."_s;
+    command.help +=
+        u"\n\nSpecify the store by type and name, or by ID. The type alone is enough if there is "
+        u"only one store of that type. For an unnamed store, use \"\" as the name."_s;
     return command;
 }
 
@@ -288,9 +293,9 @@ std::vector<Command> storeCommands()
 {
     return {
         {.words = {storeWord, u"list"_s},
-         .help =
-             u"List stores, oldest first\n\nA store appears when an agent reports it. EVERY "
-             u"says how often its secrets are discovered. In a pipe, HOURLY says whether they are discovered automatically, at whatever interval."_s,
+         .help = u"List stores, oldest first\n\nA store appears once an agent reports it. EVERY "
+                 u"shows how often discovery runs. In piped output, HOURLY shows whether automatic "
+                 u"discovery is on, regardless of the interval."_s,
          .examples = {u"sbctl store list"_s},
          .run = listStores},
         aboutStore({.words = {storeWord, u"show"_s},
@@ -299,50 +304,52 @@ std::vector<Command> storeCommands()
                     .run = showStore}),
         aboutStore(
             {.words = {storeWord, u"set-discovery"_s},
-             .options = {{u"--on"_s, {}, u"Let an agent list its secrets regularly"_s},
+             .options = {{u"--on"_s, {}, u"Turn on automatic discovery"_s},
                          {u"--interval"_s, u"DURATION"_s,
-                          u"Do so this often, from 1m to 24h; 0 restores the default"_s},
-                         {u"--off"_s, {}, u"Start no more discoveries automatically"_s}},
-             .help =
-                 u"Set whether and how often a store is discovered\n\nBy default, the interval is an hour for every 500 secrets, and at most a day. The server's SB_WORKER_DISCOVER_INTERVAL replaces that default."_s,
+                          u"Discovery interval, from 1m to 24h; 0 restores the default"_s},
+                         {u"--off"_s, {}, u"Turn off automatic discovery"_s}},
+             .help = u"Configure automatic discovery for a store\n\nThe default interval is one "
+                     u"hour per 500 secrets, up to one day. Set SB_WORKER_DISCOVER_INTERVAL on the "
+                     u"server to override this default."_s,
              .examples = {u"sbctl store set-discovery vault eu-1 --on"_s,
                           u"sbctl store set-discovery vault eu-1 --interval 6h"_s},
              .run = setStoreDiscovery}),
-        aboutStore({.words = {storeWord, u"confirm-mount"_s},
-                    .options = withEffectOption(
-                        {Option{u"--mount"_s, u"MOUNT"_s,
-                                u"Default mount that the agents now report (required)"_s}}),
-                    .help = u"Confirm the new default mount of a store\n\nRequests without a mount "
-                            u"then go there. Grants without a mount cover it in place of the "
-                            u"former one. A discovery follows, unless automatic ones are off."_s,
-                    .examples = {u"sbctl store confirm-mount vault eu-1 --mount secret"_s},
-                    .run = confirmStoreMount}),
+        aboutStore(
+            {.words = {storeWord, u"confirm-mount"_s},
+             .options = withEffectOption(
+                 {Option{u"--mount"_s, u"MOUNT"_s,
+                         u"Default mount that the agents now report (required)"_s}}),
+             .help = u"Confirm a store's new default mount\n\nRequests without a mount will use "
+                     u"the new mount, and grants without a mount will cover it instead of the old "
+                     u"one. Discovery runs afterwards unless automatic discovery is off."_s,
+             .examples = {u"sbctl store confirm-mount vault eu-1 --mount secret"_s},
+             .run = confirmStoreMount}),
         {.words = {storeWord, u"rename"_s},
          .positionals = {u"provider"_s, storeWord, u"new-name"_s},
-         .options = withEffectOption(
-             {Option{u"--merge"_s,
-                     {},
-                     u"If another store has the new name, state that the two are one"_s}}),
-         .help =
-             u"Rename a store\n\nIt keeps its secrets, history and agents. The former name stays "
-             u"an alias for rules, scripts and its agents. For a store without a name, the "
-             u"name is \"\". Two stores can be merged if one of them has no agents, or is "
-             u"forgotten."_s,
+         .options = withEffectOption({Option{
+             u"--merge"_s, {}, u"Merge with the store that already has the new name, if any"_s}}),
+         .help = u"Rename a store\n\nThe store keeps its secrets, history and agents. The old name "
+                 u"remains as an alias for rules, scripts and the store's agents. For an unnamed "
+                 u"store, use \"\" as the name. You can merge two stores if one of them has no "
+                 u"agents or has been forgotten."_s,
          .examples = {u"sbctl store rename vault prod prod-eu"_s,
                       u"sbctl store rename vault \"\" prod --merge"_s},
          .run = renameStore},
         {.words = {storeWord, u"drop-alias"_s},
          .positionals = {u"provider"_s, storeWord},
-         .help = u"Free a former name of a store\n\nName the store by that alias. Requests for it "
-                 u"then wait, until another store gets the name. No rule or agent may use it."_s,
+         .help = u"Release a store's old name\n\nSpecify the store by the alias you want to "
+                 u"release. Requests that use the alias will wait until another store takes the "
+                 u"name. The alias must not be in use by any rule or agent."_s,
          .examples = {u"sbctl store drop-alias vault prod"_s},
          .run = dropStoreAlias},
-        aboutStore({.words = {storeWord, u"forget"_s},
-                    .help = u"Forget a store that has no agents\n\nIts secrets are no longer "
-                            u"listed. Their requests stay, and nothing changes in the store. Its "
-                            u"name goes to no other store, and no rule may use it."_s,
-                    .examples = {u"sbctl store forget vault eu-1"_s},
-                    .run = forgetStore})};
+        aboutStore(
+            {.words = {storeWord, u"forget"_s},
+             .help =
+                 u"Forget a store that has no agents\n\nThe store's secrets will no longer be "
+                 u"listed. Their requests are kept, and nothing changes in the store itself. The "
+                 u"store's name must not be in use by any rule, and will remain reserved."_s,
+             .examples = {u"sbctl store forget vault eu-1"_s},
+             .run = forgetStore})};
 }
 
 } // namespace sb::cli

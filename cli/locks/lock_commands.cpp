@@ -26,7 +26,7 @@ int showSigningKey(Session &session, const Invocation &)
     if (session.form() == OutputForm::Json)
         return session.showObject(QJsonObject{{u"key"_s, key}, {u"file"_s, signingKeyPath()}}, {});
     print(key);
-    printNote(u"The lock file needs this line under “people”, after your e-mail address."_s);
+    printNote(u"Add this line to the lock file under “people”, after your email address."_s);
     return exit_codes::done;
 }
 
@@ -67,7 +67,7 @@ void confirmLosses(const Invocation &given, const QStringList &losses, const QSt
     if (losses.isEmpty() || given.has(agreedOption))
         return;
     if (!asks)
-        stop(u"Nothing was changed. Without a terminal, confirm this with --yes."_s);
+        stop(u"Nothing was changed. Pass --yes to confirm when running non-interactively."_s);
     if (!askYesNo(question, Usual::No))
         stop(u"Nothing was changed."_s, exit_codes::refused);
 }
@@ -96,7 +96,7 @@ int listLockFiles(Session &session, const Invocation &)
     for (const lock::LockFile &file : ownLocks())
         printLockFile(file);
     if (ownLocks().empty())
-        printNote(u"You have no lock files. Add one: sbctl lock add FILE"_s);
+        printNote(u"You have no lock files. To add one, run: sbctl lock add FILE"_s);
     return exit_codes::done;
 }
 
@@ -108,10 +108,10 @@ int removeLockFile(Session &session, const Invocation &given)
         return begun.isEmpty() || !agentKeyOf(file).startsWith(begun);
     });
     if (named.empty())
-        stop(u"No agent's key in “sbctl lock list” begins with %1."_s.arg(core::quoted(begun)),
+        stop(u"No agent key in “sbctl lock list” starts with %1."_s.arg(core::quoted(begun)),
              exit_codes::notFound);
     if (named.size() > 1)
-        stop(u"Several keys begin with %1. Type more characters."_s.arg(core::quoted(begun)));
+        stop(u"Multiple keys start with %1. Enter more characters."_s.arg(core::quoted(begun)));
     const lock::LockFile &file = named.front();
     confirmLosses(given, lock::lossesOf(named, {.agent = file.agent}), u"Remove the lock file?"_s);
     orRefuse(lock::removeOwnLock(file));
@@ -122,12 +122,13 @@ int removeLockFile(Session &session, const Invocation &given)
 
 std::vector<Command> lockCommands()
 {
-    const Option agreed{agreedOption, {}, u"Do not ask for a confirmation"_s};
+    const Option agreed{agreedOption, {}, u"Skip the confirmation prompt"_s};
     return {
         {.words = {u"key"_s, u"create"_s},
-         .options = {{hardwareOption, {}, u"Keep the key on a security key (FIDO2)"_s}},
-         .help = u"Create your key, and print it for the lock file\n\nssh-keygen creates the key "
-                 u"and signs with it. SB_SIGNING_KEY names another key."_s,
+         .options = {{hardwareOption, {}, u"Store the key on a FIDO2 security key"_s}},
+         .help =
+             u"Create your signing key and print it for the lock file\n\nsbctl uses ssh-keygen to "
+             u"create the key and sign with it. Set SB_SIGNING_KEY to use a different key."_s,
          .examples = {u"sbctl key create"_s},
          .run = createKeyAndShow},
         {.words = {u"key"_s, u"show"_s},
@@ -138,17 +139,19 @@ std::vector<Command> lockCommands()
          .positionals = {u"file"_s},
          .options = {agreed},
          .help = u"Add or replace an agent's lock file\n\nGet the file from Git or an operator, "
-                 u"never from the server. sbctl asks before it replaces a key or drops a place."_s,
+                 u"never from the server. sbctl asks for confirmation before it replaces a key or "
+                 u"removes a locked location."_s,
          .examples = {u"sbctl lock add lock.yaml"_s},
          .run = addLockFile},
         {.words = {u"lock"_s, u"list"_s},
-         .help = u"List the locked places of your lock files"_s,
+         .help = u"List the locked locations in your lock files"_s,
          .examples = {u"sbctl lock list"_s},
          .run = listLockFiles},
         {.words = {u"lock"_s, u"remove"_s},
          .positionals = {agentKeyArgument},
          .options = {agreed},
-         .help = u"Remove a lock file\n\nThe beginning of its agent's key is enough."_s,
+         .help = u"Remove a lock file\n\nYou only need to enter the first few characters of the "
+                 u"agent's key."_s,
          .examples = {u"sbctl lock remove B6N8"_s},
          .run = removeLockFile}};
 }

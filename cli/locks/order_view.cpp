@@ -17,7 +17,7 @@ namespace {
 QStringList linesAboutOrder(const AccessRequest &unverified)
 {
     if (const auto kept = keptOrderOf(unverified.id)) {
-        QStringList lines = orderLines(u"Order, as you have signed it"_s, kept->order);
+        QStringList lines = orderLines(u"Order (as you signed it)"_s, kept->order);
         // The server removes the order of an old request together with its justification.
         if (const auto same = lock::checkMatchesOrder(unverified, kept->order);
             !same && unverified.isSigned())
@@ -31,8 +31,8 @@ QStringList linesAboutOrder(const AccessRequest &unverified)
         return {u"The request's order is not valid. "_s + terminalSafe(order.error().message)};
     const auto known = lock::knownOrderOf(ownLocks(), unverified);
     if (!known)
-        return orderLines(u"Order, unchecked"_s, *order) << terminalSafe(known.error().message);
-    return orderLines(u"Order, checked with your lock file"_s, *order);
+        return orderLines(u"Order (not verified)"_s, *order) << terminalSafe(known.error().message);
+    return orderLines(u"Order (verified against your lock file)"_s, *order);
 }
 
 } // namespace
@@ -85,11 +85,12 @@ QString lockTextOf(const api::SecretDetails &secret)
 {
     const auto locked = lock::findLockAt(ownLocks(), secret.location);
     if (locked && *locked)
-        return u"Locked. Its agent acts only on signed orders."_s;
+        return u"Locked. The agent acts on this secret only with a signed order."_s;
     if (!locked)
-        return u"Locked, or named much like a locked place. See “sbctl lock list”."_s;
-    return secret.isLocked ? u"Locked, says the server. You have no lock file for it."_s
-                           : QString();
+        return u"Locked, or named very similarly to a locked location. See “sbctl lock list”."_s;
+    return secret.isLocked
+               ? u"Locked, according to the server. You don't have a lock file for it."_s
+               : QString();
 }
 
 } // namespace sb::cli

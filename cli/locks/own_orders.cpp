@@ -37,7 +37,7 @@ QUuid findRequest(Session &session, const QString &text)
     kept.removeIf(
         [&](const QUuid &id) { return !core::toText(id).startsWith(begun, Qt::CaseInsensitive); });
     if (kept.size() > 1)
-        stop(u"The IDs of %1 of your requests begin with %2. Type more characters."_s.arg(
+        stop(u"%1 of your requests have IDs that start with %2. Enter more characters."_s.arg(
             QString::number(kept.size()), core::quoted(begun)));
     return kept.isEmpty() ? QUuid(lookUpRequest(session, text)) : kept.front();
 }

@@ -13,12 +13,11 @@ lock::Secrets confirmPlain(const lock::Secrets &secrets, lock::Secrets intended)
          orRefuse(lock::secretsToConfirm(ownLocks(), secrets, intended))) {
         const QString line = lock::notLockedText(secret);
         if (!canAsk())
-            stop(
-                line +
-                    u"\nNothing was sent. Confirm this secret at a terminal, or name it with "
-                    "--secret PATH. If a locked secret may have the same path, only the terminal works."_s,
-                exit_codes::refused);
-        if (!askYesNo(line + u"\nGo on without a lock?"_s, Usual::No))
+            stop(line + u"\nNothing was sent. Confirm this secret in a terminal, or specify it "
+                        u"with --secret PATH. If a locked secret might have the same path, you "
+                        u"must confirm in a terminal."_s,
+                 exit_codes::refused);
+        if (!askYesNo(line + u"\nContinue without a lock?"_s, Usual::No))
             stop(u"Nothing was done."_s, exit_codes::refused);
         intended.push_back(secret);
     }

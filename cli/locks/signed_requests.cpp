@@ -53,7 +53,7 @@ ApiResult<AccessRequest> sendOrder(Session &session, const lock::LockedSecret &l
     if (!response)
         return response;
     if (const auto kept = lock::keepOrder(response->id, made->order, made->down); !kept)
-        stop(u"The order was sent as request %1, but cannot be kept here. %2"_s.arg(
+        stop(u"The order was sent as request %1, but could not be saved locally. %2"_s.arg(
                  core::toText(response->id), terminalSafe(kept.error().message)),
              exit_codes::refused);
     return response;
@@ -87,9 +87,10 @@ void confirmOrder(const Invocation &given, const QStringList &lines, const QStri
     }
     printError(summary);
     if (!given.has(option))
-        stop(u"Nothing was signed. Without a terminal, confirm this order with --order ID."_s);
+        stop(u"Nothing was signed. Pass --order ID to confirm this order when running "
+             u"non-interactively."_s);
     if (given.value(option) != lock::idOf(order))
-        stop(u"Nothing was signed. --order is not the whole ID of this order."_s,
+        stop(u"Nothing was signed. --order must be the full ID of this order."_s,
              exit_codes::refused);
 }
 
@@ -125,7 +126,7 @@ std::optional<lock::Order> confirmUndone(Session &session, const Invocation &giv
 Option orderOption()
 {
     return {u"--order"_s, u"ID"_s,
-            u"For a locked secret: sign without asking if the order has this whole ID"_s};
+            u"For locked secrets: full ID of the order to sign without prompting"_s};
 }
 
 void announceLocks(RequestDraft draft, const QStringList &secrets,
@@ -144,7 +145,7 @@ void announceLocks(RequestDraft draft, const QStringList &secrets,
             continue;
         printError(terminalSafe(tried.error().message));
         if (std::ranges::any_of(outline, &client::PatchValue::isKept))
-            printError(u"Give each value again, such as with --key, or use --without."_s);
+            printError(u"Provide each value again (for example, with --key), or use --without."_s);
         throw Stop{exit_codes::refused};
     }
 }
@@ -154,8 +155,8 @@ void checkHasLock(const api::RequestPreview &preview, const RequestDraft &draft)
     if (const auto text = api::findWarning(preview, u"not_in_lock"); text && !lockOf(draft))
         stop(terminalSafe(*text) + u" (not_in_lock)"_s, exit_codes::forbidden);
     if (preview.isLocked && !lockOf(draft))
-        stop(u"The server says that this secret is locked. Get its lock file from the agent's "
-             "operator, and add it: sbctl lock add FILE"_s,
+        stop(u"The server reports that this secret is locked. Get the lock file from the agent's "
+             u"operator, then run: sbctl lock add FILE"_s,
              exit_codes::refused);
 }
 
@@ -193,7 +194,7 @@ ApiResult<AccessRequest> sendUndo(Session &session, const Invocation &given, con
     }
     const auto locked = orRefuse(lock::findLockAt(ownLocks(), undone->secret));
     if (!locked)
-        stop(u"None of your lock files has the secret of this order."_s, exit_codes::refused);
+        stop(u"None of your lock files covers the secret in this order."_s, exit_codes::refused);
     draft.undoesId = undoneId;
     return sendOrder(session, *locked, draft, {.undo = lock::idOf(*undone)});
 }
@@ -213,10 +214,9 @@ QString signVote(Session &session, const Invocation &given, const AccessRequest 
              exit_codes::conflict);
     orStop(lock::checkMaySign(*known, orRefuse(ownSigningKey()), role, core::SystemClock().now()),
            exit_codes::forbidden);
-    QStringList lines =
-        orderLines(role == lock::Role::Emergency ? u"Order to approve in an emergency"_s
-                                                 : u"Order to approve"_s,
-                   known->order);
+    QStringList lines = orderLines(role == lock::Role::Emergency ? u"Order for emergency approval"_s
+                                                                 : u"Order to approve"_s,
+                                   known->order);
     QString summary = lock::summaryOf(known->order);
     if (!known->order.undo.isEmpty()) {
         const auto unverifiedUndone =

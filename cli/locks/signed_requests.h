@@ -9,8 +9,8 @@
 namespace sb::cli {
 
 inline constexpr QStringView noOrderToCorrectText =
-    u"This secret is locked, and the request to correct has no order. Withdraw it, and make a new "
-    u"one.";
+    u"This secret is locked, but the request you're correcting has no order. Withdraw it and "
+    u"create a new one.";
 
 /// Confirms an order in place of the question.
 [[nodiscard]] Option orderOption();

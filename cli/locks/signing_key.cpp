@@ -43,9 +43,10 @@ Result<QString> findSshKeygen()
     QString path = QStandardPaths::findExecutable(u"ssh-keygen"_s);
     if (path.isEmpty())
         return failure(ErrorCode::NotFound,
-                       u"Locked secrets need ssh-keygen, which was not found. Install %1."_s.arg(
-                           core::isWindows ? u"the optional feature “OpenSSH Client”"_s
-                                           : u"the client of OpenSSH, such as openssh-client"_s));
+                       u"Locked secrets require ssh-keygen, which was not found. Install %1."_s.arg(
+                           core::isWindows
+                               ? u"the optional feature “OpenSSH Client”"_s
+                               : u"an OpenSSH client package, such as openssh-client"_s));
     return path;
 }
 
@@ -70,7 +71,7 @@ Result<void> runSshKeygen(const QStringList &arguments, const QString &lost)
     keygen.start(*program, QStringList{u"-q"_s} + arguments);
     if (!keygen.waitForFinished(-1) || keygen.exitStatus() != QProcess::NormalExit ||
         keygen.exitCode() != 0)
-        return failure(ErrorCode::Unavailable, u"ssh-keygen has failed. "_s + lost);
+        return failure(ErrorCode::Unavailable, u"ssh-keygen failed. "_s + lost);
     return {};
 }
 
@@ -80,7 +81,7 @@ Result<QString> readKeygenFile(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
         return failure(ErrorCode::Unavailable,
-                       u"%1 cannot be read: %2."_s.arg(path, file.errorString()));
+                       u"Cannot read %1: %2."_s.arg(path, file.errorString()));
     return QString::fromUtf8(file.read(maxBytes));
 }
 
@@ -96,10 +97,9 @@ Result<void> createSigningKey(bool isHardware)
 {
     const QString path = signingKeyPath();
     if (QFileInfo::exists(path) || QFileInfo::exists(publicKeyPath()))
-        return failure(
-            ErrorCode::Conflict,
-            u"You have a key already: %1. “sbctl key show” prints it. For a new one, move it and its .pub file away."_s
-                .arg(path));
+        return failure(ErrorCode::Conflict,
+                       u"You already have a key at %1. Run “sbctl key show” to print it. To create "
+                       u"a new one, first move this key and its .pub file elsewhere."_s.arg(path));
     if (namedSigningKey().isEmpty()) {
         if (const auto folder = lock::makeOwnFolder(keysFolder); !folder)
             return failure(folder);
@@ -114,7 +114,7 @@ Result<void> createSigningKey(bool isHardware)
         printError(u"Touch your security key when it blinks."_s);
     auto made = runSshKeygen(arguments, u"No key was created."_s);
     if (made && !hasTerminal)
-        printError(u"The key has no passphrase, because there is no terminal to ask for one."_s);
+        printError(u"The key has no passphrase because there was no terminal to prompt for one."_s);
     return made;
 }
 
@@ -124,10 +124,9 @@ Result<lock::SshKey> ownSigningKey()
         return failure(program);
     const QString path = publicKeyPath();
     if (!QFileInfo::exists(path))
-        return failure(
-            ErrorCode::NotFound,
-            u"You have no key to sign orders: %1 does not exist. Create one: sbctl key create"_s
-                .arg(path));
+        return failure(ErrorCode::NotFound,
+                       u"You don't have a key for signing orders (%1 does not exist). To create "
+                       u"one, run: sbctl key create"_s.arg(path));
     const auto line = readKeygenFile(path);
     if (!line)
         return failure(line);
@@ -146,7 +145,7 @@ Result<QString> signOrder(const lock::Order &order, lock::Role role)
     const QTemporaryDir folder;
     if (!folder.isValid())
         return failure(ErrorCode::Unavailable,
-                       u"No temporary folder can be created: %1."_s.arg(folder.errorString()));
+                       u"Cannot create a temporary folder: %1."_s.arg(folder.errorString()));
     const QString path = folder.filePath(u"order"_s);
     const QByteArray text = lock::toText(order);
     if (const auto written = core::writePrivateFile(path, text); !written)
@@ -160,7 +159,7 @@ Result<QString> signOrder(const lock::Order &order, lock::Role role)
             break;
         // ssh-keygen asks for a passphrase once. Otherwise a typo would cost the typed values.
         if (!canAsk() || Interruption::hasCome() ||
-            !askYesNo(u"The order is not signed. Try again?"_s, Usual::Yes))
+            !askYesNo(u"The order was not signed. Try again?"_s, Usual::Yes))
             return failure(ran);
     }
     auto signature = readKeygenFile(path + u".sig"_s);

@@ -61,9 +61,8 @@ client::ApiResult<RevealedValue> ValueOpener::open(const api::WrapInfo &wrap,
 void ValueOpener::reportMissing() const
 {
     for (const QString &key : m_unopened)
-        printError(
-            u"No value came for %1. It was revealed before, the secret lacks it, or the server withholds it."_s
-                .arg(core::quoted(key)));
+        printError(u"No value was received for %1. It was already revealed, is missing from the "
+                   u"secret, or is being withheld by the server."_s.arg(core::quoted(key)));
 }
 
 void ValueOpener::finish() const
@@ -78,7 +77,7 @@ void ValueOpener::finish() const
     }
     // The values cannot be revealed again, so this must not end the command.
     if (const auto dropped = lock::keepOrder(m_requestId, m_kept->order, {}); !dropped)
-        printError(u"The key of this read stays on the disk. "_s +
+        printError(u"The decryption key for this read is still on disk. "_s +
                    terminalSafe(dropped.error().message));
 }
 

@@ -38,7 +38,7 @@ QString codeFromBrowser(BrowserLogin &login)
         loop.quit();
     });
     QTimer::singleShot(loginTimeout, &loop, [&] {
-        fault = u"Nobody finished the login in the browser within 10 minutes. Start it again."_s;
+        fault = u"The browser login was not completed within 10 minutes. Try again."_s;
         loop.quit();
     });
     loop.exec();
@@ -49,10 +49,10 @@ QString codeFromBrowser(BrowserLogin &login)
 
 QString typedCode(const BrowserLogin &login)
 {
-    printError(u"Open this address in a browser, on any machine:\n\n  %1\n"_s.arg(
+    printError(u"Open this URL in a browser on any machine:\n\n  %1\n"_s.arg(
         login.address().toString(QUrl::FullyEncoded)));
     const auto code =
-        promptSecret(u"Code from the last page"_s, u"an API token and SB_TOKEN_FILE"_s);
+        promptSecret(u"Code shown on the final page"_s, u"an API token and SB_TOKEN_FILE"_s);
     if (!code)
         printError(terminalSafe(code.error().message));
     return code ? core::toText(*code).trimmed() : QString();
@@ -65,11 +65,11 @@ QString codeOf(BrowserLogin &login, bool isTyped)
     const QString address = login.address().toString(QUrl::FullyEncoded);
     const bool isOpen = openInBrowser(address);
     printError((isOpen ? u"Continue in your browser. If it did not open, go to:\n\n  %1\n"_s
-                       : u"Open this address in a browser on this machine:\n\n  %1\n"_s)
+                       : u"Open this URL in a browser on this machine:\n\n  %1\n"_s)
                    .arg(address));
     // The provider tells a wrong setup only to the person, so this program would wait for nothing.
-    printError(u"If the browser shows an error of the identity provider, press Ctrl+C and tell an "
-               "administrator."_s);
+    printError(u"If the browser shows an error from the identity provider, press Ctrl+C and "
+               u"contact an administrator."_s);
     return codeFromBrowser(login);
 }
 
@@ -111,11 +111,11 @@ bool proveWithBrowser(const Session &session, int maxAgeSeconds)
 
 std::vector<Option> browserLoginOptions()
 {
-    return {{u"--sso"_s, {}, u"Log in with your company's identity provider, in a browser"_s},
+    return {{u"--sso"_s, {}, u"Log in through your company's identity provider in a browser"_s},
             {withoutBrowser,
              {},
-             u"Like --sso, but show an address to open on any machine, and ask for the code "
-             "that the last page shows"_s}};
+             u"Like --sso, but print a URL to open on any machine and prompt for the code shown on "
+             u"the final page"_s}};
 }
 
 LoginSession logInWithBrowser(Session &session, const Invocation &given)
@@ -126,8 +126,8 @@ LoginSession logInWithBrowser(Session &session, const Invocation &given)
                        !session.hasFeature(QLatin1StringView(contract::routes::userIdentity));
     const QJsonValue known = isOld ? QJsonValue() : session.orStop(std::move(methods)).value;
     if (known["identity_provider"_L1].isUndefined())
-        stop(u"%1 has no login with an identity provider. Use: sbctl login <email>"_s.arg(
-                 session.server().toDisplayString()),
+        stop(u"%1 does not support login through an identity provider. Run this instead: sbctl "
+             u"login <email>"_s.arg(session.server().toDisplayString()),
              exit_codes::refused);
     BrowserLogin login(client::browserServer(known, session.server()), u"sbctl"_s);
     const bool isTyped = given.has(withoutBrowser) || !hasDesktop();

@@ -27,7 +27,7 @@ client::ApiResult<void> proveWith(const client::BrokerClient &api, const SecretB
 
 bool proveWithPassword(const Session &session, const QString &email)
 {
-    const auto password = promptSecret(u"Password of %1"_s.arg(terminalSafe(email)), newLogin);
+    const auto password = promptSecret(u"Password for %1"_s.arg(terminalSafe(email)), newLogin);
     if (!password) {
         printError(terminalSafe(password.error().message));
         return false;
@@ -63,7 +63,7 @@ bool Session::provesAgain(const client::ApiError &error) const
         });
     if (!me)
         return false;
-    printError(u"This needs a recent login."_s);
+    printError(u"This action requires a recent login."_s);
     return me->value[u"password_login"].toBool()
                ? proveWithPassword(*this, me->value[u"email"].toString())
                : proveWithBrowser(*this, error.error.maxAgeSeconds);

@@ -62,10 +62,10 @@ void showKey(const NewSecondFactor &made)
     if (code && code->size + 2 * qr::quietZone <= *width) {
         print(u"Scan this code with an authenticator app on your phone:\n"_s);
         print(drawingOf(*code));
-        print(u"Or type this key into the app: %1\n"_s.arg(terminalSafe(groupedKey(made.secret))));
+        print(u"Or enter this key in the app: %1\n"_s.arg(terminalSafe(groupedKey(made.secret))));
         return;
     }
-    print(u"Type this key into an authenticator app on your phone: %1\n"_s.arg(
+    print(u"Enter this key in an authenticator app on your phone: %1\n"_s.arg(
         terminalSafe(groupedKey(made.secret))));
 }
 
@@ -77,9 +77,9 @@ void warnAboutTokens(const std::vector<api::ApiToken> &tokens)
     QStringList names;
     for (const api::ApiToken &token : tokens)
         names.append(u"“%1”"_s.arg(token.name));
-    printError(terminalSafe(
-        u"\nYour API tokens still work without a code: %1. If you do not know all of them, run: "
-        "sbctl token revoke me --all"_s.arg(names.join(u", "_s))));
+    printError(
+        terminalSafe(u"\nYour API tokens still work without a code: %1. If there are any you don't "
+                     u"recognize, run: sbctl token revoke me --all"_s.arg(names.join(u", "_s))));
 }
 
 int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
@@ -96,9 +96,9 @@ int showEnabled(const Session &session, const EnabledSecondFactor &enabled)
         print(QString::fromUtf8(json.endObject().take()));
         return exit_codes::done;
     }
-    print(
-        u"Your second factor is enabled. If you lose your phone, log in with one of these recovery "
-        u"codes. Each works once. Keep them in a safe place, because they are shown only now:\n"_s);
+    print(u"Your second factor is enabled. If you lose your phone, log in with one of these "
+          u"recovery codes. Each code works once. Store them somewhere safe, because they won't be "
+          u"shown again:\n"_s);
     for (const SecretBytes &code : enabled.recoveryCodes)
         print(u"  "_s + terminalSafe(core::toText(code)));
     warnAboutTokens(enabled.tokens);
@@ -111,7 +111,7 @@ int confirmKey(Session &session)
     constexpr int maxTries = 5;
     for (int tries = 1;; ++tries) {
         const auto code =
-            orStop(promptSecret(u"Code that the app shows"_s, overTheApi), exit_codes::refused);
+            orStop(promptSecret(u"Code from the app"_s, overTheApi), exit_codes::refused);
         const auto enabled = session.wait<EnabledSecondFactor>(
             [&](QObject *context, ResponseCallback<EnabledSecondFactor> callback) {
                 SecondFactorApi(session.api()).confirm(code, context, std::move(callback));
@@ -167,9 +167,8 @@ int addSecurityKey(Session &session, const Invocation &)
         print(QString::fromUtf8(json.take()));
         return exit_codes::done;
     }
-    print(
-        u"Open this address in your browser within 10 minutes, and use the security key there:\n\n  %1"_s
-            .arg(terminalSafe(core::toText(address))));
+    print(u"Open this URL in your browser within 10 minutes and use your security key there:\n\n  "
+          u"%1"_s.arg(terminalSafe(core::toText(address))));
     return exit_codes::done;
 }
 
@@ -180,46 +179,45 @@ core::Result<SecretBytes> promptCode(const QString &otherWay, const core::Error 
     // The first one repeats the message of the error.
     for (std::size_t at = 1; at < asked.details.size(); ++at)
         printError(terminalSafe(asked.details.at(at).detail));
-    return promptSecret(u"Code of your authenticator app, or a recovery code"_s, otherWay);
+    return promptSecret(u"Authenticator code or recovery code"_s, otherWay);
 }
 
 std::vector<Command> secondFactorCommands()
 {
     return {
         showing({u"second-factor"_s, u"status"_s}, contract::routes::secondFactor,
-                u"Show whether your login needs a second factor"_s,
+                u"Show whether your login requires a second factor"_s,
                 {{u"enabled"_s, u"enabled"_s},
                  {u"recovery codes left"_s, u"recovery_codes"_s},
                  {u"security keys"_s, u"security_keys"_s},
                  {u"required by the server"_s, u"required"_s}}),
         {.words = {u"second-factor"_s, u"enable"_s},
-         .help =
-             u"Enable a second factor\n\nEach login with your password then needs a code of an "
-             u"authenticator app on your phone. sbctl shows a QR code for the app, and recovery "
-             u"codes for the case that you lose the phone. This ends your other logins. API tokens "
-             u"stay valid, and sbctl names them."_s,
+         .help = u"Enable a second factor\n\nEvery password login will require a code from an "
+                 u"authenticator app on your phone. sbctl shows a QR code for the app, and "
+                 u"recovery codes in case you lose your phone. Enabling it ends your other "
+                 u"sessions. Your API tokens remain valid, and sbctl lists them."_s,
          .examples = {u"sbctl second-factor enable"_s},
          .run = enableSecondFactor},
         {.words = {u"second-factor"_s, u"disable"_s},
-         .help = u"Disable your second factor\n\nTo use another phone, disable it and enable it "
+         .help = u"Disable your second factor\n\nTo switch phones, disable it and then enable it "
                  u"again."_s,
          .examples = {u"sbctl second-factor disable"_s},
          .run = disableSecondFactor},
         {.words = {u"second-factor"_s, u"add-key"_s},
-         .help = u"Add a security key\n\nThe key then works in place of the authenticator app. "
-                 u"sbctl shows the address of the page on which you use it. To remove a lost key, "
+         .help = u"Add a security key\n\nYou can then use the key instead of the authenticator "
+                 u"app. sbctl prints the URL of the page where you use it. To remove a lost key, "
                  u"disable your second factor and enable it again."_s,
          .examples = {u"sbctl second-factor add-key"_s},
          .run = addSecurityKey},
         changing({.word = u"user"_s, .sample = u"ada@example.org"_s, .find = lookUpUser},
                  {.word = u"reset-second-factor"_s,
-                  .help = u"Remove the second factor of another user, who has lost the "
-                          u"phone\n\nThis ends all "
-                          u"logins of the user. The next login needs only the password."_s,
+                  .help =
+                      u"Remove the second factor for a user who lost their phone\n\nThis ends all "
+                      u"of the user's sessions. Their next login will require only a password."_s,
                   .method = "DELETE",
                   .route = contract::routes::userSecondFactor,
                   .result = u"reset"_s,
-                  .successMessage = u"Removed the second factor of “%1”."_s}),
+                  .successMessage = u"Removed the second factor for “%1”."_s}),
     };
 }
 

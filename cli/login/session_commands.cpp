@@ -26,11 +26,11 @@ namespace {
 void refuseTokenFile(const Session &session)
 {
     if (session.hasTokenFile())
-        stop(u"SB_TOKEN_FILE is set, so sbctl uses its API token. Unset it to log in, to log out "
-             u"or to change your password."_s);
+        stop(u"SB_TOKEN_FILE is set, so sbctl is using that API token. Unset it to log in, log out "
+             u"or change your password."_s);
     if (session.isPipeline())
-        stop(u"SB_SERVICE_ACCOUNT is set, so sbctl logs in by itself for each command. Unset it to "
-             u"log in, to log out or to change your password."_s);
+        stop(u"SB_SERVICE_ACCOUNT is set, so sbctl logs in automatically for each command. Unset "
+             u"it to log in, log out or change your password."_s);
 }
 
 /// Otherwise it would stay open although nobody can use it any more.
@@ -65,10 +65,10 @@ int keepLogin(Session &session, const Invocation &given, const LoginSession &ope
     session.requireLogin();
     const auto me = session.tryGet(contract::pathOf(routes::me));
     if (me && me->value[u"must_change_password"].toBool())
-        printError(u"Your password is temporary. Change it now: sbctl passwd"_s);
+        printError(u"Your password is temporary. To change it now, run: sbctl passwd"_s);
     else if (me && me->value[u"must_set_up_second_factor"].toBool())
-        printError(u"This server requires a second factor. Set it up now: sbctl second-factor "
-                   u"enable"_s);
+        printError(u"This server requires a second factor. To set one up now, run: sbctl "
+                   u"second-factor enable"_s);
     return exit_codes::done;
 }
 
@@ -82,8 +82,8 @@ struct TypedLogin
 TypedLogin askLogin(const Invocation &given, const QString &email)
 {
     if (!given.has(passwordFromStdin))
-        return {.password = orStop(
-                    promptSecret(u"Password of %1"_s.arg(terminalSafe(email)), passwordFromStdin))};
+        return {.password = orStop(promptSecret(u"Password for %1"_s.arg(terminalSafe(email)),
+                                                passwordFromStdin))};
     auto lines = orStop(readOneOrTwoLinesFromStdin());
     TypedLogin typed{.password = std::move(lines.front())};
     if (lines.size() > 1)
@@ -109,8 +109,8 @@ int login(Session &session, const Invocation &given)
         return keepLogin(session, given, logInWithBrowser(session, given));
     const QString email = given.argument(u"email"_s);
     if (email.isEmpty())
-        stop(u"Give your e-mail address, or log in with your company's identity provider: "
-             u"sbctl login --sso"_s);
+        stop(u"Specify your email address, or log in with your company's identity provider: sbctl "
+             u"login --sso"_s);
     auto typed = askLogin(given, email);
     const bool hasCode = !typed.code.isEmpty();
     auto opened = logInWith(session, email, typed);
@@ -173,7 +173,7 @@ int changePassword(Session &session, const Invocation &given)
                                      std::move(callback));
     }));
     orStop(session.tokens().forget(), exit_codes::refused);
-    reportChange(session, u"Changed your password. Log in again: sbctl login <email>"_s, {},
+    reportChange(session, u"Changed your password. To log in again, run: sbctl login <email>"_s, {},
                  u"changed"_s, u"the password is changed; log in again"_s);
     printNote(u"Any API tokens you have are still valid. To review them: sbctl token list me"_s);
     return exit_codes::done;
@@ -185,15 +185,16 @@ int showOwnAccount(Session &session, const Invocation &)
     QJsonObject me = session.get(contract::pathOf(routes::me)).value.toObject();
     if (session.form() == OutputForm::Table)
         me.insert(u"server"_s, session.server().toDisplayString());
-    return session.showObject(me, {{u"server"_s, u"server"_s, Shown::AtTerminal},
-                                   {u"id"_s, u"id"_s},
-                                   {u"e-mail"_s, u"email"_s},
-                                   {u"name"_s, u"display_name"_s},
-                                   {u"kind"_s, u"kind"_s},
-                                   {u"permissions"_s, u"permissions"_s},
-                                   {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
-                                   {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
-                                   {u"login ends"_s, u"session_expires_at"_s, Shown::AtTerminal}});
+    return session.showObject(me,
+                              {{u"server"_s, u"server"_s, Shown::AtTerminal},
+                               {u"id"_s, u"id"_s},
+                               {u"e-mail"_s, u"email"_s},
+                               {u"name"_s, u"display_name"_s},
+                               {u"kind"_s, u"kind"_s},
+                               {u"permissions"_s, u"permissions"_s},
+                               {u"must change"_s, u"must_change_password"_s, Shown::InPipes},
+                               {u"until"_s, u"session_expires_at"_s, Shown::InPipes},
+                               {u"session ends"_s, u"session_expires_at"_s, Shown::AtTerminal}});
 }
 
 std::vector<Option> loginOptions()
@@ -201,8 +202,8 @@ std::vector<Option> loginOptions()
     std::vector<Option> options = browserLoginOptions();
     options.push_back({passwordFromStdin,
                        {},
-                       u"Read the password from standard input, and the code of a second factor "
-                       "from its second line"_s});
+                       u"Read the password from standard input; put the second-factor code, if "
+                       u"any, on the second line"_s});
     return options;
 }
 
@@ -214,8 +215,9 @@ std::vector<Command> sessionCommands()
         {.words = {u"login"_s},
          .optionalPositionals = {u"email"_s},
          .options = loginOptions(),
-         .help =
-             u"Log in with your e-mail address and password, or with a browser\n\nAt a terminal, sbctl remembers the server. Later commands at a terminal use it, unless --server, SB_SERVER or a variable with a token is set."_s,
+         .help = u"Log in with your email address and password, or through a browser\n\nWhen run "
+                 u"interactively, sbctl remembers the server and uses it for later interactive "
+                 u"commands, unless --server, SB_SERVER or a token variable is set."_s,
          .examples = {u"sbctl login ada@example.org --server https://broker.example.org"_s,
                       u"sbctl login ada@example.org --password-stdin < password-file"_s,
                       u"sbctl login --sso"_s, u"sbctl login --sso --no-browser"_s},
@@ -231,9 +233,9 @@ std::vector<Command> sessionCommands()
         {.words = {u"passwd"_s},
          .options = {{passwordFromStdin,
                       {},
-                      u"Read the current and the new password from two lines of standard input"_s}},
-         .help =
-             u"Change your password\n\nThis ends all your logins, also on other machines. At the prompt, a password that is easy to guess is rejected."_s,
+                      u"Read the current and new passwords from standard input, one per line"_s}},
+         .help = u"Change your password\n\nThis ends all your sessions, including those on other "
+                 u"machines. The prompt does not accept passwords that are easy to guess."_s,
          .examples = {u"sbctl passwd"_s},
          .run = changePassword},
     };

@@ -32,7 +32,7 @@ std::chrono::seconds lifetimeFrom(const Invocation &given)
     const auto lifetime = durationOfOption(validOption, given.value(validOption));
     if (lifetime && lifetime->count() > 0 && *lifetime <= maxLifetime)
         return *lifetime;
-    stop(validOption + u" needs a duration of up to 365 days, such as 12h or 30d."_s);
+    stop(validOption + u" must be a duration of up to 365 days, such as 12h or 30d."_s);
 }
 
 /// Prints the token's permissions, because they don't change with its owner's.
@@ -48,9 +48,9 @@ void printPermissions(const codec::JsonNode &made)
         names.append(permission.toText());
     printError(terminalSafe(
         names.isEmpty()
-            ? u"The token has no permissions, because the account has none. Create another token "
-              "after the account has got a role."_s
-            : u"The token keeps these permissions, and does not gain those of a later role: %1."_s
+            ? u"The token has no permissions because the account has none. Grant the account a "
+              u"role, then create a new token."_s
+            : u"The token has these permissions and won't gain any from roles granted later: %1."_s
                   .arg(names.join(u", "_s))));
 }
 
@@ -68,7 +68,7 @@ int createToken(Session &session, const Invocation &given)
     const auto made = session.send("POST"_ba, contract::pathOf(routes::userTokens, {user}),
                                    api::creationBody(token), client::makeIdempotencyKey());
     reportToken(session, made.document.value().root(), {"id"_L1, "expires_at"_L1},
-                given.value(toTokenFile), u"The token is shown only once. Store it now."_s);
+                given.value(toTokenFile), u"Save this token now. It won't be shown again."_s);
     if (session.form() == OutputForm::Table)
         printPermissions(made.document->root());
     return exit_codes::done;
@@ -89,7 +89,7 @@ int revokeAllTokens(Session &session, const QString &user)
 int revokeToken(Session &session, const Invocation &given)
 {
     if (given.argument(tokenName).isEmpty() != given.has(allTokens))
-        stop(u"Name one token, or use --all. To list your tokens: sbctl token list me"_s);
+        stop(u"Specify either a token or --all. To list your tokens: sbctl token list me"_s);
     session.requireLogin();
     const auto user = lookUpUser(session, given.argument(u"user"_s));
     if (given.has(allTokens))
@@ -107,33 +107,37 @@ std::vector<Command> tokenCommands()
 {
     return {
         listing(
-            {.word = tokenName}, u"List the API tokens of a service account, or your own (me)"_s,
+            {.word = tokenName}, u"List API tokens for a service account or for yourself (me)"_s,
             listColumnsOf<api::ApiToken>({u"id", u"name", u"expires_at", u"last_used_at",
                                           u"all_permissions", u"permissions"}),
             {.filters = {{.option = {u"user"_s}, .route = routes::userTokens, .find = lookUpUser}},
              .examples = {u"me"_s}}),
         {.words = {u"token"_s, u"create"_s},
          .positionals = {u"user"_s, u"name"_s},
-         .options = {{.name = validOption,
-                      .valueName = u"DURATION"_s,
-                      .help = u"Time until the token expires, up to 365d (default: 90d)"_s,
-                      .formerName = u"--days"_s,
-                      .formerUnit = u"d"_s},
-                     {u"--permission"_s, u"PERMISSION"_s,
-                      u"Permission of the token (default: all that the account has now)"_s, true},
-                     {toTokenFile, u"FILE"_s, u"Write the token to this file (mode 0600)"_s}},
-         .help = u"Create an API token for a service account, or for yourself (me)\n\nThe token is "
-                 u"shown only once.\n\nThe token keeps the permissions with which it was created. "
-                 u"If the account gets another role later, create a new token. If the account "
-                 u"loses a permission, its tokens lose it, too."_s,
+         .options =
+             {{.name = validOption,
+               .valueName = u"DURATION"_s,
+               .help = u"Time until the token expires, up to 365d (default: 90d)"_s,
+               .formerName = u"--days"_s,
+               .formerUnit = u"d"_s},
+              {u"--permission"_s, u"PERMISSION"_s,
+               u"Permission to give the token (default: all of the account's current permissions)"_s,
+               true},
+              {toTokenFile, u"FILE"_s, u"Write the token to this file (mode 0600)"_s}},
+         .help = u"Create an API token for a service account or for yourself (me)\n\nThe token is "
+                 u"shown only once.\n\nA token keeps the permissions it was created with. If the "
+                 u"account is granted another role later, create a new token. If the account loses "
+                 u"a permission, so do its tokens."_s,
          .examples = {u"sbctl token create me laptop --valid 30d"_s,
                       u"sbctl token create ci@example.org pipeline --token-file token"_s},
          .run = createToken},
         {.words = {u"token"_s, u"revoke"_s},
          .positionals = {u"user"_s},
          .optionalPositionals = {tokenName},
-         .options = {{allTokens, {}, u"Revoke all tokens of the account, and delete its trusts"_s}},
-         .help = u"Revoke an API token at once"_s,
+         .options = {{allTokens,
+                      {},
+                      u"Revoke all of the account's tokens and delete its trusts"_s}},
+         .help = u"Revoke an API token immediately"_s,
          .examples = {u"sbctl token revoke me laptop"_s, u"sbctl token revoke me --all"_s},
          .run = revokeToken},
     };

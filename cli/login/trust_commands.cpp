@@ -30,7 +30,7 @@ QString accountOfTrusts(Session &session, const Invocation &given)
 int addTrust(Session &session, const Invocation &given)
 {
     if (given.value(trustIssuer).isEmpty() || !given.has(trustClaim))
-        stop(u"Name the issuer of the tokens with --issuer, and your pipeline with --claim."_s);
+        stop(u"Specify the token issuer with --issuer, and identify your pipeline with --claim."_s);
     api::Trust trust{.name = given.argument(u"name"_s),
                      .issuer = given.value(trustIssuer),
                      .claims = orStop(api::claimsFrom(given.options.value(trustClaim)))};
@@ -53,8 +53,8 @@ int addTrust(Session &session, const Invocation &given)
             kept.isEmpty()
                 ? u"The trust has no permissions. Delete it, grant the account a role, and add "
                   "it again."_s
-                : u"The trust keeps these permissions, and does not gain those of a later role: %1."_s
-                      .arg(kept.join(u", "_s))));
+                : u"The trust has these permissions and won't gain any from roles granted later: "
+                  u"%1."_s.arg(kept.join(u", "_s))));
     return code;
 }
 
@@ -74,8 +74,8 @@ QString accountToList(Session &session, const Invocation &given)
                 return grant[u"user_id"].toString();
         }
     }
-    stop(u"No user with a role has the address “%1”. For an account without a role, use its ID."_s
-             .arg(terminalSafe(address)),
+    stop(u"No user with a role has the email address “%1”. For an account without a role, use its "
+         u"ID."_s.arg(terminalSafe(address)),
          exit_codes::notFound);
 }
 
@@ -107,7 +107,7 @@ int deleteTrust(Session &session, const Invocation &given)
     const QString name = given.argument(trustWord);
     const QString id = lookUpIdIn(session, contract::pathOf(kind.all, {user}), kind, name);
     session.send("DELETE"_ba, contract::pathOf(kind.one, {user, id}));
-    return reportChange(session, u"Deleted trust “%1”. Its logins have ended."_s.arg(name), id,
+    return reportChange(session, u"Deleted trust “%1” and ended its sessions."_s.arg(name), id,
                         u"deleted"_s);
 }
 
@@ -118,30 +118,33 @@ std::vector<Command> trustCommands()
     return {
         {.words = {trustWord, u"list"_s},
          .positionals = {u"user"_s},
-         .help = u"List the trusts of a service account"_s,
+         .help = u"List a service account's trusts"_s,
          .examples = {u"sbctl trust list ci@example.org"_s},
          .run = listTrusts},
         {.words = {trustWord, u"add"_s},
          .positionals = {u"user"_s, u"name"_s},
          .options = {{trustIssuer, u"URL"_s,
-                      u"Issuer of the tokens, exactly as their claim “iss”"_s},
+                      u"Token issuer, exactly as it appears in the “iss” claim"_s},
                      {trustClaim, u"NAME=VALUE"_s, u"Claim that a token must have"_s, true},
                      {trustKeys, u"FILE"_s,
                       u"The issuer's public keys, if the server cannot fetch them"_s},
                      {trustPermission, u"PERMISSION"_s,
-                      u"Permission of its logins (default: all that the account has now)"_s, true}},
+                      u"Permission to give the trust's sessions (default: all of the account's "
+                      u"current permissions)"_s,
+                      true}},
          .help =
-             u"Let a pipeline log in as a service account\n\nOne claim must name the pipeline: "
-             "%1. Prefer IDs, because others can take a name later. A repeated claim means “or”. "
-             "The values of other claims may end with *. At GitHub, outsiders can cause events "
-             "such as pull_request_target. The trust accepts them only if the claim event_name "
-             "names them."_s.arg(core::alternatives(api::claimsOfPipelines())),
+             u"Let a pipeline log in as a service account\n\nOne claim must identify the pipeline: "
+             u"%1. Prefer IDs, because someone else could take over a name later. If you repeat a "
+             u"claim, any of its values can match. Values of other claims can end with *. On "
+             u"GitHub, outsiders can trigger events such as pull_request_target. The trust accepts "
+             u"these events only if you list them in the event_name claim."_s.arg(
+                 core::alternatives(api::claimsOfPipelines())),
          .examples = {u"sbctl trust add ci@example.org deploy --issuer https://gitlab.com --claim "
                       "project_id=42"_s},
          .run = addTrust},
         {.words = {trustWord, u"delete"_s},
          .positionals = {u"user"_s, trustWord},
-         .help = u"Delete a trust, and end its logins at once"_s,
+         .help = u"Delete a trust and end its sessions immediately"_s,
          .examples = {u"sbctl trust delete ci@example.org deploy"_s},
          .run = deleteTrust}};
 }

@@ -41,7 +41,7 @@ int endSessions(Session &session, const Invocation &given)
 {
     const QString wanted = given.argument(sessionName);
     if (wanted.isEmpty() != given.has(allOthers))
-        stop(u"Name one session, or use --others. To list your sessions: sbctl session list"_s);
+        stop(u"Specify either a session or --others. To list your sessions: sbctl session list"_s);
     session.requireLogin();
     const auto user = userNamed(session, given.value(ofUser));
     if (wanted.isEmpty())
@@ -58,8 +58,8 @@ std::vector<Command> userSessionCommands()
 {
     return {
         listing({.word = sessionName},
-                u"List the sessions in which you are logged in\n\nWith the permission user.edit, "
-                u"you can also list those of another user."_s,
+                u"List your active sessions\n\nWith the user.edit permission, you can also list "
+                u"another user's sessions."_s,
                 listColumnsOf<api::UserSession>({u"id", u"program", u"host", u"address", u"method",
                                                  u"created_at", u"last_used_at", u"is_current"}),
                 {.filters = {{.option = {u"user"_s},
@@ -69,10 +69,10 @@ std::vector<Command> userSessionCommands()
                  .examples = {QString(), u"ada@example.org"_s}}),
         {.words = {sessionName, u"end"_s},
          .optionalPositionals = {sessionName},
-         .options = {{allOthers, {}, u"End all sessions except the one that sbctl uses"_s},
-                     {ofUser, u"USER"_s, u"User whose sessions end (default: yourself)"_s}},
-         .help = u"End a session at once\n\nThe program that uses the session must log in again. "
-                 u"API tokens stay valid."_s,
+         .options = {{allOthers, {}, u"End all sessions except the current sbctl session"_s},
+                     {ofUser, u"USER"_s, u"User whose sessions to end (default: you)"_s}},
+         .help = u"End a session immediately\n\nAny program using the session will have to log in "
+                 u"again. API tokens remain valid."_s,
          .examples = {u"sbctl session end 9b2d3c1e"_s, u"sbctl session end --others"_s,
                       u"sbctl session end --others --user ada@example.org"_s},
          .run = endSessions},

@@ -45,7 +45,7 @@ void waitForAllReads(AwaitedReads &reads, const QDeadlineTimer &end, const QStri
             (void)client::pauseFor(50ms, {});
         stopIfInterrupted(consequence);
         if (end.hasExpired())
-            stop(u"The time of --timeout is over. "_s + consequence, exit_codes::refused);
+            stop(u"Timed out (--timeout). "_s + consequence, exit_codes::refused);
         // A request that is ready can still be rejected, or its values can expire.
         outage = 0ms;
         for (AwaitedRead &read : reads)
@@ -79,10 +79,10 @@ void AwaitedRead::takeExisting(const QString &name)
     const bool isSealed = m_opener.emplace(m_session, id).isSealed();
     m_request = m_session.orStop(fetchRequest(m_session, id));
     if (m_request.isPatch())
-        stop(u"This request changes values. Name one that reads them."_s);
+        stop(u"This is a change request. Specify a read request."_s);
     for (const QString &key : m_keys) {
         if (!m_request.targetKeys.isEmpty() && !m_request.targetKeys.contains(key))
-            stop(u"The request does not ask for the key %1."_s.arg(core::quoted(key)));
+            stop(u"The request does not include the key %1."_s.arg(core::quoted(key)));
     }
     if (isSealed || isOpen() || !m_request.accessIsRunning.value_or(false))
         return;
@@ -104,20 +104,19 @@ void AwaitedRead::printIfChanged(const QString &state)
 void AwaitedRead::printState(bool isOneOfSeveral)
 {
     if (!m_isReachable)
-        return printIfChanged(u"The server does not answer. sbctl keeps waiting."_s);
+        return printIfChanged(u"The server is not responding. Still waiting."_s);
     const QString id = shortenedId(core::toText(m_request.id));
     if (m_printedState.isEmpty() && m_request.isPending())
-        printError(m_request.url.isEmpty() ? u"An approver runs: sbctl approve %1"_s.arg(id)
+        printError(m_request.url.isEmpty() ? u"Ask an approver to run: sbctl approve %1"_s.arg(id)
                                            : terminalSafe(m_request.url));
     const QString state =
         isOneOfSeveral ? u"%1: %2"_s.arg(id, stateText(m_request)) : stateText(m_request);
     if (!isOpen() && m_request.status != RequestStatus::Executed)
         stop(state, exit_codes::refused);
     if (m_hadValues && !m_request.isReadyToReveal())
-        stop(
-            u"The values of the request %1 are gone, before the other requests were ready. Nothing was revealed."_s
-                .arg(id),
-            exit_codes::conflict);
+        stop(u"The values for request %1 became unavailable while waiting for the other requests. "
+             u"Nothing was revealed."_s.arg(id),
+             exit_codes::conflict);
     m_hadValues = m_request.isReadyToReveal();
     if (isOpen() || isOneOfSeveral)
         printIfChanged(state);
@@ -147,14 +146,14 @@ void AwaitedRead::checkWraps()
     m_wraps = wrapsOfKeys();
     for (const QString &key : m_keys) {
         if (std::ranges::find(m_wraps, key, &WrapInfo::keyName) == m_wraps.end())
-            stop(u"The agent found no key %1 in the secret. Nothing was revealed."_s.arg(
+            stop(u"The agent did not find the key %1 in the secret. Nothing was revealed."_s.arg(
                      core::quoted(key)),
                  exit_codes::notFound);
     }
     for (const WrapInfo &wrap : m_wraps) {
         if (wrap.consumed)
-            stop(u"The value of %1 was revealed already. Request it again."_s.arg(
-                     core::quoted(wrap.keyName)),
+            stop(u"The value of %1 has already been revealed. To see it again, create a new "
+                 u"request."_s.arg(core::quoted(wrap.keyName)),
                  exit_codes::conflict);
     }
 }
@@ -179,15 +178,15 @@ void AwaitedRead::withdraw() const
 {
     const QString id = shortenedId(core::toText(m_request.id));
     if (!m_isOwn && !m_request.id.isNull() && isOpen())
-        printError(u"The request %1 stays open."_s.arg(id));
+        printError(u"Request %1 is still open."_s.arg(id));
     if (!m_isOwn || (!isOpen() && m_request.status != RequestStatus::Executed))
         return;
     const auto withdrawn =
         m_session.tryCall(m_session.requests().cancel, m_request.id, client::makeIdempotencyKey());
     if (withdrawn)
-        return printError(u"The request %1 is withdrawn."_s.arg(id));
+        return printError(u"Request %1 was withdrawn."_s.arg(id));
     (void)m_session.reportCause(withdrawn.error());
-    printError(u"The request may still be open. Withdraw it: sbctl request cancel "_s + id);
+    printError(u"The request may still be open. To withdraw it, run: sbctl request cancel "_s + id);
 }
 
 std::vector<Option> optionsOfAwaitedRead()
@@ -201,7 +200,7 @@ Option readTimeoutOption()
 {
     return {
         u"--timeout"_s, u"DURATION"_s,
-        u"Wait for the values at most this long, such as 30m (default: until the request ends)"_s};
+        u"Maximum time to wait for the values, such as 30m (default: until the request is closed)"_s};
 }
 
 std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given)
@@ -211,7 +210,7 @@ std::optional<std::chrono::milliseconds> timeoutOf(const Invocation &given)
         return std::nullopt;
     const auto time = durationFromInput(given.value(option));
     if (!time || *time <= 0s)
-        stop(option + u" needs a duration such as 30m or 2h."_s);
+        stop(option + u" must be a duration such as 30m or 2h."_s);
     return std::chrono::milliseconds(*time);
 }
 

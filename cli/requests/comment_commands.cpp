@@ -33,8 +33,8 @@ int showComment(Session &session, const QJsonValue &comment, const QString &mess
     const int shown = reportCreation(session, message, comment,
                                      {{u"id"_s, u"id"_s}, {u"created"_s, u"created_at"_s}});
     if (comment[u"nobody_is_told"].toBool())
-        printNote(
-            u"Nobody gets a message about this comment, because the workflow has no channel for it. Tell the other side yourself."_s);
+        printNote(u"No one will be notified about this comment because the workflow has no channel "
+                  u"for comments. Contact the people involved directly."_s);
     return shown;
 }
 
@@ -66,7 +66,7 @@ QString commentOrVote(Session &session, const QString &requestId, const QString 
         stop(terminalSafe(u"The request has no comment or vote with the ID “%1”."_s.arg(text)),
              exit_codes::notFound);
     if (found.size() > 1)
-        stop(terminalSafe(u"Several IDs begin with “%1”. Type more characters."_s.arg(text)));
+        stop(terminalSafe(u"Multiple IDs start with “%1”. Enter more characters."_s.arg(text)));
     return found.first();
 }
 
@@ -86,12 +86,13 @@ int redact(Session &session, const Invocation &given)
         json.field(u"part", part);
     session.send("POST"_ba, contract::pathOf(routes::requestRedact, {id}), json.endObject().take(),
                  client::makeIdempotencyKey());
-    return reportChange(session,
-                        u"Removed the %1. People may have read it, and backups keep it."_s.arg(
-                            isComment        ? u"comment"_s
-                            : part.isEmpty() ? u"reason"_s
-                                             : u"text"_s),
-                        id, u"redacted"_s);
+    return reportChange(
+        session,
+        u"Removed the %1. People may have already read it, and it remains in backups."_s.arg(
+            isComment        ? u"comment"_s
+            : part.isEmpty() ? u"reason"_s
+                             : u"text"_s),
+        id, u"redacted"_s);
 }
 
 } // namespace
@@ -119,12 +120,14 @@ std::vector<Command> commentCommands()
         takingStep(
             {.word = u"comment"_s,
              .help =
-                 u"Ask or answer about a request, without a vote\n\nEverybody who may see the request can read the comment. A colleague who is asked for a value and has commented reads all later comments of the requester. Do not put a value into it."_s,
+                 u"Comment on a request without voting\n\nComments are visible to anyone who can "
+                 u"see the request. If a colleague who was asked for a value adds a comment, they "
+                 u"can read all of the requester's later comments. Don't include secrets."_s,
              .example = u"d68d11b5 --text \"Does the shop know?\""_s,
              .route = routes::requestComments,
              .text = Option{u"--text"_s, u"TEXT"_s, u"Your question or answer (required)"_s},
-             .withoutText = u"Give the comment with --text."_s,
-             .successMessage = u"Commented. This is no vote."_s,
+             .withoutText = u"Specify the comment with --text."_s,
+             .successMessage = u"Comment added. A comment does not count as a vote."_s,
              .show = showComment,
              .find = lookUpAskingRequest}),
         {.words = {u"request"_s, u"comments"_s},
@@ -138,10 +141,12 @@ std::vector<Command> commentCommands()
                       u"Remove the text of this comment or vote instead"_s},
                      {.name = u"--part"_s,
                       .valueName = u"PART"_s,
-                      .help = u"Remove this text instead"_s,
+                      .help = u"Remove this part of the request instead"_s,
                       .words = {u"notes"_s, u"rejection"_s, u"emergency"_s, u"review"_s}}},
-         .help =
-             u"Remove the reason of a request, such as one that contains a secret\n\nIt cannot be restored. On your own request, you can only remove your own texts. With -o json, “sbctl request comments” has the IDs of comments, and “sbctl request show” those of votes."_s,
+         .help = u"Remove a request's reason, for example if it contains a secret\n\nThis can't be "
+                 u"undone. On your own request, you can only remove text that you wrote. To find "
+                 u"IDs, use -o json with “sbctl request comments” for comments or “sbctl request "
+                 u"show” for votes."_s,
          .examples = {u"sbctl request redact d68d11b5"_s,
                       u"sbctl request redact d68d11b5 --comment 7c9e6679"_s},
          .run = redact}};

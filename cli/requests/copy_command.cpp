@@ -115,22 +115,21 @@ struct Copy
 void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys)
 {
     if (keys.size() > contract::maxKeysOfRequest)
-        stop(u"These are %1 keys, and a change has at most %2. Name the keys, and copy them in "
-             "parts."_s.arg(keys.size())
+        stop(u"Cannot copy %1 keys: a change is limited to %2. Specify the keys and copy them in "
+             u"batches."_s.arg(keys.size())
                  .arg(contract::maxKeysOfRequest));
     if (keys.size() > 1 && std::ranges::any_of(keys, [&](const QString &key) {
             return api::isValueKey(side.target.draft.targetProviderType, key);
         }))
-        stop(terminalSafe(
-            u"In %1, the key “value” is the whole secret. Copy that key by itself, with %2."_s.arg(
-                core::quoted(side.target.name), copyAs)));
+        stop(terminalSafe(u"In %1, the key “value” represents the whole secret. Copy that key by "
+                          u"itself, using %2."_s.arg(core::quoted(side.target.name), copyAs)));
     auto response =
         session.tryCall(session.requests().preview, previewDraftOf(side.target.draft, type, keys));
     if (response || response.error().status != 403)
         side.preview = session.orStop(std::move(response));
     stopAtRefusedPath(side.preview);
     if (side.preview.isLocked || lockOf(side.target.draft))
-        stop(terminalSafe(u"%1 is locked, and a copy would let the server see its values."_s.arg(
+        stop(terminalSafe(u"%1 is locked, and copying would expose its values to the server."_s.arg(
                  core::quoted(side.target.name))),
              exit_codes::refused);
     checkHasLock(side.preview, side.target.draft);
@@ -141,12 +140,12 @@ void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduc
     if (!isFromProduction || copy.destination.preview.isProduction || given.has(copyAnyway))
         return;
     stop(terminalSafe(
-        u"%1 is production, and %2. More people may be able to read the values there. If that is intended, add %3."_s
-            .arg(
-                core::quoted(copy.source.target.name),
-                (copy.destination.isHidden() ? u"sbctl cannot see whether %1 is"_s : u"%1 is not"_s)
-                    .arg(core::quoted(copy.destination.target.name)),
-                copyAnyway)));
+        u"%1 is a production secret, but %2. More people may be able to read the values there. If "
+        u"this is intended, add %3."_s.arg(
+            core::quoted(copy.source.target.name),
+            (copy.destination.isHidden() ? u"sbctl cannot tell whether %1 is"_s : u"%1 is not"_s)
+                .arg(core::quoted(copy.destination.target.name)),
+            copyAnyway)));
 }
 
 void checkWholeValue(const Copy &copy)
@@ -154,9 +153,8 @@ void checkWholeValue(const Copy &copy)
     if (api::isWholeValue(copy.destination.target.draft.targetProviderConfig) &&
         (!copy.destination.isInAws() ||
          (!copy.foundKeys.isEmpty() && copy.newKeys() != onlyValueKey)))
-        stop(
-            u"--whole-value needs a destination in %1, and only the key “value”. Name one key, and "
-            "add --as value."_s.arg(api::typeWithWholeValues));
+        stop(u"--whole-value requires a destination in %1 and a single key named “value”. Specify "
+             u"one key and add --as value."_s.arg(api::typeWithWholeValues));
 }
 
 /// Returns a warning if one value may become a key, or the other way round. Ends the command if
@@ -172,28 +170,27 @@ QString checkedForm(const Copy &copy)
         malformed && copy.newKeys() != onlyValueKey)
         stop(terminalSafe(u"Cannot copy keys to %1. %2"_s.arg(to, *malformed)));
     if (destination.isOneValue() && copy.newKeys() != onlyValueKey)
-        stop(terminalSafe(
-            u"%1 is one value, and takes no keys. To replace that value, name one key, and add --as value."_s
-                .arg(to)));
+        stop(terminalSafe(u"%1 holds a single value and cannot have keys. To replace that value, "
+                          u"specify one key and add --as value."_s.arg(to)));
     // With these options, the person has chosen the form.
     if (!copy.newName.isEmpty() || api::isWholeValue(destination.target.draft.targetProviderConfig))
         return {};
     const CopyForm before = copy.sourceForm();
     const CopyForm after = copy.destinationForm();
     if (before == CopyForm::Unknown || after == CopyForm::Unknown)
-        return u"sbctl cannot see whether %1 is one value or has keys, so “value” may arrive in another form."_s
-            .arg(before == CopyForm::Unknown ? from : to);
+        return u"sbctl cannot tell whether %1 holds a single value or keys, so “value” may be "
+               u"copied in a different format."_s.arg(before == CopyForm::Unknown ? from : to);
     if (before == after)
         return {};
     if (after == CopyForm::Whole)
-        return u"The key “value” of %1 becomes the whole secret %2."_s.arg(from, to);
+        return u"The key “value” in %1 will become the entire content of %2."_s.arg(from, to);
     // sbctl does not add the option itself, because somebody may have given the secret keys since
     // an agent last looked.
     if (destination.isInAws())
-        stop(terminalSafe(
-            u"%1 is one value, and would become the key “value” of a JSON object. To make it the whole secret %2, add --whole-value. To make it a key, add --key value --as KEY."_s
-                .arg(from, to)));
-    return u"%1 is one value, and becomes the key “value” of %2."_s.arg(from, to);
+        stop(terminalSafe(u"%1 holds a single value, which would become the key “value” in a JSON "
+                          u"object. To make it the entire content of %2, add --whole-value. To "
+                          u"make it a key, add --key value --as KEY."_s.arg(from, to)));
+    return u"%1 holds a single value, which will become the key “value” in %2."_s.arg(from, to);
 }
 
 /// Returns a warning if the change may remove keys, unless --whole-value asks for that.
@@ -204,8 +201,9 @@ QString lostKeysWarning(const Copy &copy)
         api::isWholeValue(destination.target.draft.targetProviderConfig))
         return {};
     return (destination.isNew()
-                ? u"If %1 was created since an agent last looked, it loses any keys that it has."_s
-                : u"The key “value” is the whole secret, so %1 loses any keys that it has."_s)
+                ? u"If %1 has been created since an agent last checked, any keys in it will be "
+                  u"lost."_s
+                : u"The key “value” represents the whole secret, so any keys in %1 will be lost."_s)
         .arg(core::quoted(destination.target.name));
 }
 
@@ -251,10 +249,10 @@ Copy checkedCopy(Session &session, const Invocation &given)
     copy.keys.removeDuplicates();
     copy.keysOfRead = copy.foundKeys = copy.keys;
     if (given.has(copyAs) && (copy.keys.size() != 1 || copy.newName.isEmpty()))
-        stop(copyAs + u" needs exactly one key, and its new name."_s);
+        stop(copyAs + u" requires exactly one key and a new name for it."_s);
     if (source.name == destination.name && copy.renamed(copy.keys) == copy.keys)
-        stop(u"Source and destination are the same secret. To copy a key inside it, add %1."_s.arg(
-            copyAs));
+        stop(u"The source and destination are the same secret. To copy a key within it, add %1."_s
+                 .arg(copyAs));
     checkTypedKeys(session, given, destination, copy.renamed({}));
     // Where a secret can be one value, its form is worth a short wait for an agent.
     for (const CopySide *side : {&copy.source, &copy.destination}) {
@@ -283,8 +281,8 @@ Copy checkedCopyWithAdvice(Session &session, const Invocation &given)
         const QString folder = given.argument(u"destination"_s);
         const QString last = given.argument(u"source"_s).section(u'/', -1).section(u':', -1);
         if (folder.endsWith(u'/') && !last.isEmpty())
-            printError(
-                terminalSafe(u"The destination is a secret, not a folder. Did you mean %1?"_s.arg(
+            printError(terminalSafe(
+                u"The destination must be a secret, not a folder. Did you mean %1?"_s.arg(
                     core::quoted(QString(folder + last)))));
         throw;
     }
@@ -302,7 +300,7 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
             confirmWarnings(
                 session, given,
                 QStringList{terminalSafe(
-                    u"Warning: There was no secret %1 when an agent last looked.%2"_s.arg(
+                    u"Warning: The secret %1 did not exist when an agent last checked.%2"_s.arg(
                         core::quoted(name), nearSecretsText(session, name)))});
         confirmTargets(session, withReason, sources, api::RequestType::Read, copy.keys);
         confirmForm(session, given, copy);
@@ -316,7 +314,7 @@ QString confirmCopy(Session &session, const Invocation &given, Copy &copy)
         return side.isHidden() || side.preview.requireJustification;
     };
     if (reason.isEmpty() && (needsReason(copy.source) || needsReason(copy.destination)))
-        stop(u"Give the reason with --reason. The approvers read it."_s);
+        stop(u"Specify a reason for the approvers with --reason."_s);
     checkCopiedChange(session, given, copy);
     return copy.destination.target.draft.justification.trimmed();
 }
@@ -328,10 +326,10 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
     if (request.shownName() != copy.source.preview.secretName &&
         request.shownName() != copy.source.target.name)
         stop(terminalSafe(
-            u"The request reads %1. Name that secret first, then the destination."_s.arg(
+            u"This request is for %1. Specify that secret first, then the destination."_s.arg(
                 core::quoted(request.shownName()))));
     if (copy.keys.isEmpty() && !request.targetKeys.isEmpty())
-        stop(terminalSafe(u"The request reads only %1. Name the keys to copy."_s.arg(
+        stop(terminalSafe(u"This request covers only %1. Specify the keys to copy."_s.arg(
             core::enumeration(request.targetKeys))));
 }
 
@@ -346,9 +344,10 @@ Invocation askingAgainForReason(Invocation given)
 void stopAtOutdatedRead(const api::AccessRequest &request)
 {
     if (const auto text = api::findWarning(request, u"read_before_change"))
-        stop(terminalSafe(*text) + u" Copy the values after that change."_s, exit_codes::conflict);
+        stop(terminalSafe(*text) + u" Copy the values once that change has been written."_s,
+             exit_codes::conflict);
     if (const auto text = api::findWarning(request, u"changed_after_read"))
-        stop(terminalSafe(*text) + u" Copy them with a new read."_s, exit_codes::conflict);
+        stop(terminalSafe(*text) + u" Request a new read to copy them."_s, exit_codes::conflict);
 }
 
 /// The approval of the read may have taken hours, so the destination is checked again.
@@ -359,7 +358,7 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     stopAtOutdatedRead(request);
     // The agent leaves out keys whose names or values no request can have.
     if (copy.keys.isEmpty() && !request.note.isEmpty())
-        stop(terminalSafe(request.note) + u"\nName the keys to copy."_s, exit_codes::conflict);
+        stop(terminalSafe(request.note) + u"\nSpecify the keys to copy."_s, exit_codes::conflict);
     QStringList keys;
     for (const api::WrapInfo &wrap : read.wraps())
         keys.append(wrap.keyName);
@@ -375,7 +374,7 @@ void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
     checkDirection(given, copy, request.isProduction());
     if (const auto time = copy.destination.target.draft.notBefore;
         time && *time <= core::SystemClock().now())
-        stop(u"The time of --not-before has passed."_s, exit_codes::conflict);
+        stop(u"The --not-before time is in the past."_s, exit_codes::conflict);
 }
 
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)
@@ -408,16 +407,15 @@ QString typeWarning(const Copy &copy, const client::PatchValue &value)
         const QString to = core::quoted(destination.target.name);
         const bool isBinary = form == "binary"_L1 || !codec::isPlainText(value.value.view());
         if (isBinary && form == "text"_L1)
-            stop(
-                terminalSafe(
-                    u"The value of %1 is binary, and %2 is text. If that secret is to become binary, store its first binary value in AWS."_s
-                        .arg(key, to)),
-                exit_codes::conflict);
+            stop(terminalSafe(
+                     u"The value of %1 is binary, but %2 holds text. To convert that secret to "
+                     u"binary, store its first binary value directly in AWS."_s.arg(key, to)),
+                 exit_codes::conflict);
         if (isBinary && form != "binary"_L1 && !destination.isNew())
-            return u"The value of %1 is binary. The change fails unless it creates %2, or replaces a whole SecretBinary."_s
-                .arg(key, to);
+            return u"The value of %1 is binary. The change will fail unless it creates %2 or "
+                   u"replaces a whole SecretBinary."_s.arg(key, to);
         if (isBinary != (copy.source.preview.secretForm == "binary"_L1))
-            return u"The value of %1 arrives as %2, unlike in the source."_s.arg(
+            return u"The value of %1 will be stored as %2, which differs from the source."_s.arg(
                 key, isBinary ? u"SecretBinary"_s : u"SecretString"_s);
     }
     if (copy.destinationForm() == CopyForm::Whole || !looksLikeOtherType(value.value))
@@ -430,10 +428,9 @@ QString typeWarning(const Copy &copy, const client::PatchValue &value)
     if (wasText && becomesText)
         return {};
     return u"The value of %1 looks like a number, boolean, null, list or object. %2"_s.arg(
-        key,
-        becomesText
-            ? u"It is written as text."_s
-            : u"It gets that type if the destination's key has it now, and is text otherwise."_s);
+        key, becomesText ? u"It will be written as text."_s
+                         : u"If the destination key already has that type, the value will be "
+                           u"written as that type. Otherwise, it will be written as text."_s);
 }
 
 int revealAndSubmit(Session &session, const Invocation &given, const Copy &copy, AwaitedRead &read)
@@ -466,7 +463,7 @@ int copyValues(Session &session, const Invocation &given)
 {
     // An unset variable must not use up the values of the newest request.
     if (given.has(copyRequest) && given.value(copyRequest).isEmpty())
-        stop(copyRequest + u" is empty. Give the ID of the request."_s);
+        stop(copyRequest + u" is empty. Specify a request ID."_s);
     const auto timeout = timeoutOf(given);
     Copy copy = checkedCopyWithAdvice(session, given);
     client::RequestDraft draft = copy.source.target.draft;
@@ -499,7 +496,7 @@ int copyValues(Session &session, const Invocation &given)
     try {
         return revealAndSubmit(session, given, copy, read);
     } catch (const Stop &) {
-        printError(u"The reveal is used up, so another try needs a new read."_s);
+        printError(u"The values have already been revealed. To try again, request a new read."_s);
         throw;
     }
 }
@@ -513,22 +510,26 @@ std::vector<Command> copyCommands()
         return !QStringList{copyReason, u"--not-before"_s, u"--due"_s, u"--whole-value"_s}.contains(
             option.name);
     });
-    options.insert(
-        options.end(),
-        {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all)"_s, true},
-         {copyAs, u"KEY"_s, u"Name of the only key in the destination"_s},
-         {copyAnyway, {}, u"Copy from production to a secret that is not production"_s},
-         {copyRequest, u"REQUEST"_s, u"Use this read of the source in place of a new one"_s},
-         readTimeoutOption(),
-         withoutQuestionOption()});
+    options.insert(options.end(),
+                   {{u"--key"_s, u"KEY"_s, u"Key to copy (default: all)"_s, true},
+                    {copyAs, u"KEY"_s, u"Name for the key in the destination (single key only)"_s},
+                    {copyAnyway, {}, u"Allow copying from production to a non-production secret"_s},
+                    {copyRequest, u"REQUEST"_s,
+                     u"Use this read request for the source instead of creating one"_s},
+                    readTimeoutOption(),
+                    withoutQuestionOption()});
     return {
         {.words = {u"copy"_s},
          .positionals = {u"source"_s, u"destination"_s},
          .optionalPositionals = {u"key"_s},
          .repeatsLast = true,
          .options = std::move(options),
-         .help =
-             u"Copy values from one secret to another\n\nsbctl requests a read of the source and waits for its approval. Then it reveals the values into memory, and requests a change of the destination. It prints and stores no value. Still, a copy counts as a reveal. Other keys of the destination stay. sbctl names each key whose value may arrive in another form or type. Locked secrets cannot be copied."_s,
+         .help = u"Copy values from one secret to another\n\nsbctl requests a read of the source "
+                 u"and waits for approval. It then reveals the values in memory and requests a "
+                 u"change to the destination. sbctl never prints or saves the values, but a copy "
+                 u"still counts as a reveal. Other keys in the destination are unchanged. sbctl "
+                 u"lists any key whose value may be copied in a different format or type. Locked "
+                 u"secrets cannot be copied."_s,
          .examples = {u"sbctl copy eu:shop/db aws:shop/database USER PASSWORD --reason \"move\""_s,
                       u"sbctl copy shop/db shop/cache PASSWORD --as DB_PASSWORD"_s},
          .run = copyValues}};

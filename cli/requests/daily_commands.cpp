@@ -33,8 +33,8 @@ void announceSearch(Session &session, const QString &word)
         session.get(contract::pathOf(contract::routes::secrets),
                     {{query::search, word}, {query::withKeys, u"true"_s}, {query::limit, u"1"_s}});
     if (page.value[u"items"].toArray().isEmpty())
-        stop(u"A search for the word “%1” finds no secret."_s.arg(word));
-    printError(u"This is a search for the word “%1”."_s.arg(word));
+        stop(u"No secrets match “%1”."_s.arg(word));
+    printError(u"Searching for “%1”."_s.arg(word));
 }
 
 /// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
@@ -49,29 +49,29 @@ void checkSearchWords(Session &session, const QStringList &words)
                })) {
         return;
     }
-    stop(
-        u"Nothing was sent. Values are never arguments. If you have typed a value, remove it from the history of your shell. To search for a word with “=”, or for the name of a command, use --search."_s);
+    stop(u"Nothing was sent. Values cannot be passed as arguments. If you typed a value, remove it "
+         u"from your shell history. To search for a command name or a word that contains “=”, use "
+         u"--search."_s);
 }
 
 Command secretsCommand(const Command &list)
 {
-    return {
-        .words = {u"secrets"_s},
-        .optionalPositionals = {u"text"_s},
-        .repeatsLast = true,
-        .options = list.options,
-        .help =
-            u"Find secrets by words in their names and known keys\n\nThe list has no values. “sbctl read” requests them."_s,
-        .examples = {u"sbctl secrets stripe"_s, u"sbctl secrets --due-within 30d"_s},
-        .run = [run = list.run](Session &session, const Invocation &typed) {
-            QStringList words = QStringList{typed.argument(u"text"_s)} + typed.further;
-            checkSearchWords(session, words);
-            words.prepend(typed.value(u"--search"_s));
-            Invocation given{.options = typed.options};
-            if (const QString text = words.join(u' ').trimmed(); !text.isEmpty())
-                given.options.insert(u"--search"_s, QStringList{text});
-            return run(session, given);
-        }};
+    return {.words = {u"secrets"_s},
+            .optionalPositionals = {u"text"_s},
+            .repeatsLast = true,
+            .options = list.options,
+            .help = u"Search secrets by name and known keys\n\nValues are not shown. Use “sbctl "
+                    u"read” to request them."_s,
+            .examples = {u"sbctl secrets stripe"_s, u"sbctl secrets --due-within 30d"_s},
+            .run = [run = list.run](Session &session, const Invocation &typed) {
+                QStringList words = QStringList{typed.argument(u"text"_s)} + typed.further;
+                checkSearchWords(session, words);
+                words.prepend(typed.value(u"--search"_s));
+                Invocation given{.options = typed.options};
+                if (const QString text = words.join(u' ').trimmed(); !text.isEmpty())
+                    given.options.insert(u"--search"_s, QStringList{text});
+                return run(session, given);
+            }};
 }
 
 /// Ends the command if the text means a request and a secret.
@@ -91,18 +91,18 @@ bool meansRequest(Session &session, const QString &text)
     const auto requests = session.tryGet(contract::pathOf(contract::routes::requests),
                                          {{contract::query_names::idPrefix, text}});
     if (requests && !requests->value.isArray())
-        stop(
-            u"The answer is not a list. A proxy or another service has answered in place of the server."_s,
-            exit_codes::unavailable);
+        stop(u"The response is not a list. A proxy or another service responded instead of the "
+             u"server."_s,
+             exit_codes::unavailable);
     if (!isFound(requests) || requests->value.toArray().isEmpty())
         return false;
     const client::InventoryApi inventory(session.api());
     if (const auto secret = session.tryCall(inventory.resolveName, text);
         isFound(secret) && secret->secretId)
         stop(terminalSafe(
-            u"“%1” can mean the request %2 or the secret “%3”, which has the ID %4. Use the whole ID."_s
-                .arg(text, requests->value[0][u"id"].toString(), secret->secretName,
-                     core::toText(*secret->secretId))));
+            u"“%1” could refer to request %2 or to the secret “%3” (ID %4). Use the full ID."_s.arg(
+                text, requests->value[0][u"id"].toString(), secret->secretName,
+                core::toText(*secret->secretId))));
     return true;
 }
 
@@ -131,7 +131,7 @@ Command inboxCommand(const Command &list)
     });
     return {.words = {u"inbox"_s},
             .options = std::move(options),
-            .help = u"Show the requests that wait for you"_s,
+            .help = u"Show the requests waiting for you"_s,
             .examples = {u"sbctl inbox"_s},
             .run = [run = list.run](Session &session, Invocation given) {
                 given.options.insert(u"--inbox"_s, QStringList());
@@ -154,7 +154,7 @@ Command askingForReason(Command reject)
             session.confirmLogin();
             given.options.insert(
                 u"--reason"_s,
-                QStringList{askLine(u"Reason, for the requester:"_s).value_or(QString())});
+                QStringList{askLine(u"Reason (shown to the requester):"_s).value_or(QString())});
         }
         return run(session, given);
     };

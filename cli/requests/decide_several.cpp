@@ -49,7 +49,7 @@ RequestSet namedRequests(Session &session, const Invocation &given)
 {
     const QStringList names = QStringList{given.argument(u"request"_s)} + given.further;
     if (names.size() > api::maxAtOnce)
-        stop(u"You can decide at most %1 requests at once."_s.arg(api::maxAtOnce));
+        stop(u"You can vote on up to %1 requests at once."_s.arg(api::maxAtOnce));
     RequestSet named;
     for (const QString &name : names) {
         const QUuid id(lookUpId(session, requestRoutes, name));
@@ -71,7 +71,7 @@ RequestSet requestsLike(Session &session, const AccessRequest &chosen)
     for (const AccessRequest &listed : api::alikeRequests(named, waiting.items)) {
         AccessRequest request = readWhole(session, listed.id);
         if (request.colleagueComment && request.id != chosen.id)
-            print(u"Skipping %1, which has a colleague's comment."_s.arg(shortTitle(request)));
+            print(u"Skipping %1 because a colleague commented on it."_s.arg(shortTitle(request)));
         else
             alike.push_back(std::move(request));
     }
@@ -100,7 +100,7 @@ RequestSet votable(const Session &session, const RequestSet &named, RequestSerie
     }
     for (const AccessRequest &request : waiting) {
         if (const QString why = api::whyNotTogether(waiting.front(), request); !why.isEmpty())
-            stop(u"Request %1\n%2 Nothing was decided."_s.arg(requestTitle(request), why));
+            stop(u"Request %1\n%2 No vote was cast."_s.arg(requestTitle(request), why));
     }
     std::stable_sort(waiting.begin(), waiting.end(), [](const auto &left, const auto &right) {
         return left.createdAt < right.createdAt;
@@ -114,7 +114,7 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
     const AccessRequest &first = requests.front();
     const QString project =
         ObjectNames(session).nameOf(u"project"_s, core::toText(first.projectId.value_or(QUuid())));
-    QStringList lines{terminalSafe(u"Requests of %1 for %2/%3:"_s.arg(
+    QStringList lines{terminalSafe(u"Requests from %1 for %2/%3:"_s.arg(
         core::personText(first.requesterName, first.requesterEmail), project,
         first.environment.value_or(QString())))};
     const core::Timestamp now = core::SystemClock().now();
@@ -158,18 +158,18 @@ void confirmVotes(Session &session, const Invocation &given, const RequestSet &r
     if (given.has(withoutQuestion))
         return;
     if (!asks)
-        stop(u"Nothing was decided. Without a terminal, confirm this list with --yes."_s);
+        stop(
+            u"No vote was cast. Pass --yes to confirm this list when running non-interactively."_s);
     // The requester's texts may have pushed a request off the screen.
     for (const AccessRequest &request : requests)
         print(shortTitle(request));
     const QString which =
         requests.size() == 1 ? u"this request"_s : u"these %1 requests"_s.arg(requests.size());
-    const QString question =
-        isApproval
-            ? u"An agent carries out each request that then has all approvals.\nApprove %1?"_s
-            : u"One rejection ends a request.\nReject %1?"_s;
+    const QString question = isApproval ? u"An agent will run each request that is fully approved "
+                                          u"after your vote.\nApprove %1?"_s
+                                        : u"A single rejection closes a request.\nReject %1?"_s;
     if (!askYesNo(question.arg(which), Usual::No))
-        stop(u"Nothing was decided."_s, exit_codes::refused);
+        stop(u"No vote was cast."_s, exit_codes::refused);
 }
 
 client::ApiResult<AccessRequest> sendVote(Session &session, const Invocation &given,
@@ -192,7 +192,7 @@ client::ApiResult<AccessRequest> sendVote(Session &session, const Invocation &gi
 
 bool confirmNewWarnings(const AccessRequest &request, const QStringList &seen)
 {
-    QStringList lines{u"Not approved yet: the request has a new warning."_s};
+    QStringList lines{u"Not approved: the request has a new warning."_s};
     if (request.colleagueComment)
         lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
     const QStringList warnings = api::warningLines(request);
@@ -209,7 +209,7 @@ bool confirmNewWarnings(const AccessRequest &request, const QStringList &seen)
 
 Option withoutQuestionOption()
 {
-    return {withoutQuestion, {}, u"Do not ask for a confirmation"_s};
+    return {withoutQuestion, {}, u"Skip the confirmation prompt"_s};
 }
 
 bool mayAskBeforeVote(const Invocation &given)
@@ -271,18 +271,18 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
         rows += markedRows(line, terminalWidth());
     (asks ? print : printError)(rows.join(u'\n'));
     if (asks && !askYesNo(shortTitle(request) + u". Approve it anyway?"_s, Usual::No))
-        stop(u"Nothing was decided."_s, exit_codes::refused);
+        stop(u"No vote was cast."_s, exit_codes::refused);
 }
 
 Command forSeveralRequests(Command command)
 {
     command.repeatsLast = true;
     command.options.push_back(
-        {alikeOption, {}, u"Also the requester's other requests for the same environment"_s});
+        {alikeOption, {}, u"Include the requester's other requests for the same environment"_s});
     command.options.push_back(withoutQuestionOption());
-    command.help += u"\n\nSeveral requests must be of one requester and for one environment that "
-                    u"is not production. sbctl lists them and asks once. Each gets a vote of its "
-                    u"own."_s;
+    command.help += u"\n\nTo vote on multiple requests, they must all be from the same requester "
+                    u"and for the same non-production environment. sbctl lists them and asks for "
+                    u"confirmation once. Each request receives a separate vote."_s;
     command.examples.append(command.examples.first() + u' ' + alikeOption);
     return command;
 }
@@ -297,14 +297,15 @@ int decideSeveral(Session &session, const Invocation &given, api::Decision decis
 {
     const bool isAlike = given.has(alikeOption);
     if (isAlike && !given.further.isEmpty())
-        stop(u"Name one request with --alike, or several without it."_s);
+        stop(u"Specify either one request with --alike, or multiple requests without it."_s);
     if (given.has(orderOption().name))
-        stop(u"Several votes at once are not possible for locked secrets."_s);
+        stop(u"Requests for locked secrets must be reviewed individually."_s);
     if (given.has(deleteOption().name))
-        stop(u"Requests to delete a secret are decided one by one."_s);
+        stop(u"Delete requests must be reviewed individually."_s);
     // Otherwise a request that has just arrived would get a vote that nobody has meant.
     if (isAlike && !mayAskBeforeVote(given))
-        stop(u"--alike always asks, and needs a terminal. In a script, name each request."_s);
+        stop(u"--alike always asks for confirmation and requires a terminal. In a script, specify "
+             u"each request."_s);
     session.requireLogin();
     const bool isApproval = decision == api::Decision::Approve;
     const RequestSet named = namedRequests(session, given);

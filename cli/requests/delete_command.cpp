@@ -33,8 +33,8 @@ int requestDelete(Session &session, const Invocation &given)
         namedTargets(session, given, QStringList{given.argument(u"name"_s)}).front();
     const QString name = terminalSafe(core::quoted(target.name));
     if (lockOf(target.draft))
-        stop(u"%1 is locked, and agents delete no locked secret. Delete it in the store."_s.arg(
-                 name),
+        stop(u"%1 is locked, and agents do not delete locked secrets. Delete it directly in the "
+             u"store."_s.arg(name),
              exit_codes::refused);
     api::RequestDraft draft = previewDraftOf(target.draft, api::RequestType::Patch, {});
     draft.deletesSecret = true;
@@ -52,7 +52,7 @@ int requestDelete(Session &session, const Invocation &given)
     if (asks && !preview.approvalText.isEmpty())
         lines.append(terminalSafe(api::withLocalTimes(preview.approvalText)));
     printDeleteSummary(lines, asks);
-    if (asks && !askYesNo(u"Request to delete %1 with all its keys?"_s.arg(name), Usual::No))
+    if (asks && !askYesNo(u"Request to delete %1 and all its keys?"_s.arg(name), Usual::No))
         stop(u"Nothing was requested."_s, exit_codes::refused);
     RequestTargets targets{target};
     askForReason(given, targets, preview.justificationHint, preview.requireJustification);
@@ -65,7 +65,7 @@ int requestDelete(Session &session, const Invocation &given)
 
 Option deleteOption()
 {
-    return {u"--delete"_s, {}, u"Confirm that the request deletes its secret"_s};
+    return {u"--delete"_s, {}, u"Confirm that you are approving a deletion"_s};
 }
 
 void confirmDelete(const Invocation &given, const api::AccessRequest &request)
@@ -80,10 +80,10 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
     for (const QString &warning : api::warningLines(request))
         lines.append(u"Warning: "_s + terminalSafe(warning));
     printDeleteSummary(lines, asks);
-    if (asks && !askYesNo(shortTitle(request) + u". Approve this delete?"_s, Usual::No))
-        stop(u"Nothing was decided."_s, exit_codes::refused);
+    if (asks && !askYesNo(shortTitle(request) + u". Approve this deletion?"_s, Usual::No))
+        stop(u"No vote was cast."_s, exit_codes::refused);
     if (!asks && !given.has(option) && request.mayDecide)
-        stop(u"Nothing was decided. To approve a delete without a question, add %1."_s.arg(option));
+        stop(u"No vote was cast. To approve a deletion without a prompt, add %1."_s.arg(option));
 }
 
 std::vector<Command> deleteCommands()
@@ -94,14 +94,16 @@ std::vector<Command> deleteCommands()
                     .contains(option.name);
     });
     options.push_back(withoutQuestionOption());
-    return {
-        {.words = {u"delete"_s},
-         .positionals = {u"name"_s},
-         .options = std::move(options),
-         .help =
-             u"Request to delete a secret with all its keys\n\nA delete needs the approvals of a change. An agent then deletes the version that the approvers have seen, and “sbctl request undo” brings the secret back. This works in Vault, AWS, Azure and files. To remove one key, use “sbctl change NAME --remove KEY”."_s,
-         .examples = {u"sbctl delete eu:shop/old --reason \"service retired\""_s},
-         .run = requestDelete}};
+    return {{.words = {u"delete"_s},
+             .positionals = {u"name"_s},
+             .options = std::move(options),
+             .help = u"Request to delete a secret and all its keys\n\nA deletion needs the same "
+                     u"approvals as a change. Once it is approved, an agent deletes the version "
+                     u"that the approvers saw. Use “sbctl request undo” to restore the secret. "
+                     u"Deletion is supported for Vault, AWS, Azure and files. To remove a single "
+                     u"key, use “sbctl change NAME --remove KEY”."_s,
+             .examples = {u"sbctl delete eu:shop/old --reason \"service retired\""_s},
+             .run = requestDelete}};
 }
 
 } // namespace sb::cli

@@ -55,7 +55,7 @@ int follow(Session &session, const Invocation &given)
     bool isNumber = !given.has(countOption);
     const int most = isNumber ? 0 : given.value(countOption).toInt(&isNumber);
     if (!isNumber || most < 0)
-        stop(u"--count needs a number."_s);
+        stop(u"--count must be a number."_s);
     crypto::SystemRandom random;
     EventStream events(session.http(), session.server(), random);
     events.setToken(std::move(token));
@@ -74,7 +74,7 @@ int follow(Session &session, const Invocation &given)
     // user's limited event streams until the next event.
     const auto reader = watchReader(end);
     QObject::connect(&events, &EventStream::resetRequired, &loop, [] {
-        printError(u"The server no longer has the events after that ID. New events follow."_s);
+        printError(u"Events after that ID are no longer available. Showing new events only."_s);
     });
     QObject::connect(&events, &EventStream::disconnected, &loop, [](const ApiError &error) {
         printError(terminalSafe(error.toText()) + u" Retrying."_s);
@@ -103,9 +103,10 @@ std::vector<Command> eventCommands()
 {
     return {{.words = {u"events"_s},
              .options = {{lastIdOption, u"ID"_s, u"Continue after the event with this ID"_s},
-                         {countOption, u"N"_s, u"Stop after this number of events"_s}},
-             .help = u"Show events as they happen\n\nThe command reconnects after an interruption "
-                     u"and continues without a gap. With -o json, every event is a line of JSON."_s,
+                         {countOption, u"N"_s, u"Stop after this many events"_s}},
+             .help = u"Show events as they happen\n\nIf the connection drops, the command "
+                     u"reconnects and continues without missing events. With -o json, each event "
+                     u"is printed as one line of JSON."_s,
              .examples = {u"sbctl events"_s, u"sbctl events -o json --count 10"_s},
              .run = follow}};
 }

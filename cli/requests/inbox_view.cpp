@@ -58,9 +58,9 @@ QString openGroupsText(const api::AccessRequest &request)
     people.removeDuplicates();
     if (hasMore)
         people.append(u"…"_s);
-    return u"Waits for %1%2."_s.arg(request.quorum->waitsFor,
-                                    people.isEmpty() ? QString()
-                                                     : u" (%1)"_s.arg(people.join(u", "_s)));
+    return u"Waiting for %1%2."_s.arg(request.quorum->waitsFor,
+                                      people.isEmpty() ? QString()
+                                                       : u" (%1)"_s.arg(people.join(u", "_s)));
 }
 
 /// Only the reason is cut. Names that are too long for the window go on in a further row. The
@@ -72,7 +72,7 @@ void printRequestRows(const api::AccessRequest &request, const QStringList &tagL
     const int room = width - cellsOf(indent);
     QString what = requestTitle(request);
     if (request.summary)
-        what = terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 of %3"_s)
+        what = terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 in %3"_s)
                                 .arg(shortenedId(core::toText(request.id)), request.summary->action,
                                      request.summary->place));
     const QString who =
@@ -100,11 +100,11 @@ void printRequestRows(const api::AccessRequest &request, const QStringList &tagL
 QString inboxCountText(std::size_t count, bool hasMore, bool isFiltered)
 {
     if (count == 0 && !hasMore)
-        return isFiltered ? u"No such request waits for you."_s : u"No request waits for you."_s;
-    const QString noun = count == 1 ? u"request waits"_s : u"requests wait"_s;
+        return isFiltered ? u"No matching requests are waiting for you."_s
+                          : u"No requests are waiting for you."_s;
+    const QString noun = count == 1 ? u"request is waiting"_s : u"requests are waiting"_s;
     return u"%1%2 %3 for you%4"_s.arg(hasMore ? u"At least "_s : QString(), QString::number(count),
-                                      noun,
-                                      isFiltered ? u" in this part of your inbox."_s : u"."_s);
+                                      noun, isFiltered ? u" (filtered)."_s : u"."_s);
 }
 
 void printOwnTasks(Session &session)
@@ -114,18 +114,19 @@ void printOwnTasks(Session &session)
     };
     const auto wanted = session.tryGet(contract::pathOf(contract::routes::wantedValues));
     if (wanted && !wanted->value.toArray().isEmpty())
-        print(u"Somebody asks you for a value: sbctl value list"_s);
+        print(u"Someone asked you for a value. To see the details, run: sbctl value list"_s);
     // Older servers do not have this list.
     if (!wanted && wanted.error().status != 404)
-        printFailure(u"whether somebody asks you for a value"_s, wanted.error());
+        printFailure(u"whether anyone asked you for a value"_s, wanted.error());
     const auto own = session.tryGet(contract::pathOf(contract::routes::requests),
                                     {{contract::query_names::awaitsMe, u"true"_s}});
     if (!own)
         return printFailure(u"your own requests"_s, own.error());
     for (const QJsonValue row : own->value.toArray()) {
         const auto request = parsed<api::AccessRequest>(row.toObject());
-        print((request.isPending() ? u"Your request for %1 has a comment: sbctl show %2"_s
-                                   : u"Your values of %1 are ready: sbctl reveal %2"_s)
+        print((request.isPending()
+                   ? u"Your request for %1 has a comment. To read it, run: sbctl show %2"_s
+                   : u"Your values from %1 are ready. To see them, run: sbctl reveal %2"_s)
                   .arg(terminalSafe(request.shownName()), shortenedId(core::toText(request.id))));
     }
 }

@@ -28,18 +28,18 @@ QStringList askedKeys(Session &session, const RequestTarget &target)
 {
     const QStringList known = previewWithKeys(session, target, {}).secretKeys;
     if (!known.isEmpty())
-        print(terminalSafe(u"Keys of the secret: "_s + known.join(u", "_s)));
+        print(terminalSafe(u"Keys in this secret: "_s + known.join(u", "_s)));
     QStringList keys;
     for (;;) {
-        const auto key =
-            askLine(keys.isEmpty() ? u"Key to change:"_s : u"Another key (Enter to go on):"_s);
+        const auto key = askLine(keys.isEmpty() ? u"Key to change:"_s
+                                                : u"Another key (or press Enter to continue):"_s);
         if (!key || (key->isEmpty() && keys.isEmpty()))
             stop(u"Nothing was requested."_s, exit_codes::refused);
         if (key->isEmpty())
             return keys;
         // People type the value after its key, and the server would keep it as a name.
-        const QString question =
-            u"This is not a known key, and names of keys are not secret. Use it as a name?"_s;
+        const QString question = u"This is not a known key. Key names are not kept secret. Use it "
+                                 u"as a key name anyway?"_s;
         if (!keys.contains(*key) && (known.contains(*key) || askYesNo(question, Usual::No)))
             keys.append(*key);
     }
@@ -110,17 +110,19 @@ Command changeCommand()
         if (option.name == "--also"_L1)
             option.valueName = u"NAME"_s;
     }
-    return {
-        .words = {u"change"_s},
-        .positionals = {u"name"_s},
-        .optionalPositionals = {u"key"_s},
-        .repeatsLast = true,
-        .options = std::move(options),
-        .help =
-            u"Request new values for a secret, by its name\n\nsbctl asks for the values and the reason. An agent writes the values after the approval. Keys as arguments must be known keys of the secret. Name others with --key. A parameter that holds a single value needs no key. Values are never arguments."_s,
-        .examples = {u"sbctl change shop/db PASSWORD"_s,
-                     u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s},
-        .run = changeByName};
+    return {.words = {u"change"_s},
+            .positionals = {u"name"_s},
+            .optionalPositionals = {u"key"_s},
+            .repeatsLast = true,
+            .options = std::move(options),
+            .help = u"Request new values for a secret by name\n\nsbctl prompts for the values and "
+                    u"a reason. Once the request is approved, an agent writes the values. Keys "
+                    u"passed as arguments must be known keys in the secret. Use --key for any "
+                    u"others. You can omit the key for a parameter that holds a single value. "
+                    u"Values cannot be passed as arguments."_s,
+            .examples = {u"sbctl change shop/db PASSWORD"_s,
+                         u"sbctl change eu:shop/db --generate PASSWORD --reason \"rotation\""_s},
+            .run = changeByName};
 }
 
 Command readCommand()
@@ -134,17 +136,19 @@ Command readCommand()
     }
     options.push_back(readTimeoutOption());
     options.push_back(withoutQuestionOption());
-    return {
-        .words = {u"read"_s},
-        .positionals = {u"name"_s},
-        .optionalPositionals = {u"key"_s},
-        .repeatsLast = true,
-        .options = std::move(options),
-        .help =
-            u"Request values, wait for the approval, and reveal them\n\nKeys as arguments must be known keys of the secret. Name others with --key. With one key, a file or a pipe gets its exact value. Ctrl+C and --timeout withdraw the request. “sbctl request read” does not wait."_s,
-        .examples = {u"sbctl read shop/db PASSWORD"_s,
-                     u"sbctl read shop/db --reason \"incident 4711\" -o env --out .env"_s},
-        .run = readByName};
+    return {.words = {u"read"_s},
+            .positionals = {u"name"_s},
+            .optionalPositionals = {u"key"_s},
+            .repeatsLast = true,
+            .options = std::move(options),
+            .help = u"Request values, wait for approval, and reveal them\n\nKeys passed as "
+                    u"arguments must be known keys in the secret. Use --key for any others. If you "
+                    u"send a single key to a file or pipe, sbctl writes its exact value. Pressing "
+                    u"Ctrl+C or reaching --timeout withdraws the request. To submit a request "
+                    u"without waiting, use “sbctl request read”."_s,
+            .examples = {u"sbctl read shop/db PASSWORD"_s,
+                         u"sbctl read shop/db --reason \"incident 4711\" -o env --out .env"_s},
+            .run = readByName};
 }
 
 } // namespace

@@ -26,10 +26,9 @@ QString nameWithPlace(const Invocation &given, const QString &name)
         if (!given.has(option))
             return;
         if (given.value(option).isEmpty())
-            stop(option +
-                 u" is empty. Give the name of the secret as “sbctl secrets” prints it."_s);
+            stop(option + u" is empty. Specify the secret name as shown by “sbctl secrets”."_s);
         if (part && *part != given.value(option))
-            stop(u"The name of the secret says another place than %1."_s.arg(option));
+            stop(u"The location in the secret name conflicts with %1."_s.arg(option));
         part = given.value(option);
     };
     add(u"--store"_s, parts.store);
@@ -61,9 +60,9 @@ RequestTargets namedTargets(Session &session, const Invocation &given,
         const QString name = nameWithPlace(given, typed);
         auto response = session.tryCall(inventory.resolveName, name);
         if (!response && client::isMissingFeature(response.error()))
-            stop(
-                u"This server is too old for names of secrets. Give the type of the store and the path to “sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
-                exit_codes::refused);
+            stop(u"This server is too old to support secret names. Pass the store type and path to "
+                 u"“sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
+                 exit_codes::refused);
         if (!response && given.has(u"--store"_s)) {
             client::ApiError refusal = response.error();
             dropAdviceAboutColon(refusal.error);

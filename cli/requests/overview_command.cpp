@@ -46,10 +46,10 @@ std::vector<Command> overviewCommands()
 {
     return {{.words = {u"overview"_s},
              .options = {{daysOption, u"NUMBER"_s,
-                          u"Number of days, with today, from 1 to 31 (default: 14)"_s}},
-             .help = u"Count pending requests, offline agents and the requests of the last days\n\n"
-                     u"Each request counts on the day of its submission, with its current status. "
-                     u"You see only the requests that you may read."_s,
+                          u"Number of days including today, from 1 to 31 (default: 14)"_s}},
+             .help = u"Count pending requests, offline agents and recent requests\n\nEach request "
+                     u"is counted on the day it was submitted, under its current status. Only "
+                     u"requests you have access to are included."_s,
              .examples = {u"sbctl overview"_s, u"sbctl overview --days 7"_s},
              .run = showOverview}};
 }

@@ -49,11 +49,11 @@ QStringList PatchValues::keys() const
 Result<void> PatchValues::checkKey(const QString &key) const
 {
     if (key.isEmpty())
-        return failure(ErrorCode::InvalidValue, u"A key needs a name."_s);
+        return failure(ErrorCode::InvalidValue, u"A key name is required."_s);
     // What follows a `=` may be a value.
     if (has(key))
         return failure(ErrorCode::InvalidValue,
-                       u"The key “%1%2” is given twice."_s.arg(
+                       u"The key “%1%2” was specified twice."_s.arg(
                            key.section(u'=', 0, 0), key.contains(u'=') ? u"=…"_s : QString()));
     return {};
 }

@@ -37,10 +37,11 @@ QString requestRepeatReveal(Session &session, const QString &requestId, const QS
         if (now.status != api::RequestStatus::Approved)
             stop(stateText(now), exit_codes::refused);
         if (waited.hasExpired(60'000))
-            stop(u"No agent has read the values yet. Try later: sbctl reveal "_s + shortenedId(id),
+            stop(u"No agent has read the values yet. To try again later, run: sbctl reveal "_s +
+                     shortenedId(id),
                  exit_codes::conflict);
         if (waited.hasExpired(2'000) && !std::exchange(hasWarned, true))
-            printError(stateText(now) + u" sbctl waits for a minute."_s);
+            printError(stateText(now) + u" Waiting for up to a minute."_s);
     }
 }
 

@@ -264,7 +264,7 @@ int showEnd(Session &session, const api::AccessRequest &request)
     if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
         printError(terminalSafe(why));
     if (isDone && !request.note.isEmpty())
-        printError(u"Check this: "_s + terminalSafe(request.note));
+        printError(u"Needs attention: "_s + terminalSafe(request.note));
     return isDone ? showExecution(session, request) : exit_codes::refused;
 }
 
@@ -304,15 +304,13 @@ Command requestListCommand()
 {
     return {.words = {requestWord, u"list"_s},
             .options = withPaging(
-                {{u"--inbox"_s, {}, u"Only requests that you can decide or review now"_s},
-                 {u"--to-review"_s, {}, u"Only emergencies whose review is open"_s},
-                 {u"--decided"_s,
-                  {},
-                  u"Only requests on which you have voted, the latest vote first"_s},
+                {{u"--inbox"_s, {}, u"Only requests you can vote on or review now"_s},
+                 {u"--to-review"_s, {}, u"Only emergency approvals awaiting review"_s},
+                 {u"--decided"_s, {}, u"Only requests you voted on, most recent vote first"_s},
                  {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
                  {u"--search"_s, u"WORDS"_s,
                   u"Only requests with these words in their secret, keys, reason or requester"_s},
-                 {u"--running"_s, {}, u"Only requests whose access runs now"_s},
+                 {u"--running"_s, {}, u"Only requests with active timed access"_s},
                  {.name = u"--status"_s,
                   .valueName = u"STATUS"_s,
                   .help = u"Only requests with this status"_s,
@@ -322,7 +320,7 @@ Command requestListCommand()
                  {u"--since"_s, u"TIME"_s,
                   u"Only requests since this time, such as 7d or 2026-03-31"_s},
                  {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
-            .help = u"List requests that you may see, newest first"_s,
+            .help = u"List the requests you have access to, newest first"_s,
             .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
                          u"sbctl request list --secret shop/db --type read --since 7d"_s},
             .run = listRequests};
@@ -336,7 +334,7 @@ std::vector<Command> requestCommands()
                                  const QString &help) {
         return Command{.words = {requestWord, word},
                        .optionalPositionals = {requestWord},
-                       .help = help + u"\n\nWithout a request, it is your own newest one."_s,
+                       .help = help + u"\n\nDefaults to your most recent request."_s,
                        .examples = {u"sbctl request %1 d68d11b5"_s.arg(word)},
                        .run = run};
     };
@@ -347,46 +345,42 @@ std::vector<Command> requestCommands()
                {.word = u"approve"_s,
                 .help = u"Approve a request"_s,
                 .example = u"d68d11b5"_s,
-                .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment that is kept with your vote"_s},
+                .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment to include with your vote"_s},
                 .successMessage = u"Approved."_s,
                 .approvesAs = lock::Role::Approve}),
-        voting(
-            api::Decision::Reject,
-            {.word = u"reject"_s,
-             .help =
-                 u"Reject a request\n\nYou can also reject an approved request, until an agent has "
-                 u"fetched a new value or the requester has revealed one. A running access ends with “sbctl request end-access”."_s,
-             .example = u"d68d11b5 --reason \"use the staging database\""_s,
-             .route = routes::requestReject,
-             .text = Option{u"--reason"_s, u"TEXT"_s,
-                            u"Reason, which the requester reads (required)"_s},
-             .withoutText = u"Give the reason with --reason. The requester reads it."_s,
-             .successMessage = u"Rejected. The requester sees the reason."_s}),
+        voting(api::Decision::Reject,
+               {.word = u"reject"_s,
+                .help = u"Reject a request\n\nYou can also reject an approved request, as long as "
+                        u"no agent has fetched a new value and the requester has not revealed one. "
+                        u"To end active timed access, use “sbctl request end-access”."_s,
+                .example = u"d68d11b5 --reason \"use the staging database\""_s,
+                .route = routes::requestReject,
+                .text = Option{u"--reason"_s, u"TEXT"_s,
+                               u"Reason, shown to the requester (required)"_s},
+                .withoutText = u"Specify a reason for the requester with --reason."_s,
+                .successMessage = u"Rejected. The requester will see your reason."_s}),
         takingStep(
             {.word = u"cancel"_s,
-             .help =
-                 u"Withdraw your own request\n\nYou can also withdraw an approved request, until "
-                 u"an agent has fetched a new value or you have revealed one."_s,
+             .help = u"Withdraw your own request\n\nYou can also withdraw an approved request, as "
+                     u"long as no agent has fetched a new value and you have not revealed one."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestCancel,
              .successMessage = u"Withdrawn."_s}),
-        takingStep(
-            {.word = u"end-access"_s,
-             .help =
-                 u"End a running access\n\nThe requester and approvers can end it. Values that "
-                 u"are not revealed yet are deleted. Before the first reveal, reject or withdraw the request instead."_s,
-             .example = u"d68d11b5"_s,
-             .route = routes::requestEndAccess,
-             .successMessage = u"Values that were not revealed are deleted."_s}),
+        takingStep({.word = u"end-access"_s,
+                    .help = u"End active timed access\n\nThe requester or an approver can end it. "
+                            u"Any values that have not been revealed are deleted. If nothing has "
+                            u"been revealed yet, reject or withdraw the request instead."_s,
+                    .example = u"d68d11b5"_s,
+                    .route = routes::requestEndAccess,
+                    .successMessage = u"Any unrevealed values were deleted."_s}),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),
-        onAnyRequest(
-            u"timeline"_s, timeline,
-            u"Show what has happened to a request\n\nA terminal gets sentences. A pipe and JSON also have the technical steps."_s),
-        onAnyRequest(
-            u"watch"_s, watch,
-            u"Wait until a request has ended\n\nThe exit code is 0 only if the request was "
-            u"executed."_s),
+        onAnyRequest(u"timeline"_s, timeline,
+                     u"Show a request's timeline\n\nIn a terminal, events are shown as sentences. "
+                     u"Piped and JSON output also include the technical steps."_s),
+        onAnyRequest(u"watch"_s, watch,
+                     u"Wait for a request to finish\n\nThe exit code is 0 only if the request was "
+                     u"executed."_s),
     };
 }
 

@@ -32,9 +32,9 @@ namespace {
 void checkHoldsRequest(const QJsonValue &me)
 {
     if (!me[u"permissions"].toArray().contains(model::permissions::secretRequest))
-        stop(u"None of your roles lets you %1. An administrator can give you a role with the "
-             u"permission %2."_s.arg(model::abilityOf(model::permissions::secretRequest),
-                                     model::permissions::secretRequest),
+        stop(u"None of your roles lets you %1. An administrator can grant you a role with the %2 "
+             u"permission."_s.arg(model::abilityOf(model::permissions::secretRequest),
+                                  model::permissions::secretRequest),
              exit_codes::forbidden);
 }
 
@@ -61,7 +61,7 @@ public:
     {
         for (;;) {
             showSummary();
-            if (!askYesNo(u"Send the request?"_s, Usual::Yes))
+            if (!askYesNo(u"Submit the request?"_s, Usual::Yes))
                 return cancelled();
             const auto made = m_isPatch ? sendPatch(m_session, m_draft, m_values, m_intended)
                                         : sendRead(m_session, m_draft, m_keys);
@@ -78,14 +78,14 @@ public:
 
     static int cancelled()
     {
-        print(u"No request was sent."_s);
+        print(u"No request was submitted."_s);
         return exit_codes::refused;
     }
 
 private:
     bool askKind()
     {
-        const auto kind = choose({.question = u"What do you need?"_s,
+        const auto kind = choose({.question = u"What do you want to do?"_s,
                                   .columns = {{}},
                                   .rows = {{u"Read values"_s}, {u"Change values"_s}}});
         m_isPatch = kind && kind->row == 1U;
@@ -147,9 +147,9 @@ private:
             print(warning);
         m_knownKeys = preview.secretKeys;
         if (!preview.secretKeys.isEmpty())
-            print(terminalSafe(u"Keys of the secret: "_s + preview.secretKeys.join(u", "_s)));
+            print(terminalSafe(u"Keys in this secret: "_s + preview.secretKeys.join(u", "_s)));
         else if (const QStringList earlier = earlierKeys(); !earlier.isEmpty())
-            print(terminalSafe(u"Keys of your earlier requests: "_s + earlier.join(u", "_s)));
+            print(terminalSafe(u"Keys from your earlier requests: "_s + earlier.join(u", "_s)));
     }
 
     bool askKeys()
@@ -157,7 +157,7 @@ private:
         introduceSecret();
         for (;;) {
             const bool isFirst = m_keys.isEmpty();
-            const auto key = askLine(!isFirst    ? u"Another key (Enter to go on):"_s
+            const auto key = askLine(!isFirst    ? u"Another key (or press Enter to continue):"_s
                                      : m_isPatch ? u"Key:"_s
                                                  : u"Key (Enter for all keys):"_s);
             if (!key)
@@ -165,8 +165,8 @@ private:
             if (key->isEmpty() && (!isFirst || !m_isPatch))
                 return true;
             if (key->isEmpty() || m_keys.contains(*key)) {
-                print(key->isEmpty() ? u"Type the name of the key to change."_s
-                                     : u"This key is in the request already."_s);
+                print(key->isEmpty() ? u"Enter the name of the key to change."_s
+                                     : u"This key is already in the request."_s);
                 continue;
             }
             if (!acceptsKey(*key))
@@ -182,11 +182,12 @@ private:
     {
         for (;;) {
             Result<SecretBytes> value =
-                promptTwice(u"Value of "_s + terminalSafe(key), u"a file"_s);
+                promptTwice(u"Value for "_s + terminalSafe(key), u"a file"_s);
             // A terminal does not pass such a value on.
             if (!value && value.error().code == ErrorCode::PayloadTooLarge) {
                 printError(value.error().message);
-                const auto path = askLine(u"File with the value (Enter to type it again):"_s);
+                const auto path =
+                    askLine(u"File containing the value (or press Enter to retype the value):"_s);
                 if (!path)
                     return false;
                 if (path->isEmpty())
@@ -196,7 +197,7 @@ private:
             if (!value && value.error().code == ErrorCode::NotFound)
                 return false;
             const bool isWanted = !value || !value->isEmpty() ||
-                                  askYesNo(u"The value is empty. Write it empty?"_s, Usual::No);
+                                  askYesNo(u"The value is empty. Use it anyway?"_s, Usual::No);
             if (!isWanted)
                 continue;
             const auto added = m_values.add(key, std::move(value));
@@ -208,7 +209,7 @@ private:
 
     bool askReason()
     {
-        const auto reason = askLine(u"Reason, for the approvers:"_s);
+        const auto reason = askLine(u"Reason (shown to approvers):"_s);
         m_draft.justification = reason.value_or(QString());
         return reason.has_value();
     }
@@ -235,8 +236,8 @@ private:
                                        u'/' + m_draft.environment.value_or(QString()));
         line(u"Reason"_s, m_draft.justification);
         print({});
-        print(m_isPatch ? u"An agent writes the new values after the approval."_s
-                        : u"After the approval, only you can reveal the values."_s);
+        print(m_isPatch ? u"Once approved, an agent will write the new values."_s
+                        : u"Once approved, only you can reveal the values."_s);
     }
 
     Session &m_session;

@@ -70,7 +70,7 @@ void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
     if (client::mayHaveWorked(error)) {
         row.insert(u"result"_s, u"unknown"_s);
         const QString id = row.value(u"id").toString();
-        printError(u"Perhaps %1: %2. Check it: sbctl request %3"_s.arg(
+        printError(u"May have been %1: %2. To check: sbctl request %3"_s.arg(
             m_done, nameOfRow(row), id.isEmpty() ? u"list"_s : u"show "_s + shortenedId(id)));
     } else {
         printError(u"Not %1: %2"_s.arg(m_done, nameOfRow(row)));
@@ -89,7 +89,7 @@ void RequestSeries::leaveOut(const QString &id, const QString &secret, const QSt
 {
     QJsonObject row = seriesRow(id, secret, u"not_sent"_s);
     row.insert(u"detail"_s, why);
-    printError(u"Left out: %1. %2"_s.arg(nameOfRow(row), why));
+    printError(u"Skipped: %1. %2"_s.arg(nameOfRow(row), why));
     m_rows.append(row);
     m_exitCode = exit_codes::conflict;
 }
@@ -97,7 +97,7 @@ void RequestSeries::leaveOut(const QString &id, const QString &secret, const QSt
 int RequestSeries::end()
 {
     if (!isForPrograms(m_session))
-        print(u"You have %1 %2 of %3."_s.arg(m_done).arg(m_successes).arg(m_rows.size()));
+        print(u"You %1 %2 of %3."_s.arg(m_done).arg(m_successes).arg(m_rows.size()));
     else
         (void)m_session.showList(m_rows, {{u"ID"_s, u"id"_s},
                                           {u"RESULT"_s, u"result"_s},

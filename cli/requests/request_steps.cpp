@@ -23,7 +23,7 @@ client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
     if (deletesSecret)
         confirmDelete(given, request);
     else if (given.has(deleteOption().name))
-        stop(u"Nothing was decided. This request deletes no secret, so leave out %1."_s.arg(
+        stop(u"No vote was cast. This request does not delete a secret, so omit %1."_s.arg(
             deleteOption().name));
     else
         confirmDespiteWarnings(given, request);

@@ -39,7 +39,7 @@ QString typedReason(const QString &hint)
 {
     if (!hint.isEmpty())
         (canAsk() ? print : printError)(terminalSafe(hint));
-    const auto reason = askLine(u"Reason, for the approvers:"_s);
+    const auto reason = askLine(u"Reason (shown to approvers):"_s);
     if (!reason)
         stop(u"Nothing was requested."_s, exit_codes::refused);
     return *reason;
@@ -55,13 +55,13 @@ QStringList changeWarnings(const RequestTarget &target, const api::RequestPrevie
     if (preview.warnings.contains("unseen_secret"_L1) ||
         (target.state && *target.state == api::SecretState::Missing))
         warnings.append(terminalSafe(
-            (removesKeys ? u"Warning: Removing a key fails unless the secret “%1” exists."_s
-                         : u"Warning: This change creates the secret “%1”."_s)
+            (removesKeys ? u"Warning: Removing a key will fail unless the secret “%1” exists."_s
+                         : u"Warning: This change will create the secret “%1”."_s)
                 .arg(target.name)));
     else if (!removesKeys &&
              (target.state || (canAsk() && !preview.secretName.isEmpty() && !preview.secretId)))
         printError(terminalSafe(
-            u"If “%1” does not exist yet, this change creates it."_s.arg(target.name)));
+            u"If “%1” does not exist yet, this change will create it."_s.arg(target.name)));
     return warnings;
 }
 
@@ -79,7 +79,7 @@ void showWarnings(const QStringList &lines, bool asks)
 {
     for (const QString &line : lines)
         (asks ? print : printError)(line);
-    if (asks && !lines.isEmpty() && !askYesNo(u"Request it anyway?"_s, Usual::No))
+    if (asks && !lines.isEmpty() && !askYesNo(u"Submit the request anyway?"_s, Usual::No))
         stop(u"Nothing was requested."_s, exit_codes::refused);
 }
 
@@ -159,7 +159,7 @@ QString goneSecretText(Session &session, const RequestTarget &target,
         return {};
     const QString name = core::quoted(target.name);
     return secret.deletedText.isEmpty()
-               ? u"There is no secret %1.%2"_s.arg(name, nearSecretsText(session, target.name))
+               ? u"Could not find secret %1.%2"_s.arg(name, nearSecretsText(session, target.name))
                : u"%1: %2"_s.arg(name, api::withLocalTimes(secret.keysText));
 }
 

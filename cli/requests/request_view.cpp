@@ -102,7 +102,7 @@ QString withProgress(const QString &start, const AccessRequest &request)
     parts.removeAll(QString());
     const QString text = terminalSafe(parts.join(u' '));
     return isToCheck && !request.note.isEmpty()
-               ? text + u"\nCheck this: "_s + terminalSafe(request.note)
+               ? text + u"\nNeeds attention: "_s + terminalSafe(request.note)
                : text;
 }
 
@@ -262,8 +262,8 @@ QString titleWithin(const AccessRequest &unverified, int cells)
         return u"%1: %2 %3"_s.arg(listedId(request.id),
                                   request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
     const QString keys = api::markedKeys(request).join(u", "_s);
-    const QString change = request.undoesId ? u"undo the change of"_s : u"change"_s;
-    return u"%1: %2 %3 of %4"_s.arg(
+    const QString change = request.undoesId ? u"undo the change to"_s : u"change"_s;
+    return u"%1: %2 %3 in %4"_s.arg(
         listedId(request.id), request.isPatch() ? change : u"read"_s,
         keys.isEmpty() ? u"all values"_s : cutAtEnd(terminalSafe(keys), cells), name);
 }
@@ -384,7 +384,8 @@ QString stateText(const AccessRequest &request)
     if (const auto execution = executionOf(request))
         return withProgress(execution->text, {.status = request.status, .note = request.note});
     if (request.correctedById)
-        return u"Withdrawn for the corrected request %1."_s.arg(listedId(*request.correctedById));
+        return u"Withdrawn and replaced by the corrected request %1."_s.arg(
+            listedId(*request.correctedById));
     if (isOpen(request) || request.status == RequestStatus::Executed)
         return withProgress(start, request);
     // The server's text begins with the status.
@@ -393,7 +394,7 @@ QString stateText(const AccessRequest &request)
                 : QString();
     // The server's progress text must not look like the agent's receipt.
     if (keptOrderOf(request.id))
-        start.prepend(u"The server says: "_s);
+        start.prepend(u"The server reports: "_s);
     return withProgress(start.trimmed(), request);
 }
 
@@ -402,7 +403,7 @@ QString undoneText(const api::Undo &undo)
     QString text = u"on "_s + localTime(undo.at);
     if (!undo.requesterName.isEmpty())
         text += u" by "_s + undo.requesterName;
-    return undo.requestId ? text + u", with request "_s + listedId(*undo.requestId) : text;
+    return undo.requestId ? text + u", in request "_s + listedId(*undo.requestId) : text;
 }
 
 void warnOfValues(const AccessRequest &request)
@@ -491,9 +492,10 @@ int showSubmitted(Session &session, const AccessRequest &request)
     print(u"Requested "_s + requestTitle(request));
     printIndented(keyChangeLines(request.keyChanges));
     if (request.dueAt)
-        print(u"After this change, the secret is due on %1."_s.arg(api::laterText(*request.dueAt)));
+        print(u"After this change, the secret will be due for rotation on %1."_s.arg(
+            api::laterText(*request.dueAt)));
     if (request.correctsId)
-        print(u"The request %1 is withdrawn."_s.arg(listedId(*request.correctsId)));
+        print(u"Request %1 was withdrawn."_s.arg(listedId(*request.correctsId)));
     printAccess(request);
     print(stateText(request));
     printDetails(request);
@@ -503,7 +505,7 @@ int showSubmitted(Session &session, const AccessRequest &request)
     });
     const QString id = listedId(request.id);
     if (request.isPending() && !request.lacksValues())
-        print(u"An approver runs: sbctl approve "_s + id);
+        print(u"Ask an approver to run: sbctl approve "_s + id);
     print(u"Next: sbctl %1 %2"_s.arg(needsLink ? u"value link"_s : u"request watch"_s, id));
     showOrder(session, request);
     return executionOf(request).value_or(OrderExecution()).exitCode;
@@ -555,7 +557,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
                  {u"agents live"_s, u"agents/live"_s, Shown::InPipes},
                  {u"warnings"_s, u"warnings"_s, Shown::InPipes},
                  {u"approvals"_s, u"votes_text"_s, Shown::AtTerminal},
-                 {u"longest access"_s, u"access_text"_s, Shown::AtTerminal},
+                 {u"maximum access"_s, u"access_text"_s, Shown::AtTerminal},
                  {u"ticket pattern"_s, u"workflow/justification_pattern"_s, Shown::AtTerminal},
                  {u"reminder"_s, u"reminder_text"_s, Shown::AtTerminal},
                  {u"in an emergency"_s, u"emergency_text"_s, Shown::AtTerminal},
@@ -575,7 +577,7 @@ int showExplanation(Session &session, const QJsonValue &explanation)
     const QJsonValue approvers = terminalWidth() ? QJsonValue(approversForPeople(explanation))
                                                  : explanation[u"eligible_approvers"];
     if (terminalWidth() && approvers.toArray().isEmpty()) {
-        print(u"Nobody can approve it now."_s);
+        print(u"No one can approve it right now."_s);
         return shown;
     }
     return session.showList(approvers,

@@ -60,9 +60,9 @@ void warnIfMisread(const RevealedValue &value, const QByteArray &line)
     const auto read =
         client::envTextFrom({line.constData(), static_cast<std::size_t>(line.size())});
     if (read.values.size() != 1 || !read.values.front().value.equals(value.value))
-        printError(terminalSafe(
-            u"A shell reads the value of %1 correctly, but libraries for .env files "
-            "may read another one. Load these lines with a shell."_s.arg(value.keyName)));
+        printError(
+            terminalSafe(u"A shell will read the value of %1 correctly, but .env libraries may "
+                         u"misread it. Use a shell to load these lines."_s.arg(value.keyName)));
 }
 
 /// Returns lines that a shell can read.
@@ -77,8 +77,8 @@ QByteArray shellText(const std::vector<RevealedValue> &values)
             core::wipe(line);
             continue;
         }
-        printError(terminalSafe(u"The value of %1 is binary, which a variable cannot hold. It is "
-                                u"written as base64:…"_s.arg(value.keyName)));
+        printError(terminalSafe(u"The value of %1 is binary and cannot be stored in a variable, so "
+                                u"it is written as “base64:…”."_s.arg(value.keyName)));
         lines += shellLine(value.keyName, "base64:" + core::toBase64(viewOf(value.value)));
     }
     return lines;
@@ -92,7 +92,8 @@ QByteArray terminalSafeLines(const QByteArray &text)
         lines.append(terminalSafe(QString::fromUtf8(line)).toUtf8());
     QByteArray shown = lines.join('\n');
     if (shown != text)
-        printError(u"Invisible characters are shown as \\u…, which is not part of the value."_s);
+        printError(
+            u"Invisible characters are shown as \\u… escapes, which are not part of the value."_s);
     return shown;
 }
 
@@ -106,7 +107,8 @@ QByteArray terminalText(const std::vector<RevealedValue> &values)
         if (!exact)
             printError(terminalSafe(
                 (viewOf(value.value).isValidUtf8()
-                     ? u"The value of %1 has line breaks or invisible characters, so it is shown as a JSON string. Decode it before you use it."_s
+                     ? u"The value of %1 contains line breaks or invisible characters, so it is "
+                       u"shown as a JSON string. Decode it before you use it."_s
                      : u"The value of %1 is binary, so it is shown in base64. Decode it before you use it."_s)
                     .arg(value.keyName)));
     }
@@ -165,7 +167,7 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
     core::wipe(text);
     if (isWritten)
         return exit_codes::done;
-    printError(u"Cannot write to standard output. The revealed values are lost."_s);
+    printError(u"Cannot write to standard output. The revealed values were lost."_s);
     return exit_codes::refused;
 }
 
@@ -173,11 +175,11 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
 [[noreturn]] void explainNothing(Session &session, const QString &requestId, bool wasRevealed)
 {
     if (wasRevealed)
-        stop(u"These values were revealed already. Request them again to see them."_s,
+        stop(u"These values have already been revealed. To see them again, create a new request."_s,
              exit_codes::conflict);
     const auto request = session.orStop(fetchRequest(session, QUuid(requestId)));
     if (request.isPending() || request.status == api::RequestStatus::Approved)
-        stop(u"The values are not there yet. "_s + stateText(request), exit_codes::conflict);
+        stop(u"The values are not ready yet. "_s + stateText(request), exit_codes::conflict);
     stop(u"The request has no values to reveal. Its status is “%1”."_s.arg(
              terminalSafe(request.status.text())),
          exit_codes::notFound);
@@ -187,7 +189,7 @@ int hand(Session &session, const Invocation &given, const std::vector<RevealedVa
 QString proposeRequest(Session &session)
 {
     if (!canAsk())
-        stop(u"Name the request: sbctl reveal <request>"_s);
+        stop(u"Specify a request: sbctl reveal <request>"_s);
     session.requireLogin();
     const auto me = lookUpUser(session, u"me"_s);
     // Older values have expired in almost all cases.
@@ -205,7 +207,7 @@ QString proposeRequest(Session &session)
             keys.append(u"access to the values"_s);
         if (keys.isEmpty())
             continue;
-        print(terminalSafe(u"Your newest request with values: %1 of %2, made %3"_s.arg(
+        print(terminalSafe(u"Your most recent request with values: %1 in %2, created %3"_s.arg(
             keys.join(u", "_s), request.shownName(),
             ReadableText(session, ReadableText::Place::Table)
                 .of(u"created_at"_s, request.source[u"created_at"]))));
@@ -222,7 +224,7 @@ void warnIfOverdue(QObject *context)
     const QString end =
         QTime::currentTime().addSecs(int(client::revealTimeout.count())).toString(u"HH:mm:ss"_s);
     QTimer::singleShot(std::chrono::seconds(2), context, [end] {
-        printError(u"The server does not answer. sbctl tries again until %1."_s.arg(end));
+        printError(u"The server is not responding. Retrying until %1."_s.arg(end));
     });
 }
 
@@ -259,11 +261,12 @@ std::vector<RevealedValue> savedValues(const PartPlace &place, const std::vector
             parts.missing.removeAll(wrap.keyName);
     }
     if (!parts.missing.isEmpty())
-        stop(terminalSafe(
-                 u"%1 is unchanged, because these keys can no longer be revealed: %2. Request "
-                 "the values again. Then delete %3, with the secrets that had arrived."_s.arg(
-                     place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
-             exit_codes::conflict);
+        stop(
+            terminalSafe(
+                u"%1 was not changed because these keys can no longer be revealed: %2. Request the "
+                u"values again, then delete %3, which contains the secrets saved so far."_s.arg(
+                    place.file, parts.missing.join(u", "_s), core::enumeration(parts.paths))),
+            exit_codes::conflict);
     return std::move(parts.values);
 }
 
@@ -271,8 +274,8 @@ void refuseKeysForShell(const QStringList &keys)
 {
     for (const QString &key : keys) {
         if (!isVariableName(key))
-            stop(terminalSafe(u"“%1” cannot be the name of a variable. Reveal this key with "
-                              u"--key, or all keys with -o json."_s.arg(key)));
+            stop(terminalSafe(u"“%1” is not a valid variable name. Reveal this key with --key, or "
+                              u"all keys with -o json."_s.arg(key)));
     }
 }
 
@@ -302,7 +305,8 @@ int revealEach(Session &session, ValueOpener &opener, const QUuid &requestId,
                 const int exitCode = session.reportCause(value.error());
                 if (value.error().isInDoubt)
                     printError(terminalSafe(
-                        u"The server may have used up the value of %1."_s.arg(wrap.keyName)));
+                        u"The server may have already marked the value of %1 as revealed."_s.arg(
+                            wrap.keyName)));
                 return exitCode;
             }
             progress.values.push_back(std::move(*value));
@@ -320,19 +324,21 @@ void keepAsPart(const PartPlace &place, const RevealProgress &progress)
     const QString file = QFileInfo(place.file).absoluteFilePath();
     const auto path = savePart(place, progress.values, progress.missing);
     if (!path)
-        return printError(terminalSafe(u"The revealed values are lost. "_s + path.error().message));
+        return printError(
+            terminalSafe(u"The revealed values were lost. "_s + path.error().message));
     printError(
-        terminalSafe((progress.values.empty()
-                          ? u"%1 is unchanged. %2 lists the missing keys."_s
-                          : u"%1 is unchanged. What has arrived is in %2, which holds secrets."_s)
+        terminalSafe((progress.values.empty() ? u"%1 was not changed. %2 lists the missing keys."_s
+                                              : u"%1 was not changed. The values received so far "
+                                                u"are in %2, which contains secrets."_s)
                          .arg(file, *path)));
     const QString id = shortenedId(place.readId);
     printError(terminalSafe(
         progress.missing.isEmpty()
-            ? u"The part is JSON with Base64. To get a file with all keys, run “sbctl reveal %1” with another --out, and without --key. That deletes the part."_s
-                  .arg(id)
-            : u"To get the rest and the whole file, run “sbctl reveal %1” with the same -o, and with --out %2. That deletes the part."_s
-                  .arg(id, file)));
+            ? u"The partial file is JSON with base64-encoded values. To get a file with all keys, "
+              u"run “sbctl reveal %1” with a different --out and without --key. This deletes the "
+              u"partial file."_s.arg(id)
+            : u"To get the remaining values and complete the file, run “sbctl reveal %1” with "
+              u"--out %2 and the same -o option. This deletes the partial file."_s.arg(id, file)));
 }
 
 /// Reveals what is left of the wraps, and outputs it. Returns the exit code.
@@ -361,8 +367,9 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
                exit_codes::refused);
     warnBeforeReveal(session, QUuid(requestId), known);
     if (!revealedBefore.isEmpty())
-        printError(terminalSafe(u"The output lacks the keys that were revealed before: %1."_s.arg(
-            revealedBefore.join(u", "_s))));
+        printError(
+            terminalSafe(u"The output omits these keys, which were already revealed: %1."_s.arg(
+                revealedBefore.join(u", "_s))));
     const int exitCode = revealEach(session, opener, QUuid(requestId), wraps, progress);
     if (exitCode == exit_codes::done) {
         const int handed = hand(session, given, progress.values);
@@ -379,7 +386,7 @@ int revealRest(Session &session, const Invocation &given, ValueOpener &opener,
     // The server has deleted the values that have arrived, so they must go somewhere.
     if (!progress.values.empty())
         printError(terminalSafe(
-            u"These keys have not arrived: %1."_s.arg(progress.missing.join(u", "_s))));
+            u"These keys were not received: %1."_s.arg(progress.missing.join(u", "_s))));
     if (usesParts(given) && progress.hasUsedUp)
         keepAsPart(place, progress);
     else if (!given.has(u"--out"_s) && !progress.values.empty())
@@ -394,7 +401,7 @@ int revealValues(Session &session, const Invocation &given, const api::AccessReq
     const bool isNamed = given.positionals.contains(requestArgument);
     // An unset variable must not use up the values of the newest request.
     if (isNamed && given.argument(requestArgument).isEmpty())
-        stop(u"The argument <request> is empty. Give the ID of the request."_s);
+        stop(u"The <request> argument is empty. Specify a request ID."_s);
     if (isNamed)
         session.requireLogin();
     const QString requestId =
@@ -433,23 +440,21 @@ std::vector<Command> revealCommands()
     return {
         {.words = {u"reveal"_s},
          .optionalPositionals = {requestArgument},
-         .options = {{u"--key"_s, u"KEY"_s, u"Only this key, with its exact value"_s},
+         .options = {{u"--key"_s, u"KEY"_s, u"Reveal only this key and output its exact value"_s},
                      {u"--out"_s, u"FILE"_s, u"Write to this file (mode 0600)"_s},
                      {outputOption, u"table|json|env"_s,
-                      u"Output for people, for programs or for a shell (default: table)"_s}},
+                      u"Output format; use env for a shell (default: table)"_s}},
          .help =
-             u"Reveal the values of your read request\n\n"
-             u"Each value can be revealed only once. Without a request, sbctl proposes your newest "
-             u"one that has values, and asks first. While the access of a request runs, an agent "
-             u"reads "
-             u"the values again, and sbctl waits for that.\n\n"
-             u"Without --key, each value is a line KEY=VALUE. A terminal shows each printable "
-             u"value as it is. In a file or a pipe, a value with other characters than "
-             u"letters, digits and _-.,:/@%+ is a JSON string, and binary data is base64:… With "
-             u"-o json, the output is an object with the values in Base64.\n\n"
-             u"With -o env, the lines are quoted for a shell. sbctl names the keys that libraries "
-             u"for .env files may misread. Each key becomes "
-             u"a variable, so request only keys that you know."_s,
+             u"Reveal the values from your read request\n\nEach value can be revealed only once. "
+             u"If you don't specify a request, sbctl suggests your most recent one with values and "
+             u"asks for confirmation. While a request's timed access is active, an agent reads the "
+             u"values again and sbctl waits for the result.\n\nWithout --key, each value is "
+             u"printed as a KEY=VALUE line. In a terminal, printable values are shown as is. In a "
+             u"file or pipe, a value that contains anything other than letters, digits and "
+             u"_-.,:/@%+ is written as a JSON string, and binary data as base64:… With -o json, "
+             u"the output is an object with Base64-encoded values.\n\nWith -o env, the lines are "
+             u"quoted for a shell, and sbctl warns about keys that .env libraries may misread. "
+             u"Each key becomes a variable, so only request keys that you recognize."_s,
          .examples = {u"sbctl reveal d68d11b5"_s,
                       u"sbctl reveal d68d11b5 --key TLS_KEY --out key.pem"_s,
                       u"sbctl reveal d68d11b5 -o env --out .env"_s},

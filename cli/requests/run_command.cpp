@@ -40,7 +40,7 @@ QString pathOfProgram(const QString &name)
     QString path =
         QStandardPaths::findExecutable(isPath ? QFileInfo(name).absoluteFilePath() : name);
     if (path.isEmpty())
-        stop(u"The command %1 was not found, or is not executable. Nothing was requested."_s.arg(
+        stop(u"The command %1 was not found or is not executable. Nothing was requested."_s.arg(
             core::quoted(name)));
     if (const QString fault = validateStart(path); !fault.isEmpty())
         stop(u"The command %1 %2 Nothing was requested."_s.arg(core::quoted(name), fault));
@@ -52,18 +52,18 @@ void checkSecretOrRequest(const Invocation &given)
     if (!given.has(runRequest)) {
         if (given.has(runSecret) ? !given.positionals.isEmpty()
                                  : given.argument(u"secret"_s).isEmpty())
-            stop(
-                u"Name the secret with --secret NAME and without further arguments, or an existing request with --request."_s);
+            stop(u"Specify either a secret with --secret NAME (and no other arguments) or an "
+                 u"existing request with --request."_s);
         return;
     }
     // An unset variable must not use up the values of the newest request.
     if (given.value(runRequest).isEmpty())
-        stop(runRequest + u" is empty. Give the ID of the request."_s);
+        stop(runRequest + u" is empty. Specify a request ID."_s);
     const auto isGiven = [&](const Option &option) { return given.has(option.name); };
     if (!given.positionals.isEmpty() || given.has(runSecret) ||
         std::ranges::any_of(optionsOfAwaitedRead(), isGiven))
-        stop(runRequest + u" uses an existing request. Leave out the secret and the options of a "
-                          "new one."_s);
+        stop(runRequest +
+             u" uses an existing request. Omit the secret and any options for a new request."_s);
 }
 
 /// The key of each variable that gets its value from one secret.
@@ -84,13 +84,13 @@ std::vector<KeysByVariable> variablesOfSecrets(const Invocation &given)
         if (option != runKey && option != runEnv)
             continue;
         if (groups.empty())
-            stop(u"With several secrets, write each %1 after its %2."_s.arg(option, runSecret));
+            stop(u"With multiple secrets, put each %1 after its %2."_s.arg(option, runSecret));
         groups.back()[option].append(value);
     }
     std::vector<KeysByVariable> variables;
     for (const auto &group : groups) {
         if (group.isEmpty())
-            stop(u"Each --secret needs a --key or an --env after it."_s);
+            stop(u"Each --secret must be followed by --key or --env."_s);
         variables.push_back(orStop(keysOfVariables(group.value(runKey), group.value(runEnv))));
     }
     return variables;
@@ -132,9 +132,9 @@ core::SecretBytes revealForVariable(AwaitedRead &read, const WrapInfo &wrap)
 {
     core::SecretBytes value = read.reveal(wrap);
     if (viewOf(value).contains('\0'))
-        stop(u"The value of %1 has a NUL byte, which a variable cannot hold. The command was not "
-             "started. Request it again, and write it to a file with “sbctl reveal”."_s.arg(
-                 core::quoted(wrap.keyName)));
+        stop(u"The value of %1 contains a NUL byte and cannot be stored in a variable. The command "
+             u"was not started. Request the value again and write it to a file with “sbctl "
+             u"reveal”."_s.arg(core::quoted(wrap.keyName)));
     return value;
 }
 
@@ -183,7 +183,7 @@ int runWithValues(Session &session, const Invocation &given)
     }
     const auto code = runInstead(program);
     if (!code)
-        stop(terminalSafe(u"The values were revealed, but %1 cannot be started: %2."_s.arg(
+        stop(terminalSafe(u"The values were revealed, but %1 could not be started: %2."_s.arg(
             core::quoted(program.path), code.error().message)));
     return *code;
 }
@@ -193,10 +193,11 @@ int runWithValues(Session &session, const Invocation &given)
 std::vector<Command> runCommands()
 {
     std::vector<Option> options{
-        {runSecret, u"NAME"_s, u"Secret of the keys that follow"_s, true},
-        {runKey, u"KEY"_s, u"Key whose value the command gets in a variable of that name"_s, true},
-        {runEnv, u"NAME=KEY"_s, u"The same with another name for the variable"_s, true},
-        {runRequest, u"REQUEST"_s, u"Use this read request in place of a new one"_s},
+        {runSecret, u"NAME"_s, u"Secret that contains the keys specified after this option"_s,
+         true},
+        {runKey, u"KEY"_s, u"Key to pass to the command as a variable of the same name"_s, true},
+        {runEnv, u"NAME=KEY"_s, u"Like --key, but with a different variable name"_s, true},
+        {runRequest, u"REQUEST"_s, u"Use this read request instead of creating one"_s},
         readTimeoutOption(),
         withoutQuestionOption()};
     for (Option &option : optionsOfAwaitedRead())
@@ -206,16 +207,14 @@ std::vector<Command> runCommands()
          .optionalPositionals = {u"provider"_s, u"secret"_s},
          .takesProgram = true,
          .options = std::move(options),
-         .help =
-             u"Run a command with values of secrets in its environment\n\nsbctl requests the "
-             u"keys, "
-             "waits for the approval, reveals the values and starts the command, without a shell. "
-             "Each secret gets a request of its own. Nothing is revealed before all are ready, and "
-             "if one fails, the others are withdrawn. "
-             "While you have access to the keys, no new approval is needed. Ctrl+C and --timeout "
-             "withdraw a request that sbctl has made.\n\nThe exit code is that of the command, or "
-             "125 if it was not started. The command can print the values. So this hides nothing "
-             "from the requester."_s,
+         .help = u"Run a command with secret values in its environment\n\nsbctl requests the keys, "
+                 u"waits for approval, reveals the values and starts the command without a shell. "
+                 u"Each secret gets its own request. Nothing is revealed until all requests are "
+                 u"ready, and if one fails, the others are withdrawn. While you have timed access "
+                 u"to the keys, no new approval is needed. Pressing Ctrl+C or reaching --timeout "
+                 u"withdraws any request that sbctl created.\n\nsbctl exits with the command's "
+                 u"exit code, or 125 if the command was not started. The command can print the "
+                 u"values, so this does not hide them from the requester."_s,
          .examples =
              {u"sbctl run --secret shop/db --env PGPASSWORD=PASSWORD --reason OPS-123 -- psql shop"_s,
               u"sbctl run --secret shop/db --key DB_URL --secret shop/mail --key SMTP_URL -- ./deploy"_s,

@@ -45,28 +45,29 @@ core::Result<std::map<QString, QString>> keysOfVariables(const QStringList &keys
     for (const QString &key : keys) {
         // A shell would not see such a variable. With --env, the person has chosen the name.
         if (!key.isEmpty() && !isVariableName(key))
-            return refuse(u"%1 cannot be the name of a variable in a shell. Choose the name with "
-                          "--env NAME=KEY."_s.arg(core::quoted(key)));
+            return refuse(
+                u"%1 is not a valid shell variable name. Choose a name with --env NAME=KEY."_s.arg(
+                    core::quoted(key)));
         named.emplace_back(key, key);
     }
     for (const QString &pair : pairs)
         named.emplace_back(pair.section(u'=', 0, 0), pair.section(u'=', 1));
     if (named.empty())
-        return refuse(u"Name the keys that the command gets, with --key KEY or --env NAME=KEY."_s);
+        return refuse(
+            u"Specify the keys to pass to the command with --key KEY or --env NAME=KEY."_s);
     std::map<QString, QString> variables;
     QStringList names;
     for (const auto &[name, key] : named) {
         if (key.isEmpty())
-            return refuse(u"A key is missing. Write --key KEY or --env NAME=KEY."_s);
+            return refuse(u"Missing key. Use --key KEY or --env NAME=KEY."_s);
         if (name.isEmpty())
-            return refuse(u"The name of a variable is missing. Write --env NAME=KEY."_s);
+            return refuse(u"Missing variable name. Use --env NAME=KEY."_s);
         if (choosesCode(name))
-            return refuse(u"The variable %1 decides which code runs, so no secret may set it. "
-                          "Choose another name with --env NAME=KEY."_s.arg(name));
+            return refuse(u"The variable %1 controls which code runs, so it cannot be set from a "
+                          u"secret. Choose a different name with --env NAME=KEY."_s.arg(name));
         if (names.contains(name, core::isWindows ? Qt::CaseInsensitive : Qt::CaseSensitive))
-            return refuse(
-                u"The variable %1 is named twice. Give one of the keys another name with --env NAME=KEY."_s
-                    .arg(name));
+            return refuse(u"The variable %1 was specified twice. Use --env NAME=KEY to give one of "
+                          u"the keys a different name."_s.arg(name));
         names.append(name);
         variables.emplace(name, key);
     }

@@ -80,7 +80,7 @@ core::Result<void> addPart(SavedParts &parts, const QString &path)
     const auto unusable = [&] {
         return core::failure(
             core::ErrorCode::InvalidValue,
-            u"%1 is not as your sbctl has saved it. Nothing was revealed. Request the values again."_s
+            u"%1 does not match what sbctl saved. Nothing was revealed. Request the values again."_s
                 .arg(path));
     };
     const auto content = core::readPrivateFile(path);
@@ -147,8 +147,9 @@ core::Result<QString> savePart(const PartPlace &place,
     if (!written)
         return core::failure(written);
     if (const auto noted = notePart(place.login, path); !noted)
-        printError(terminalSafe(u"sbctl will find the part only with --out in the same folder. "_s +
-                                noted.error().message));
+        printError(terminalSafe(
+            u"sbctl will only find the partial file if --out points to the same folder. "_s +
+            noted.error().message));
     return path;
 }
 
@@ -158,13 +159,14 @@ void removeParts(const PartPlace &place)
     const auto paths = pathsOfParts(place, pattern);
     if (!paths)
         return printError(
-            terminalSafe(u"A part with secrets may be left. "_s + paths.error().message));
+            terminalSafe(u"A partial file containing secrets may have been left behind. "_s +
+                         paths.error().message));
     // A note that stays has no secret, and no effect without its part.
     for (const QString &note : notesOfParts(place, pattern))
         QFile::remove(note);
     for (const QString &path : *paths) {
         if (!QFile::remove(path))
-            printError(terminalSafe(u"%1 holds secrets, and cannot be deleted."_s.arg(path)));
+            printError(terminalSafe(u"%1 contains secrets and could not be deleted."_s.arg(path)));
     }
 }
 

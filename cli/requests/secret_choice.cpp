@@ -103,7 +103,7 @@ private:
 /// Asks for what the path of an unknown secret does not say.
 bool askForPlace(RequestDraft &draft)
 {
-    ChoiceList providers{.question = u"Type of the secret store:"_s, .columns = {{}}};
+    ChoiceList providers{.question = u"Store type:"_s, .columns = {{}}};
     for (const api::ProviderType &type : api::providerTypes)
         providers.rows.push_back({type.name.toString()});
     const auto provider = choose(providers);
@@ -120,8 +120,7 @@ bool askForPlace(RequestDraft &draft)
         if (!mount->isEmpty())
             draft.targetProviderConfig.insert(option.name.toString(), *mount);
     }
-    const auto cluster =
-        askLine(u"Name of the store (Enter for the only one that has the secret):"_s);
+    const auto cluster = askLine(u"Store name (press Enter if the secret is in only one store):"_s);
     draft.clusterName = cluster.value_or(QString());
     return cluster.has_value();
 }
@@ -137,8 +136,8 @@ bool fillFromName(Session &session, const QString &name, RequestDraft &draft, lo
     const api::ResolvedSecret secret = session.orStop(std::move(response));
     typed = fillFromResolved(session, name, secret, draft);
     if (secret.state == api::SecretState::Missing)
-        print(terminalSafe(
-            u"There is no secret “%1” yet. A change creates it."_s.arg(secret.secretName)));
+        print(terminalSafe(u"The secret “%1” does not exist yet. A change will create it."_s.arg(
+            secret.secretName)));
     return true;
 }
 
@@ -207,8 +206,8 @@ bool askForSecret(Session &session, RequestDraft &draft, lock::Secrets &typed)
                                             {u"PROVIDER"_s, Cut::Name, true},
                                             {u"MOUNT"_s, Cut::Name, true}},
                                 .find = [&](const QString &words) { return secrets.find(words); },
-                                .typedAnswerLabel = u"Another secret: %1"_s,
-                                .emptyText = u"No secrets are known. Type the path of one."_s});
+                                .typedAnswerLabel = u"Other secret: %1"_s,
+                                .emptyText = u"No known secrets. Enter a secret path."_s});
     if (!chosen)
         return false;
     if (chosen->row) {

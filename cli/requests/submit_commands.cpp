@@ -64,14 +64,16 @@ const QString dueOption = u"--due"_s;
 std::vector<Option> targetOptions()
 {
     std::vector<Option> options{
-        {justification, u"TEXT"_s, u"Reason, which the approvers read"_s},
-        {alsoOption, u"SECRET"_s, u"Further secret, which gets the same request of its own"_s,
+        {justification, u"TEXT"_s, u"Reason, shown to approvers"_s},
+        {alsoOption, u"SECRET"_s, u"Also submit a separate, identical request for this secret"_s,
          true},
-        {projectOption, u"PROJECT"_s, u"Project of the secret (default: the one that claims it)"_s},
+        {projectOption, u"PROJECT"_s,
+         u"The secret's project (default: the project it belongs to)"_s},
         {u"--environment"_s, u"ENVIRONMENT"_s,
-         u"Environment of the project (default: the one that claims the secret)"_s},
+         u"The secret's environment (default: the environment it belongs to)"_s},
         {u"--store"_s, u"STORE"_s,
-         u"Name of the secret's store (default: the only one that has it), or \"\" for the store without a name"_s}};
+         u"Store name (default: the only store that has the secret), or \"\" for the unnamed "
+         u"store"_s}};
     for (Option &option : optionsOf(providerMemberOptions()))
         options.push_back(std::move(option));
     return options;
@@ -108,7 +110,7 @@ void addValue(PatchValues &values, const Invocation &given, const QString &key,
 {
     if (value && value->isEmpty() && !given.has(allowEmpty))
         stop(terminalSafe(
-            u"The value of %1 is empty. If that is intended, add %2."_s.arg(key, allowEmpty)));
+            u"The value of %1 is empty. If this is intended, add %2."_s.arg(key, allowEmpty)));
     orStop(values.add(key, std::move(value)));
 }
 
@@ -136,7 +138,7 @@ void addEnvFile(PatchValues &values, const Invocation &given)
     for (const QString &problem : read.problems)
         printError(terminalSafe(u"%1: %2"_s.arg(path, problem)));
     if (!read.problems.isEmpty())
-        stop(u"Nothing was requested. Correct the file, or add %1 KEY to type a value."_s.arg(
+        stop(u"Nothing was requested. Fix the file, or add %1 KEY to enter a value manually."_s.arg(
             keyOption));
     if (read.values.empty() && read.refused.empty())
         stop(terminalSafe(u"%1 has no KEY=value lines."_s.arg(path)));
@@ -152,12 +154,12 @@ void addGenerated(PatchValues &values, const Invocation &given)
     const QStringList keys = given.options.value(generateOption);
     api::GeneratedValue wanted{.alphabet = given.value(alphabetOption)};
     if (keys.isEmpty() && (given.has(lengthOption) || given.has(alphabetOption)))
-        stop(u"%1 and %2 need %3 KEY."_s.arg(lengthOption, alphabetOption, generateOption));
+        stop(u"%1 and %2 require %3 KEY."_s.arg(lengthOption, alphabetOption, generateOption));
     if (given.has(lengthOption)) {
         bool isNumber = false;
         wanted.length = given.value(lengthOption).toInt(&isNumber);
         if (!isNumber)
-            stop(lengthOption + u" needs a number."_s);
+            stop(lengthOption + u" must be a number."_s);
     }
     for (const QString &key : keys)
         orStop(values.add(key, wanted));
@@ -168,11 +170,11 @@ void addAsked(PatchValues &values, const Invocation &given)
 {
     const QString note = given.value(askNoteOption);
     if (given.has(askNoteOption) && !given.has(askOption) && !given.has(askLinkOption))
-        stop(u"%1 needs %2 or %3."_s.arg(askNoteOption, askOption, askLinkOption));
+        stop(u"%1 requires %2 or %3."_s.arg(askNoteOption, askOption, askLinkOption));
     for (const QString &pair : given.options.value(askOption)) {
         const qsizetype at = pair.lastIndexOf(u'=');
         if (at <= 0 || !pair.sliced(at).contains(u'@'))
-            stop(askOption + u" needs KEY=EMAIL, such as API_KEY=ana@example.org."_s);
+            stop(askOption + u" must be in KEY=EMAIL format, such as API_KEY=ana@example.org."_s);
         orStop(values.ask(pair.first(at), {.email = pair.sliced(at + 1), .note = note}));
     }
     for (const QString &key : given.options.value(askLinkOption))
@@ -181,11 +183,11 @@ void addAsked(PatchValues &values, const Invocation &given)
 
 std::vector<Option> askOptions()
 {
-    return {
-        {askOption, u"KEY=EMAIL"_s, u"Key to change, whose value this colleague enters"_s, true},
-        {askLinkOption, u"KEY"_s,
-         u"Key to change, whose value somebody without an account enters through a link"_s, true},
-        {askNoteOption, u"TEXT"_s, u"What to enter, for those who are asked"_s}};
+    return {{askOption, u"KEY=EMAIL"_s,
+             u"Key to change, and the colleague who will enter its value"_s, true},
+            {askLinkOption, u"KEY"_s,
+             u"Key to change; someone without an account enters its value through a link"_s, true},
+            {askNoteOption, u"TEXT"_s, u"Instructions for the people who will enter the values"_s}};
 }
 
 /// Returns the keys that need no value, and those of a .env file.
@@ -207,15 +209,14 @@ void addEntered(PatchValues &values, const Invocation &given, const RequestDraft
     const bool impliesKey = api::factsOf(draft.targetProviderType).impliesValueKey;
     for (const QString &key : given.options.value(keyOption)) {
         const QString prompt =
-            impliesKey && key == api::valueKey ? u"New value"_s : QString(u"Value of "_s + key);
+            impliesKey && key == api::valueKey ? u"New value"_s : QString(u"Value for "_s + key);
         addValue(values, given, key, promptTwice(prompt, valueFile));
     }
     for (const QString &pair : given.options.value(valueFile)) {
         const auto [key, path] = keyAndPath(pair);
         // People type the value itself in place of the path.
-        addValue(
-            values, given, key,
-            readSecretFromFile(path, u"the file that %1 names for “%2”"_s.arg(valueFile, key)));
+        addValue(values, given, key,
+                 readSecretFromFile(path, u"the %1 file for “%2”"_s.arg(valueFile, key)));
     }
     if (given.has(valueStdin))
         addValue(values, given, given.value(valueStdin), readValueFromStdin());
@@ -281,8 +282,8 @@ RequestDraft correctionOf(Session &session, const Invocation &given, const Acces
         draft.notBefore.reset();
     if (draft.notBefore && !given.has(notBeforeOption) &&
         !api::waitsUntil(draft, core::SystemClock().now()))
-        stop(u"The time of this request has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
-                                                                              atOnceOption));
+        stop(u"This request's scheduled time has passed. Add %1 TIME or %2."_s.arg(notBeforeOption,
+                                                                                   atOnceOption));
     if (given.has(secretOption)) {
         draft.targetSecretRef = given.value(secretOption);
         applyPlaceOptions(given, draft);
@@ -331,7 +332,7 @@ ApiResult<AccessRequest> correctPatch(Session &session, const Invocation &given,
                                       const RequestDraft &draft)
 {
     if (given.has(forOption))
-        stop(forOption + u" is for reads, and this request changes values."_s);
+        stop(forOption + u" only applies to reads, and this is a change request."_s);
     const QStringList staying = keysThatStay(given, draft);
     PatchValues values = valuesFrom(given);
     checkTypedKeys(session, given, {.draft = draft}, allKeys(values, given));
@@ -352,14 +353,14 @@ ApiResult<AccessRequest> correctRead(Session &session, const Invocation &given,
                                   removeKeyOption, askOption, askLinkOption, askNoteOption,
                                   lengthOption, alphabetOption, notBeforeOption, dueOption}) {
         if (given.has(option))
-            stop(option + u" is for changes, and this request reads values."_s);
+            stop(option + u" only applies to changes, and this is a read request."_s);
     }
     checkTypedKeys(session, given, {.draft = draft}, given.options.value(keyOption));
     QStringList keys = keysThatStay(given, draft) + given.options.value(keyOption);
     keys.removeDuplicates();
     // Without keys, it would ask for all.
     if (keys.isEmpty() && !draft.targetKeys.isEmpty())
-        stop(u"No key is left. Add one with %1, or withdraw the request."_s.arg(keyOption));
+        stop(u"No keys would be left. Add one with %1, or withdraw the request."_s.arg(keyOption));
     return sendRead(session, draft, keys);
 }
 
@@ -370,7 +371,7 @@ int submitUndo(Session &session, const Invocation &given, const QUuid &undone, R
     const api::UndoPreview preview = session.call(session.requests().previewUndo, undone);
     if (preview.warnings.contains("changed_since"_L1) && !given.has(anywayOption))
         stop(model::warningText(u"changed_since"_s) +
-             u" If that is intended, add %1."_s.arg(anywayOption));
+             u" If this is intended, add %1."_s.arg(anywayOption));
     auto made = sendUndo(session, given, undone, preview, draft);
     while (!made && canAsk() && asksForOtherReason(session, given, made.error(), draft))
         made = sendUndo(session, given, undone, preview, draft);
@@ -391,18 +392,17 @@ Command undoCommand(std::vector<Option> options)
     std::erase_if(options, [](const Option &option) {
         return option.name != justification && option.name != notBeforeOption;
     });
-    options.push_back({anywayOption, {}, u"Go on although the secret has changed since"_s});
+    options.push_back({anywayOption, {}, u"Continue even if the secret has been changed again"_s});
     options.push_back(orderOption());
-    return {
-        .words = {u"request"_s, u"undo"_s},
-        .positionals = {u"request"_s},
-        .options = std::move(options),
-        .help =
-            u"Request the keys of an executed change as they were before\n\nAfter the "
-            u"approval, an agent writes the previous values and removes added keys. Nobody "
-            u"sees the values. This works in Vault, AWS, Azure and Google. The undo of a delete brings the secret back."_s,
-        .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s},
-        .run = requestUndo};
+    return {.words = {u"request"_s, u"undo"_s},
+            .positionals = {u"request"_s},
+            .options = std::move(options),
+            .help = u"Request to undo an executed change\n\nOnce the request is approved, an agent "
+                    u"restores the previous values and removes any added keys. No one sees the "
+                    u"values. Undo is supported for Vault, AWS, Azure and Google. Undoing a "
+                    u"deletion restores the secret."_s,
+            .examples = {u"sbctl request undo d68d11b5 --reason \"the shop cannot log in\""_s},
+            .run = requestUndo};
 }
 
 /// An undo has the secret and the keys of the change that it undoes.
@@ -412,8 +412,8 @@ void checkCorrectsUndo(const Invocation &given, const std::vector<Option> &optio
         if (given.has(option.name) &&
             !QStringList{justification, notBeforeOption, atOnceOption, anywayOption}.contains(
                 option.name))
-            stop(u"%1 is not possible for an undo. You can correct its reason and its "
-                 "time."_s.arg(option.name));
+            stop(u"%1 cannot be used with an undo. You can only correct its reason and scheduled "
+                 u"time."_s.arg(option.name));
     }
 }
 
@@ -426,18 +426,20 @@ int correct(Session &session, const Invocation &given, const std::vector<Option>
     if (!unverified.mayCorrect.has_value())
         stop(client::missingFeatureText(u"/corrects_id"_s), exit_codes::refused);
     if (unverified.deletesOrRestores())
-        stop(u"A delete or restore cannot be corrected. Withdraw it, and request it again."_s,
+        stop(u"A request to delete or restore a secret cannot be corrected. Withdraw it and create "
+             u"a new one."_s,
              exit_codes::refused);
     if (unverified.mayCorrect == false)
-        stop(u"You cannot correct this request. Only its requester can, until it ends or an agent "
-             u"begins. “sbctl request show” has its state."_s,
+        stop(u"You cannot correct this request. Only the requester can correct it, and only while "
+             u"it is open and no agent has picked it up. Run “sbctl request show” to see its "
+             u"status."_s,
              exit_codes::refused);
     const AccessRequest earlier =
         orRefuse(lock::requestAsOrdered(ownLocks(), keptOrderOf(unverified.id), unverified));
     if (earlier.undoesId)
         checkCorrectsUndo(given, options);
     else if (given.has(anywayOption))
-        stop(anywayOption + u" is only for an undo."_s);
+        stop(anywayOption + u" only applies to an undo."_s);
     const RequestDraft draft = correctionOf(session, given, earlier);
     if (earlier.undoesId)
         return submitUndo(session, given, *earlier.undoesId, draft);
@@ -455,36 +457,34 @@ Command correctCommand(std::vector<Option> options)
     std::erase_if(options, [](const Option &option) { return option.name == alsoOption; });
     for (Option &option : options) {
         if (option.name == keyOption)
-            option.help =
-                u"Key to add or change, whose value sbctl asks for. In a read: key to add"_s;
+            option.help = u"Key to add or change (prompts for the value). For a read: key to add"_s;
         if (option.name == dueOption)
             option.help += u", or none"_s;
         if (option.name == wholeValueFlag)
             option.help += u". To turn it off, withdraw the request and create a new one"_s;
     }
-    options.push_back({atOnceOption, {}, u"Write right after the approval, not at a named time"_s});
     options.push_back(
-        {forOption, u"DURATION"_s, u"In a read: time of the access, or 0 for one reveal"_s});
+        {atOnceOption, {}, u"Write immediately after approval instead of at a scheduled time"_s});
     options.push_back(
-        {anywayOption, {}, u"In an undo: go on although the secret has changed since"_s});
+        {forOption, u"DURATION"_s, u"For a read: access duration, or 0 for a single reveal"_s});
+    options.push_back(
+        {anywayOption, {}, u"For an undo: continue even if the secret has been changed again"_s});
     options.push_back({withoutOption, u"KEY"_s, u"Key to leave out"_s, true});
     options.push_back(
         {secretOption, u"PATH"_s,
-         u"Another secret, for which you enter all values again. With a lock file, a script that "
-         u"sends a value also names the same secret"_s});
-    return {
-        .words = {u"request"_s, u"correct"_s},
-        .positionals = {u"request"_s},
-        .options = options,
-        .help =
-            u"Replace your request with a corrected one\n\nWhat you do not name stays, also the "
-            u"values. The first request is withdrawn, and its approvals do not count for the "
-            u"new one."_s,
-        .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
-                     u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
-        .run = [options](Session &session, const Invocation &given) {
-            return correct(session, given, options);
-        }};
+         u"Switch to a different secret and re-enter all values. If you have a lock file, this "
+         u"option is required in scripts that send a value, even if the secret stays the same"_s});
+    return {.words = {u"request"_s, u"correct"_s},
+            .positionals = {u"request"_s},
+            .options = options,
+            .help = u"Replace your request with a corrected one\n\nAnything you don't specify "
+                    u"stays the same, including the values. The original request is withdrawn, and "
+                    u"its approvals do not carry over."_s,
+            .examples = {u"sbctl request correct d68d11b5 --key PASSWORD"_s,
+                         u"sbctl request correct d68d11b5 --not-before \"sat 22:00\""_s},
+            .run = [options](Session &session, const Invocation &given) {
+                return correct(session, given, options);
+            }};
 }
 
 } // namespace
@@ -492,7 +492,7 @@ Command correctCommand(std::vector<Option> options)
 QStringList withFurtherSecrets(const Invocation &given, const QString &first)
 {
     if (given.options.value(alsoOption).size() >= api::maxAtOnce)
-        stop(u"You can request at most %1 secrets at once."_s.arg(api::maxAtOnce));
+        stop(u"You can request up to %1 secrets at a time."_s.arg(api::maxAtOnce));
     QStringList secrets = QStringList{first} + given.options.value(alsoOption);
     secrets.removeDuplicates();
     return secrets;
@@ -528,7 +528,7 @@ void applyRequestOptions(Session &session, const Invocation &given, RequestDraft
     if (given.has(forOption)) {
         const auto length = durationFromInput(given.value(forOption));
         if (!length)
-            stop(forOption + u" needs a duration such as 4h or 30m."_s);
+            stop(forOption + u" must be a duration such as 4h or 30m."_s);
         draft.accessSeconds =
             length->count() > 0 ? std::optional<std::int64_t>(length->count()) : std::nullopt;
     }
@@ -555,13 +555,13 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     PatchValues values = valuesFrom(given);
     const QStringList keys = allKeys(values, given);
     if (keys.isEmpty())
-        stop(u"Name the key to change with --key, --value-file, --value-stdin, --env-file, "
-             "--generate, --ask, --ask-link or --remove."_s);
+        stop(u"Specify the key to change with --key, --value-file, --value-stdin, --env-file, "
+             u"--generate, --ask, --ask-link or --remove."_s);
     const lock::Secrets intended = prepareForValues(session, targets, values.outline(keys));
     checkMayRequest(session);
     if (targets.size() > 1 && given.has(generateOption))
-        printError(u"Each secret gets a different random value. For one value in all of them, "
-                   "use %1 or %2."_s.arg(keyOption, valueFile));
+        printError(u"Each secret will get a different random value. To use the same value in all "
+                   u"of them, use %1 or %2."_s.arg(keyOption, valueFile));
     confirmTargets(session, given, targets, api::RequestType::Patch, keys,
                    [&] { addEntered(values, given, targets.front().draft); });
     return submitEach(session, given, targets, [&](const RequestDraft &each) {
@@ -573,7 +573,7 @@ std::vector<Option> readTargetOptions()
 {
     std::vector<Option> options = targetOptions();
     options.push_back({forOption, u"DURATION"_s,
-                       u"Ask for access for this time after the first reveal, such as 4h"_s});
+                       u"Request access for this long after the first reveal, such as 4h"_s});
     return options;
 }
 
@@ -592,40 +592,38 @@ ApiResult<AccessRequest> sendRead(Session &session, const RequestDraft &draft,
 std::vector<Command> submitCommands()
 {
     std::vector<Option> patchOptions = targetOptions();
-    patchOptions.push_back(
-        {keyOption, u"KEY"_s, u"Key to change, whose value sbctl asks for"_s, true});
+    patchOptions.push_back({keyOption, u"KEY"_s, u"Key to change (prompts for the value)"_s, true});
     patchOptions.push_back({valueFile, u"KEY=PATH"_s,
-                            u"Key to change, with the exact content of a file as its value"_s,
+                            u"Key to change, using the exact contents of a file as its value"_s,
                             true});
     patchOptions.push_back(
-        {valueStdin, u"KEY"_s, u"Key to change, with standard input as its value"_s});
+        {valueStdin, u"KEY"_s, u"Key to change, reading its value from standard input"_s});
     patchOptions.push_back(
-        {envFile, u"PATH"_s, u"File with lines KEY=value, whose keys to change"_s});
+        {envFile, u"PATH"_s, u"File of KEY=value lines with the keys to change"_s});
+    patchOptions.push_back({wholeValueFlag,
+                            {},
+                            u"Replace the whole secret with the value of the key “value”, such as "
+                            u"a key file, and remove all other keys (aws-sm only)"_s});
+    patchOptions.push_back({allowEmpty, {}, u"Allow empty values"_s});
     patchOptions.push_back(
-        {wholeValueFlag,
-         {},
-         u"Replace the whole secret with the value of the key “value”, such as a key file. Removes all other keys (aws-sm)"_s});
-    patchOptions.push_back({allowEmpty, {}, u"Accept empty values"_s});
-    patchOptions.push_back({generateOption, u"KEY"_s,
-                            u"Key to change, with a random value that the agent creates and nobody "
-                            u"sees"_s,
-                            true});
+        {generateOption, u"KEY"_s,
+         u"Key to set to a random value (generated by the agent and not shown to anyone)"_s, true});
     patchOptions.push_back({removeKeyOption, u"KEY"_s, u"Key to remove from the secret"_s, true});
     patchOptions.push_back({lengthOption, u"NUMBER"_s,
                             u"Length of the random values, from 8 to 1,024 (default: 32)"_s});
     patchOptions.push_back({alphabetOption, u"CHARACTERS"_s,
-                            u"Characters of the random values (default: letters and digits)"_s});
+                            u"Characters to use in random values (default: letters and digits)"_s});
     for (Option &option : askOptions())
         patchOptions.push_back(std::move(option));
     patchOptions.push_back(
         {notBeforeOption, u"TIME"_s,
-         u"Write nothing before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
+         u"Don't write before this local time, such as 22:00, \"sat 6am\" or \"in 2h\""_s});
     patchOptions.push_back(
         {dueOption, u"DATE"_s,
-         u"When the secret is due after this change, such as 2027-11-30 or 90d from now"_s});
+         u"The secret's due date after this change, such as 2027-11-30 or 90d from now"_s});
     const Command correction = correctCommand(patchOptions);
     const Option withoutDoubts{
-        withoutQuestionOption().name, {}, u"Go on after warnings without a question"_s};
+        withoutQuestionOption().name, {}, u"Continue past warnings without prompting"_s};
     patchOptions.push_back(withoutDoubts);
     for (Option &option : patchOptions) {
         if (option.name == alsoOption || option.name == generateOption)
@@ -638,9 +636,9 @@ std::vector<Command> submitCommands()
         {.words = {u"request"_s, u"patch"_s},
          .positionals = {u"provider"_s, u"secret"_s},
          .options = patchOptions,
-         .help = u"Request new values for a secret\n\nAn agent writes them after the approval. "
-                 u"Values are never arguments, because other users of the machine can read "
-                 u"those."_s,
+         .help = u"Request new values for a secret\n\nOnce the request is approved, an agent "
+                 u"writes the values. Values cannot be passed as arguments, because other users on "
+                 u"the machine could see them."_s,
          .examples = {u"sbctl request patch vault shop/db --key PASSWORD --reason \"rotation\""_s,
                       u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s,
                       u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s,
@@ -649,8 +647,9 @@ std::vector<Command> submitCommands()
         {.words = {u"request"_s, u"read"_s},
          .positionals = {u"provider"_s, u"secret"_s},
          .options = std::move(readOptions),
-         .help = u"Request to see values of a secret\n\nAfter the approval, “sbctl reveal” "
-                 u"shows them. While you have access to them, the request needs no new approval."_s,
+         .help = u"Request to read a secret's values\n\nOnce the request is approved, run “sbctl "
+                 u"reveal” to see them. While you have timed access to the values, no new approval "
+                 u"is needed."_s,
          .examples = {u"sbctl request read vault shop/db --key PASSWORD --reason "
                       u"\"incident 4711\""_s,
                       u"sbctl request read vault shop/db --for 4h --reason \"migration\""_s,

@@ -17,7 +17,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString typedValueAdvice =
-    u"The word was not sent anywhere, and nothing was requested. Values are never arguments. If you have typed a value, remove it from the history of your shell."_s;
+    u"The argument was not sent anywhere, and nothing was requested. Values cannot be passed as "
+    u"arguments. If you typed a value, remove it from your shell history."_s;
 
 /// The preview is empty for a caller who may not list the secret.
 bool hidesKeys(const api::RequestPreview &preview)
@@ -41,25 +42,25 @@ void checkKeyArguments(Session &session, const RequestTarget &target, const QStr
         cause = goneSecretText(session, target, preview);
     } else if (target.state == api::SecretState::Missing) {
         const QString others = nearSecretsText(session, target.name);
-        cause = u"Agents have seen no secret %1."_s.arg(name) +
-                (others.isEmpty() ? u" If it is new, name its keys with --key KEY."_s : others);
+        cause = u"No agent has reported the secret %1."_s.arg(name) +
+                (others.isEmpty() ? u" If it is new, specify its keys with --key KEY."_s : others);
     } else if (const auto malformed = api::findWarning(preview, u"malformed_json")) {
         cause = *malformed;
     } else if (hidesKeys(preview)) {
-        cause = u"sbctl cannot see the keys of %1. Name them with --key KEY."_s.arg(name);
+        cause = u"sbctl cannot see the keys in %1. Specify them with --key KEY."_s.arg(name);
     } else if (known.isEmpty() && !preview.keyChanges.knownAt) {
-        cause =
-            u"No agent has answered, so the keys of %1 are not known. Try again later, or name them with --key KEY."_s
-                .arg(name) +
-            (preview.secretId ? QString() : nearSecretsText(session, target.name));
+        cause = u"No agent has responded, so the keys in %1 are unknown. Try again later, or "
+                u"specify them with --key KEY."_s.arg(name) +
+                (preview.secretId ? QString() : nearSecretsText(session, target.name));
     } else {
         stop(terminalSafe(
-            u"Word %1 after the name is not a known key of %2. %3 %4 Name a new key with --key KEY."_s
-                .arg(QString::number(unknown - words.begin() + 1), name,
-                     known.isEmpty()     ? u"The secret has no keys."_s
-                     : known.size() == 1 ? u"Its only key is %1."_s.arg(known.first())
-                                         : u"Its keys are %1."_s.arg(core::enumeration(known)),
-                     typedValueAdvice)));
+            u"Argument %1 after the secret name is not a known key in %2. %3 %4 To add a new key, "
+            u"use --key KEY."_s.arg(QString::number(unknown - words.begin() + 1), name,
+                                    known.isEmpty() ? u"The secret has no keys."_s
+                                    : known.size() == 1
+                                        ? u"Its only key is %1."_s.arg(known.first())
+                                        : u"Its keys are %1."_s.arg(core::enumeration(known)),
+                                    typedValueAdvice)));
     }
     printError(terminalSafe(cause));
     refuseValuesInKeys(words, known);
@@ -110,7 +111,7 @@ void checkTypedKeys(Session &session, const Invocation &given, const RequestTarg
         return refuseValuesInKeys(keys, preview.secretKeys);
     // The secret may have this key, and pipelines without secret.list rely on that.
     printError(u"Warning: "_s + api::validateTypedKey(keys.first(), {}));
-    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(u"Use it as a name?"_s, Usual::No))
+    if (canAsk() && !given.has(u"--yes"_s) && !askYesNo(u"Use it as a key name?"_s, Usual::No))
         stop(typedValueAdvice);
 }
 

@@ -61,11 +61,12 @@ api::WantedValue chosenWanted(Session &session, const Invocation &given)
     if (wanted.items.empty())
         refuseValuesInKeys(given.options.value(askedKeyOption), {});
     if (wanted.items.empty())
-        stop(u"No such value is asked of you. “sbctl value list” shows those that are."_s,
+        stop(u"You haven't been asked for that value. Run “sbctl value list” to see the values "
+             u"you've been asked for."_s,
              exit_codes::notFound);
     if (wanted.items.size() > 1)
-        stop(u"Several values match. Name the request in full, and the key with --key. “sbctl "
-             "value list” shows them."_s);
+        stop(u"Multiple values match. Specify the full request ID, and the key with --key. Run "
+             u"“sbctl value list” to see them."_s);
     return wanted.items.front();
 }
 
@@ -86,48 +87,46 @@ int enterValue(Session &session, const Invocation &given)
     session.requireLogin();
     const api::WantedValue wanted = chosenWanted(session, given);
     const api::Location secret = lock::wantedSecretOf(wanted);
-    orRefuse(lock::checkNotLocked(ownLocks(), secret, u"Entering a value for somebody else"_s));
+    orRefuse(lock::checkNotLocked(ownLocks(), secret, u"Entering a value for someone else"_s));
     // First, because a long note would push the secret off the screen.
     if (!wanted.note.isEmpty())
         printError(terminalSafe(u"Note: "_s + wanted.note));
-    printError(terminalSafe(u"%1 asks for %2 of %3."_s.arg(
+    printError(terminalSafe(u"%1 needs a value from you for %2 in %3."_s.arg(
         core::personText(wanted.requesterName, wanted.requesterEmail), core::quoted(wanted.keyName),
         api::destinationOf(wanted))));
     if (wanted.requesterHasAccess.value_or(false))
         printError(u"Warning: "_s + model::warningText(u"requester_has_access"_s));
     confirmPlain({secret}, typedWantedSecret(given, secret));
     constexpr int keyCells = 60;
-    const QString prompt = u"Value of "_s + cutAtEnd(terminalSafe(wanted.keyName), keyCells);
-    const core::SecretBytes value =
-        orStop(given.has(enteredFileOption)
-                   ? readSecretFromFile(given.value(enteredFileOption),
-                                        u"the file that %1 names"_s.arg(enteredFileOption))
-               : given.has(enteredStdinOption) ? readValueFromStdin()
-                                               : promptTwice(prompt, enteredFileOption));
+    const QString prompt = u"Value for "_s + cutAtEnd(terminalSafe(wanted.keyName), keyCells);
+    const core::SecretBytes value = orStop(
+        given.has(enteredFileOption)    ? readSecretFromFile(given.value(enteredFileOption),
+                                                             u"the %1 file"_s.arg(enteredFileOption))
+        : given.has(enteredStdinOption) ? readValueFromStdin()
+                                        : promptTwice(prompt, enteredFileOption));
     if (const QStringList hints = codec::valueHints(value); !hints.isEmpty() && !value.isEmpty())
         printError(u"Check the value: "_s + hints.join(u", "_s));
     session.orStop(session.tryCall(session.requests().enterValue, wanted.requestId, wanted.keyName,
                                    value, client::makeIdempotencyKey()));
     const QString id = core::toText(wanted.requestId);
-    return reportChange(
-        session,
-        u"Entered. The request does not show the value. If it was the wrong one: sbctl value decline %1 --reason TEXT"_s
-            .arg(id),
-        id, u"entered"_s);
+    return reportChange(session,
+                        u"Value entered. It will not be shown in the request. If you entered the "
+                        u"wrong value, run: sbctl value decline %1 --reason TEXT"_s.arg(id),
+                        id, u"entered"_s);
 }
 
 int declineValue(Session &session, const Invocation &given)
 {
     const QString reason = given.value(u"--reason"_s);
     if (reason.isEmpty())
-        stop(u"Give the reason with --reason. The requester reads it."_s);
+        stop(u"Specify a reason for the requester with --reason."_s);
     session.requireLogin();
     const QString id = lookUpAskingRequest(session, given.argument(u"request"_s));
     session.orStop(session.tryCall(session.requests().decline, QUuid(id), reason,
                                    client::makeIdempotencyKey()));
-    return reportChange(session,
-                        u"Declined. The request is rejected, and the requester sees your reason."_s,
-                        id, u"declined"_s);
+    return reportChange(
+        session, u"Declined. The request was rejected, and the requester will see your reason."_s,
+        id, u"declined"_s);
 }
 
 int createLink(Session &session, const Invocation &given)
@@ -138,16 +137,16 @@ int createLink(Session &session, const Invocation &given)
     const api::AccessRequest request = session.call(requests.get, id);
     refuseValuesInKeys(given.options.value(askedKeyOption), request.targetKeys);
     const api::Location secret = lock::shownLocationOf(request);
-    orRefuse(lock::checkNotLocked(ownLocks(), secret, u"A link for a value"_s));
+    orRefuse(lock::checkNotLocked(ownLocks(), secret, u"Requesting a value by link"_s));
     QStringList keys;
     for (const api::AskedValue &asked : request.askedValues) {
         if (asked.isByLink() && !asked.enteredAt)
             keys.append(asked.keyName);
     }
     if (keys.isEmpty())
-        stop(u"This request waits for no value from a link."_s, exit_codes::refused);
+        stop(u"This request is not waiting for a value from a link."_s, exit_codes::refused);
     if (keys.size() > 1 && !given.has(askedKeyOption))
-        stop(terminalSafe(u"Name the key with --key: %1."_s.arg(core::alternatives(keys))));
+        stop(terminalSafe(u"Specify the key with --key: %1."_s.arg(core::alternatives(keys))));
     // The value leaves another machine, so a script goes on.
     if (canAsk())
         confirmPlain({secret}, {});
@@ -167,8 +166,9 @@ int createLink(Session &session, const Invocation &given)
     }
     print({});
     printNote(
-        u"Send this link only to the person who has the value. It is not shown again. It "
-        "works once, until %1, and replaces an earlier one."_s.arg(localTime(made.link.expiresAt)));
+        u"Send this link only to the person who has the value. The link won't be shown again. It "
+        u"can be used once, is valid until %1, and replaces any earlier link."_s.arg(
+            localTime(made.link.expiresAt)));
     return exit_codes::done;
 }
 
@@ -176,36 +176,40 @@ int createLink(Session &session, const Invocation &given)
 
 std::vector<Command> valueCommands()
 {
-    const Option key{askedKeyOption, u"KEY"_s, u"Key of the value (default: the only one)"_s};
+    const Option key{askedKeyOption, u"KEY"_s,
+                     u"Key that the value is for (default: the only key)"_s};
     return {
         {.words = {u"value"_s, u"list"_s},
-         .help = u"List the values that colleagues ask of you"_s,
+         .help = u"List the values that colleagues asked you for"_s,
          .examples = {u"sbctl value list"_s},
          .run = listWanted},
         {.words = {u"value"_s, u"enter"_s},
          .positionals = {u"request"_s},
-         .options = {key,
-                     {askedSecretOption, u"PATH"_s,
-                      u"Secret that the value is for. With a lock file, a script must name it"_s},
-                     {enteredFileOption, u"PATH"_s, u"Use the exact content of a file"_s},
-                     {enteredStdinOption, {}, u"Read the value from standard input"_s}},
-         .help = u"Enter a value that a colleague asks of you\n\nYou cannot change it "
-                 u"afterwards, or vote on the request."_s,
+         .options =
+             {key,
+              {askedSecretOption, u"PATH"_s,
+               u"Secret that the value is for. Required in scripts if you have a lock file"_s},
+              {enteredFileOption, u"PATH"_s, u"Use the exact contents of a file"_s},
+              {enteredStdinOption, {}, u"Read the value from standard input"_s}},
+         .help = u"Enter a value that a colleague asked you for\n\nAfter you enter it, you cannot "
+                 u"change the value or vote on the request."_s,
          .examples = {u"sbctl value enter d68d11b5"_s,
                       u"sbctl value enter d68d11b5 --key CERT --value-file shop.pem"_s},
          .run = enterValue},
         {.words = {u"value"_s, u"decline"_s},
          .positionals = {u"request"_s},
-         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason, which the requester reads (required)"_s}},
-         .help =
-             u"Reject a request that asks you for a value\n\nYou can also do that after you have entered it, until an agent has fetched a value. To ask back instead, use “sbctl request comment”."_s,
+         .options = {{u"--reason"_s, u"TEXT"_s, u"Reason, shown to the requester (required)"_s}},
+         .help = u"Decline to enter a value, and reject the request\n\nYou can still do this after "
+                 u"entering the value, as long as no agent has fetched a value. To ask a question "
+                 u"instead, use “sbctl request comment”."_s,
          .examples = {u"sbctl value decline d68d11b5 --reason \"Bo has this key\""_s},
          .run = declineValue},
         {.words = {u"value"_s, u"link"_s},
          .positionals = {u"request"_s},
          .options = {key},
-         .help = u"Create the link for a value of your request\n\nThe request names the key "
-                 u"with --ask-link. The link works once, for 3 days, without an account."_s,
+         .help = u"Create a link for entering a value in your request\n\nThe key must have been "
+                 u"requested with --ask-link. The link can be used once, is valid for 3 days, and "
+                 u"does not require an account."_s,
          .examples = {u"sbctl value link d68d11b5"_s},
          .run = createLink}};
 }

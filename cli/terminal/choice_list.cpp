@@ -209,7 +209,7 @@ private:
             lines.append(
                 cutAtEnd(terminalSafe(m_list.typedAnswerLabel.arg(m_typed)), width - markWidth));
         if (choiceCount() == 0)
-            lines.append(m_words.isEmpty() ? m_list.emptyText : u"Nothing matches."_s);
+            lines.append(m_words.isEmpty() ? m_list.emptyText : u"No matches."_s);
         else if (end < m_found.size() || m_hasMore)
             lines.append(u"… Type to search."_s);
         for (qsizetype at = 0; at < lines.size(); ++at) {

@@ -97,15 +97,15 @@ core::Result<void> prepareLoginDirectory(const QString &path)
     const QByteArray name = QFile::encodeName(path);
     struct stat facts = {};
     if (::mkdir(name.constData(), 0700) != 0 && errno != EEXIST)
-        return core::failure(core::ErrorCode::Unavailable,
-                             u"The login cannot be stored, because %1 cannot be created: %2. "
-                             "XDG_RUNTIME_DIR must name an existing directory or be unset."_s.arg(
-                                 path, QString::fromUtf8(std::strerror(errno))));
+        return core::failure(
+            core::ErrorCode::Unavailable,
+            u"Cannot save your login because %1 could not be created: %2. XDG_RUNTIME_DIR must "
+            u"point to an existing directory or be unset."_s.arg(
+                path, QString::fromUtf8(std::strerror(errno))));
     if (::lstat(name.constData(), &facts) != 0 || !S_ISDIR(facts.st_mode) ||
         facts.st_uid != ::geteuid() || (facts.st_mode & 077) != 0)
-        return core::failure(
-            core::ErrorCode::Forbidden,
-            u"%1 must be a directory that belongs to you and has mode 0700."_s.arg(path));
+        return core::failure(core::ErrorCode::Forbidden,
+                             u"%1 must be a directory that you own, with mode 0700."_s.arg(path));
     return {};
 }
 

@@ -22,7 +22,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString windowsLineEnds = u"has the line ends of Windows (CR LF). Save it with LF."_s;
+const QString windowsLineEnds =
+    u"has Windows line endings (CR LF). Save it with LF line endings."_s;
 
 /// Texts would lose the bytes that are not UTF-8.
 struct OwnStart
@@ -115,7 +116,7 @@ QString validateInterpreter(const QByteArray &line)
             core::quoted(interpreter));
     // Linux gives all further words to `env` as one name.
     if (asksEnv && words.size() > 2)
-        return u"gives “env” several words in its first line. Write “env -S” there."_s;
+        return u"passes multiple arguments to “env” in its first line. Use “env -S” instead."_s;
     if (asksEnv && !words[1].contains(u'/') && qEnvironmentVariableIsSet("PATH") &&
         QStandardPaths::findExecutable(words[1]).isEmpty())
         return u"needs the interpreter %1, which is not in PATH."_s.arg(core::quoted(words[1]));
@@ -136,7 +137,7 @@ QString validateStart(const QString &path)
     }
     if (head.startsWith("\xef\xbb\xbf") || head.startsWith("\xff\xfe") ||
         head.startsWith("\xfe\xff"))
-        return u"begins with a byte order mark. Save it as UTF-8 without one."_s;
+        return u"starts with a byte order mark. Save it as UTF-8 without one."_s;
     const QByteArray line = firstLineOf(head);
     if (line.startsWith("#!"))
         return validateInterpreter(line.mid(2));
@@ -188,7 +189,7 @@ core::Result<int> runInstead(const OtherProgram &program)
     for (QByteArray &line : lines)
         core::wipe(line);
     return core::failure(core::ErrorCode::Unavailable,
-                         fault == E2BIG ? u"A value is too long for a variable"_s
+                         fault == E2BIG ? u"A value is too long for an environment variable"_s
                                         : QString::fromUtf8(std::strerror(fault)));
 }
 

@@ -35,7 +35,7 @@ core::Result<int> runInstead(const OtherProgram &program)
     for (const auto &[name, value] : program.variables) {
         if (!core::viewOf(value).isValidUtf8())
             return core::failure(core::ErrorCode::InvalidValue,
-                                 u"The value for %1 is no text, which Windows needs"_s.arg(name));
+                                 u"Windows requires the value for %1 to be valid text"_s.arg(name));
         environment.insert(name, core::toText(value));
     }
     QProcess child;

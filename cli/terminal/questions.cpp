@@ -52,7 +52,7 @@ bool askYesNo(const QString &question, Usual usual)
                 typedAnswer->compare(word.first(1), Qt::CaseInsensitive) == 0)
                 return isYes;
         }
-        print(u"Type y or n."_s);
+        print(u"Enter y or n."_s);
     }
 }
 

@@ -30,8 +30,7 @@ core::Failure systemFailure(const QString &what)
 
 core::Failure tooLarge()
 {
-    return failure(ErrorCode::PayloadTooLarge,
-                   u"The value is larger than 1 MiB, which is the limit."_s);
+    return failure(ErrorCode::PayloadTooLarge, u"The value exceeds the 1 MiB limit."_s);
 }
 
 /// Reads to the end of the input. The buffer never grows, because that would leave a copy in
@@ -93,8 +92,9 @@ Result<std::vector<SecretBytes>> readAllLinesFromStdin()
 
 core::Failure wrongLineCount(std::size_t lines, const QString &wanted)
 {
-    return failure(ErrorCode::InvalidValue,
-                   u"Standard input has %1 lines instead of %2."_s.arg(lines).arg(wanted));
+    return failure(
+        ErrorCode::InvalidValue,
+        u"Wrong number of lines on standard input: expected %2, got %1."_s.arg(lines).arg(wanted));
 }
 
 } // namespace
@@ -159,8 +159,8 @@ Result<SecretBytes> tokenIn(const SecretBytes &content)
     const bool isVisible = std::all_of(token.begin(), token.end(),
                                        [](char letter) { return letter > 0x20 && letter < 0x7f; });
     if (!isVisible)
-        return failure(ErrorCode::InvalidValue,
-                       u"This is not a token. A token is one word of letters, digits and signs."_s);
+        return failure(ErrorCode::InvalidValue, u"This is not a valid token. A token consists of "
+                                                u"letters, digits and symbols, with no spaces."_s);
     return SecretBytes::copyOf(token);
 }
 

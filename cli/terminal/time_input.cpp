@@ -30,7 +30,7 @@ std::optional<seconds> durationOfOption(const QString &option, const QString &te
 {
     constexpr qint64 usualSeconds = 300;
     if (const qint64 number = text.toLongLong(); number > 0 && number < usualSeconds)
-        printError(u"Warning: %1 %2 means %2 seconds. For hours or days, write %2h or %2d."_s.arg(
+        printError(u"Warning: %1 %2 means %2 seconds. For hours or days, use %2h or %2d."_s.arg(
             option, QString::number(number)));
     return durationFromInput(text);
 }
@@ -58,7 +58,7 @@ core::Timestamp timeOfOption(const QString &text, Tense tense)
 {
     const auto time = timeFromInput(text, core::SystemClock().now(), tense);
     if (!time)
-        stop(u"“%1” is not a time. Use %2."_s.arg(
+        stop(u"“%1” is not a valid time. Use %2."_s.arg(
             terminalSafe(text), tense == Tense::Past
                                     ? u"2h, 7d, 2026-03-31 or \"2026-03-31 08:00\""_s
                                     : u"a duration such as 30d, or a date such as 2029-05-01"_s));

@@ -14,7 +14,7 @@ class ReplaceSecretDialog final : public AgentSecretDialog
 {
 public:
     ReplaceSecretDialog(Session &session, const api::Agent &agent, QWidget *parent)
-        : AgentSecretDialog(session, tr("Replace the secret of “%1”").arg(oneLine(agent.name)),
+        : AgentSecretDialog(session, tr("Replace the secret for “%1”").arg(oneLine(agent.name)),
                             tr("&Replace secret"), parent),
           m_agent(agent), m_grace(new QComboBox(this))
     {
@@ -22,13 +22,13 @@ public:
         m_grace->setObjectName(u"grace_seconds"_s);
         m_grace->addItem(tr("In 1 hour"), 3600);
         m_grace->addItem(tr("In 1 day"), 24 * 3600);
-        m_grace->addItem(tr("At once"), 0);
-        addField(u"/grace_seconds"_s, tr("The old secret &ends"), m_grace,
-                 tr("Choose “At once” if somebody else may know the old secret."));
+        m_grace->addItem(tr("Immediately"), 0);
+        addField(u"/grace_seconds"_s, tr("Old secret &expires"), m_grace,
+                 tr("Choose “Immediately” if someone else may know the old secret."));
         auto *effect = new Banner(this);
         effect->showMessage(Tone::Info,
-                            tr("When the old secret ends, the agent gets no jobs until you "
-                               "install the new secret on its machine."));
+                            tr("Once the old secret expires, the agent will not receive jobs until "
+                               "you install the new secret on its machine."));
         addBelowForm(*effect);
     }
 
@@ -41,21 +41,22 @@ protected:
                 if (!response)
                     return fail(response.error());
                 showResult(
-                    {.heading = tr("Install the new secret of “%1”").arg(oneLine(m_agent.name)),
-                     .subheading =
-                         tr("Do this on the agent's machine. You cannot see the secret again."),
-                     .afterLock =
-                         tr("The secret was wiped. If you have not stored it, replace it again.")});
+                    {.heading = tr("Install the new secret for “%1”").arg(oneLine(m_agent.name)),
+                     .subheading = tr("Follow these steps on the agent's machine. The secret will "
+                                      "not be shown again."),
+                     .afterLock = tr("The secret can no longer be shown. If you did not save it, "
+                                     "replace it again.")});
                 SecretReveal &file = addIdentity(m_agent.id, m_agent.name, *response);
-                addStep(Sentence(tr("Check that agent.env has this line"))
+                addStep(Sentence(tr("Make sure agent.env contains this line"))
                             .addItem(tr("Remove SB_AGENT_ID, SB_AGENT_SECRET and "
-                                        "SB_AGENT_SECRET_FILE, or the agent ignores the file."),
+                                        "SB_AGENT_SECRET_FILE, or the agent will ignore the file."),
                                      Emphasis::Muted),
                         u"SB_IDENTITY_FILE=/etc/secret-broker/identity.json"_s);
-                addStep(Sentence(tr("Restart the agent"))
-                            .addItem(tr("The user secret-broker-agent must own identity.json."),
-                                     Emphasis::Muted),
-                        u"systemctl restart sb-agent"_s);
+                addStep(
+                    Sentence(tr("Restart the agent"))
+                        .addItem(tr("identity.json must be owned by the secret-broker-agent user."),
+                                 Emphasis::Muted),
+                    u"systemctl restart sb-agent"_s);
                 offerAlone(file, tr("secret"), u"SB_AGENT_SECRET"_s, *response);
             });
     }
@@ -101,7 +102,7 @@ void AgentSecretDialog::offerAlone(SecretReveal &file, const QString &name, cons
     // A lock has wiped the file already.
     if (!file.hasValue())
         return;
-    const QString text = tr("Only the %1").arg(name);
+    const QString text = tr("Just the %1").arg(name);
     const QString purpose = tr("For %1, %1_FILE or Kubernetes").arg(variable);
     auto *row = new SecretReveal({.kind = OnceItem::Kind::File,
                                   .name = name,

@@ -76,7 +76,7 @@ QString storesText(const Agent &agent)
                 ? storeTypeName(store.providerType)
                 : u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.clusterName);
         lines.append(store.trouble.isEmpty() ? name
-                                             : tr("%1 is in trouble: %2").arg(name, store.trouble));
+                                             : tr("%1 has a problem: %2").arg(name, store.trouble));
     }
     return lines.join(u'\n');
 }
@@ -91,7 +91,7 @@ QString agentStatusText(const Agent &agent)
         return agent.status == AgentStatus::Stale ? tr("offline, never connected")
                                                   : tr("never connected");
     if (const int count = storesInTrouble(agent); agent.status == AgentStatus::Active && count > 0)
-        return tr("online, %1 in trouble").arg(counted(count, tr("store"), tr("stores")));
+        return tr("online, problems with %1").arg(counted(count, tr("store"), tr("stores")));
     if (agent.status == AgentStatus::Active)
         return tr("online");
     const std::int64_t seconds = currentTime().seconds() - agent.lastSeenAt->seconds();
@@ -131,13 +131,13 @@ std::vector<RecordAction<Agent>> agentActions(Session &session, const QStringLis
     if (session.may(model::permissions::agentMint))
         actions.push_back({.name = u"replaceSecret"_s,
                            .text = tr("Replace secret…"),
-                           .what = tr("Gives the agent a new secret, which is shown once"),
+                           .what = tr("Generate a new secret for the agent. It is shown only once"),
                            .dialog = std::bind_front(replaceAgentSecret, std::ref(session))});
     if (session.may(model::permissions::agentRevoke))
         actions.push_back(
             {.name = u"revoke"_s,
              .text = tr("Revoke…"),
-             .what = tr("The agent can never connect again"),
+             .what = tr("Permanently block the agent from connecting"),
              .dialog =
                  [&session, soleStores](const Agent &agent, QWidget *parent) {
                      return new RevokeAgentDialog(session, agent, soleStores, parent);

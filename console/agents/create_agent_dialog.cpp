@@ -39,11 +39,11 @@ QString storeFieldProblem(const QString &provider, const QString &value, const Q
     if (provider == "vault"_L1 && value.startsWith("http://"_L1))
         return client::isThisMachine(QUrl(value).host())
                    ? QString()
-                   : tr("Use https, unless Vault runs on the agent's own machine, such as at "
+                   : tr("Use https unless Vault runs on the same machine as the agent, such as "
                         "http://127.0.0.1:8200.");
     return !value.isEmpty() && value.startsWith(beginning)
                ? QString()
-               : tr("Enter a value such as %1.").arg(example);
+               : tr("Enter a value like %1.").arg(example);
 }
 
 QByteArray withEnrollmentToken(const QString &configuration, QByteArrayView token)
@@ -79,11 +79,11 @@ void showStoreHealth(Banner &banner, const api::Agent &agent, const std::vector<
         banner.showMessage(tone, oneLine((QStringList{text.arg(agent.name)} + details).join(u' ')));
     };
     if (!faults.isEmpty())
-        show(Tone::Bad, tr("%1 has connected, but its store has a problem."), faults);
+        show(Tone::Bad, tr("%1 is connected, but its store has a problem."), faults);
     else if (!unchecked.isEmpty() || found.isEmpty())
-        show(Tone::Info, tr("%1 has connected. Its store is not checked yet."), unchecked);
+        show(Tone::Info, tr("%1 is connected. Its store has not been checked yet."), unchecked);
     else
-        show(Tone::Good, tr("%1 has connected, and its store works."), found);
+        show(Tone::Good, tr("%1 is connected, and its store is working."), found);
 }
 
 } // namespace
@@ -96,23 +96,22 @@ CreateAgentDialog::CreateAgentDialog(Session &session, QWidget *parent, const Ne
     if (isNewStore) {
         askForStore();
     } else {
-        setHeading(tr("Add an agent to the store “%1”").arg(oneLine(preset.clusters.front())));
+        setHeading(tr("Add an agent to store “%1”").arg(oneLine(preset.clusters.front())));
         sendButton().setText(tr("Add ag&ent"));
         line(u"name"_s, tr("&Name"), &NewAgent::name,
              {.tip = tr("Shown in lists and in the audit trail"),
-              .placeholder = tr("For example %1-2").arg(oneLine(preset.clusters.front())),
+              .placeholder = tr("For example, %1-2").arg(oneLine(preset.clusters.front())),
               .whenEmpty = tr("Enter a name.")});
     }
     addStores();
-    fold(tr("Shows further settings of the agent"));
+    fold(tr("Show more agent settings"));
     if (isNewStore)
         addFurtherStores();
     addLogin();
-    showEffectOf(always(RuleEffect{
-        isNewStore
-            ? tr("You get the steps to start an agent, which reads and writes the secrets of this "
-                 "store.")
-            : tr("You get the steps to start an agent, which takes jobs for this store only.")}));
+    showEffectOf(always(RuleEffect{isNewStore ? tr("The next step shows how to start an agent that "
+                                                   "reads and writes this store's secrets.")
+                                              : tr("The next step shows how to start an agent that "
+                                                   "handles only this store's jobs.")}));
     fillFields(isNewStore ? NewAgent{.providers = {u"vault"_s}} : preset);
 }
 
@@ -125,50 +124,53 @@ void CreateAgentDialog::askForStore()
     choice(u"scope/providers"_s, tr("Ty&pe"),
            {[](const NewAgent &agent) { return QVariant(agent.providers); },
             [](NewAgent &agent, const QVariant &type) { agent.providers = type.toStringList(); }},
-           always(types), {.tip = tr("The kind of secret store")});
+           always(types), {.tip = tr("The type of secret store")});
     line(u"name"_s, tr("&Name"), &NewAgent::name,
-         {.tip = tr("Names the store and its agent"),
-          .placeholder = tr("For example eu"),
+         {.tip = tr("Used for both the store and its agent"),
+          .placeholder = tr("For example, eu"),
           .whenEmpty = tr("Enter a name.")});
 }
 
 void CreateAgentDialog::addFurtherStores()
 {
-    words(u"scope/clusters"_s, tr("Store na&mes"), &NewAgent::clusters,
-          {.tip = tr("The agent may serve all of them. Its configuration has the first"),
-           .placeholder = tr("Same as the name")});
+    words(
+        u"scope/clusters"_s, tr("Store na&mes"), &NewAgent::clusters,
+        {.tip = tr(
+             "The agent can serve all of these stores. The first one is used in its configuration"),
+         .placeholder = tr("Same as the name")});
     std::vector<TickList::Choice> types;
     types.reserve(api::providerTypes.size());
     for (const QString &type : api::providerTypeNames()) {
         if (sharesAgentEnv(type))
             types.emplace_back(storeTypeName(type), type);
     }
-    ticks(u"further_types"_s, tr("Fur&ther types"),
+    ticks(u"further_types"_s, tr("O&ther types"),
           {[](const NewAgent &agent) { return agent.providers.mid(1); },
            [](NewAgent &agent, const QStringList &further) {
                if (sharesAgentEnv(agent.providers.value(0)))
                    agent.providers += further;
                agent.providers.removeDuplicates();
            }},
-          types, {.tip = tr("The same agent also serves a store of this type")});
+          types, {.tip = tr("Also use this agent for a store of this type")});
     onlyIf([](const NewAgent &agent) { return sharesAgentEnv(agent.providers.value(0)); });
 }
 
 void CreateAgentDialog::addLogin()
 {
     line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
-         {.tip = tr("Has the token with which the agent signs in at Vault"),
-          .whenEmpty = tr("Enter the path of a file on the agent's machine.")});
+         {.tip = tr("File containing the token the agent uses to sign in to Vault"),
+          .whenEmpty = tr("Enter the path to a file on the agent's machine.")});
     onlyIf([](const NewAgent &agent) { return agent.providers.contains(u"vault"_s); });
-    const Choices logins{{tr("Token that works once (recommended)"), true}, {tr("Secret"), false}};
-    choice(u"login"_s, tr("&Signs in with"),
-           {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
-            [](NewAgent &agent, const QVariant &hasToken) { agent.hasToken = hasToken.toBool(); }},
-           always(logins),
-           {.hint = tr("With a token, the agent creates its own secret, which nobody else sees.")});
+    const Choices logins{{tr("One-time token (recommended)"), true}, {tr("Secret"), false}};
+    choice(
+        u"login"_s, tr("&Sign-in method"),
+        {[](const NewAgent &agent) { return QVariant(agent.hasToken); },
+         [](NewAgent &agent, const QVariant &hasToken) { agent.hasToken = hasToken.toBool(); }},
+        always(logins),
+        {.hint = tr("With a token, the agent generates its own secret, which no one else sees.")});
     DurationField *valid =
         duration(u"valid_seconds"_s, tr("Token &valid for"), &NewAgent::validSeconds,
-                 {.tip = tr("The agent must start for the first time within this time")});
+                 {.tip = tr("Time allowed for the agent to enroll")});
     valid->setRange(std::chrono::minutes(1), maxTokenTime);
     onlyIf(&NewAgent::hasToken);
 }
@@ -187,8 +189,8 @@ void CreateAgentDialog::addStores()
         auto *field = new QLineEdit(this);
         field->setPlaceholderText(
             provider == "file"_L1
-                ? tr("For example %1, with one .json file per secret").arg(example)
-                : tr("For example %1").arg(example));
+                ? tr("For example, %1, with one .json file per secret").arg(example)
+                : tr("For example, %1").arg(example));
         const auto problem = [=] {
             return storeFieldProblem(provider, field->text().trimmed(), store.beginning.toString(),
                                      example);
@@ -201,9 +203,10 @@ void CreateAgentDialog::addStores()
         if (provider != "vault"_L1)
             continue;
         line(u"vault_mount"_s, tr("Vau&lt KV mount"), &NewAgent::vaultMount,
-             {.tip = tr("The KV version 2 engine with the secrets. “vault secrets list” shows it"),
-              .placeholder = tr("For example secret"),
-              .whenEmpty = tr("Enter the mount that has the secrets, such as secret or kv.")});
+             {.tip = tr("The KV version 2 engine that holds the secrets. Run “vault secrets list” "
+                        "to find it"),
+              .placeholder = tr("For example, secret"),
+              .whenEmpty = tr("Enter the mount that holds the secrets, such as secret or kv.")});
         onlyIf(isChosen);
     }
 }
@@ -242,13 +245,15 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
                                   const core::SecretBytes &secret)
 {
     Q_EMIT made(id);
-    showResult({.heading = tr("Start the agent “%1”").arg(oneLine(agent.name)),
-                .subheading = agent.hasToken
-                                  ? tr("Its token works once, for %1. You cannot see it again.")
-                                        .arg(durationText(agent.validSeconds))
-                                  : tr("You cannot see its secret again."),
-                .afterLock = tr("The agent's file was wiped. If you have not stored it, revoke the "
-                                "agent and create a new one.")});
+    showResult(
+        {.heading = tr("Start agent “%1”").arg(oneLine(agent.name)),
+         .subheading =
+             agent.hasToken
+                 ? tr("The token can be used once and is valid for %1. It will not be shown again.")
+                       .arg(durationText(agent.validSeconds))
+                 : tr("The agent's secret will not be shown again."),
+         .afterLock = tr("The agent's file can no longer be shown. If you did not save it, revoke "
+                         "the agent and create a new one.")});
     const api::AgentSetup setup =
         setupOf(agent, client::baseOf(session().profile().server), hasOwnAuthority());
     const QString settings = api::configurationOf(setup);
@@ -262,14 +267,15 @@ void CreateAgentDialog::showSteps(const NewAgent &agent, const QUuid &id,
     } else {
         file = &addIdentity(id, agent.name, secret);
         addFile(u"agent.env"_s, settings);
-        preparations.append(tr("The user secret-broker-agent must own identity.json."));
+        preparations.append(tr("identity.json must be owned by the secret-broker-agent user."));
     }
     awaitAgent(id, agent.name, *file);
     if (agent.providers.contains(u"file"_s))
-        addStep(Sentence(tr("Add with ")).add(u"systemctl edit sb-agent"_s, Emphasis::Mono),
+        addStep(Sentence(tr("Add this using ")).add(u"systemctl edit sb-agent"_s, Emphasis::Mono),
                 dropInFor(agent.stores.at(u"file"_s)));
-    addStep(Sentence(tr("Start it")).addItem(oneLine(preparations.join(u' ')), Emphasis::Muted),
-            u"systemctl enable --now sb-agent"_s);
+    addStep(
+        Sentence(tr("Start the agent")).addItem(oneLine(preparations.join(u' ')), Emphasis::Muted),
+        u"systemctl enable --now sb-agent"_s);
     if (agent.hasToken)
         offerAlone(*file, tr("token"), u"SB_ENROLLMENT_TOKEN"_s, secret);
     else

@@ -20,11 +20,11 @@ DiscoverDialog::DiscoverDialog(Session &session, QWidget *parent)
     for (const api::ProviderType &type : api::providerTypes)
         m_provider->addItem(storeTypeName(type.name), type.name.toString());
     m_cluster->setPlaceholderText(tr("Any store"));
-    m_provider->setToolTip(tr("The kind of secret store"));
-    m_cluster->setToolTip(tr("Only an agent of this store searches, for example eu-1"));
+    m_provider->setToolTip(tr("The type of secret store"));
+    m_cluster->setToolTip(tr("Use only an agent that serves this store, such as eu-1"));
     addField(u"/payload/target_provider_type"_s, tr("Ty&pe"), m_provider);
     addField(u"/agent_scope/cluster_name"_s, tr("S&tore"), m_cluster);
-    addEffect(Tone::Info, tr("One agent lists the names of the secrets in its store."));
+    addEffect(Tone::Info, tr("An agent will list the names of the secrets in its store."));
     m_provider->setFocus();
     connect(m_provider, &QComboBox::activated, &m_agents, &client::CallSlot::cancel);
     if (m_session.may(model::permissions::agentList))

@@ -52,7 +52,7 @@ void DiscoveryWatch::follow(const QUuid &job)
     m_page.refresh();
     // Without this permission, the server shows no jobs.
     if (!m_session.may(model::permissions::agentList))
-        return m_page.showNotice({.text = tr("Discovery queued. An agent starts it.")});
+        return m_page.showNotice({.text = tr("Discovery queued. An agent will pick it up.")});
     m_page.showNotice({.text = tr("Searching…"), .tone = Tone::Info});
     m_job = job;
     m_timeout = QDeadlineTimer(startTime);
@@ -80,12 +80,11 @@ void DiscoveryWatch::judge(const api::Job &job)
     if (job.status == JobStatus::Queued || job.status == JobStatus::Claimed) {
         if (job.status == JobStatus::Queued && m_timeout.hasExpired()) {
             m_timeout = QDeadlineTimer(QDeadlineTimer::Forever);
-            m_page.showNotice(
-                {.text = message.isEmpty()
-                             ? tr("No agent has started the discovery yet. It waits for "
-                                  "one that is online and serves this provider.")
-                             : tr("The discovery waits: %1").arg(message),
-                 .tone = Tone::Warning});
+            m_page.showNotice({.text = message.isEmpty()
+                                           ? tr("Discovery has not started yet. It is waiting for "
+                                                "an online agent that serves this provider.")
+                                           : tr("Discovery is waiting: %1").arg(message),
+                               .tone = Tone::Warning});
         }
         return m_pause.start(std::min(m_pause.intervalAsDuration() * 2, maxPause));
     }
@@ -94,8 +93,8 @@ void DiscoveryWatch::judge(const api::Job &job)
         return m_page.showNotice(
             {.text = message.isEmpty() ? tr("Discovery finished.") : message,
              .tone = job.result && job.result->notListed > 0 ? Tone::Warning : Tone::Good});
-    m_page.showNotice({.text = message.isEmpty() ? tr("The discovery failed.")
-                                                 : tr("The discovery failed: %1").arg(message),
+    m_page.showNotice({.text = message.isEmpty() ? tr("Discovery failed.")
+                                                 : tr("Discovery failed: %1").arg(message),
                        .tone = Tone::Bad});
 }
 

@@ -44,7 +44,7 @@ template <typename T> RecordAction<T> discovery(Session &session, Page &page)
         return {};
     return {.name = QStringLiteral("discover"),
             .text = tr("&Discover secrets…"),
-            .what = tr("Lists the names of secrets. Values are never read."),
+            .what = tr("List secret names. Values are never read."),
             .run = [watch = new DiscoveryWatch(session, page)](const T &) { watch->start(); }};
 }
 

@@ -115,9 +115,9 @@ DetailContent contentOfJob(const Job &job, ObjectPage &page)
                                labelled(tr("Attempts"), QString::number(attemptsOf(job)))}}},
         .details = {
             {tr("Created"), exactText(job.createdAt)},
-            {tr("Last changed"), exactText(job.updatedAt)},
+            {tr("Last updated"), exactText(job.updatedAt)},
             {tr("Can run on"), jobScopeText(job)},
-            {tr("Working until"), job.claimExpiresAt ? exactText(*job.claimExpiresAt) : QString()},
+            {tr("Claimed until"), job.claimExpiresAt ? exactText(*job.claimExpiresAt) : QString()},
             {tr("Request ID"), job.requestId ? core::toText(*job.requestId) : QString(), true},
             // The events of a request have its ID.
             {tr("Correlation ID"),
@@ -151,7 +151,7 @@ public:
             .creation = discovery<Job>(session(), *this),
             .actions = {{.name = u"showRequest"_s,
                          .text = tr("Show re&quest"),
-                         .what = tr("Opens the request that this job executes"),
+                         .what = tr("Open the request for this job"),
                          .run =
                              [this](const Job &job) {
                                  Q_EMIT pageWanted(u"inbox"_s, core::toText(*job.requestId));
@@ -162,7 +162,7 @@ public:
             record.actions.push_back(
                 {.name = u"showSecret"_s,
                  .text = tr("Sho&w secret"),
-                 .what = tr("Opens the keys and the history of this job's secret"),
+                 .what = tr("Open the secret's keys and history"),
                  .run =
                      [this](const Job &job) {
                          Q_EMIT pageWanted(
@@ -177,8 +177,8 @@ public:
         m_status->addItem(tr("Any status"));
         for (const auto &[status, name] : enumNames(JobStatus()))
             m_status->addItem(labelOfJobStatus(status), name.toString());
-        addFilter(0, *m_type, u"type"_s, tr("Action"), tr("Shows only jobs with this action"));
-        addFilter(1, *m_status, u"status"_s, tr("Status"), tr("Shows only jobs with this status"));
+        addFilter(0, *m_type, u"type"_s, tr("Action"), tr("Filter by action"));
+        addFilter(1, *m_status, u"status"_s, tr("Status"), tr("Filter by status"));
     }
 
     void open(const QString &filter) override

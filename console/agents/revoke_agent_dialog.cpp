@@ -16,17 +16,18 @@ RevokeAgentDialog::RevokeAgentDialog(Session &session, const api::Agent &agent,
     setObjectName(u"revokeAgentDialog"_s);
     m_name->setObjectName(u"name"_s);
     m_reason->setObjectName(u"reason"_s);
-    addRow(tr("&Name"), m_name, tr("Enter the name of the agent to confirm."));
+    addRow(tr("&Name"), m_name, tr("Enter the agent's name to confirm."));
     addRow(tr("Re&ason"), m_reason, tr("Optional. Recorded in the audit trail."));
     QStringList effect;
     if (!soleStores.isEmpty())
-        effect.append(
-            tr("This is the only agent of %1. No request there is executed until you add another.")
-                .arg(core::enumeration(soleStores)));
-    effect.append(tr("The agent can never connect again."));
+        effect.append(tr("This is the only agent for %1. No requests will be executed there until "
+                         "you add another agent.")
+                          .arg(core::enumeration(soleStores)));
+    effect.append(tr("The agent will never be able to connect again."));
     if (agent.claimedJobs > 0)
         effect.append(tr("%1 to the queue.")
-                          .arg(counted(agent.claimedJobs, tr("job returns"), tr("jobs return"))));
+                          .arg(counted(agent.claimedJobs, tr("job will be returned"),
+                                       tr("jobs will be returned"))));
     addEffect(Tone::Warning, effect.join(u' '));
     setTone(sendButton(), u"danger"_s);
     sendButton().setEnabled(false);

@@ -89,14 +89,15 @@ CommandPalette::CommandPalette(std::vector<PaletteCommand> commands, QWidget *pa
     column->setContentsMargins(spacing::two, spacing::two, spacing::two, spacing::two);
     column->setSpacing(spacing::one);
     m_words->setObjectName(u"words"_s);
-    m_words->setPlaceholderText(tr("Search for a command, a secret, a request or a name"));
+    m_words->setPlaceholderText(tr("Search commands, secrets, requests and names"));
     m_words->setAccessibleName(tr("Search"));
-    m_words->setAccessibleDescription(tr("The arrow keys select a result, and Enter opens it."));
+    m_words->setAccessibleDescription(
+        tr("Use the arrow keys to select a result, and press Enter to open it."));
     m_words->installEventFilter(this);
     m_list->setObjectName(u"commands"_s);
     m_list->setAccessibleName(tr("Results"));
     m_list->setAccessibleDescription(
-        tr("Commands and objects that contain the words above. A click opens one."));
+        tr("Commands and items that match your search. Click one to open it."));
     m_list->setIconSize({16, 16});
     // The keyboard focus stays in the search field.
     m_list->setFocusPolicy(Qt::NoFocus);
@@ -156,7 +157,7 @@ void CommandPalette::search()
     }
     m_list->setCurrentRow(0);
     const bool isEmpty = m_list->count() == 0;
-    m_nothing->setText(m_whenEmpty.isEmpty() ? tr("Nothing matches “%1”.").arg(oneLine(words()))
+    m_nothing->setText(m_whenEmpty.isEmpty() ? tr("No results for “%1”.").arg(oneLine(words()))
                                              : m_whenEmpty);
     m_nothing->setVisible(isEmpty);
     m_list->setVisible(!isEmpty);

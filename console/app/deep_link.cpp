@@ -20,7 +20,7 @@ core::Result<QUuid> requestOfLink(const QString &link)
     }
     return core::failure(
         core::ErrorCode::InvalidValue,
-        QCoreApplication::translate("DeepLink", "A link has the form sbroker://request/<id>."));
+        QCoreApplication::translate("DeepLink", "Links must look like sbroker://request/<id>."));
 }
 
 } // namespace sb::console

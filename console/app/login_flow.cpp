@@ -74,10 +74,10 @@ void LoginFlow::follow(Session::State state)
         return;
     case Session::State::Locked:
         forgetEndedLogin();
-        return ask(tr("The console is locked. Sign in to continue where you were."));
+        return ask(tr("The console is locked. Sign in to pick up where you left off."));
     case Session::State::Expired:
         forgetEndedLogin();
-        return ask(tr("Your session has ended. Sign in to continue where you were."));
+        return ask(tr("Your session has ended. Sign in to pick up where you left off."));
     }
 }
 
@@ -88,17 +88,16 @@ void LoginFlow::fail(const client::ApiError &error)
         return;
     if (error.isServerAway() && error.refusedCertificate.isEmpty())
         return waitForServer(error);
-    ask(error.status == 401 ? tr("Your stored session has ended. Sign in again.")
+    ask(error.status == 401 ? tr("Your saved session has ended. Sign in again.")
                             : problemText(error));
 }
 
 void LoginFlow::waitForServer(const client::ApiError &error)
 {
-    m_cover.showText(
-        {.icon = u"offline"_s,
-         .title = tr("Waiting for the server"),
-         .detail = tr("%1 The console tries again every few seconds.").arg(problemText(error)),
-         .action = tr("Sign in")});
+    m_cover.showText({.icon = u"offline"_s,
+                      .title = tr("Waiting for the server"),
+                      .detail = tr("%1 Retrying every few seconds.").arg(problemText(error)),
+                      .action = tr("Sign in")});
     m_resumeAgain.start();
 }
 
@@ -239,8 +238,8 @@ void LoginFlow::keepLogin()
                             forgotten.isLoginRemembered = false;
                             m_store.save(forgotten);
                             Q_EMIT noticeRaised(
-                                tr("The system's keychain did not store your session. The next "
-                                   "start asks for your password."));
+                                tr("Could not save your session to the system keychain. You will "
+                                   "need to enter your password next time."));
                         });
 }
 

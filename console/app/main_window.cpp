@@ -296,7 +296,8 @@ void MainWindow::followState(Session::State state)
         m_focusBefore = focusWidget();
         m_dialogs.hide();
         m_expired->showMessage(
-            Tone::Warning, tr("Your session has ended. The displayed data is no longer updated."),
+            Tone::Warning,
+            tr("Your session has ended. The data shown here is no longer being updated."),
             tr("Sign in"));
         break;
     }

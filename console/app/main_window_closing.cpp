@@ -48,7 +48,8 @@ void MainWindow::askWhetherToStay()
     question->setWindowTitle(tr("Close window"));
     question->setIcon(QMessageBox::Question);
     question->setText(tr("Keep running in the system tray?"));
-    question->setInformativeText(tr("The console notifies you of new requests until it locks."));
+    question->setInformativeText(
+        tr("You will be notified about new requests until the console locks."));
     auto *always = new QCheckBox(tr("&Remember my choice"), question);
     always->setObjectName(u"always"_s);
     question->setCheckBox(always);

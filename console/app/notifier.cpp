@@ -69,15 +69,15 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
     DesktopNotice notice{.requestId = request.id};
     if (request.isPending() && request.mayDecide) {
         notice.title = request.isPatch()
-                           ? tr("%1 requests a change").arg(plain(requesterText(request)))
-                           : tr("%1 requests a read").arg(plain(requesterText(request)));
+                           ? tr("%1 requested a change").arg(plain(requesterText(request)))
+                           : tr("%1 requested a read").arg(plain(requesterText(request)));
         notice.text =
             placeOf(request) + u'\n' + tr("Expires %1").arg(relativeText(request.expiresAt));
         return notice;
     }
     if (request.mayReview.value_or(false) && request.emergency) {
-        notice.title = tr("%1 approved in an emergency").arg(plain(request.emergency->userName));
-        notice.text = placeOf(request) + u'\n' + tr("It needs a review");
+        notice.title = tr("%1 gave an emergency approval").arg(plain(request.emergency->userName));
+        notice.text = placeOf(request) + u'\n' + tr("Review required");
         return notice;
     }
     if (request.requesterId != user)
@@ -86,14 +86,14 @@ std::optional<DesktopNotice> noticeOf(const api::AccessRequest &request, const Q
         {RequestStatus::Approved, tr("Your request was approved")},
         {RequestStatus::Rejected, tr("Your request was rejected")},
         {RequestStatus::Executed, tr("Your request was executed")},
-        {RequestStatus::Failed, tr("Your request has failed")},
-        {RequestStatus::Expired, tr("Your request has expired")},
+        {RequestStatus::Failed, tr("Your request failed")},
+        {RequestStatus::Expired, tr("Your request expired")},
     };
     const auto title =
         request.status.isKnown() ? titles.constFind(request.status) : titles.constEnd();
     if (title == titles.constEnd())
         return {};
-    notice.title = lacksReceipt(request) ? tr("Your request is not confirmed") : *title;
+    notice.title = lacksReceipt(request) ? tr("The agent has not confirmed your request") : *title;
     if (!request.rolloutFailure.isEmpty())
         notice.title = tr("The rollout of your change failed");
     notice.text = placeOf(request);

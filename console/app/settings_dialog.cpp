@@ -18,11 +18,12 @@ SettingsDialog::SettingsDialog(ProfileStore &store, bool hasTray, QWidget *paren
     m_clipboard->setRange(1, 300);
     m_clipboard->setSuffix(tr(" seconds"));
     m_clipboard->setValue(static_cast<int>(store.clipboardTime().count()));
-    addRow(tr("&Lock after"), m_idle,
-           tr("Locks the console and signs you out after this time without input on your desktop. "
-              "0 = never."));
+    addRow(
+        tr("&Lock after"), m_idle,
+        tr("Lock the console and sign out after your desktop has been idle this long. 0 = never."));
     addRow(tr("&Clear clipboard after"), m_clipboard,
-           tr("Removes a copied secret, unless you have copied something else."));
+           tr("Clear a copied secret from the clipboard, unless you have since copied something "
+              "else."));
     if (hasTray) {
         m_closing = new QComboBox(this);
         m_closing->setObjectName(u"closing"_s);
@@ -32,9 +33,8 @@ SettingsDialog::SettingsDialog(ProfileStore &store, bool hasTray, QWidget *paren
         m_closing->addItem(tr("Quit"), static_cast<int>(ClosingChoice::Quit));
         m_closing->setCurrentIndex(m_closing->findData(static_cast<int>(store.closing())));
         addRow(tr("&When I close the window"), m_closing);
-        m_closing->setToolTip(
-            tr("In the system tray, the console notifies you of new requests until "
-               "it locks"));
+        m_closing->setToolTip(tr("While the console is in the system tray, you will be notified "
+                                 "about new requests until it locks"));
     }
     m_idle->setFocus();
 }

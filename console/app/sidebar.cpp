@@ -109,12 +109,12 @@ Sidebar::Sidebar(QMenu &menu, QWidget *parent)
     auto *search = new SearchButton(this);
     search->setObjectName(u"goTo"_s);
     search->setText(tr("Go to…"));
-    search->setToolTip(tr("Finds pages, commands, secrets, requests and names (Ctrl+K)"));
+    search->setToolTip(tr("Search pages, commands, secrets, requests and names (Ctrl+K)"));
     connect(search, &QToolButton::clicked, this, &Sidebar::searchWanted);
     m_person->setObjectName(u"account"_s);
     m_person->setMenu(&menu);
     m_person->setPopupMode(QToolButton::InstantPopup);
-    m_person->setToolTip(tr("Your account, the settings and all commands (F10)"));
+    m_person->setToolTip(tr("Account, settings and all commands (F10)"));
     for (QToolButton *button : std::initializer_list<QToolButton *>{search, m_person})
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto *column = new QVBoxLayout(this);

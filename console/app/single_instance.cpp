@@ -78,7 +78,7 @@ void SingleInstance::listen()
     // Removes the socket of a killed instance. The lock proves that no other instance listens.
     QLocalServer::removeServer(m_name);
     if (!m_server.listen(m_name))
-        qWarning("later starts cannot be heard: %s", qPrintable(m_server.errorString()));
+        qWarning("cannot listen for other instances: %s", qPrintable(m_server.errorString()));
 }
 
 bool SingleInstance::handOver(const QString &message) const

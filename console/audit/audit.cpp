@@ -67,11 +67,12 @@ public:
     {
         setObjectName(u"saveSearchDialog"_s);
         m_name->setObjectName(u"name"_s);
-        addField(u"/name"_s, tr("&Name"), m_name, tr("It replaces a search of the same name."));
+        addField(u"/name"_s, tr("&Name"), m_name,
+                 tr("Replaces any saved search with the same name."));
         addEffect(words.isEmpty() ? Tone::Info : Tone::Warning,
                   words.isEmpty()
-                      ? tr("You find the search under “Options”, on this computer.")
-                      : tr("The search is saved without the text “%1”.").arg(oneLine(words)));
+                      ? tr("The search will be available under “Options” on this computer.")
+                      : tr("The search will be saved without the text “%1”.").arg(oneLine(words)));
     }
 
 protected:
@@ -104,7 +105,7 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
 {
     auto *options = new QPushButton(tr("Options"), this);
     options->setObjectName(u"auditOptions"_s);
-    options->setToolTip(tr("Saved searches, and the steps of jobs"));
+    options->setToolTip(tr("Saved searches and job steps"));
     setTone(*options, u"quiet"_s);
     auto *menu = new QMenu(options);
     options->setMenu(menu);
@@ -115,7 +116,7 @@ AuditPage::AuditPage(const PageInfo &info, const PageContext &context, QWidget *
     showEmptyText();
     connect(m_filter, &AuditFilterBar::changed, this, &AuditPage::applyFilter);
     connect(m_filter, &AuditFilterBar::failed, this, [this](const client::ApiError &error) {
-        showNotice({.text = tr("Some suggestions are missing. %1").arg(problemText(error)),
+        showNotice({.text = tr("Could not load some suggestions. %1").arg(problemText(error)),
                     .tone = Tone::Bad});
     });
     // The panel's own field stays hidden, and gets the words of the search. The panel can clear it.
@@ -164,7 +165,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
     return {
         {.name = u"export"_s,
          .text = tr("E&xport these events…"),
-         .what = tr("Saves every event that matches the search, each in a line of its own"),
+         .what = tr("Save all events that match the search, one per line"),
          .run =
              [this](const AuditRow &) {
                  chooseExportFile(*this, tr("Export events"), u"audit"_s,
@@ -172,7 +173,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
              },
          .place = ActionPlace::Header},
         {.name = u"onlyActor"_s,
-         .what = tr("Adds this actor to the filters"),
+         .what = tr("Filter by this actor"),
          .run = [this](const AuditRow &row) { m_filter->narrow(Field::Actor, row.lead().actor); },
          .isShown = isOneCall,
          .textFor =
@@ -182,12 +183,12 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
              }},
         {.name = u"correlated"_s,
          .text = tr("R&elated events"),
-         .what = tr("Everything that happened for the same request"),
+         .what = tr("Show all events for the same request"),
          .run = [this](const AuditRow &row) { open(core::toText(row.lead().correlationId)); },
          .isShown = isOneCall},
         {.name = u"showSecret"_s,
          .text = tr("Show secret"),
-         .what = tr("Opens its keys and its history"),
+         .what = tr("Open the secret's keys and history"),
          .run =
              [this](const AuditRow &row) {
                  Q_EMIT pageWanted(u"secrets"_s, secretArgumentOfEvent(*eventOfSecret(row)));
@@ -199,7 +200,7 @@ std::vector<RecordAction<AuditRow>> AuditPage::rowActions()
          .place = ActionPlace::Button},
         {.name = u"openRequest"_s,
          .text = tr("Show &request"),
-         .what = tr("Shows it in the list of requests, with its timeline"),
+         .what = tr("Open the request and its timeline in the request list"),
          .run =
              [this](const AuditRow &row) {
                  Q_EMIT pageWanted(u"inbox"_s, accessRequestOf(row.lead()));
@@ -294,7 +295,7 @@ void AuditPage::offerOptions(QMenu &menu)
         action->setChecked(isChosen);
         return action;
     };
-    addChoice(tr("&Hide the steps of jobs"), m_hidesSteps && mayHideSteps(), [this] {
+    addChoice(tr("&Hide job steps"), m_hidesSteps && mayHideSteps(), [this] {
         m_hidesSteps = !m_hidesSteps;
         startOver();
     })->setEnabled(mayHideSteps());
@@ -315,7 +316,7 @@ void AuditPage::offerOptions(QMenu &menu)
     menu.addSeparator();
     menu.addAction(tr("&Save search…"), this, [this] {
         openDialog(saveAuditSearch(m_searches, m_applied, m_filter->words(), window()),
-                   tr("The search was saved."));
+                   tr("Search saved."));
     });
     for (const QString &name : applied)
         menu.addAction(tr("&Remove search “%1”").arg(oneLine(name).replace(u'&', u"&&"_s)), this,
@@ -365,7 +366,7 @@ void AuditPage::showEmptyText()
     panel().setEmptyText({.icon = u"audit"_s,
                           .title = tr("No events"),
                           .detail = filters.isEmpty() ? tr("The audit trail is empty.")
-                                                      : tr("No event matches: %1").arg(filters),
+                                                      : tr("No events match: %1").arg(filters),
                           .action = filters.isEmpty() ? QString() : tr("Clear filters")});
 }
 
@@ -391,10 +392,10 @@ void AuditPage::exportTo(const QString &path)
     delete m_running;
     m_running = new AuditExport(session(), listedFilter(), path, this);
     m_running->keepRowsWith(m_filter->words());
-    const QString success =
-        listedFilter().withoutJobSteps
-            ? tr("Exported %1 to %2, without the steps of jobs. “Options” shows those.")
-            : tr("Exported %1 to %2.");
+    const QString success = listedFilter().withoutJobSteps
+                                ? tr("Exported %1 to %2, excluding job steps. To include job "
+                                     "steps, turn them on under “Options” and export again.")
+                                : tr("Exported %1 to %2.");
     connect(m_running, &AuditExport::progressed, this, [this](int events) {
         showNotice(
             {.text = tr("Exported %1 so far.").arg(counted(events, tr("event"), tr("events"))),

@@ -174,11 +174,11 @@ Section foldedSection(const AuditRow &row, const AuditLink &link, bool hasAllFac
     const bool isRun = row.hasOnlySignIns();
     Section section{
         .name = u"events"_s,
-        .title = (isRun ? tr("%1 sign-ins") : tr("%1 events of one call")).arg(row.events.size()),
+        .title = (isRun ? tr("%1 sign-ins") : tr("%1 events from one call")).arg(row.events.size()),
         .action = {.name = u"allFacts"_s,
                    .text = hasAllFacts ? tr("Show less") : tr("Show more"),
                    .run = toggle,
-                   .what = tr("All that the events say, or only their changes")}};
+                   .what = tr("Show full event details or only the changes")}};
     for (auto event = row.events.rbegin(); event != row.events.rend(); ++event) {
         const qsizetype actor = isRun ? 0 : endOfActor(*event);
         section.lines.push_back(

@@ -115,7 +115,7 @@ AuditFilterBar::AuditFilterBar(Session &session, QWidget *parent)
     m_field->addIcon(u"search"_s);
     line().setObjectName(u"auditSearch"_s);
     line().setAccessibleName(tr("Search events"));
-    line().setToolTip(tr("Enter turns the marked suggestion into a filter. The Down key lists all "
+    line().setToolTip(tr("Press Enter to filter by the highlighted suggestion, or Down to list all "
                          "actions (Ctrl+F)"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(20, 12, 20, 0);
@@ -149,7 +149,7 @@ void AuditFilterBar::makePeriod()
 {
     m_period->setObjectName(u"period"_s);
     m_period->setAccessibleName(tr("When"));
-    m_period->setToolTip(tr("Age of the events in the list"));
+    m_period->setToolTip(tr("Filter by time range"));
     m_period->addItem(tr("Any time"), anyTime);
     m_period->addItem(tr("Last hour"), 3600);
     m_period->addItem(tr("Last 24 hours"), 24 * 3600);
@@ -161,8 +161,8 @@ void AuditFilterBar::makePeriod()
     m_until->setDateTime(now);
     m_since->setAccessibleName(tr("From"));
     m_until->setAccessibleName(tr("Until"));
-    m_since->setToolTip(tr("Hides events before this time"));
-    m_until->setToolTip(tr("Hides events after this time"));
+    m_since->setToolTip(tr("Hide events before this time"));
+    m_until->setToolTip(tr("Hide events after this time"));
     for (QDateTimeEdit *field : {m_since, m_until}) {
         field->setDisplayFormat(u"yyyy-MM-dd HH:mm:ss"_s);
         field->setCalendarPopup(true);
@@ -349,7 +349,7 @@ QString AuditFilterBar::summary() const
     for (const ChipChoice &chip : m_field->chips())
         parts.append(oneLine(chip.text));
     if (m_period->currentData().toInt() == between)
-        parts.append(tr("From %1 until %2").arg(m_since->text(), m_until->text()));
+        parts.append(tr("From %1 to %2").arg(m_since->text(), m_until->text()));
     else if (m_period->currentData().toInt() != anyTime)
         parts.append(m_period->currentText());
     return parts.join(u", "_s);

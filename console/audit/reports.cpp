@@ -61,7 +61,7 @@ template <typename Row> QString notesOfReport(const api::Report<Row> &report)
         lines.append(oneLine(sentence));
     if (report.groups.size() > most)
         lines.append(
-            tr("“sbctl report access” names all %1 roles of groups.").arg(report.groups.size()));
+            tr("Run “sbctl report access” to see all %1 group roles.").arg(report.groups.size()));
     if (!report.archiveNote.isEmpty())
         lines.append(report.archiveNote);
     return lines.join(u'\n');
@@ -81,7 +81,7 @@ std::vector<Fact> grantReportFacts(const AccessReportRow &row)
     QStringList abilities;
     for (const QString &permission : row.permissions)
         abilities.append(model::abilityOf(permission));
-    return {{tr("May"), abilities.join(u", "_s)},
+    return {{tr("Allowed to"), abilities.join(u", "_s)},
             {tr("Scope"), reportedScope(row)},
             {tr("Name"), row.name},
             {tr("Account"), reportedAccount(row)},
@@ -118,7 +118,7 @@ QString reportedRemarks(const RequestReportRow &row)
 {
     QStringList remarks;
     if (!row.emergencyBy.isEmpty())
-        remarks.append(row.reviewedAt ? tr("Emergency") : tr("Emergency without review"));
+        remarks.append(row.reviewedAt ? tr("Emergency") : tr("Emergency, not reviewed"));
     if (row.selfApproved)
         remarks.append(tr("Self-approval"));
     if (row.noApprover)
@@ -200,7 +200,7 @@ protected:
         this->panel().addAboveRows(*above);
         m_filters->addStretch();
         m_project->setMinimumContentsLength(16);
-        place(*m_project, u"project"_s, tr("Project"), tr("Shows only what concerns this project"));
+        place(*m_project, u"project"_s, tr("Project"), tr("Filter by project"));
         QObject::connect(m_project, &ChoiceField::valueChanged, this, [this] { applyFilters(); });
         QObject::connect(&this->names(), &NameDirectory::changed, this, [this] {
             std::vector<ChoiceField::Choice> choices;
@@ -242,7 +242,7 @@ private:
     void showNote()
     {
         if (!problem().isEmpty())
-            m_note->showMessage(Tone::Bad, tr("%1 This filter is not used.").arg(problem()));
+            m_note->showMessage(Tone::Bad, tr("%1 This filter was not applied.").arg(problem()));
         else if (!m_notes.isEmpty())
             m_note->showMessage(Tone::Info, m_notes);
         else
@@ -263,15 +263,16 @@ public:
     AccessReportPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : ReportPage(info, context, parent)
     {
-        showReport({.one = tr("grant"),
-                    .many = tr("grants"),
-                    .empty = {.title = tr("No grants"), .detail = tr("Nobody has a role here.")},
-                    .columns = accessReportColumns(),
-                    .sections =
-                        [](const AccessReportRow &row, ObjectPage &) {
-                            return reportContent(row.email, row.role, grantReportFacts(row));
-                        }},
-                   &client::ReportApi::access);
+        showReport(
+            {.one = tr("grant"),
+             .many = tr("grants"),
+             .empty = {.title = tr("No grants"), .detail = tr("No one has a role in this scope.")},
+             .columns = accessReportColumns(),
+             .sections =
+                 [](const AccessReportRow &row, ObjectPage &) {
+                     return reportContent(row.email, row.role, grantReportFacts(row));
+                 }},
+            &client::ReportApi::access);
     }
 };
 
@@ -285,7 +286,8 @@ public:
         showReport(
             {.one = tr("request"),
              .many = tr("requests"),
-             .empty = {.title = tr("No requests"), .detail = tr("No request matches the filters.")},
+             .empty = {.title = tr("No requests"),
+                       .detail = tr("No requests match these filters.")},
              .columns = requestReportColumns(),
              .sections =
                  [](const RequestReportRow &row, ObjectPage &) {
@@ -293,7 +295,7 @@ public:
                  },
              .actions = {{.name = u"openRequest"_s,
                           .text = tr("Show &request"),
-                          .what = tr("Shows it in the list of requests, with its timeline"),
+                          .what = tr("Open the request and its timeline in the request list"),
                           .run =
                               [this](const RequestReportRow &row) {
                                   Q_EMIT pageWanted(u"inbox"_s, core::toText(row.id));
@@ -304,16 +306,16 @@ public:
         for (const auto &[label, name] : stages())
             m_type->addItem(label, name);
         place(*m_type, u"environmentType"_s, tr("Environment type"),
-              tr("Shows only environments of this type"));
+              tr("Filter by environment type"));
         connect(m_type, &QComboBox::currentIndexChanged, this, [this] { applyFilters(); });
-        addDay(*m_until, u"until"_s, tr("Before day"));
-        addDay(*m_since, u"since"_s, tr("From day"));
+        addDay(*m_until, u"until"_s, tr("Before date"));
+        addDay(*m_since, u"since"_s, tr("From date"));
     }
 
 private:
     void addDay(DateField &field, const QString &name, const QString &title)
     {
-        place(field, name, title, tr("Year, month and day, such as 2026-07-01"));
+        place(field, name, title, tr("A date like 2026-07-01"));
         field.setPlaceholderText(title);
         field.setFixedWidth(field.fontMetrics().horizontalAdvance(u"0000-00-00"_s) +
                             spacing::three);

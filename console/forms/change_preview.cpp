@@ -40,7 +40,7 @@ QString previewText(const QStringList &lines)
 
 PreviewResult unknownResult(const QString &why)
 {
-    return {.lines = {tr("The effect on your secrets is not known. %1").arg(why)},
+    return {.lines = {tr("Could not determine the effect on your secrets. %1").arg(why)},
             .tone = Tone::Warning,
             .isUnknown = true};
 }
@@ -110,7 +110,7 @@ PreviewResult previewOfRun(const client::ApiResult<api::DryRun> &run, std::size_
     if (!run)
         return unknownResult(problemText(run.error()));
     if (run->responses.size() < calls)
-        return unknownResult(tr("The server has run out of time."));
+        return unknownResult(tr("The server timed out."));
     for (const api::DryRunResponse &response : run->responses) {
         // Saving fails alike for wrong input, and then says why. Any other obstacle may be gone by
         // then, for example after a proof of identity.
@@ -173,7 +173,7 @@ PreviewResult previewResultOf(const api::Effect &effect)
     }
     result.lines = firstPreviewLines(paths) + firstPreviewLines(shown) + firstPreviewLines(gains);
     if (effect.isWeaker && effect.lines.isEmpty())
-        result.lines.append(tr("Some rules get weaker."));
+        result.lines.append(tr("This weakens some rules."));
     if (isDoubtful)
         result.tone = result.isDead ? Tone::Bad : Tone::Warning;
     return result;
@@ -200,10 +200,10 @@ void showEffectAfterwards(QDialog &form, client::CallSlot &caller)
         if (lines.isEmpty())
             return;
         lines.removeDuplicates();
-        lines.prepend(tr("The change is saved, with this effect:"));
+        lines.prepend(tr("Change saved, with the following effect:"));
         auto *message = new QMessageBox(
             isDoubtful ? QMessageBox::Warning : QMessageBox::Information,
-            tr("Effect of the change"), {}, QMessageBox::Close, form.parentWidget());
+            tr("Effect of this change"), {}, QMessageBox::Close, form.parentWidget());
         message->setObjectName(u"effectOfChange"_s);
         message->setAttribute(Qt::WA_DeleteOnClose);
         message->setTextFormat(Qt::PlainText);
@@ -312,7 +312,7 @@ void ChangePreview::present(const PreviewResult &result)
     if (note.text.isEmpty())
         hide();
     else
-        showMessage(result.tone, note, m_correct && result.mistake ? tr("Correct it") : QString(),
+        showMessage(result.tone, note, m_correct && result.mistake ? tr("Fix it") : QString(),
                     result.details.join(u'\n'));
     Q_EMIT resultReady(hasNewText);
 }

@@ -179,8 +179,8 @@ void ChoiceField::read()
         if (fitting.size() == 1)
             m_value = fitting.front().first;
         else
-            m_problem = fitting.empty() ? tr("No entry contains “%1”.").arg(oneLine(text))
-                                        : tr("%1 entries contain “%2”. Choose one.")
+            m_problem = fitting.empty() ? tr("No matches for “%1”.").arg(oneLine(text))
+                                        : tr("%1 entries match “%2”. Choose one.")
                                               .arg(QString::number(fitting.size()), oneLine(text));
     }
     setTone(*this, m_problem.isEmpty() ? QString() : u"bad"_s);

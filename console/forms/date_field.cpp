@@ -40,9 +40,7 @@ std::optional<core::Timestamp> DateField::date() const
 
 QString DateField::problem() const
 {
-    return date() || text().trimmed().isEmpty()
-               ? QString()
-               : tr("This is no date. Enter year, month and day, such as 2029-05-01.");
+    return date() || text().trimmed().isEmpty() ? QString() : tr("Enter a date like 2029-05-01.");
 }
 
 } // namespace sb::console

@@ -106,11 +106,10 @@ void EditDialogBase::saveUnlessDoubted()
             return save();
         m_doubted = object;
         m_remedy = doubt->remedy;
-        m_doubtBanner->showMessage(
-            Tone::Warning,
-            tr("%1\nNothing is saved yet. Press “%2” again to save it as it is.")
-                .arg(doubt->text, sendButton().text().remove(u'&')),
-            doubt->action);
+        m_doubtBanner->showMessage(Tone::Warning,
+                                   tr("%1\nNot saved yet. Click “%2” again to save anyway.")
+                                       .arg(doubt->text, sendButton().text().remove(u'&')),
+                                   doubt->action);
     };
     QObject *context = call().start();
     m_doubt(object, context, call().ending<Doubt<std::any>>(follow));
@@ -161,14 +160,13 @@ void EditDialogBase::showConflict(const std::vector<Difference> &differences)
     QStringList lines;
     for (const Difference &each : differences)
         lines.append(u"%1: %2 → %3"_s.arg(each.name, each.before, each.after));
-    const QString changes = lines.isEmpty() ? tr("Their version has no visible difference.")
+    const QString changes = lines.isEmpty() ? tr("Their version has no visible differences.")
                                             : tr("Their changes:\n%1").arg(lines.join(u'\n'));
-    m_conflict->showMessage(
-        Tone::Warning,
-        tr("Someone else has changed this while you were editing. Your input is still "
-           "here.\n%1\nSave again to replace their version.")
-            .arg(changes),
-        tr("Use &their version"));
+    m_conflict->showMessage(Tone::Warning,
+                            tr("Someone else changed this while you were editing. Your edits are "
+                               "still here.\n%1\nSave again to overwrite their version.")
+                                .arg(changes),
+                            tr("Use &their version"));
     makeRoom();
 }
 

@@ -98,8 +98,8 @@ FormDialog::FormDialog(const QString &title, const QString &sendText, Enter ente
     setTone(*m_send, u"primary"_s);
     m_send->setAutoDefault(enter == Enter::Sends);
     m_send->setDefault(enter == Enter::Sends);
-    m_send->setToolTip(enter == Enter::Sends ? tr("Press Enter in a field to do the same")
-                                             : tr("Press Ctrl+Enter in a field to do the same"));
+    m_send->setToolTip(enter == Enter::Sends ? tr("Or press Enter in any field")
+                                             : tr("Or press Ctrl+Enter in any field"));
     column().addLayout(m_form);
     m_forms.push_back(&hiddenRowsOf(*m_form));
     connect(&m_call, &client::CallSlot::slowChanged, &busyBar(), &BusyBar::setBusy);
@@ -356,7 +356,7 @@ ChangePreview &FormDialog::addPreview(Session &session)
         if (!hasNewText || m_preview->refuses() || m_preview->lacksEffect())
             return sendUnlessDead();
         problemNote().showMessage(Tone::Info,
-                                  tr("Nothing is saved yet. Read the effect, and press “%1”.")
+                                  tr("Not saved yet. Review the effect, then click “%1”.")
                                       .arg(m_send->text().remove(u'&')));
     });
     return *m_preview;
@@ -377,15 +377,15 @@ void FormDialog::sendIfSeen()
 void FormDialog::sendUnlessDead()
 {
     if (m_preview && m_preview->refuses())
-        return showProblem(tr("This path can never match a secret. Correct it before you save."));
+        return showProblem(tr("This path can never match a secret. Fix it before saving."));
     // A button of its own, which neither a double click nor a second Enter presses.
     if (m_preview && m_preview->lacksEffect())
         return problemNote().showMessage(
             Tone::Warning,
-            tr("Nothing is saved yet. Press “%1” to try again. If you go on "
-               "anyway, you see the effect only afterwards.")
+            tr("Not saved yet. Click “%1” to try again. If you continue anyway, you will see the "
+               "effect only after saving.")
                 .arg(m_send->text().remove(u'&')),
-            tr("Go on anyway"));
+            tr("Continue anyway"));
     send();
 }
 
@@ -431,7 +431,7 @@ void FormDialog::showFault(const QString &pointer, const QString &what)
     if (!markField(pointer, what))
         return showProblem(what);
     focusFirstMarked();
-    showProblem(tr("Correct what is marked."));
+    showProblem(tr("Fix the highlighted fields."));
 }
 
 void FormDialog::focusFirstMarked()
@@ -465,7 +465,7 @@ void FormDialog::showRefusal(const client::ApiError &error)
     }
     focusFirstMarked();
     showProblem(rest.error.details.empty()
-                    ? tr("The server has rejected this. Correct what is marked.")
+                    ? tr("The server did not accept the form. Fix the highlighted fields.")
                     : problemText(rest));
 }
 
@@ -486,7 +486,7 @@ void FormDialog::noticeServerIsBack()
 {
     if (!std::exchange(m_isServerAway, false) || problemNote().isHidden())
         return;
-    problemNote().showMessage(Tone::Info, tr("The server responds again. Try again."));
+    problemNote().showMessage(Tone::Info, tr("The server is back online. Try again."));
     makeRoom();
 }
 
@@ -549,7 +549,7 @@ bool FormDialog::asksToWait()
 {
     if (!m_call.isRunning())
         return false;
-    showProblem(tr("The change is on its way. Wait for the answer."));
+    showProblem(tr("Your change is still being sent. Wait for the server to respond."));
     return true;
 }
 

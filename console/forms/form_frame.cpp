@@ -54,7 +54,7 @@ FormFrame::FormFrame(const QString &title, QWidget *parent)
     QPushButton *cancel = m_buttons->button(QDialogButtonBox::Cancel);
     cancel->setText(tr("Cancel"));
     cancel->setAutoDefault(false);
-    cancel->setToolTip(tr("Closes this window without any change (Esc)"));
+    cancel->setToolTip(tr("Close without making changes (Esc)"));
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     qApp->installEventFilter(this);
 }

@@ -58,7 +58,7 @@ void OnceDialog::showResult(const Texts &texts)
     QPushButton *finish = buttons().button(QDialogButtonBox::Cancel);
     finish->setObjectName(u"done"_s);
     finish->setText(tr("Done"));
-    finish->setToolTip(tr("Closes this window, and wipes what it shows"));
+    finish->setToolTip(tr("Close this window and erase its contents"));
     setTone(*finish, u"primary"_s);
     connect(&problemNote(), &Banner::actionTriggered, this, [this] { done(Rejected); });
     auto *clock = new QTimer(this);
@@ -120,9 +120,10 @@ void OnceDialog::showStatus()
 {
     const std::chrono::seconds left = SecretClipboard::ofProgram().timeLeft();
     // The time of an earlier copy would suggest that this dialog's secret is copied.
-    const QString clipboard = left.count() > 0 && m_hasCopied
-                                  ? tr("The clipboard is cleared in %1.").arg(remainingText(left))
-                                  : QString();
+    const QString clipboard =
+        left.count() > 0 && m_hasCopied
+            ? tr("The clipboard will be cleared in %1.").arg(remainingText(left))
+            : QString();
     m_status->setText(u"%1 %2"_s.arg(clipboard, status()).trimmed());
 }
 
@@ -163,13 +164,14 @@ void OnceDialog::reject()
 {
     // The secret is shown only once. Closing now would lose it.
     if (call().isRunning())
-        return showProblem(tr("The answer is on its way. Wait for it."));
+        return showProblem(tr("Still waiting for the server to respond."));
     const QStringList lost = untouched();
     if (lost.isEmpty())
         return FormDialog::reject();
     const QString more = lost.size() > 1 ? tr(" and %1 more").arg(lost.size() - 1) : QString();
-    askBeforeClosing(tr("You have not copied or saved “%1”%2. You cannot come back to this.")
-                         .arg(lost.front(), more));
+    askBeforeClosing(
+        tr("You have not copied or saved “%1”%2. You will not be able to return to this screen.")
+            .arg(lost.front(), more));
 }
 
 void OnceDialog::done(int result)

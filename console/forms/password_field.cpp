@@ -13,7 +13,7 @@ PasswordField::PasswordField(QWidget *parent)
 {
     setEchoMode(Password);
     setInputMethodHints(Qt::ImhHiddenText | Qt::ImhNoPredictiveText | Qt::ImhNoAutoUppercase);
-    m_toggle->setText(tr("Show the typed text"));
+    m_toggle->setText(tr("Show typed text"));
     m_toggle->setToolTip(m_toggle->text());
     m_toggle->setCheckable(true);
     connect(m_toggle, &QAction::toggled, this, [this](bool isShown) {

@@ -46,7 +46,7 @@ void PermissionPicker::addSubject(const QString &name, const QStringList &keys)
         auto *box = new QCheckBox(permissionLabel(key).replace(u'&', u"&&"_s), line);
         box->setObjectName(key);
         box->setEnabled(m_held.contains(key));
-        const QString refusal = tr("You do not have this permission, so you cannot grant it.");
+        const QString refusal = tr("You cannot grant a permission that you do not have.");
         box->setToolTip(box->isEnabled() ? permissionTip(key)
                                          : QString(permissionTip(key) + u'\n' + refusal));
         // All lines then have equal columns.

@@ -120,9 +120,9 @@ void ScopeEditor::makeSummary()
     m_change->setAction({.name = u"changeScope"_s,
                          .text = tr("Change"),
                          .run = [this] { showFields(); },
-                         .what = tr("Shows a field for each limit")},
+                         .what = tr("Show the scope fields")},
                         {});
-    m_change->setAccessibleName(tr("Change the scope"));
+    m_change->setAccessibleName(tr("Change scope"));
     setFocusProxy(m_change);
     connect(this, &ScopeEditor::edited, this, &ScopeEditor::showSummary);
     showSummary();
@@ -218,11 +218,11 @@ void ScopeEditor::explainMount()
     // belongs to its project or environment.
     const api::Scope bounds = value();
     explain(*mount, bounds.empty()                      ? withoutBound(u"kv_mount"_s)
-                    : bounds.contains(u"environment"_s) ? tr("KV mounts of this environment")
-                    : bounds.contains(u"project_id"_s)  ? tr("KV mounts of this project")
+                    : bounds.contains(u"environment"_s) ? tr("This environment's KV mounts")
+                    : bounds.contains(u"project_id"_s)  ? tr("This project's KV mounts")
                     : bounds.contains(u"environment_type"_s)
                         ? tr("KV mounts of this type")
-                        : tr("Only requests that name no KV mount"));
+                        : tr("Only requests without a KV mount"));
 }
 
 void ScopeEditor::explainPrefix()

@@ -75,7 +75,7 @@ Sentence titleOfApplication(const QString &name, QStringList parts)
 Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
 {
     return {.title = tr("Enable Argo CD server “%1”?").arg(oneLine(endpoint.name)),
-            .what = tr("The rollout of recent changes is checked again."),
+            .what = tr("Rollout checks will resume for recent changes."),
             .action = tr("E&nable server"),
             .isDanger = false};
 }
@@ -83,9 +83,8 @@ Confirmation endpointEnabling(const ArgocdEndpoint &endpoint)
 Confirmation endpointDisabling(const ArgocdEndpoint &endpoint)
 {
     return {.title = tr("Disable Argo CD server “%1”?").arg(oneLine(endpoint.name)),
-            .what =
-                tr("Until you enable it again, requests do not show whether its applications use "
-                   "the new values."),
+            .what = tr("Until you enable it again, requests will not show whether its applications "
+                       "are using the new values."),
             .action = tr("&Disable server"),
             .isDanger = false};
 }
@@ -93,16 +92,16 @@ Confirmation endpointDisabling(const ArgocdEndpoint &endpoint)
 Confirmation endpointRemoval(const ArgocdEndpoint &endpoint)
 {
     return {.title = tr("Remove Argo CD server “%1”?").arg(oneLine(endpoint.name)),
-            .what =
-                tr("Its token and its mappings are deleted. Running checks end without a result."),
+            .what = tr("Its token and mappings will be deleted. Checks in progress will end "
+                       "without a result."),
             .action = tr("&Remove server"),
             .name = endpoint.name};
 }
 
 Confirmation mappingRemoval(const GitopsAppMapping &mapping)
 {
-    return {.title = tr("Remove the mapping of “%1”?").arg(oneLine(mapping.applicationName)),
-            .what = tr("The application is no longer checked after a change of these secrets."),
+    return {.title = tr("Remove the mapping for “%1”?").arg(oneLine(mapping.applicationName)),
+            .what = tr("The application will no longer be checked when these secrets change."),
             .action = tr("&Remove mapping")};
 }
 
@@ -124,23 +123,23 @@ public:
         setObjectName(u"newEndpointDialog"_s);
         line(u"name"_s, tr("&Name"), &ArgocdEndpoint::name,
              {.tip = tr("Shown in lists and mappings"),
-              .placeholder = tr("For example production"),
+              .placeholder = tr("For example, production"),
               .whenEmpty = tr("Enter a name.")});
         line(u"base_url"_s, tr("A&ddress"), &ArgocdEndpoint::baseUrl,
-             {.tip = tr("The address of its web page"),
+             {.tip = tr("The address of the Argo CD web UI"),
               .placeholder = u"https://argocd.example.org"_s,
               .whenEmpty = tr("Enter the address.")});
         m_token->setObjectName(u"token"_s);
         addField(u"/token_b64"_s, tr("&Token"), m_token,
-                 tr("A token that can only read applications. It is never shown again."));
-        fold(tr("Shows the fields for a certificate of your own authority"), tr("Certificate"));
+                 tr("Use a token that can only read applications. It will never be shown again."));
+        fold(tr("Show settings for a certificate from your own CA"), tr("Certificate"));
         addCertificate();
         line(u"tls_server_name"_s, tr("Certi&ficate name"), &ArgocdEndpoint::tlsServerName,
-             {.hint = tr("Optional. The name in the server's certificate, if it differs from the "
-                         "address."),
+             {.hint = tr("Optional. The hostname in the server's certificate, if it differs from "
+                         "the address."),
               .placeholder = tr("The host in the address")});
         addEffect(Tone::Info,
-                  tr("Nothing is checked until you map an application of this server."));
+                  tr("Nothing will be checked until you map an application from this server."));
     }
 
     void forget() override
@@ -158,7 +157,7 @@ protected:
             m_taken = core::SecretBytes::copyOf(withoutEnd(typed.view()));
         if (m_taken.isEmpty())
             return showFault(u"/token_b64"_s, tr("Enter a token."));
-        m_token->setPlaceholderText(tr("As typed before"));
+        m_token->setPlaceholderText(tr("Same as before"));
         QObject *context = call().start();
         m_session.apis().gitops.createEndpoint(typed(), m_taken, key().text(), context,
                                                closing<ArgocdEndpoint>());
@@ -173,8 +172,8 @@ private:
         pem->setPlaceholderText(u"-----BEGIN CERTIFICATE-----"_s);
         pem->setFixedHeight(pem->fontMetrics().height() * 4 + spacing::two);
         add(u"tls_ca_pem"_s, tr("CA &certificate"), pem, &QPlainTextEdit::textChanged,
-            {.hint = tr("Optional. In PEM format. Leave empty if a public authority issued the "
-                        "server's certificate.")},
+            {.hint = tr("Optional, in PEM format. Leave empty if the server's certificate was "
+                        "issued by a public CA.")},
             {.read = [=](ArgocdEndpoint &endpoint) {
                 endpoint.tlsCaPem = pem->toPlainText().trimmed();
             }});
@@ -242,7 +241,8 @@ public:
             record.actions.push_back(
                 {.name = u"newMapping"_s,
                  .text = tr("Map appl&ication…"),
-                 .what = tr("Names the secrets that it uses, so that it is checked after a change"),
+                 .what = tr("Specify which secrets an application uses, so it is checked when they "
+                            "change"),
                  .dialog =
                      [this](const ArgocdEndpoint &endpoint, QWidget *window) {
                          return newMapping(session(), names(), {.endpointId = endpoint.id}, window);
@@ -295,7 +295,7 @@ private:
                           .columns = {{u"application"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
                                       {u"project"_s, tr("Argo CD project")},
-                                      {u"secrets"_s, tr("Uses secrets")}}};
+                                      {u"secrets"_s, tr("Secrets used")}}};
         for (const GitopsAppMapping &mapping : own) {
             mappings.lines.push_back(lineOf(mapping));
             table.rows.push_back({.id = mapping.id,
@@ -304,8 +304,8 @@ private:
         }
         mappings.exportAll = exportOfTable(table, *this);
         if (all && own.empty())
-            mappings.text = tr("None yet. A mapping names the secrets that an application uses. "
-                               "After a change, the application is checked.");
+            mappings.text = tr("None yet. Map an application to the secrets it uses, and it will "
+                               "be checked whenever they change.");
         const auto &checked = endpoint.lastHealthAt;
         return {.caption = tr("Argo CD server"),
                 .title = oneLine(endpoint.name),
@@ -337,7 +337,7 @@ private:
                 RecordAction<GitopsAppMapping>{
                     .name = u"deleteMapping"_s,
                     .text = tr("Remove…"),
-                    .what = tr("The application is no longer checked after a change"),
+                    .what = tr("Stop checking this application after changes"),
                     .question = mappingRemoval,
                     .call = callById(session(), &BrokerApis::gitops, &GitopsApi::removeMapping),
                     .notice = always(tr("Mapping removed."))})};
@@ -355,15 +355,14 @@ private:
         Section section{.name = u"applications"_s,
                         .title = tr("Applications"),
                         .action = {.name = u"listApplications"_s,
-                                   .text = isAsked ? tr("List again") : tr("List"),
+                                   .text = isAsked ? tr("Refresh") : tr("List"),
                                    .run =
                                        [this, id = endpoint.id] {
                                            askForApplications(id);
                                            showCurrentRow();
                                        },
-                                   .what = tr("Asks Argo CD for its applications")},
-                        .text =
-                            isAsked ? m_applicationText : tr("Argo CD has not been asked yet.")};
+                                   .what = tr("Fetch the list of applications from Argo CD")},
+                        .text = isAsked ? m_applicationText : tr("Not fetched from Argo CD yet.")};
         GitopsTable table{.many = tr("applications"),
                           .columns = {{u"name"_s, tr("Application")},
                                       {u"namespace"_s, tr("Namespace")},
@@ -395,7 +394,7 @@ private:
                  .actions = {{.name = u"mapApplication"_s,
                               .text = tr("Map…"),
                               .run = opening(dialog, tr("Application mapped.")),
-                              .what = tr("Names the secrets that it uses")}}});
+                              .what = tr("Specify which secrets the application uses")}}});
         }
         section.exportAll = exportOfTable(table, *this);
         return section;
@@ -411,7 +410,7 @@ private:
             if (response)
                 m_applications = std::move(response->items);
             if (response && m_applications.empty())
-                m_applicationText = tr("The token of this server can read no application.");
+                m_applicationText = tr("This server's token cannot read any applications.");
             showCurrentRow();
             // The call has updated the endpoint's health.
             refresh();
@@ -459,8 +458,8 @@ Record<ArgocdEndpoint> endpoints(Session &session)
         .one = tr("server"),
         .many = tr("servers"),
         .empty = {.title = tr("No Argo CD servers"),
-                  .detail =
-                      tr("With Argo CD, requests show whether applications use the new values.")},
+                  .detail = tr("Connect Argo CD to see whether applications are using the new "
+                               "values after a change.")},
         .columns = endpointColumns(),
         .searchHint = tr("Name or address"),
         .row = rowOfEndpoint,
@@ -469,28 +468,29 @@ Record<ArgocdEndpoint> endpoints(Session &session)
         return record;
     record.creation = {.name = u"newEndpoint"_s,
                        .text = tr("A&dd Argo CD server…"),
-                       .what = tr("Requests then show whether applications use the new values"),
+                       .what =
+                           tr("Track whether applications are using the new values after a change"),
                        .dialog = [&](const ArgocdEndpoint &,
                                      QWidget *parent) { return newEndpoint(session, parent); },
-                       .notice = always(tr("Argo CD server added. Map its applications next."))};
+                       .notice = always(tr("Argo CD server added. Next, map its applications."))};
     record.actions = {
         {.name = u"enableEndpoint"_s,
          .text = tr("E&nable…"),
-         .what = tr("Checks the rollout of changes again"),
+         .what = tr("Resume rollout checks"),
          .question = endpointEnabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, true),
          .notice = always(tr("Argo CD server enabled.")),
          .isShown = [](const ArgocdEndpoint &endpoint) { return !endpoint.enabled; }},
         {.name = u"disableEndpoint"_s,
          .text = tr("Disa&ble…"),
-         .what = tr("Stops checks until it is enabled again"),
+         .what = tr("Pause checks until the server is enabled again"),
          .question = endpointDisabling,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::setEndpointEnabled, false),
          .notice = always(tr("Argo CD server disabled.")),
          .isShown = &ArgocdEndpoint::enabled},
         {.name = u"deleteEndpoint"_s,
          .text = tr("&Remove…"),
-         .what = tr("Also removes its token and its mappings"),
+         .what = tr("Remove the server, along with its token and mappings"),
          .question = endpointRemoval,
          .call = callById(session, &BrokerApis::gitops, &GitopsApi::removeEndpoint),
          .notice = always(tr("Argo CD server removed.")),
@@ -508,28 +508,28 @@ QDialog *newMapping(Session &session, NameDirectory &names, const GitopsAppMappi
 {
     auto *form = new RecordForm<GitopsAppMapping>(u"newMappingDialog"_s, tr("Map application"),
                                                   tr("&Map application"), mapping, parent);
-    form->line(
-        u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
-        {.tip = tr("Its name in Argo CD"), .whenEmpty = tr("Enter the name of the application.")});
+    form->line(u"application_name"_s, tr("&Application"), &GitopsAppMapping::applicationName,
+               {.tip = tr("The application's name in Argo CD"),
+                .whenEmpty = tr("Enter the application name.")});
     // The empty pointer matches every error that no other field shows.
     // The call sends the rules as they are typed, so the mapping need not have them.
     ScopeEditor *rules = form->bounds(
-        {}, tr("&Uses secrets"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
+        {}, tr("Secrets &used"), {api::rulesOf, [](GitopsAppMapping &, const api::Scope &) {}},
         {u"provider_type"_s, u"secret_ref_prefix"_s, u"environment"_s, u"project_id"_s,
          u"cluster_name"_s},
         names,
         {.tip = tr("Which secrets the application reads"),
-         .whenEmpty = tr("Say which secrets it uses, for example by their folder.")});
-    form->fold(tr("Shows where the application is in Argo CD"), tr("Namespace and project"));
+         .whenEmpty = tr("Specify which secrets the application uses, for example by folder.")});
+    form->fold(tr("Specify the application's location in Argo CD"), tr("Namespace and project"));
     form->line(u"application_namespace"_s, tr("Name&space"),
                &GitopsAppMapping::applicationNamespace,
                {.hint = tr("Optional. The namespace of the Application resource."),
                 .placeholder = tr("Argo CD's own namespace")});
     form->line(u"project_name"_s, tr("Argo &CD project"), &GitopsAppMapping::projectName,
-               {.hint = tr("Optional. If set, the application must belong to it."),
+               {.hint = tr("Optional. If set, the application must belong to this project."),
                 .placeholder = tr("Any project")});
-    form->addEffect(Tone::Info, tr("After a change of one of these secrets, its request shows "
-                                   "whether the application has been deployed since."));
+    form->addEffect(Tone::Info, tr("When one of these secrets changes, the request will show "
+                                   "whether the application has been deployed since then."));
     if (!mapping.applicationName.isEmpty())
         rules->setFocus();
     const auto create = [&session, rules](const GitopsAppMapping &typed, const QString &key,

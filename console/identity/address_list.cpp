@@ -58,13 +58,14 @@ core::Result<std::vector<api::Invitee>> readAddressList(const QString &text)
         if (!found.hasMatch())
             return core::failure(
                 core::ErrorCode::InvalidValue,
-                tr("“%1” is not an address. Write ben@example.org or Ben Okafor <ben@example.org>.")
+                tr("“%1” is not a valid email address. Use the format ben@example.org or Ben "
+                   "Okafor <ben@example.org>.")
                     .arg(oneLine(text.mid(at, 60).section(ending, 0, 0).trimmed())));
         addInvitee(people, found.captured(2), withoutNameQuotes(found.captured(1)));
         at = text.indexOf(beginning, found.capturedEnd());
     }
     if (people.empty())
-        return core::failure(core::ErrorCode::InvalidValue, tr("Enter an e-mail address."));
+        return core::failure(core::ErrorCode::InvalidValue, tr("Enter an email address."));
     return people;
 }
 

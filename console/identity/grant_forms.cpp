@@ -33,7 +33,8 @@ template <typename Form> QComboBox *addGrantEnd(Form &form, FieldText text)
     list->setCurrentIndex(-1);
     list->lineEdit()->setObjectName(u"ends_at"_s);
     list->lineEdit()->setPlaceholderText(text.placeholder);
-    text.tip = tr("A duration, a last day such as 2027-01-10, or a time, by your clock");
+    text.tip =
+        tr("A duration, an end date like 2027-01-10 (inclusive), or a time in your time zone");
     const auto typed = [=] { return list->currentText().trimmed(); };
     const auto isNever = [=] {
         return QStringList{tr("never"), tr("No end")}.contains(typed(), Qt::CaseInsensitive);
@@ -59,15 +60,15 @@ template <typename Form> QComboBox *addGrantEnd(Form &form, FieldText text)
                          [=] {
                              return *end || isNever() || typed().isEmpty()
                                         ? QString()
-                                        : tr("Enter a duration such as “2 weeks”, or a last day "
-                                             "such as “2027-01-10”.");
+                                        : tr("Enter a duration like “2 weeks” or an end date like "
+                                             "“2027-01-10”.");
                          }});
 }
 
 QString grantEndEffect(const UserRole &grant)
 {
-    return grant.endsAt      ? tr("The role lasts until %1.").arg(api::grantEndText(*grant.endsAt))
-           : grant.neverEnds ? tr("The role has no end.")
+    return grant.endsAt ? tr("The role is valid until %1.").arg(api::grantEndText(*grant.endsAt))
+           : grant.neverEnds ? tr("The role does not expire.")
                              : QString();
 }
 
@@ -124,8 +125,8 @@ protected:
             return role ? u"· %1"_s.arg(permissionsText(role->permissions)) : QString();
         });
         addName(u"role_id"_s, tr("&Role"), field, &Grant::roleId,
-                {.tip = tr("Choose a role or type a part of its name"),
-                 .whenEmpty = tr("No role has this name. Choose one from the list.")});
+                {.tip = tr("Choose a role or type part of its name"),
+                 .whenEmpty = tr("There is no role with this name. Choose one from the list.")});
     }
 
     void addName(const QString &name, const QString &label, NameField *field, QUuid Grant::*id,
@@ -223,7 +224,8 @@ private:
     {
         m_waiting.reset();
         presetScope();
-        this->showProblem(tr("Check “Where”, because the role's holders could not be loaded. %1")
+        this->showProblem(tr("Could not load this role's members. Check the “Where” field before "
+                             "you continue. %1")
                               .arg(problemText(error)));
     }
 
@@ -242,8 +244,7 @@ private:
             this->sendButton().click();
         else
             this->problemNote().showMessage(
-                Tone::Info,
-                tr("Nothing is saved yet. Check the form, and press the button again."));
+                Tone::Info, tr("Not saved yet. Check the form, then submit it again."));
     }
 
     [[nodiscard]] RuleEffect noteOf(const Grant &grant) const
@@ -254,7 +255,7 @@ private:
         if (scopes.empty() || m_preview->isBeyondFolder() ||
             !std::ranges::all_of(scopes, std::bind_front(isWiderScope, grant.scope)))
             return effect;
-        const QString wider = tr("This is wider than for everybody who has the role so far.");
+        const QString wider = tr("This scope is broader than that of any current member.");
         return {effect.tone == Tone::Info ? wider : u"%1 %2"_s.arg(wider, effect.text),
                 Tone::Warning};
     }
@@ -264,8 +265,8 @@ private:
         const Grant grant = this->typed();
         const auto others = m_holders.people.size();
         m_scope->setRemark(m_holders.scopes() != std::set<api::Scope>{grant.scope} ? QString()
-                           : others > 1 ? tr("like the %1 others").arg(others)
-                                        : tr("as granted so far"));
+                           : others > 1 ? tr("same as the other %1").arg(others)
+                                        : tr("same as before"));
         const RuleEffect note = noteOf(grant);
         m_effect->showMessage(note.tone, note.text);
         // The server's sentence replaces ours, but not our warnings.
@@ -323,14 +324,14 @@ private:
     void addPerson(const NameDirectory::Entry &user)
     {
         const bool hasList = m_session.may(model::permissions::userEdit);
-        auto *field = new NameField(hasList ? tr("Name or address") : tr("ID of the user"),
-                                    tr("Person"), this);
+        auto *field =
+            new NameField(hasList ? tr("Name or email") : tr("User ID"), tr("Person"), this);
         field->choose(user);
         showChoiceDetail(*field,
                          [this](const QVariant &id) { return m_userNames.value(id.toUuid()); });
         addName(u"user_id"_s, tr("&Person"), field, &UserRole::userId,
-                {.tip = tr("A person or a service account. A part of the name is enough"),
-                 .whenEmpty = tr("No user has this name. Choose one from the list.")});
+                {.tip = tr("A person or service account. Type any part of the name"),
+                 .whenEmpty = tr("There is no user with this name. Choose one from the list.")});
         if (!hasList)
             return;
         fetchWhole<api::User>(
@@ -357,7 +358,7 @@ private:
     {
         const QString who = oneLine(m_userNames.value(grant.userId));
         RuleEffect effect =
-            grantEffect(who.isEmpty() ? tr("The person") : who, m_names.role(grant.roleId),
+            grantEffect(who.isEmpty() ? tr("This person") : who, m_names.role(grant.roleId),
                         grant.scope, std::cref(m_names));
         effect.text = QString(effect.text + u' ' + grantEndEffect(grant)).trimmed();
         const auto isLasting = [&](const UserRole &held) {
@@ -365,7 +366,8 @@ private:
                    !held.fromGroup;
         };
         if (grant.endsAt && std::ranges::any_of(m_holders.people, isLasting))
-            return {tr("The person already has this role without an end, and would lose it."),
+            return {tr("This person already has this role permanently. If you set an end date, "
+                       "they will lose the role on that date."),
                     Tone::Warning};
         return effect;
     }
@@ -388,8 +390,8 @@ public:
         // The server compares the name byte by byte, and nobody types a blank at its end on
         // purpose.
         line(u"group_name"_s, tr("&Group"), &GroupRole::group,
-             {.hint = tr("As the identity provider writes it. Upper and lower case differ."),
-              .whenEmpty = tr("Enter the name of a group.")});
+             {.hint = tr("Exactly as it appears in your identity provider (case-sensitive)."),
+              .whenEmpty = tr("Enter a group name.")});
         if (roleId.isNull())
             addRole();
         const auto nameRole = [this, roleId] {
@@ -409,7 +411,7 @@ private:
 
     [[nodiscard]] RuleEffect effectOf(const GroupRole &grant) const override
     {
-        return grantEffect(tr("Everybody in the group"), m_names.role(grant.roleId), grant.scope,
+        return grantEffect(tr("Everyone in the group"), m_names.role(grant.roleId), grant.scope,
                            std::cref(m_names));
     }
 
@@ -439,17 +441,17 @@ QDialog *changeGrantEnd(Session &session, const UserRole &grant, const NameDirec
     // Granting again moves the end.
     auto *form = new RecordForm<UserRole>(
         u"grantEndDialog"_s,
-        tr("Set the end of “%1” for %2")
+        tr("Set the end date of the “%1” role for %2")
             .arg(oneLine(names.nameOf(grant.roleId)), oneLine(holderAddress(grant, names))),
-        tr("&Set end"), {.userId = grant.userId, .roleId = grant.roleId, .scope = grant.scope},
+        tr("&Set end date"), {.userId = grant.userId, .roleId = grant.roleId, .scope = grant.scope},
         parent);
     form->setSubheading(withCapitalStart(grantPlace(grant.scope, names)));
-    addGrantEnd(*form,
-                {.placeholder = tr("Choose a duration, or type a last day such as 2027-01-10"),
-                 .whenEmpty = tr("Enter the last day, or choose “No end”.")});
+    addGrantEnd(*form, {.placeholder = tr("Choose a duration, or type an end date like 2027-01-10"),
+                        .whenEmpty = tr("Enter an end date, or choose “No end”.")});
     const QString before =
-        grant.endsAt ? tr("So far, the role lasts until %1.").arg(api::grantEndText(*grant.endsAt))
-                     : tr("So far, the role has no end.");
+        grant.endsAt
+            ? tr("The role is currently valid until %1.").arg(api::grantEndText(*grant.endsAt))
+            : tr("The role currently has no end date.");
     form->showEffectOf([before](const UserRole &typed) {
         return RuleEffect{typed.endsAt || typed.neverEnds ? grantEndEffect(typed) : before};
     });

@@ -35,16 +35,16 @@ public:
         : FormFields(ofUser, tr("Invite people"), tr("&Invite people"), parent)
     {
         setObjectName(u"inviteDialog"_s);
-        sendButton().setToolTip(tr("Press Ctrl+Enter in a field to do the same"));
+        sendButton().setToolTip(tr("Or press Ctrl+Enter in any field"));
         m_addresses->setObjectName(u"email"_s);
         m_addresses->setTabChangesFocus(true);
         m_addresses->setFixedHeight(fontMetrics().height() * 4 + spacing::three);
         m_addresses->setPlaceholderText(u"Ben Okafor <ben@example.org>, dora@example.org"_s);
-        m_addresses->setToolTip(tr("Type addresses, or paste them from a mail program"));
+        m_addresses->setToolTip(tr("Type email addresses, or paste them from your email client"));
         addField(u"/email"_s, tr("&People"), m_addresses);
         m_role->addItem(tr("No role"));
         add(u"role_id"_s, tr("&Role"), m_role, &QComboBox::currentIndexChanged,
-            {.tip = tr("For a role in one folder, grant it after the invitation")},
+            {.tip = tr("To limit a role to one folder, grant it after sending the invitation")},
             {.read = [this](InviteInput &input) {
                 input.role = m_roles.at(static_cast<std::size_t>(m_role->currentIndex()));
             }});
@@ -78,9 +78,8 @@ protected:
     [[nodiscard]] QString status() const override
     {
         const auto left = static_cast<int>(untouched().size());
-        return left == 0
-                   ? QString()
-                   : tr("%1 not copied yet.").arg(counted(left, tr("link is"), tr("links are")));
+        return left == 0 ? QString()
+                         : tr("%1 not copied yet.").arg(counted(left, tr("link"), tr("links")));
     }
 
 private:
@@ -89,8 +88,9 @@ private:
         if (input.role)
             return grantEffect(tr("Each person"), input.role, {}, {});
         return {m_hasProvider
-                    ? tr("Each person gets roles from the groups of your identity provider.")
-                    : tr("Without a role, a person can sign in, but do nothing else.")};
+                    ? tr("Each person will receive roles based on their groups in your identity "
+                         "provider.")
+                    : tr("People without a role can sign in but cannot do anything else.")};
     }
 
     void offerRoles(const std::vector<api::Role> &roles)
@@ -128,7 +128,7 @@ private:
         const auto take = [this, person](client::ApiResult<client::NewInvitation> response) {
             if (!response) {
                 m_failed.append(addressLine(person));
-                m_causes.append(tr("%1 is not invited: %2")
+                m_causes.append(tr("Could not invite %1: %2")
                                     .arg(oneLine(person.email), problemText(response.error())));
             } else if (!response->url.isEmpty()) {
                 m_links.emplace_back(person, std::move(response->url));
@@ -151,13 +151,13 @@ private:
 
     void showLinks()
     {
-        showResult(
-            {.heading = tr("%1 invited")
-                            .arg(counted(static_cast<int>(m_links.size()), tr("person is"),
-                                         tr("people are"))),
-             .subheading = tr("This server sends no mail. Give each person their link. It works "
-                              "once, for 3 days."),
-             .afterLock = tr("The links were wiped. Invite those again who have not got theirs.")});
+        showResult({.heading = tr("%1 invited")
+                                   .arg(counted(static_cast<int>(m_links.size()), tr("person"),
+                                                tr("people"))),
+                    .subheading = tr("This server does not send email. Give each person their "
+                                     "link. Each link can be used once and is valid for 3 days."),
+                    .afterLock = tr("The links can no longer be shown. Re-invite anyone who did "
+                                    "not receive theirs.")});
         for (auto &[person, url] : std::exchange(m_links, {})) {
             const QString address = oneLine(person.email);
             const QString name =
@@ -166,7 +166,7 @@ private:
             if (name != address)
                 title.add(u"   "_s + address, Emphasis::Muted);
             addItem({.kind = OnceItem::Kind::Link,
-                     .name = tr("Link of %1").arg(address),
+                     .name = tr("Link for %1").arg(address),
                      .title = title,
                      .badge = {.person = name}},
                     std::move(url));

@@ -140,18 +140,21 @@ knownValueActions(Session &session, const QString &name,
         return formFor(
             [&ids](const KnownValue &row) { return ids.contains(core::toText(row.id)); });
     };
-    return {{.name = u"requestNewValues"_s,
-             .text = tr("&Request new values…"),
-             .what = tr("Opens one form for the known keys of the selected secrets (Enter)"),
-             .dialog = formForSelected,
-             .isPossible = [=](const KnownValue &row) { return mayRequest && row.mayBeInUse(); },
-             .isUsual = true},
-            {.name = u"requestAll"_s,
-             .text = tr("Request for &all…"),
-             .what = tr("Opens one form for all secrets with a value for which no change waits"),
-             .dialog = [formFor](const KnownValue &, QWidget *) { return formFor(needsNewValue); },
-             .isPossible = [=](const KnownValue &row) { return mayRequest && needsNewValue(row); },
-             .isForAll = true}};
+    return {
+        {.name = u"requestNewValues"_s,
+         .text = tr("&Request new values…"),
+         .what = tr(
+             "Replace the values this user knows in the selected secrets, all in one form (Enter)"),
+         .dialog = formForSelected,
+         .isPossible = [=](const KnownValue &row) { return mayRequest && row.mayBeInUse(); },
+         .isUsual = true},
+        {.name = u"requestAll"_s,
+         .text = tr("Request &all…"),
+         .what = tr(
+             "Replace all values this user knows in one form, except those with a pending change"),
+         .dialog = [formFor](const KnownValue &, QWidget *) { return formFor(needsNewValue); },
+         .isPossible = [=](const KnownValue &row) { return mayRequest && needsNewValue(row); },
+         .isForAll = true}};
 }
 
 } // namespace
@@ -181,10 +184,10 @@ std::vector<Column<KnownValue>> knownValueColumns()
          .tone =
              [](const KnownValue &row) { return row.mayBeInUse() ? Tone::Warning : Tone::Good; }},
         {.id = u"open_change"_s,
-         .title = tr("Open change"),
+         .title = tr("Pending change"),
          .text =
              [](const KnownValue &row) {
-                 return row.openChangeId ? tr("change waits") : QString();
+                 return row.openChangeId ? tr("change pending") : QString();
              },
          .width = 112,
          .exact =
@@ -192,7 +195,7 @@ std::vector<Column<KnownValue>> knownValueColumns()
                  return row.openChangeId ? core::toText(*row.openChangeId) : QString();
              }},
         {.id = u"known_by"_s,
-         .title = tr("Known by"),
+         .title = tr("Known via"),
          .text = [](const KnownValue &row) { return row.knownBy.text(); },
          .width = 96},
         timeColumn(u"known_at"_s, tr("Known since"), 112, &KnownValue::knownAt)};
@@ -213,12 +216,12 @@ QWidget *knownValuesNote(const PageContext &context, const api::User &user, QWid
         note->showMessage(Tone::Info, tr("An auditor can see which values %1 knows.").arg(name));
         return note;
     }
-    note->showMessage(Tone::Info, tr("The server looks for values that %1 knows…").arg(name));
+    note->showMessage(Tone::Info, tr("Looking for values that %1 knows…").arg(name));
     fetchKnownPage(
         context.session, user.id, {.limit = 1}, note, [=](const KnownValuesResponse &page) {
             if (!page)
                 return note->showMessage(Tone::Warning,
-                                         tr("The values that %1 knows cannot be counted. %2")
+                                         tr("Could not count the values that %1 knows. %2")
                                              .arg(name, problemText(page.error())));
             showKnownSummary(*note, *page, page->items.empty() ? QString() : tr("&Show them…"));
         });
@@ -259,7 +262,7 @@ QDialog *showKnownValues(const PageContext &context, const api::User &user, QWid
         .many = tr("values"),
         .empty = {.icon = u"reveal"_s,
                   .title = tr("No values"),
-                  .detail = tr("The server has no record of a value that %1 knows.").arg(name)},
+                  .detail = tr("The server has no record of %1 knowing any values.").arg(name)},
         .columns = knownValueColumns(),
         .list = list,
         .actions = knownValueActions(context.session, name, rows, dialog, result)};
@@ -267,7 +270,7 @@ QDialog *showKnownValues(const PageContext &context, const api::User &user, QWid
         new RecordPanel<KnownValue>(u"knownRows"_s, tr("Known values"), std::move(record), dialog);
     QVBoxLayout &column = fillListDialog(
         *dialog, *panel, panel->buttons(), nullptr,
-        {.title = tr("Values that %1 knows").arg(name), .close = tr("Closes this list (Esc)")},
+        {.title = tr("Values known to %1").arg(name), .close = tr("Close this list (Esc)")},
         {1120, 520});
     column.insertWidget(1, summary);
     column.insertWidget(3, result);

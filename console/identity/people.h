@@ -67,7 +67,7 @@ template <typename T> RecordAction<T> invitation(Session &session)
     return {
         .name = QStringLiteral("invitePeople"),
         .text = tr("In&vite people…"),
-        .what = tr("Each colleague gets a link with which to sign in"),
+        .what = tr("Each colleague will receive a sign-in link"),
         .dialog = [&session](const T &, QWidget *parent) { return invitePeople(session, parent); },
         .place = ActionPlace::Header};
 }

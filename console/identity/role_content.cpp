@@ -38,7 +38,7 @@ CardLine holderLine(Session &session, const UserRole &grant, ObjectPage &page)
 {
     const QString address = oneLine(holderAddress(grant, page.names()));
     const QString name = grant.userDisplayName.isEmpty() ? address : oneLine(grant.userDisplayName);
-    CardLine line{.name = tr("Holder"),
+    CardLine line{.name = tr("Member"),
                   .badge = {.person = name},
                   .actions = grantLinks(session, page, grant)};
     line.title.add(name, Emphasis::Bold);
@@ -55,11 +55,11 @@ CardLine holderLine(Session &session, const UserRole &grant, ObjectPage &page)
 Section holderSection(Session &session, const Role &role, const Loaded<HolderPage> &grants,
                       ObjectPage &page)
 {
-    Section section{.name = u"holders"_s, .title = tr("Who has it"), .text = grants.text};
+    Section section{.name = u"holders"_s, .title = tr("Who has this role"), .text = grants.text};
     if (!grants)
         return section;
     if (grants->items.empty()) {
-        section.text = tr("No user has this role.");
+        section.text = tr("No users have this role.");
         return section;
     }
     for (const UserRole &grant : grants->items)
@@ -67,24 +67,23 @@ Section holderSection(Session &session, const Role &role, const Loaded<HolderPag
     const Callback showAll = page.opening([&session, &page, role](QWidget *parent) {
         return refreshingAfter(showHolders(session, page.names(), role, parent), page);
     });
-    section.action = {
-        .name = u"allHolders"_s,
-        .text = tr("Search holders…"),
-        .run = showAll,
-        .what = tr("Lists all holders and who has granted their role, also for an export")};
+    section.action = {.name = u"allHolders"_s,
+                      .text = tr("Search members…"),
+                      .run = showAll,
+                      .what = tr("List or export everyone with this role and who granted it")};
     if (!grants->nextCursor.isEmpty())
-        section.rest = {{.name = tr("More holders"),
-                         .text = Sentence().addLink(tr("Show all holders…"), showAll)}};
+        section.rest = {{.name = tr("More members"),
+                         .text = Sentence().addLink(tr("Show all members…"), showAll)}};
     return section;
 }
 
 /// Has only its heading if no group has the role.
 Section groupSection(Session &session, const Role &role, ObjectPage &page)
 {
-    Section section{.name = u"groups"_s, .title = tr("Groups that have it")};
+    Section section{.name = u"groups"_s, .title = tr("Groups with this role")};
     if (!holdsEverywhere(session, model::permissions::userEdit) &&
         !holdsEverywhere(session, model::permissions::auditRead)) {
-        section.text = tr("You may not see which groups have this role.");
+        section.text = tr("You do not have permission to see which groups have this role.");
         return section;
     }
     const auto grants = loadAll<api::GroupRole>(
@@ -112,13 +111,13 @@ Section groupSection(Session &session, const Role &role, ObjectPage &page)
     section.action = {.name = u"allGroupRoles"_s,
                       .text = tr("Show all groups…"),
                       .run = showAll,
-                      .what = tr("Lists the roles of all groups, to search or export them")};
+                      .what = tr("Search or export the roles of all groups")};
     return section;
 }
 
 Section permissionSection(const Role &role)
 {
-    Section section{.name = u"permissions"_s, .title = tr("What it allows")};
+    Section section{.name = u"permissions"_s, .title = tr("What this role allows")};
     std::vector<model::PermissionSubject> subjects = model::permissionSubjects();
     QStringList newer = role.permissions;
     newer.removeIf([](const QString &key) { return model::findPermission(key) != nullptr; });
@@ -162,7 +161,7 @@ void addNeeds(Sentence &sentence, const api::Workflow &workflow, const Role &rol
     sentence.add(u"."_s);
     if (workflow.emergencyRoleId == role.id)
         sentence.add(tr(" In an emergency, "))
-            .add(tr("1 of %1").arg(oneLine(role.name)), Emphasis::Bold)
+            .add(tr("1 approval from %1").arg(oneLine(role.name)), Emphasis::Bold)
             .add(tr(" is enough."));
 }
 
@@ -194,7 +193,7 @@ Section ruleSection(Session &session, const Role &role, ObjectPage &page)
     const auto policies = loadAll<api::Policy>(
         page, u"policies"_s, callOf(session, &BrokerApis::rules, &RuleApi::policies));
     Section section{.name = u"rules"_s,
-                    .title = tr("Rules that need it"),
+                    .title = tr("Rules that require this role"),
                     .text = workflows ? policies.text : workflows.text};
     if (!workflows || !policies)
         return section;
@@ -215,15 +214,15 @@ Section ruleSection(Session &session, const Role &role, ObjectPage &page)
             continue;
         CardLine line{.name = tr("Workflow"),
                       .badge = {.icon = u"workflow"_s},
-                      .title = tr("The workflow “%1” needs ").arg(oneLine(workflow.name))};
+                      .title = tr("Workflow “%1” needs ").arg(oneLine(workflow.name))};
         addNeeds(line.title, workflow, role, names);
         section.lines.push_back(line);
     }
     if (section.lines.empty())
         section.text = role.permissions.contains(model::permissions::secretApprove)
-                           ? tr("No rule names this role. Its holders can approve where any "
-                                "approver is enough.")
-                           : tr("No rule names this role.");
+                           ? tr("No rules require this role. Its members can approve requests "
+                                "under rules that accept any approver.")
+                           : tr("No rules require this role.");
     return section;
 }
 
@@ -240,7 +239,7 @@ QString roleSummary(const Role &role, const Loaded<HolderPage> &grants)
     if (count > 0 && grants && grants->nextCursor.isEmpty() &&
         std::ranges::all_of(grants->items, isPlain))
         return tr("%1 can %2.").arg(counted(count, tr("person"), tr("people")), abilities);
-    return tr("This role lets its holders %1.").arg(abilities);
+    return tr("People with this role can %1.").arg(abilities);
 }
 
 } // namespace
@@ -254,7 +253,7 @@ bool namesRole(const api::Workflow &workflow, const QUuid &roleId)
 DetailContent roleContent(Session &session, const Role &role, ObjectPage &page)
 {
     constexpr int holdersAtFirst = 8;
-    Loaded<HolderPage> grants{.text = tr("You may not see who has this role.")};
+    Loaded<HolderPage> grants{.text = tr("You do not have permission to see who has this role.")};
     if (seesHolders(session))
         grants = page.load<HolderPage>(u"holders"_s, [&](QObject *context, const auto &done) {
             fetchHolders(session, page.names(), role.id, holdersAtFirst, context, done);
@@ -265,8 +264,8 @@ DetailContent roleContent(Session &session, const Role &role, ObjectPage &page)
         .sections = {holderSection(session, role, grants, page), groupSection(session, role, page),
                      permissionSection(role), ruleSection(session, role, page)},
         .details = {{tr("Permissions"), role.permissions.join(u", "_s), true},
-                    {tr("Type"), role.isSystem ? tr("built-in, cannot be removed") : tr("custom")},
-                    {tr("Last changed"), exactText(role.updatedAt)}}};
+                    {tr("Type"), role.isSystem ? tr("built-in (cannot be removed)") : tr("custom")},
+                    {tr("Last updated"), exactText(role.updatedAt)}}};
 }
 
 } // namespace sb::console

@@ -76,9 +76,9 @@ Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 {
     return {.title = tr("Revoke this role?"),
             .what = (givingGroups(grant).isEmpty()
-                         ? tr("%1 loses this grant of the role “%2” (%3) at once.")
-                         : tr("%1 keeps the role “%2” (%3), because a group gives it, too. Only "
-                              "the direct grant ends."))
+                         ? tr("%1 will immediately lose this grant of the “%2” role (%3).")
+                         : tr("%1 will keep the “%2” role (%3) through a group. Only the direct "
+                              "grant will be revoked."))
                         .arg(oneLine(holderAddress(grant, names)),
                              oneLine(names.nameOf(grant.roleId)), grantPlace(grant.scope, names)),
             .action = tr("&Revoke role")};
@@ -86,14 +86,12 @@ Confirmation revocation(const UserRole &grant, const NameDirectory &names)
 
 Confirmation revocation(const GroupRole &role, const NameDirectory &names)
 {
-    return {
-        .title = tr("Revoke this role?"),
-        .what =
-            tr("The members of “%1” lose the role “%2” (%3) at once. Roles that they have from a "
-               "user or from another group stay.")
-                .arg(oneLine(role.group), oneLine(names.nameOf(role.roleId)),
-                     grantPlace(role.scope, names)),
-        .action = tr("&Revoke role")};
+    return {.title = tr("Revoke this role?"),
+            .what = tr("Members of “%1” will immediately lose the “%2” role (%3). They will keep "
+                       "any roles granted directly or through another group.")
+                        .arg(oneLine(role.group), oneLine(names.nameOf(role.roleId)),
+                             grantPlace(role.scope, names)),
+            .action = tr("&Revoke role")};
 }
 
 std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDirectory &names)
@@ -106,19 +104,19 @@ std::vector<RecordAction<UserRole>> grantActions(Session &session, const NameDir
     };
     return {
         {.name = u"setGrantEnd"_s,
-         .text = tr("Set &end…"),
-         .what = tr("Moves or removes the end of this role"),
+         .text = tr("Set &end date…"),
+         .what = tr("Change or remove this grant's end date"),
          .dialog = [&](const UserRole &grant,
                        QWidget *parent) { return changeGrantEnd(session, grant, names, parent); },
-         .notice = always(tr("The end was set.")),
+         .notice = always(tr("End date updated.")),
          .isPossible = isRevocable},
         reportingAccess<UserRole>(
             {.name = u"revokeGrant"_s,
              .text = tr("&Revoke…"),
-             .what = tr("The user loses the permissions at once"),
+             .what = tr("The user will lose these permissions immediately"),
              .question = [&](const UserRole &grant) { return revocation(grant, names); },
              .call = callById(session, &BrokerApis::roles, &client::RoleApi::revoke),
-             .notice = always(tr("The grant was removed.")),
+             .notice = always(tr("Grant revoked.")),
              .isPossible = isRevocable,
              .isDangerous = true})};
 }
@@ -156,11 +154,11 @@ QString grantTerm(const UserRole &grant)
     if (outlastsItsGroup(grant))
         return tr("kept from a former group");
     if (const QString groups = oneLine(givingGroups(grant)); !groups.isEmpty())
-        return (grant.fromGroup ? tr("from group %1") : tr("no end, also from group %1"))
+        return (grant.fromGroup ? tr("from group %1") : tr("no end date, also from group %1"))
             .arg(groups);
     return grant.endsAt      ? tr("until %1").arg(api::grantEndText(*grant.endsAt))
            : grant.fromGroup ? tr("from a group")
-                             : tr("no end");
+                             : tr("no end date");
 }
 
 QString holderAddress(const UserRole &grant, const NameDirectory &names)
@@ -187,10 +185,10 @@ std::vector<Action> grantLinks(Session &session, ObjectPage &page, const GroupRo
         reportingAccess<GroupRole>(
             {.name = u"revokeGroupRole"_s,
              .text = tr("Revoke…"),
-             .what = tr("The members of the group lose the permissions at once"),
+             .what = tr("Group members will lose these permissions immediately"),
              .question = [&page](const GroupRole &role) { return revocation(role, page.names()); },
              .call = callById(session, &BrokerApis::groupRoles, &client::GroupRoleApi::remove),
-             .notice = always(tr("The grant was removed."))}))};
+             .notice = always(tr("Grant revoked."))}))};
 }
 
 void fetchHolders(Session &session, NameDirectory &names, const QUuid &roleId,
@@ -223,7 +221,7 @@ Record<UserRole> holders(Session &session, NameDirectory &names, const QUuid &ro
             .many = tr("grants"),
             .empty = {.icon = u"assignment"_s,
                       .title = tr("No grants"),
-                      .detail = tr("No user has this role.")},
+                      .detail = tr("No users have this role.")},
             .columns = holderColumns(names),
             .list =
                 [&session, &names, roleId](const client::PageRequest &, QObject *context,
@@ -241,8 +239,8 @@ QDialog *showHolders(Session &session, NameDirectory &names, const api::Role &ro
                                             holders(session, names, role.id), dialog);
     fillListDialog(*dialog, *panel, panel->buttons(),
                    panel->buttons().empty() ? nullptr : panel->buttons().back(),
-                   {.title = tr("Who has the role “%1”").arg(oneLine(role.name)),
-                    .close = tr("Returns to the role (Esc)")},
+                   {.title = tr("Who has the “%1” role").arg(oneLine(role.name)),
+                    .close = tr("Go back to the role (Esc)")},
                    {1120, 520});
     QObject::connect(&names, &NameDirectory::changed, panel,
                      [panel] { panel->rows().refreshTexts(); });
@@ -277,8 +275,8 @@ QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)
         .one = tr("group role"),
         .many = tr("group roles"),
         .empty = {.icon = u"group"_s,
-                  .title = tr("No group has a role"),
-                  .detail = tr("Everybody in a group of your identity provider can have a role.")},
+                  .title = tr("No group roles"),
+                  .detail = tr("You can grant a role to everyone in an identity provider group.")},
         .columns = groupRoleColumns(std::cref(names)),
         .list = [&session](const client::PageRequest &, QObject *context,
                            const client::ResponseCallback<client::Page<GroupRole>> &done) {
@@ -289,7 +287,7 @@ QDialog *showGroupRoles(Session &session, NameDirectory &names, QWidget *parent)
     auto *panel =
         new RecordPanel<GroupRole>(u"groupRoles"_s, tr("Group roles"), std::move(record), dialog);
     fillListDialog(*dialog, *panel, {}, nullptr,
-                   {.title = tr("Roles of all groups"), .close = tr("Returns to the role (Esc)")},
+                   {.title = tr("All group roles"), .close = tr("Go back to the role (Esc)")},
                    {1120, 520});
     QObject::connect(&names, &NameDirectory::changed, panel,
                      [panel] { panel->rows().refreshTexts(); });

@@ -37,7 +37,7 @@ std::vector<Column<Role>> roleColumns()
          .exact = [](const Role &role) { return role.permissions.join(u' '); }},
         textColumn(u"description"_s, tr("Description"), 240, &Role::description),
         textColumn(u"origin"_s, tr("Type"), 88, originText),
-        timeColumn(u"updated"_s, tr("Last changed"), 136, &Role::updatedAt)};
+        timeColumn(u"updated"_s, tr("Last updated"), 136, &Role::updatedAt)};
 }
 
 /// A role without permissions is there for its rules, so they are counted.
@@ -54,13 +54,13 @@ QString rolePurpose(const Role &role, const NameDirectory &names)
             rules += static_cast<int>(names.policiesOf(id).size());
     }
     return rules == 0 ? allowed
-                      : tr("%1. Named in %2").arg(allowed, counted(rules, tr("rule"), tr("rules")));
+                      : tr("%1. Used in %2").arg(allowed, counted(rules, tr("rule"), tr("rules")));
 }
 
 ListRow roleRow(const Role &role, const NameDirectory &names)
 {
     return {.kind = RowKind::TwoLines,
-            .group = role.isSystem ? tr("Built in") : tr("Custom roles"),
+            .group = role.isSystem ? tr("Built-in roles") : tr("Custom roles"),
             .title = oneLine(role.name),
             .aside = !role.holderCount ? QString()
                      : *role.holderCount == 0
@@ -72,7 +72,7 @@ ListRow roleRow(const Role &role, const NameDirectory &names)
 Confirmation roleRemoval(const Role &role)
 {
     return {.title = tr("Remove role “%1”?").arg(oneLine(role.name)),
-            .what = tr("All users with this role lose its permissions at once."),
+            .what = tr("All users with this role will lose its permissions immediately."),
             .action = tr("&Remove role"),
             .name = role.name};
 }
@@ -85,39 +85,37 @@ std::vector<RecordAction<Role>> roleActions(Session &session, NameDirectory &nam
         reportingAccess<Role>(
             {.name = u"deleteRole"_s,
              .text = tr("Re&move…"),
-             .what = tr("Also removes it from all users"),
+             .what = tr("Remove the role and revoke it from all users"),
              .question = roleRemoval,
              .call = callById(session, &BrokerApis::roles, &client::RoleApi::remove),
-             .notice =
-                 [](const Role &role) { return tr("The role “%1” was removed.").arg(role.name); },
+             .notice = [](const Role &role) { return tr("Role “%1” removed.").arg(role.name); },
              .isShown = [=](const Role &role) { return mayEdit(role) && !role.isSystem; },
              .isDangerous = true}),
         {.name = u"grantGroupRole"_s,
          .text = tr("Add gro&up…"),
-         .what = tr("Grants the role to everybody in a group of your identity provider"),
+         .what = tr("Grant the role to everyone in an identity provider group"),
          .dialog = [&](const Role &role,
                        QWidget *parent) { return grantGroupRole(session, names, role.id, parent); },
-         .notice = always(
-             tr("The group has the role. Its members get it at the latest at their next sign-in.")),
+         .notice = always(tr("Role granted to the group. Members will have it the next time they "
+                             "sign in, if not sooner.")),
          .isShown = mayGrant},
         reportingAccess<Role>(
             {.name = u"editRole"_s,
              .text = tr("&Edit role…"),
-             .what = tr("Changes apply at once to all users with this role"),
+             .what = tr("Changes apply immediately to all users with this role"),
              .dialog = std::bind_front(editRole, std::ref(session)),
-             .notice =
-                 [](const Role &role) { return tr("The role “%1” was changed.").arg(role.name); },
+             .notice = [](const Role &role) { return tr("Role “%1” updated.").arg(role.name); },
              .isShown = mayEdit,
              .isUsual = true,
              .place = ActionPlace::Button}),
         {.name = u"grantRole"_s,
          .text = tr("&Add person…"),
-         .what = tr("Grants the role, at first in the scope that its holders share"),
+         .what = tr("Grant this role. Defaults to the scope shared by its current members"),
          .dialog =
              [&](const Role &role, QWidget *parent) {
                  return grantRole(session, names, {}, {role.id, role.name}, parent);
              },
-         .notice = always(tr("The role was granted.")),
+         .notice = always(tr("Role granted.")),
          .isShown = mayGrant,
          .place = ActionPlace::Main}};
 }
@@ -162,29 +160,30 @@ PageEntry rolesPage()
 
 Record<Role> roles(Session &session, NameDirectory &names)
 {
-    Record<Role> record{.one = tr("role"),
-                        .many = tr("roles"),
-                        .empty = {.title = tr("No roles"),
-                                  .detail = tr("A role is a set of permissions for users.")},
-                        .columns = roleColumns(),
-                        .searchHint = tr("Role or permission"),
-                        .row = [&names](const Role &role) { return roleRow(role, names); },
-                        .sections = std::bind_front(roleContent, std::ref(session)),
-                        .names = {Kind::Projects, Kind::Workflows, Kind::Policies},
-                        // The two groups need all roles at once.
-                        .list =
-                            [&session](client::PageRequest page, QObject *context,
-                                       client::ResponseCallback<client::Page<Role>> done) {
-                                page.limit = 1000;
-                                session.apis().roles.list(page, context, std::move(done));
-                            },
-                        .actions = roleActions(session, names)};
+    Record<Role> record{
+        .one = tr("role"),
+        .many = tr("roles"),
+        .empty = {.title = tr("No roles"),
+                  .detail = tr("A role is a set of permissions that you can grant to users.")},
+        .columns = roleColumns(),
+        .searchHint = tr("Role or permission"),
+        .row = [&names](const Role &role) { return roleRow(role, names); },
+        .sections = std::bind_front(roleContent, std::ref(session)),
+        .names = {Kind::Projects, Kind::Workflows, Kind::Policies},
+        // The two groups need all roles at once.
+        .list =
+            [&session](client::PageRequest page, QObject *context,
+                       client::ResponseCallback<client::Page<Role>> done) {
+                page.limit = 1000;
+                session.apis().roles.list(page, context, std::move(done));
+            },
+        .actions = roleActions(session, names)};
     if (session.may(model::permissions::roleEdit))
         record.creation = {.name = u"newRole"_s,
                            .text = tr("New &role…"),
-                           .what = tr("A set of permissions for users"),
+                           .what = tr("Create a set of permissions to grant to users"),
                            .dialog = std::bind_front(editRole, std::ref(session)),
-                           .notice = always(tr("The role was created."))};
+                           .notice = always(tr("Role created."))};
     if (session.may(model::permissions::userEdit))
         record.actions.push_back(invitation<Role>(session));
     return record;
@@ -199,15 +198,16 @@ FormDialog *editRole(Session &session, const Role &role, QWidget *parent)
     if (isNew) {
         form->line(
             u"name"_s, tr("&Name"), &Role::name,
-            {.tip = tr("Shown where the role is granted"), .whenEmpty = tr("Enter a name.")});
+            {.tip = tr("Shown wherever the role is granted"), .whenEmpty = tr("Enter a name.")});
     }
     form->line(u"description"_s, tr("&Description"), &Role::description,
-               {.tip = tr("Optional. Tells administrators what the role is for")});
+               {.tip = tr("Optional. Helps administrators understand what the role is for")});
     form->permissions(u"permissions"_s, tr("&Permissions"), &Role::permissions,
                       session.user().permissions,
                       {.tip = tr("You can only select permissions that you have yourself")});
-    form->addEffect(Tone::Info, isNew ? tr("Nobody has the role until you add a person or a group.")
-                                      : tr("Changes apply at once to everybody with this role."));
+    form->addEffect(Tone::Info,
+                    isNew ? tr("No one will have this role until you add a person or group.")
+                          : tr("Changes apply immediately to everyone with this role."));
     return form->start({.get = callOf(session, &BrokerApis::roles, &client::RoleApi::get),
                         .create = callOf(session, &BrokerApis::roles, &client::RoleApi::create),
                         .replace = callOf(session, &BrokerApis::roles, &client::RoleApi::replace)});

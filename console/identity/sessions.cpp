@@ -30,7 +30,7 @@ std::vector<Column<UserSession>> sessionColumns()
          .icon = [](const UserSession &row) { return row.isCurrent ? u"done"_s : QString(); }},
         textColumn(u"address"_s, tr("Address"), 128, &UserSession::address),
         timeColumn(u"used"_s, tr("Last used"), 128, &UserSession::lastUsedAt, tr("never")),
-        timeColumn(u"began"_s, tr("Began"), 128, &UserSession::createdAt),
+        timeColumn(u"began"_s, tr("Started"), 128, &UserSession::createdAt),
         textColumn(u"method"_s, tr("Signed in with"), 136, methodText)};
 }
 
@@ -48,13 +48,14 @@ void putInOrder(std::vector<UserSession> &sessions)
 
 Confirmation endOfOthers(bool isOwn, const QString &email)
 {
-    return {.title =
-                isOwn ? tr("End all other sessions?") : tr("End all sessions of %1?").arg(email),
-            .what = isOwn ? tr("All other programs must sign in again. Only this console stays "
-                               "signed in. API tokens stay valid.")
-                          : tr("The user must sign in again in every program. API tokens stay "
-                               "valid."),
-            .action = tr("&End sessions")};
+    return {
+        .title = isOwn ? tr("End all other sessions?") : tr("End all sessions for %1?").arg(email),
+        .what =
+            isOwn
+                ? tr("You will be signed out everywhere except this console. API tokens will stay "
+                     "valid.")
+                : tr("The user will have to sign in again everywhere. API tokens will stay valid."),
+        .action = tr("&End sessions")};
 }
 
 } // namespace
@@ -90,45 +91,45 @@ Record<UserSession> sessions(Session &session, const QUuid &userId, const QStrin
                 done(std::move(response));
             });
     };
-    return {.one = tr("session"),
-            .many = tr("sessions"),
-            .empty = {.icon = u"user"_s,
-                      .title = tr("No sessions"),
-                      .detail = tr("The user is not signed in anywhere.")},
-            .columns = sessionColumns(),
-            .list = list,
-            .actions = {{.name = u"endSession"_s,
-                         .text = tr("&End session…"),
-                         .what = tr("The program must sign in again"),
-                         .question = [](const UserSession &chosen) -> Confirmation {
-                             return {.title = tr("End this session?"),
-                                     .what = tr("%1 must sign in again. API tokens stay valid.")
-                                                 .arg(programText(chosen)),
-                                     .action = tr("&End session")};
-                         },
-                         .call =
-                             [&session, userId](const UserSession &chosen, QObject *context,
-                                                ResponseCallback<void> done) {
-                                 session.apis().userSessions.end(userId, chosen.id, context,
-                                                                 std::move(done));
-                             },
-                         // To end its own session, the user signs out.
-                         .isPossible = [](const UserSession &row) { return !row.isCurrent; },
-                         .isDangerous = true},
-                        {.name = u"endOtherSessions"_s,
-                         .text = isOwn ? tr("End &all others…") : tr("End &all…"),
-                         .what = isOwn ? tr("Only this console stays signed in")
-                                       : tr("The user must sign in again everywhere"),
-                         .question = [=](const UserSession &) { return endOfOthers(isOwn, email); },
-                         .call =
-                             [&session, userId](const UserSession &, QObject *context,
-                                                ResponseCallback<void> done) {
-                                 session.apis().userSessions.endOthers(userId, context,
-                                                                       std::move(done));
-                             },
-                         .isPossible = [](const UserSession &row) { return !row.isCurrent; },
-                         .isDangerous = true,
-                         .isForAll = true}}};
+    return {
+        .one = tr("session"),
+        .many = tr("sessions"),
+        .empty = {.icon = u"user"_s,
+                  .title = tr("No sessions"),
+                  .detail = tr("The user is not signed in anywhere.")},
+        .columns = sessionColumns(),
+        .list = list,
+        .actions = {
+            {.name = u"endSession"_s,
+             .text = tr("&End session…"),
+             .what = tr("Sign out of this session"),
+             .question = [](const UserSession &chosen) -> Confirmation {
+                 return {.title = tr("End this session?"),
+                         .what = tr("%1 will have to sign in again. API tokens will stay valid.")
+                                     .arg(programText(chosen)),
+                         .action = tr("&End session")};
+             },
+             .call =
+                 [&session, userId](const UserSession &chosen, QObject *context,
+                                    ResponseCallback<void> done) {
+                     session.apis().userSessions.end(userId, chosen.id, context, std::move(done));
+                 },
+             // To end its own session, the user signs out.
+             .isPossible = [](const UserSession &row) { return !row.isCurrent; },
+             .isDangerous = true},
+            {.name = u"endOtherSessions"_s,
+             .text = isOwn ? tr("End &all others…") : tr("End &all…"),
+             .what = isOwn ? tr("Sign out everywhere except this console")
+                           : tr("Sign the user out everywhere"),
+             .question = [=](const UserSession &) { return endOfOthers(isOwn, email); },
+             .call =
+                 [&session, userId](const UserSession &, QObject *context,
+                                    ResponseCallback<void> done) {
+                     session.apis().userSessions.endOthers(userId, context, std::move(done));
+                 },
+             .isPossible = [](const UserSession &row) { return !row.isCurrent; },
+             .isDangerous = true,
+             .isForAll = true}}};
 }
 
 QDialog *showOwnSessions(Session &session, QWidget *parent)
@@ -138,7 +139,7 @@ QDialog *showOwnSessions(Session &session, QWidget *parent)
     auto *panel = new RecordPanel<UserSession>(u"sessions"_s, tr("Sessions"),
                                                sessions(session, session.user().id, {}), dialog);
     fillListDialog(*dialog, *panel, panel->buttons(), panel->buttons().front(),
-                   {.title = tr("My sessions"), .close = tr("Returns to the page (Esc)")},
+                   {.title = tr("My sessions"), .close = tr("Close this window (Esc)")},
                    {880, 420});
     panel->reload();
     return dialog;

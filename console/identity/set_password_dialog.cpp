@@ -16,13 +16,14 @@ SetPasswordDialog::SetPasswordDialog(Session &session, const api::User &user, QW
     setObjectName(u"setPasswordDialog"_s);
     m_password->setObjectName(u"password"_s);
     m_again->setObjectName(u"again"_s);
-    addField(
-        u"/password"_s, tr("&Password"), m_password,
-        tr("At least %1 characters. Not the user's e-mail address.").arg(minPasswordCharacters));
-    addField(u"/again"_s, tr("&Repeat password"), m_again);
-    m_again->setToolTip(tr("Detects typing errors"));
-    addEffect(Tone::Warning, tr("This ends all sessions and API tokens of the user, who must "
-                                "choose another password at the next sign-in."));
+    addField(u"/password"_s, tr("&Password"), m_password,
+             tr("Must be at least %1 characters and cannot be the user's email address.")
+                 .arg(minPasswordCharacters));
+    addField(u"/again"_s, tr("Confi&rm password"), m_again);
+    m_again->setToolTip(tr("Enter it again to catch typos"));
+    addEffect(Tone::Warning,
+              tr("This will end all of the user's sessions and revoke their API tokens. They will "
+                 "have to choose a new password at their next sign-in."));
     setTone(sendButton(), u"danger"_s);
     m_password->setFocus();
 }
@@ -36,7 +37,7 @@ void SetPasswordDialog::send()
     const core::SecretBytes password = m_password->take();
     const core::SecretBytes again = m_again->take();
     if (password.view() != again.view())
-        return showFault(u"/again"_s, tr("The passwords differ. Enter both again."));
+        return showFault(u"/again"_s, tr("The passwords do not match. Enter both again."));
     QObject *context = call().start();
     m_session.apis().users.setPassword(m_userId, password, context, closing<void>());
 }

@@ -19,7 +19,7 @@ bool isOver(const ApiToken &token)
 
 QString tokenPermissionsText(const ApiToken &token)
 {
-    return token.hasAllPermissions ? tr("all permissions of the user")
+    return token.hasAllPermissions ? tr("all of the user's permissions")
                                    : token.permissions.join(u", "_s);
 }
 
@@ -40,23 +40,24 @@ public:
     NewTokenDialog(Session &session, const api::User &user, QWidget *parent)
         : FormFields(session, tr("Create API token for %1").arg(oneLine(user.email)),
                      tr("&Create token"), parent),
-          m_userId(user.id), m_all(new QCheckBox(tr("&All that the user has now"), this))
+          m_userId(user.id),
+          m_all(new QCheckBox(tr("&All of the user's current permissions"), this))
     {
         using api::NewApiToken;
         setObjectName(u"newTokenDialog"_s);
         m_all->setObjectName(u"all"_s);
         m_all->setChecked(true);
         QLineEdit *name = line(u"name"_s, tr("&Name"), &NewApiToken::name,
-                               {.tip = tr("Says which program uses the token"),
-                                .placeholder = tr("For example ci-deploy"),
+                               {.tip = tr("Identifies the program that uses the token"),
+                                .placeholder = tr("For example, ci-deploy"),
                                 .whenEmpty = tr("Enter a name.")});
         duration(u"expires_in_seconds"_s, tr("E&xpires after"), &NewApiToken::lifetimeSeconds,
-                 {.tip = tr("Programs cannot use the token after that")});
-        addRow(tr("Permissions"), m_all, tr("A role that the user gets later needs a new token."));
+                 {.tip = tr("The token stops working after this time")});
+        addRow(tr("Permissions"), m_all, tr("Roles granted later will not apply to this token."));
         PermissionPicker *only =
             permissions(u"permissions"_s, tr("&Only these"), &NewApiToken::permissions,
                         session.user().permissions,
-                        {.hint = tr("The token never has more permissions than its user.")});
+                        {.hint = tr("A token never has more permissions than its user.")});
         setFieldVisible(*only, false);
         connect(m_all, &QCheckBox::toggled, this, [this, only](bool isAll) {
             setFieldVisible(*only, !isAll);
@@ -65,8 +66,9 @@ public:
         showEffectOf([this, who = oneLine(user.name())](const NewApiToken &token) -> RuleEffect {
             if (isShowing())
                 return {};
-            return {tr("Whoever has the token can act as %1 with these permissions, for %2.")
-                        .arg(who, durationText(token.lifetimeSeconds))};
+            return {
+                tr("Anyone with this token can act as %1, with these permissions, for the next %2.")
+                    .arg(who, durationText(token.lifetimeSeconds))};
         });
         constexpr std::int64_t month = 30 * 86'400;
         fillFields({.lifetimeSeconds = month});
@@ -89,10 +91,10 @@ protected:
                     return fail(response.error());
                 Q_EMIT made(response->token.id);
                 showResult({.heading = tr("API token created"),
-                            .subheading = tr("Programs send it in the HTTP header “Authorization: "
-                                             "Bearer <token>”. You cannot see it again."),
-                            .afterLock = tr("The token was wiped. If you have not stored it, "
-                                            "revoke it and create a new one.")});
+                            .subheading = tr("Send this token in the HTTP header “Authorization: "
+                                             "Bearer <token>”. It will not be shown again."),
+                            .afterLock = tr("The token can no longer be shown. If you did not save "
+                                            "it, revoke it and create a new one.")});
                 addItem({.name = oneLine(response->token.name)}, std::move(response->secret));
             });
     }
@@ -119,25 +121,26 @@ Record<ApiToken> tokens(Session &session, const api::User &user)
         .empty = {.icon = u"secret"_s,
                   .title = tr("No tokens"),
                   .detail = mayMake ? tr("Programs use tokens to call the API.")
-                                    : tr("Only the user can create a personal token.")},
+                                    : tr("Personal tokens can only be created by their owner.")},
         .columns = tokenColumns(),
         .list = callOf(session, &BrokerApis::users, &client::UserApi::tokens, user.id),
-        .actions = {{.name = u"revokeToken"_s,
-                     .text = tr("&Revoke…"),
-                     .what = tr("Programs can no longer use it"),
-                     .question = [](const ApiToken &token) -> Confirmation {
-                         return {.title = tr("Revoke token “%1”?").arg(oneLine(token.name)),
-                                 .what = tr("Programs that use this token can no longer call the "
-                                            "API."),
-                                 .action = tr("&Revoke token")};
-                     },
-                     .call =
-                         [&session, owner = user.id](const ApiToken &token, QObject *context,
-                                                     client::ResponseCallback<void> done) {
-                             session.apis().users.revokeToken(owner, token.id, context,
-                                                              std::move(done));
-                         },
-                     .isDangerous = true}}};
+        .actions = {
+            {.name = u"revokeToken"_s,
+             .text = tr("&Revoke…"),
+             .what = tr("Programs will no longer be able to use this token"),
+             .question = [](const ApiToken &token) -> Confirmation {
+                 return {
+                     .title = tr("Revoke token “%1”?").arg(oneLine(token.name)),
+                     .what =
+                         tr("Programs that use this token will no longer be able to call the API."),
+                     .action = tr("&Revoke token")};
+             },
+             .call =
+                 [&session, owner = user.id](const ApiToken &token, QObject *context,
+                                             client::ResponseCallback<void> done) {
+                     session.apis().users.revokeToken(owner, token.id, context, std::move(done));
+                 },
+             .isDangerous = true}}};
     if (mayMake)
         record.creation = {.name = u"newToken"_s,
                            .text = tr("&Create token…"),

@@ -76,20 +76,20 @@ QDialog *newTrust(Session &session, const api::User &account, QWidget *parent)
                                        tr("&Create trust"), {}, parent);
     form->line(
         u"name"_s, tr("&Name"), &Trust::name,
-        {.hint = tr("Name the pipeline, for example deploy."), .whenEmpty = tr("Enter a name.")});
+        {.hint = tr("The pipeline's name, such as deploy."), .whenEmpty = tr("Enter a name.")});
     form->line(u"issuer"_s, tr("&Issuer"), &Trust::issuer,
-               {.hint = tr("For GitHub, https://token.actions.githubusercontent.com. For GitLab, "
-                           "its address."),
+               {.hint = tr("For GitHub, use https://token.actions.githubusercontent.com. For "
+                           "GitLab, use your GitLab address."),
                 .whenEmpty = tr("Enter the issuer of the pipeline's tokens.")});
     addTrustLines(*form, u"claims"_s, tr("C&laims"), &Trust::claims, typedClaims,
-                  {.hint = tr("One NAME=VALUE on each line. A repeated name means “or”. One claim "
-                              "must name the pipeline: %1. Prefer an ID.")
+                  {.hint = tr("One NAME=VALUE per line. Repeat a name to allow any of its values. "
+                              "One claim must identify the pipeline: %1. Use an ID if you can.")
                                .arg(core::alternatives(api::claimsOfPipelines())),
                    .placeholder = u"repository_id=456789"_s,
-                   .whenEmpty = tr("Enter a claim that names the pipeline.")});
-    form->addEffect(Tone::Info, tr("Each pipeline with these claims can sign in as this account, "
-                                   "with the permissions that the account has today."));
-    form->fold(tr("For an issuer that the server cannot reach"), tr("Public keys"));
+                   .whenEmpty = tr("Enter a claim that identifies the pipeline.")});
+    form->addEffect(Tone::Info, tr("Any pipeline with these claims will be able to sign in as this "
+                                   "account, using the account's current permissions."));
+    form->fold(tr("Use this if the server cannot reach the issuer"), tr("Public keys"));
     addTrustLines(*form, u"keys"_s, tr("&Keys"), &Trust::keys, typedKeys,
                   {.hint = tr("Optional. The issuer's public keys as JSON. Leave empty if the "
                               "server can reach the issuer.")});
@@ -110,7 +110,7 @@ Record<Trust> trusts(Session &session, const api::User &account)
         .many = tr("trusts"),
         .empty = {.icon = u"integration"_s,
                   .title = tr("No trusts"),
-                  .detail = tr("With a trust, a pipeline signs in without a stored token.")},
+                  .detail = tr("A trust lets a pipeline sign in without a stored token.")},
         .columns = trustColumns(),
         .list =
             [&session, id](const client::PageRequest &page, QObject *context,
@@ -119,7 +119,7 @@ Record<Trust> trusts(Session &session, const api::User &account)
             },
         .creation = {.name = u"newTrust"_s,
                      .text = tr("&Create trust…"),
-                     .what = tr("Lets a pipeline sign in as this account"),
+                     .what = tr("Let a pipeline sign in as this account"),
                      .icon = u"add"_s,
                      .dialog =
                          [&session, account](const Trust &, QWidget *parent) {
@@ -128,11 +128,11 @@ Record<Trust> trusts(Session &session, const api::User &account)
         .actions = {
             {.name = u"removeTrust"_s,
              .text = tr("&Remove…"),
-             .what = tr("The pipeline can no longer sign in"),
+             .what = tr("The pipeline will no longer be able to sign in"),
              .question = [](const Trust &trust) -> Confirmation {
                  return {.title = tr("Remove trust “%1”?").arg(oneLine(trust.name)),
-                         .what = tr("Its pipelines are signed out at once, and cannot "
-                                    "sign in again."),
+                         .what = tr("Pipelines that use this trust will be signed out immediately "
+                                    "and will not be able to sign in again."),
                          .action = tr("&Remove trust")};
              },
              .call =

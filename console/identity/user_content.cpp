@@ -35,7 +35,7 @@ Section grantSection(Session &session, const User &user, ObjectPage &page)
         section.lines.push_back(line);
     }
     if (section.lines.empty())
-        section.text = tr("Without a role, the user can sign in, but do nothing else.");
+        section.text = tr("Without a role, this user can sign in but cannot do anything else.");
     return section;
 }
 
@@ -44,16 +44,17 @@ Section knownValueSection(const PageContext &context, const User &user, ObjectPa
 {
     Section section{.name = u"known"_s,
                     .title = tr("Known values"),
-                    .text = tr("You may not see which values this user knows. An auditor can.")};
+                    .text = tr("You do not have permission to see which values this user knows. An "
+                               "auditor can see them.")};
     if (!seesKnownValues(context.session))
         return section;
-    section.text = tr("When somebody leaves, replace the values that they know. The audit trail "
-                      "records each look at this list.");
+    section.text = tr("When someone leaves, replace the values they know. Viewing this list is "
+                      "recorded in the audit trail.");
     section.action = {.name = u"knownValues"_s,
                       .text = tr("Show known values…"),
                       .run = page.opening(std::bind_front(showKnownValues, context, user)),
                       .what =
-                          tr("Lists the values that the user knows, and whether they are in use")};
+                          tr("List the values this user knows and whether they are still in use")};
     return section;
 }
 
@@ -108,7 +109,7 @@ CardLine tokenLine(const api::ApiToken &token)
     const bool isExpired = token.expiresAt <= currentTime();
     return {.name = tr("API token"),
             .title = oneLine(token.name),
-            .note = Sentence(token.hasAllPermissions ? tr("All permissions of the user")
+            .note = Sentence(token.hasAllPermissions ? tr("All of the user's permissions")
                                                      : permissionsText(token.permissions))
                         .addItem(isExpired ? QString()
                                            : tr("expires %1").arg(relativeText(token.expiresAt))),
@@ -150,16 +151,16 @@ DetailContent userContent(const PageContext &context, const User &user, ObjectPa
         .line = user.displayName.isEmpty() ? QString() : oneLine(user.email),
         .sections = {grantSection(session, user, page), knownValueSection(context, user, page)},
         .details = {
-            {tr("E-mail"), user.email},
+            {tr("Email"), user.email},
             {tr("Last sign-in"), user.lastLoginAt ? exactText(*user.lastLoginAt) : tr("never")},
             {tr("Created"), exactText(user.createdAt)}}};
     const QString seen = user.lastLoginAt ? tr("signed in %1").arg(relativeText(*user.lastLoginAt))
                                           : tr("never signed in");
     content.line.addItem(content.line.text.isEmpty() ? withCapitalStart(seen) : seen);
-    content.line.addItem(user.hasSecondFactor ? tr("has a second factor") : QString());
+    content.line.addItem(user.hasSecondFactor ? tr("second factor enabled") : QString());
     if (user.enabled && user.lockedUntil)
         content.notes.push_back(
-            {Tone::Bad, tr("Too many passwords were wrong. The account unlocks %1.")
+            {Tone::Bad, tr("Too many incorrect passwords. The account will unlock %1.")
                             .arg(relativeText(*user.lockedUntil))});
     if (!user.isService())
         content.sections.push_back(listSection(u"userSessions"_s, tr("Sessions"),

@@ -59,7 +59,7 @@ std::vector<Column<User>> userColumns(const NameDirectory &names)
 {
     Column<User> kind = textColumn(u"kind"_s, tr("Type"), 128, userKindText);
     kind.exact = [](const User &row) { return row.kind.text(); };
-    return {nameColumn(u"email"_s, tr("E-mail"), 240, &User::email),
+    return {nameColumn(u"email"_s, tr("Email"), 240, &User::email),
             textColumn(u"name"_s, tr("Name"), 176, &User::displayName),
             {.id = u"roles"_s,
              .title = tr("Roles"),
@@ -100,21 +100,21 @@ public:
     {
         setObjectName(u"newUserDialog"_s);
         const Choices kinds{{tr("Person"), u"person"_s}, {tr("Service account"), u"service"_s}};
-        choice(
-            u"kind"_s, tr("&Type"), &User::kind, always(kinds),
-            {.hint = tr("A service account signs in with trusts or API tokens, and cannot approve "
-                        "requests.")});
+        choice(u"kind"_s, tr("&Type"), &User::kind, always(kinds),
+               {.hint = tr("Service accounts sign in with trusts or API tokens and cannot approve "
+                           "requests.")});
         QLineEdit *email =
-            line(u"email"_s, tr("&E-mail"), &User::email,
-                 {.tip = tr("Identifies the user. A person signs in with this address"),
-                  .whenEmpty = tr("Enter an e-mail address.")});
+            line(u"email"_s, tr("&Email"), &User::email,
+                 {.tip = tr("Identifies the user. People sign in with this email address"),
+                  .whenEmpty = tr("Enter an email address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.tip = tr("Shown in requests and lists"),
-              .placeholder = tr("Same as the e-mail address")});
-        showEffectOf(always(
-            RuleEffect{session.may(model::permissions::userRoleEdit)
-                           ? tr("The user can do nothing until you grant a role in the next step.")
-                           : tr("The user can do nothing until an administrator grants a role.")}));
+              .placeholder = tr("Same as the email address")});
+        showEffectOf(always(RuleEffect{session.may(model::permissions::userRoleEdit)
+                                           ? tr("The user will not be able to do anything until "
+                                                "you grant them a role in the next step.")
+                                           : tr("The user will not be able to do anything until an "
+                                                "administrator grants them a role.")}));
         fillFields({});
         email->setFocus();
     }
@@ -139,13 +139,14 @@ protected:
 private:
     void showPassword(const User &user, core::SecretBytes password)
     {
-        showResult({.heading = tr("User created"),
-                    .subheading = tr("Give this password to %1 over a safe channel. It must be "
-                                     "changed at the first sign-in. You cannot see it again.")
-                                      .arg(oneLine(user.email)),
-                    .afterLock = tr(
-                        "The password was wiped. If you have not passed it on, set a new one.")});
-        addItem({.name = tr("First password")}, std::move(password));
+        showResult(
+            {.heading = tr("User created"),
+             .subheading = tr("Share this password with %1 over a secure channel. They must change "
+                              "it when they first sign in. It will not be shown again.")
+                               .arg(oneLine(user.email)),
+             .afterLock = tr(
+                 "The password can no longer be shown. If you did not share it, set a new one.")});
+        addItem({.name = tr("Initial password")}, std::move(password));
     }
 
     std::function<void(const User &)> m_created;
@@ -160,16 +161,15 @@ public:
           m_session(session), m_user(user)
     {
         setObjectName(u"editUserDialog"_s);
-        line(u"email"_s, tr("&E-mail"), &User::email,
-             {.tip = tr("Identifies the user"), .whenEmpty = tr("Enter an e-mail address.")});
+        line(u"email"_s, tr("&Email"), &User::email,
+             {.tip = tr("Identifies the user"), .whenEmpty = tr("Enter an email address.")});
         line(u"display_name"_s, tr("&Name"), &User::displayName,
              {.tip = tr("Shown in requests and lists"),
-              .placeholder = tr("Same as the e-mail address")});
-        addEffect(
-            Tone::Info,
-            user.isService()
-                ? tr("The service account keeps its roles and requests.")
-                : tr("The user signs in with this address, and keeps all roles and requests."));
+              .placeholder = tr("Same as the email address")});
+        addEffect(Tone::Info, user.isService()
+                                  ? tr("The service account will keep its roles and requests.")
+                                  : tr("The user will sign in with this email address and keep all "
+                                       "their roles and requests."));
         fillFields(user);
     }
 
@@ -234,9 +234,9 @@ private:
         const bool mayGrant = session().may(model::permissions::userRoleEdit);
         QString notice = tr("%1 was created.").arg(oneLine(user.email));
         if (!mayGrant)
-            notice += u' ' + tr("Ask an administrator to grant a role next.");
+            notice += u' ' + tr("Next, ask an administrator to grant a role.");
         if (user.isService())
-            notice += u' ' + tr("Programs need a trust or an API token.");
+            notice += u' ' + tr("To sign in, programs need a trust or an API token.");
         showNotice({.text = notice});
         if (mayGrant && session().isSignedIn())
             openDialog(grantRole(session(), names(), {user.id, user.email}, {}, window()), notice);
@@ -246,26 +246,25 @@ private:
 Confirmation userUnlocking(const User &user)
 {
     return {.title = tr("Unlock user %1?").arg(oneLine(user.email)),
-            .what = tr("The user can try to sign in again at once."),
+            .what = tr("The user will be able to try signing in again right away."),
             .action = tr("&Unlock user"),
             .isDanger = false};
 }
 
 Confirmation factorRemoval(const User &user)
 {
-    return {.title = tr("Remove the second factor of %1?").arg(oneLine(user.email)),
-            .what =
-                tr("The user is signed out everywhere. The next sign-in needs only the password."),
+    return {.title = tr("Remove the second factor for %1?").arg(oneLine(user.email)),
+            .what = tr("The user will be signed out everywhere and will only need their password "
+                       "to sign in again."),
             .action = tr("&Remove second factor")};
 }
 
 Confirmation userEnabling(const User &user)
 {
     return {.title = tr("Enable user %1?").arg(oneLine(user.email)),
-            .what =
-                tr("The user can sign in again, with the same roles and password as before. If a "
-                   "new colleague has got this address, do not enable the account. Change its "
-                   "address instead."),
+            .what = tr("The user will be able to sign in again with the same roles and password as "
+                       "before. If this email address now belongs to a new colleague, do not "
+                       "enable the account. Change its email address instead."),
             .action = tr("&Enable user"),
             .isDanger = false};
 }
@@ -274,11 +273,10 @@ QDialog *userDisabling(const PageContext &context, const User &user, QWidget *pa
 {
     const Confirmation question{
         .title = tr("Disable user %1?").arg(oneLine(user.email)),
-        .what =
-            tr("The user is signed out and cannot sign in. The user's approvals of pending "
-               "requests no longer count. API tokens and trusts end, and approved requests that "
-               "have had no effect yet are rejected. Enabling the user again does not restore "
-               "these."),
+        .what = tr("The user will be signed out and unable to sign in. Their approvals on pending "
+                   "requests will no longer count. Their API tokens and trusts will be revoked, "
+                   "and approved requests that have not taken effect yet will be rejected. "
+                   "Enabling the user again will not restore any of these."),
         .action = tr("&Disable user")};
     const auto disable =
         callById(context.session, &BrokerApis::users, &client::UserApi::setEnabled, false);
@@ -289,7 +287,7 @@ QDialog *userDisabling(const PageContext &context, const User &user, QWidget *pa
 
 QString userChange(const User &user)
 {
-    return tr("%1 was changed.").arg(oneLine(user.name()));
+    return tr("%1 was updated.").arg(oneLine(user.name()));
 }
 
 /// Puts the address into the text.
@@ -300,7 +298,7 @@ std::function<QString(const User &)> about(const QString &text)
 
 Confirmation nameErasure(const User &user)
 {
-    return {.title = tr("Erase the name of %1?").arg(oneLine(user.email)),
+    return {.title = tr("Erase %1's name?").arg(oneLine(user.email)),
             .what = tr("The name and email address will be replaced with a placeholder. This can't "
                        "be undone. %1")
                         .arg(api::nameErasureLimits()),
@@ -315,24 +313,24 @@ std::vector<RecordAction<User>> signInActions(Session &session)
     return {
         {.name = u"unlockUser"_s,
          .text = tr("Unloc&k…"),
-         .what = tr("Allows the user to sign in again after wrong passwords"),
+         .what = tr("Let the user sign in again after too many incorrect passwords"),
          .question = userUnlocking,
          .call = callById(session, &BrokerApis::users, &UserApi::unlock),
          .notice = about(tr("%1 was unlocked.")),
          .isShown = [](const User &user) { return user.lockedUntil.has_value(); }},
         {.name = u"setPassword"_s,
          .text = tr("Set &password…"),
-         .what = tr("For a user who has forgotten the password"),
+         .what = tr("Set a new password for a user who has forgotten theirs"),
          .dialog = [&](const User &user,
                        QWidget *parent) { return new SetPasswordDialog(session, user, parent); },
-         .notice = about(tr("The password of %1 was set.")),
+         .notice = about(tr("Password set for %1.")),
          .isShown = [=](const User &user) { return !user.isService() && !isSelf(user); }},
         {.name = u"resetSecondFactor"_s,
          .text = tr("Remove second &factor…"),
-         .what = tr("For a user who has lost the phone and the recovery codes"),
+         .what = tr("Use this if a user has lost their phone and recovery codes"),
          .question = factorRemoval,
          .call = callById(session, &BrokerApis::secondFactor, &client::SecondFactorApi::reset),
-         .notice = about(tr("The second factor of %1 was removed.")),
+         .notice = about(tr("Second factor removed for %1.")),
          .isShown = [=](const User &user) { return user.hasSecondFactor && !isSelf(user); }}};
 }
 
@@ -365,9 +363,9 @@ Record<User> users(const PageContext &context, NameDirectory &names)
         .one = tr("user"),
         .many = tr("users"),
         .empty = {.title = tr("No users"),
-                  .detail = tr("Everyone who requests or approves needs a user account.")},
+                  .detail = tr("Everyone who submits or approves requests needs a user account.")},
         .columns = userColumns(names),
-        .searchHint = tr("Name, address or role"),
+        .searchHint = tr("Name, email or role"),
         .row = [&names](const User &user) { return userRow(user, names); },
         .sections = std::bind_front(userContent, context),
         .names = {Kind::Roles, Kind::Projects, Kind::Grants},
@@ -375,35 +373,35 @@ Record<User> users(const PageContext &context, NameDirectory &names)
                                    [](const User &each) { return each.name(); }),
         .creation = {.name = u"newUser"_s,
                      .text = tr("New &user…"),
-                     .what = tr("For a person or a program")},
+                     .what = tr("Create an account for a person or a program")},
         .actions = {invitation<User>(session),
                     {.name = u"editUser"_s,
                      .text = tr("&Edit…"),
-                     .what = tr("Changes the name or the e-mail address"),
+                     .what = tr("Change the name or email address"),
                      .dialog = std::bind_front(editUser, std::ref(session)),
                      .notice = userChange,
                      .place = ActionPlace::Button},
                     {.name = u"grantRole"_s,
                      .text = tr("Gr&ant role…"),
-                     .what = tr("Everywhere, or within a scope"),
+                     .what = tr("Grant a role everywhere or within a scope"),
                      .dialog =
                          [&session, &names](const User &user, QWidget *parent) {
                              return grantRole(session, names, {user.id, user.email}, {}, parent);
                          },
-                     .notice = about(tr("The role was granted to %1.")),
+                     .notice = about(tr("Role granted to %1.")),
                      .isShown = [=](const User &user) { return mayGrant && user.enabled; },
                      .place = ActionPlace::Main},
                     reportingAccess<User>(
                         {.name = u"enableUser"_s,
                          .text = tr("E&nable…"),
-                         .what = tr("Allows the user to sign in again"),
+                         .what = tr("Allow the user to sign in again"),
                          .question = userEnabling,
                          .call = callById(session, &BrokerApis::users, &UserApi::setEnabled, true),
                          .notice = about(tr("%1 was enabled.")),
                          .isShown = [](const User &user) { return !user.enabled; }}),
                     {.name = u"disableUser"_s,
                      .text = tr("&Disable…"),
-                     .what = tr("Signs the user out and revokes all API tokens"),
+                     .what = tr("Sign the user out and revoke all their API tokens"),
                      .dialog = std::bind_front(userDisabling, context),
                      .notice = about(tr("%1 was disabled.")),
                      .isShown =
@@ -415,10 +413,10 @@ Record<User> users(const PageContext &context, NameDirectory &names)
     record.actions.insert(record.actions.end(), more.begin(), more.end());
     record.actions.push_back({.name = u"eraseUserName"_s,
                               .text = tr("Erase name…"),
-                              .what = tr("Replaces the name and email address with a placeholder"),
+                              .what = tr("Replace the name and email address with a placeholder"),
                               .question = nameErasure,
                               .call = callById(session, &BrokerApis::users, &UserApi::eraseName),
-                              .notice = about(tr("The name of %1 was erased from the account.")),
+                              .notice = about(tr("%1's name was erased from the account.")),
                               .isShown = [](const User &user) { return !user.enabled; },
                               .place = ActionPlace::Menu});
     return record;

@@ -28,7 +28,7 @@ QString absenceText(const SecretDetails &secret)
     if (secret.state == api::SecretState::Present)
         return {};
     return secret.state == api::SecretState::Missing
-               ? tr("The secret is missing. The agent no longer finds it.")
+               ? tr("This secret is missing. The agent can no longer find it.")
                : tr("No agent has seen this secret yet.");
 }
 
@@ -39,7 +39,7 @@ std::vector<Fact> factsOfSecret(const SecretDetails &secret)
     };
     const bool hasVersion = api::factsOf(secret.location.providerType).hasReadableVersions;
     return {{tr("Environment"), secret.environment
-                                    ? tr("%1 of %2").arg(*secret.environment, secret.projectName)
+                                    ? tr("%1 in %2").arg(*secret.environment, secret.projectName)
                                     : QString()},
             {tr("Store"), storeText(requestAbout(secret, api::RequestType::Read))},
             {tr("Keys"), api::withLocalTimes(secret.keysText)},
@@ -87,15 +87,15 @@ Cell cellOfKey(const api::SecretKey *key, const SecretDetails &secret, const QSt
                                             : tr("present"))};
     const QString tip = api::withLocalTimes(secret.keysText);
     if (secret.state == api::SecretState::Missing)
-        return {.text =
-                    grey(knownDeleteOf(secret) ? tr("secret is deleted") : tr("secret is missing")),
+        return {.text = grey(knownDeleteOf(secret) ? tr("secret deleted") : tr("secret missing")),
                 .tip = tip};
     if (!secret.keysKnownAt)
-        return {.text = grey(tr("not known")), .tip = tip};
+        return {.text = grey(tr("unknown")), .tip = tip};
     // A chip has one line.
     constexpr qsizetype longestTitle = 14;
-    return {.chip = {column.size() > longestTitle ? tr("not there") : tr("not in %1").arg(column)},
-            .tip = tip};
+    return {
+        .chip = {column.size() > longestTitle ? tr("not present") : tr("not in %1").arg(column)},
+        .tip = tip};
 }
 
 std::vector<CardLine> linesOfRules(const std::vector<ComparedSecret> &secrets)
@@ -207,17 +207,18 @@ DetailContent contentOfSecret(const SecretDetails &secret, const Callback &ackno
                      .arg(oneLine(place.clusterName.value_or(storeTypeName(place.providerType)))))
         .addItem(withoutFullStop(api::withLocalTimes(secret.dueText)),
                  secret.dueAt && *secret.dueAt <= currentTime() ? Emphasis::Alarm : Emphasis::None)
-        .addItem(secret.outsideChanges ? QString() : tr("Changes outside are ignored"))
+        .addItem(secret.outsideChanges ? QString() : tr("Outside changes are ignored"))
         .addItem(oneLine(labelsText(secret.labels)));
     if (secret.changedOutsideAt)
         content.notes.push_back(
             {.tone = Tone::Bad,
-             .text = tr("Changed outside Secret Broker, noticed %1.")
+             .text = tr("Changed outside Secret Broker, detected %1.")
                          .arg(api::laterText(*secret.changedOutsideAt)),
-             .action = {.name = u"acknowledge"_s,
-                        .text = secret.mayEdit ? tr("That was in order") : QString(),
-                        .run = acknowledge,
-                        .what = tr("Ends this warning, and says so in the audit trail")}});
+             .action = {
+                 .name = u"acknowledge"_s,
+                 .text = secret.mayEdit ? tr("Mark as expected") : QString(),
+                 .run = acknowledge,
+                 .what = tr("Dismiss this warning and record the dismissal in the audit trail")}});
     const auto deleted = knownDeleteOf(secret);
     content.notes.push_back(
         {.tone = secret.state == api::SecretState::Missing && !deleted ? Tone::Bad : Tone::Info,
@@ -232,13 +233,13 @@ Note noteOfOpenRequest(const api::AccessRequest &request, const Callback &open)
     const QString who = oneLine(requesterNameText(request));
     const QString text =
         request.isPending()
-            ? tr("%1 asks to %2. %3 approvals.").arg(who, oneLine(action), voteCountText(request))
-            : tr("%1 has asked to %2: %3.").arg(who, oneLine(action), statusOf(request).text);
+            ? tr("%1 wants to %2 (%3 approvals).").arg(who, oneLine(action), voteCountText(request))
+            : tr("%1 requested to %2 (%3).").arg(who, oneLine(action), statusOf(request).text);
     return {.text = text,
             .action = {.name = u"showRequest"_s,
                        .text = tr("Show request"),
                        .run = open,
-                       .what = tr("Opens the request in the inbox")}};
+                       .what = tr("Open the request in the inbox")}};
 }
 
 Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
@@ -268,7 +269,7 @@ Section sectionOfKeys(const std::vector<ComparedSecret> &secrets,
                                        [](const Cell &cell) { return !cell.chip.text.isEmpty(); });
         });
     if (secrets.size() > 1) {
-        section.aside = tr("Names only. No value is compared.");
+        section.aside = tr("Names only. Values are not compared.");
         section.lines.insert(section.lines.begin(), headOfKeys(secrets));
     }
     if (own.keys.empty() || secrets.size() == 1)
@@ -304,7 +305,7 @@ TimelineEntry stepOfHistory(const SecretHistoryEntry &entry, const Callback &ope
         step.action = {.name = u"undo"_s,
                        .text = tr("Undo…"),
                        .run = undo,
-                       .what = tr("Requests the keys as they were before this change")};
+                       .what = tr("Request to revert the keys to their state before this change")};
     return step;
 }
 

@@ -81,34 +81,35 @@ void SecretDetail::makeFooter()
         connect(button, &QPushButton::clicked, this, run);
         return button;
     };
-    m_link = add(Place::Link, u"copyLink"_s, tr("Copy link"),
-                 tr("Copies the address of this secret's page"), [this] {
-                     QGuiApplication::clipboard()->setText(m_secret.url);
-                     m_page.showNotice({.text = tr("Link copied.")});
-                 });
-    m_edit = add(Place::Link, u"editWatch"_s, tr("&Edit watch…"),
-                 tr("Sets the due date, and whether changes outside are ignored"),
-                 [this] { editWatch(); });
+    m_link =
+        add(Place::Link, u"copyLink"_s, tr("Copy link"), tr("Copy a link to this secret"), [this] {
+            QGuiApplication::clipboard()->setText(m_secret.url);
+            m_page.showNotice({.text = tr("Link copied.")});
+        });
+    m_edit =
+        add(Place::Link, u"editWatch"_s, tr("&Edit monitoring…"),
+            tr("Set the due date and whether to ignore outside changes"), [this] { editWatch(); });
     m_delete =
         add(Place::Link, u"deleteSecret"_s, tr("Delete…"),
-            tr("Requests to delete this secret with all its keys"), [this] { requestDelete(); });
+            tr("Request to delete this secret and all its keys"), [this] { requestDelete(); });
     m_read = add(Place::Button, u"read"_s, tr("&Read…"),
-                 tr("Requests to see the values of the ticked keys, or of all"),
+                 tr("Request to view the values of the selected keys, or of all keys"),
                  [this] { request(preset(RequestType::Read)); });
     m_rotate = add(Place::Button, u"rotate"_s, tr("Ro&tate…"),
-                   tr("Requests random values for the ticked keys, or for the passwords"),
+                   tr("Request random values for the selected keys, or for the passwords"),
                    [this] { rotate(); });
     m_change =
         add(Place::Main, u"change"_s, tr("&Change…"),
-            tr("Requests new values. Shift or Ctrl in the list selects several secrets"), [this] {
+            tr("Request new values. Hold Shift or Ctrl to select multiple secrets in the list"),
+            [this] {
                 if (m_rows.size() > 1)
                     changeSeveral(m_rows);
                 else
                     request(preset(RequestType::Patch));
             });
     m_undoDelete =
-        add(Place::Main, u"undoDelete"_s, tr("&Undo the delete…"),
-            tr("Requests to bring the secret back with its values"), [this] { undoDelete(); });
+        add(Place::Main, u"undoDelete"_s, tr("&Undo deletion…"),
+            tr("Request to restore the secret and its values"), [this] { undoDelete(); });
 }
 
 void SecretDetail::show(std::vector<api::DiscoveredSecret> rows)
@@ -200,7 +201,7 @@ void SecretDetail::render()
                              .action = {.name = u"searchSecret"_s,
                                         .text = offersSearch ? tr("Search the list") : QString(),
                                         .run = m_page.linkTo(m_page.info().id, m_name),
-                                        .what = tr("Shows the secrets with this name")},
+                                        .what = tr("Show secrets with this name")},
                              .text = details.text}};
     }
     m_view->setContent(core::toText(m_id), content, m_secret.source);
@@ -213,7 +214,7 @@ void SecretDetail::renderSeveral()
     for (const api::DiscoveredSecret &row : m_rows)
         names.lines.push_back({.name = tr("Secret"), .title = oneLine(row.shownName())});
     m_view->setContent(
-        {}, {.title = tr("%1 secrets are selected").arg(m_rows.size()), .sections = {names}}, {});
+        {}, {.title = tr("%1 secrets selected").arg(m_rows.size()), .sections = {names}}, {});
     offerButtons();
 }
 
@@ -266,8 +267,7 @@ void SecretDetail::addOpenRequests(DetailContent &content)
         });
     if (open.status != 0)
         content.notes.push_back(
-            {.tone = Tone::Bad,
-             .text = tr("Open requests could not be loaded. %1").arg(open.text)});
+            {.tone = Tone::Bad, .text = tr("Could not load open requests. %1").arg(open.text)});
     if (!open)
         return;
     const std::size_t all = open->items.size();
@@ -280,11 +280,12 @@ void SecretDetail::addOpenRequests(DetailContent &content)
         render();
     };
     if (shown < all)
-        content.notes.push_back({.text = tr("%1 requests and accesses are open.").arg(all),
-                                 .action = {.name = u"showAllRequests"_s,
-                                            .text = tr("Show all"),
-                                            .run = unfold,
-                                            .what = tr("Shows the older ones, too")}});
+        content.notes.push_back(
+            {.text = tr("%1 requests are open or have active timed access.").arg(all),
+             .action = {.name = u"showAllRequests"_s,
+                        .text = tr("Show all"),
+                        .run = unfold,
+                        .what = tr("Show older entries")}});
 }
 
 Section SecretDetail::keys()
@@ -299,11 +300,12 @@ Section SecretDetail::keys()
                  .open = m_page.linkTo(m_page.info().id,
                                        secretArgument(sibling->id, sibling->shownName()))});
         else if (sibling.status != 0)
-            remarks.append(tr("Another environment could not be loaded. %1").arg(sibling.text));
+            remarks.append(
+                tr("Could not load one of the other environments. %1").arg(sibling.text));
     }
     if (m_secret.siblings.size() > maxSiblings)
         remarks.append(
-            tr("Other environments have %1 secrets with this name. These are the first %2.")
+            tr("There are %1 secrets with this name in other environments. Showing the first %2.")
                 .arg(m_secret.siblings.size())
                 .arg(maxSiblings));
     Section section = sectionOfKeys(compared, [this](const QString &key) {
@@ -317,7 +319,7 @@ Section SecretDetail::keys()
     section.action = {.name = u"lookUpKeys"_s,
                       .text = tr("Look up"),
                       .run = [this] { lookUpKeys(); },
-                      .what = tr("Asks an agent for the names of the keys (Enter in the list)")};
+                      .what = tr("Ask an agent for the key names (Enter in the list)")};
     remarks.removeDuplicates();
     section.text = remarks.join(u' ');
     return section;
@@ -339,10 +341,11 @@ Section SecretDetail::history()
         return section;
     section.text = oneLine(m_secret.watchNote);
     if (entries->items.empty()) {
-        section.text =
-            m_secret.watchNote.isEmpty()
-                ? tr("No executed request that you may see, and no change outside.")
-                : tr("No executed request that you may see. %1").arg(oneLine(m_secret.watchNote));
+        section.text = m_secret.watchNote.isEmpty()
+                           ? tr("There are no outside changes, and no executed requests that you "
+                                "have access to.")
+                           : tr("There are no executed requests that you have access to. %1")
+                                 .arg(oneLine(m_secret.watchNote));
         return section;
     }
     for (const api::SecretHistoryEntry &entry : entries->items) {
@@ -354,7 +357,7 @@ Section SecretDetail::history()
         .name = u"wholeHistory"_s,
         .text = entries->nextCursor.isEmpty() ? tr("Search and export…") : tr("Show all…"),
         .run = [this] { showSecretHistory(m_context.session, m_secret, m_page)->open(); },
-        .what = tr("Opens the whole history, with a filter and an export")};
+        .what = tr("Open the full history to filter or export it")};
     return section;
 }
 
@@ -454,7 +457,7 @@ void SecretDetail::acknowledge()
         m_id, *m_secret.changedOutsideAt, m_acknowledgement, [this](const auto &response) {
             if (response)
                 m_page.showNotice(
-                    {.text = tr("The audit trail now says that the change was in order.")});
+                    {.text = tr("The change was marked as expected in the audit trail.")});
             else
                 m_page.showNotice({.text = problemText(response.error()), .tone = Tone::Bad});
             m_page.refresh();
@@ -466,7 +469,7 @@ void SecretDetail::editWatch()
     QDialog *dialog = editSecretWatch(m_context.session, m_secret, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
-            [this] { m_page.showNotice({.text = tr("Watch saved.")}); });
+            [this] { m_page.showNotice({.text = tr("Monitoring settings saved.")}); });
     // One of its two calls may have succeeded before the user cancels.
     connect(dialog, &QDialog::finished, &m_page, &Page::refresh);
     dialog->open();

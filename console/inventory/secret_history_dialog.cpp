@@ -30,16 +30,16 @@ public:
         m_kind->addItem(tr("Changes"), u"patch"_s);
         m_kind->setObjectName(u"kind"_s);
         m_kind->setAccessibleName(tr("Action"));
-        m_kind->setToolTip(tr("Shows only who has read the secret, or only who has changed it"));
+        m_kind->setToolTip(tr("Show only reads or only changes"));
         m_panel->bar().insertWidget(0, m_kind);
         auto *open = new QPushButton(tr("Sho&w request"), this);
         open->setObjectName(u"showRequest"_s);
-        open->setToolTip(tr("Opens the request of the selected entry (Enter)"));
+        open->setToolTip(tr("Open the request for the selected entry (Enter)"));
         open->setAutoDefault(false);
         open->setEnabled(false);
         fillListDialog(*this, *m_panel, {open}, nullptr,
                        {.title = tr("History of %1").arg(oneLine(secret.shownName().right(60))),
-                        .close = tr("Returns to the page (Esc)")},
+                        .close = tr("Close this window (Esc)")},
                        {940, 490});
         connect(m_kind, &QComboBox::currentIndexChanged, this, [this] {
             m_entries->clear();

@@ -23,23 +23,25 @@ api::SecretDueEdit ownDueOf(const SecretDetails &secret)
 
 void addDueFields(RecordForm<SecretDetails> &form)
 {
-    const Choices sources{{tr("By its store or its environment"), api::toName(DueSource::None)},
+    const Choices sources{{tr("Set by its store or environment"), api::toName(DueSource::None)},
                           {tr("On a date"), api::toName(DueSource::OwnDate)},
                           {tr("Never"), api::toName(DueSource::Never)}};
-    form.choice(u"never_due"_s, tr("&Due"),
-                {[](const SecretDetails &each) {
-                     const bool isOwn =
-                         each.dueSource == DueSource::OwnDate || each.dueSource == DueSource::Never;
-                     return QVariant(isOwn ? each.dueSource.text() : api::toName(DueSource::None));
-                 },
-                 [](SecretDetails &each, const QVariant &name) {
-                     each.dueSource = api::OpenEnum<DueSource>::fromText(name.toString());
-                 }},
-                always(sources),
-                {.tip = tr("The channels of its environment are told when it comes due.")});
+    form.choice(
+        u"never_due"_s, tr("&Due"),
+        {[](const SecretDetails &each) {
+             const bool isOwn =
+                 each.dueSource == DueSource::OwnDate || each.dueSource == DueSource::Never;
+             return QVariant(isOwn ? each.dueSource.text() : api::toName(DueSource::None));
+         },
+         [](SecretDetails &each, const QVariant &name) {
+             each.dueSource = api::OpenEnum<DueSource>::fromText(name.toString());
+         }},
+        always(sources),
+        {.tip =
+             tr("The environment's channels are notified when the secret is due for rotation.")});
     auto *day = new DateField(&form);
     form.add(u"due_at"_s, tr("D&ate"), day, &QLineEdit::textChanged,
-             {.tip = tr("The secret is due at the start of this day")},
+             {.tip = tr("The secret is due for rotation at the start of this day")},
              {.fill = [=](const SecretDetails &each) { day->setDate(each.dueAt); },
               .read = [=](SecretDetails &each) { each.dueAt = day->date(); },
               .describe =
@@ -55,14 +57,15 @@ void addDueFields(RecordForm<SecretDetails> &form)
 
 RuleEffect effectOfSecretWatch(const SecretDetails &secret)
 {
-    QString due = tr("Its store or its environment says when the secret is due.");
+    QString due = tr("The due date is set by the secret's store or environment.");
     if (secret.dueSource == DueSource::Never)
-        due = tr("The secret never comes due.");
+        due = tr("The secret will never be due for rotation.");
     else if (secret.dueSource == DueSource::OwnDate)
-        due =
-            tr("The secret comes due on this date, and the channels of its environment are told.");
-    return {.text =
-                secret.outsideChanges ? due : tr("%1 Nobody is told of changes outside.").arg(due)};
+        due = tr("The secret will be due for rotation on this date, and its environment's channels "
+                 "will be notified.");
+    return {.text = secret.outsideChanges
+                        ? due
+                        : tr("%1 No one will be notified about outside changes.").arg(due)};
 }
 
 } // namespace
@@ -70,14 +73,14 @@ RuleEffect effectOfSecretWatch(const SecretDetails &secret)
 QDialog *editSecretWatch(Session &session, const SecretDetails &secret, QWidget *parent)
 {
     auto *form = new RecordForm<SecretDetails>(
-        u"secretWatchDialog"_s, tr("Edit watch of “%1”").arg(oneLine(secret.shownName())),
-        tr("&Save watch"), secret, parent);
+        u"secretWatchDialog"_s, tr("Edit monitoring for “%1”").arg(oneLine(secret.shownName())),
+        tr("&Save settings"), secret, parent);
     addDueFields(*form);
     form->check(
-        u"outside_changes"_s, tr("Changes &outside"), tr("Ignore them for this secret"),
+        u"outside_changes"_s, tr("&Outside changes"), tr("Ignore for this secret"),
         {[](const SecretDetails &each) { return !each.outsideChanges; },
          [](SecretDetails &each, const bool &isIgnored) { each.outsideChanges = !isIgnored; }},
-        {.hint = tr("For a secret that AWS or cert-manager rotates.")});
+        {.hint = tr("Useful for secrets rotated by AWS or cert-manager.")});
     form->showEffectOf(effectOfSecretWatch);
     form->reserveRoom(140);
     // Each part has a call and an audit event of its own, so only changed parts are sent.

@@ -31,9 +31,9 @@ constexpr std::int64_t dueSoonSeconds = 30LL * 24 * 3600;
 /// They have a tab only while they are shown.
 std::vector<HeadingTab> rarerViewsOfSecrets()
 {
-    return {{dueSoon, tr("Due in 30 days"), tr("Secrets that are overdue, or will be soon")},
-            {u"present"_s, tr("Present"), tr("Secrets that agents find")},
-            {u"missing"_s, tr("Missing"), tr("Secrets that agents no longer find")}};
+    return {{dueSoon, tr("Due within 30 days"), tr("Secrets that are overdue or due soon")},
+            {u"present"_s, tr("Present"), tr("Secrets that agents can find")},
+            {u"missing"_s, tr("Missing"), tr("Secrets that agents can no longer find")}};
 }
 
 bool isPresent(const DiscoveredSecret &secret)
@@ -214,7 +214,7 @@ private:
                 [this] { m_detail.changeSeveral(secretsWithWork()); });
         TableView &list = panel().view();
         list.setAccessibleDescription(
-            tr("Enter looks up the keys. The menu key shows more actions."));
+            tr("Press Enter to look up the keys, or the menu key for more actions."));
         list.allowSeveral();
         list.installEventFilter(this);
         connect(list.selectionModel(), &QItemSelectionModel::selectionChanged, this,
@@ -229,8 +229,7 @@ private:
     {
         QLineEdit &search = panel().quickFilter();
         search.setToolTip(
-            tr("Words in the name, keys, provider, store or KV mount, and labels such "
-               "as app:shop (Ctrl+F)"));
+            tr("Search by name, key, provider, store, KV mount or a label like app:shop (Ctrl+F)"));
         m_typing.setSingleShot(true);
         m_typing.setInterval(typingPause);
         connect(&m_typing, &QTimer::timeout, this, &SecretsPage::startList);
@@ -252,7 +251,7 @@ private:
         showTabs();
         auto *options = new QPushButton(tr("&Options"), this);
         options->setObjectName(u"listOptions"_s);
-        options->setToolTip(tr("Orders, filters and exports the list, or discovers secrets"));
+        options->setToolTip(tr("Sort, filter or export the list, or discover secrets"));
         setTone(*options, u"quiet"_s);
         options->setMenu(makeOptions(options));
         headingBar().addWidget(options);
@@ -260,7 +259,7 @@ private:
             return;
         auto *add = new QPushButton(icon(u"add"_s), tr("New secret…"), this);
         add->setObjectName(u"newSecret"_s);
-        add->setToolTip(tr("Requests the first values of a secret"));
+        add->setToolTip(tr("Request a new secret with its initial values"));
         headingBar().addWidget(add);
         connect(add, &QPushButton::clicked, this, [this] { m_detail.requestNew(); });
     }
@@ -268,7 +267,7 @@ private:
     QMenu *makeOptions(QWidget *parent)
     {
         auto *menu = new QMenu(parent);
-        QAction *byDate = menu->addAction(tr("&Order by due date"), this, [this] {
+        QAction *byDate = menu->addAction(tr("S&ort by due date"), this, [this] {
             m_wantsDates = !m_wantsDates;
             showView(m_view);
         });
@@ -304,11 +303,10 @@ private:
         if (m_view == allSecrets && panel().quickFilter().text().isEmpty())
             m_total = m_model.hasMore() ? 0 : m_model.rowCount();
         std::vector<HeadingTab> tabs{
-            {allSecrets, titled(tr("All"), m_total), tr("All secrets that you may list")},
-            {pastDue, titled(tr("Overdue"), m_summary.overdue),
-             tr("The most overdue secret first")},
+            {allSecrets, titled(tr("All"), m_total), tr("All secrets you have permission to list")},
+            {pastDue, titled(tr("Overdue"), m_summary.overdue), tr("Most overdue secrets first")},
             {changedOutside, titled(tr("Changed outside"), m_summary.changedOutside),
-             tr("Secrets that somebody has changed directly in their store")}};
+             tr("Secrets that were changed directly in their store")}};
         std::ranges::copy_if(rarerViewsOfSecrets(), std::back_inserter(tabs),
                              [this](const HeadingTab &tab) { return tab.id == m_view; });
         heading().setTabs(tabs, m_view);
@@ -320,15 +318,14 @@ private:
         const std::size_t work = isAboutDates() && session().may(model::permissions::secretRequest)
                                      ? secretsWithWork().size()
                                      : 0;
-        QStringList lines{
-            m_summaryProblem.isEmpty()
-                ? QString()
-                : tr("Overdue secrets could not be counted. %1").arg(m_summaryProblem),
-            m_gap, isAboutDates() ? oneLine(m_summary.text) : QString(),
-            m_view == changedOutside ? oneLine(m_summary.watchNote) : QString()};
+        QStringList lines{m_summaryProblem.isEmpty()
+                              ? QString()
+                              : tr("Could not count overdue secrets. %1").arg(m_summaryProblem),
+                          m_gap, isAboutDates() ? oneLine(m_summary.text) : QString(),
+                          m_view == changedOutside ? oneLine(m_summary.watchNote) : QString()};
         lines.removeAll(QString());
         if (lines.isEmpty() && work > 0)
-            lines.append(tr("One form can change these secrets."));
+            lines.append(tr("You can change all of these secrets at once."));
         if (lines.isEmpty())
             return m_note->hide();
         m_note->showMessage(m_summaryProblem.isEmpty() ? Tone::Info : Tone::Bad, lines.join(u' '),
@@ -431,7 +428,7 @@ private:
                     std::ranges::find_if(response->items, &api::Store::needsAttention);
                 m_storeProblem = found == response->items.end()
                                      ? QString()
-                                     : tr("Secrets of the store “%1” may be missing. %2")
+                                     : tr("Secrets from store “%1” may be missing. %2")
                                            .arg(oneLine(found->name.isEmpty()
                                                             ? storeTypeName(found->providerType)
                                                             : found->name),
@@ -447,10 +444,10 @@ private:
         const bool offersDiscovery =
             m_view == allSecrets && session().may(model::permissions::jobCreate);
         const QString advice =
-            isSearch ? tr("The search covers names, known keys, stores, and labels such as "
-                          "app:shop. “Options” filters by project or environment.")
-            : m_view == allSecrets ? tr("Agents report the names of secrets, never their values.")
-                                   : tr("The tab “All” has the other secrets.");
+            isSearch ? tr("You can search by name, known key, store or a label like app:shop. To "
+                          "filter by project or environment, use “Options”.")
+            : m_view == allSecrets ? tr("Agents report secret names, never their values.")
+                                   : tr("See the “All” tab for other secrets.");
         panel().setEmptyText(
             {.icon = info().icon,
              .title = tr("No secrets found"),

@@ -29,7 +29,7 @@ namespace {
 /// Returns e.g. `Vault · eu-1`.
 QString storeTitle(const Store &store)
 {
-    return store.name.isEmpty() ? tr("%1 without a name").arg(storeTypeName(store.providerType))
+    return store.name.isEmpty() ? tr("%1 (unnamed)").arg(storeTypeName(store.providerType))
                                 : u"%1 · %2"_s.arg(storeTypeName(store.providerType), store.name);
 }
 
@@ -50,7 +50,7 @@ Chip healthOf(const StoreRow &store)
     if (store.agentCount == 0)
         return {tr("no agent"), Tone::Neutral};
     if (!store.trouble.isEmpty())
-        return {tr("in trouble"), Tone::Bad};
+        return {tr("has problems"), Tone::Bad};
     // An older server tells no health.
     if (store.health ? store.hasHealth(api::StoreHealth::Offline)
                      : std::ranges::none_of(store.servedBy, &Agent::isOnline))
@@ -60,7 +60,7 @@ Chip healthOf(const StoreRow &store)
     if (!store.mountNote.isEmpty())
         return {tr("check mount"), Tone::Warning};
     if (store.hasHealth(api::StoreHealth::Failing))
-        return {tr("discovery fails"), Tone::Warning};
+        return {tr("discovery failing"), Tone::Warning};
     if (store.hasHealth(api::StoreHealth::Unchecked))
         return {tr("not checked"), Tone::Info};
     return {tr("online"), Tone::Good};
@@ -143,8 +143,8 @@ QString discoveryModeText(const Store &store)
 std::vector<Fact> storeFacts(const StoreRow &store)
 {
     QStringList aliases = store.aliases;
-    std::ranges::replace(aliases, QString(), tr("no name"));
-    std::vector<Fact> facts{{tr("Former names"), aliases.join(u", "_s)},
+    std::ranges::replace(aliases, QString(), tr("unnamed"));
+    std::vector<Fact> facts{{tr("Previous names"), aliases.join(u", "_s)},
                             {tr("Default mount"), store.defaultMount},
                             {tr("Last discovery"), store.lastDiscoveryAt
                                                        ? exactText(*store.lastDiscoveryAt)
@@ -246,20 +246,21 @@ bool isJobOf(const api::Job &job, const Store &store)
 RecordAction<StoreRow> discoverySwitch(Session &session, bool isOn)
 {
     const QString verb = isOn ? tr("Enable") : tr("Disable");
-    const QString effect =
-        isOn ? tr("An agent lists the names of its secrets regularly. It reads no values.")
-             : tr("New secrets and changes outside are noticed only when somebody starts a "
-                  "discovery.");
+    const QString effect = isOn ? tr("An agent will regularly list the names of this store's "
+                                     "secrets. It will not read any values.")
+                                : tr("New secrets and outside changes will only be detected when "
+                                     "someone starts a discovery.");
     return {
         .name = isOn ? u"enableDiscovery"_s : u"disableDiscovery"_s,
         .text = tr("%1 d&iscovery…").arg(verb),
         .what = effect,
         .question = [=](const Store &store) -> Confirmation {
-            return {.title =
-                        tr("%1 automatic discovery of “%2”?").arg(verb, oneLine(storeTitle(store))),
-                    .what = effect,
-                    .action = tr("&%1 discovery").arg(verb),
-                    .isDanger = false};
+            return {
+                .title =
+                    tr("%1 automatic discovery for “%2”?").arg(verb, oneLine(storeTitle(store))),
+                .what = effect,
+                .action = tr("&%1 discovery").arg(verb),
+                .isDanger = false};
         },
         .call =
             callById(session, &BrokerApis::inventory, &client::InventoryApi::setAutoDiscover, isOn),
@@ -271,13 +272,14 @@ RecordAction<StoreRow> discoverySwitch(Session &session, bool isOn)
 
 Confirmation mountConfirmation(Session &session, const Store &store)
 {
-    const QString former = store.defaultMount.isEmpty()
-                               ? QString()
-                               : tr(" They no longer cover “%1”.").arg(oneLine(store.defaultMount));
+    const QString former =
+        store.defaultMount.isEmpty()
+            ? QString()
+            : tr(" They will no longer cover “%1”.").arg(oneLine(store.defaultMount));
     return withEffect(
-        {.title = tr("Confirm the default mount “%1”?").arg(oneLine(store.reportedMount)),
-         .what = tr("Requests for “%1” that name no mount go there from now on. Grants without "
-                    "a mount cover it.")
+        {.title = tr("Confirm “%1” as the default mount?").arg(oneLine(store.reportedMount)),
+         .what = tr("From now on, requests for “%1” that do not specify a mount will use this one. "
+                    "Grants without a mount will cover it.")
                      .arg(oneLine(storeTitle(store))) +
                  former,
          .action = tr("&Confirm mount")},
@@ -287,8 +289,8 @@ Confirmation mountConfirmation(Session &session, const Store &store)
 Confirmation storeForgetting(const Store &store)
 {
     return {.title = tr("Forget store “%1”?").arg(oneLine(storeTitle(store))),
-            .what = tr("Its secrets are no longer listed. Their requests stay, and its name goes "
-                       "to no other store."),
+            .what = tr("The store's secrets will no longer be listed, but their requests will be "
+                       "kept. Its name cannot be reused by another store."),
             .action = tr("&Forget store")};
 }
 
@@ -303,9 +305,9 @@ public:
         setObjectName(u"renameStoreDialog"_s);
         m_name->setObjectName(u"name"_s);
         addField(u"/name"_s, tr("&Name"), m_name);
-        m_name->setToolTip(tr("Stands before the paths of its secrets"));
-        addEffect(Tone::Info, tr("The store keeps its secrets and history, and its agents, rules "
-                                 "and scripts may go on using the former name."));
+        m_name->setToolTip(tr("Shown as a prefix on this store's secret paths"));
+        addEffect(Tone::Info, tr("The store will keep its secrets and history. Its agents, rules "
+                                 "and scripts can continue to use the previous name."));
         ChangePreview *preview = &addPreview(session);
         connect(m_name, &QLineEdit::textChanged, preview,
                 [preview, id = store.id](const QString &name) {
@@ -333,8 +335,7 @@ RecordAction<StoreRow> agentAdding(Session &session)
 {
     return {.name = u"addAgent"_s,
             .text = tr("&Add agent…"),
-            .what =
-                tr("Creates another agent for the selected store only, and shows how to start it"),
+            .what = tr("Create another agent dedicated to this store and get setup instructions"),
             .dialog =
                 [&session](const Store &store, QWidget *parent) {
                     return new CreateAgentDialog(session, parent,
@@ -351,7 +352,7 @@ RecordAction<StoreRow> agentRevoking(Session &session)
 {
     return {.name = u"revokeAgent"_s,
             .text = tr("Re&voke…"),
-            .what = tr("The agent can never connect again"),
+            .what = tr("Permanently block the agent from connecting"),
             .dialog =
                 [&session](const StoreRow &row, QWidget *parent) {
                     return new RevokeAgentDialog(session, row.servedBy.front(), {}, parent);
@@ -372,7 +373,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
         actions = {
             {.name = u"discoverNow"_s,
              .text = tr("&Discover now"),
-             .what = tr("Lists the names of its secrets. Values are never read."),
+             .what = tr("List this store's secret names. Values are never read."),
              .run = std::bind_front(&DiscoveryWatch::startFor, new DiscoveryWatch(session, page)),
              .isShown = [](const Store &store) { return store.agentCount > 0; },
              .place = ActionPlace::Button},
@@ -382,7 +383,7 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
         actions.push_back(
             {.name = u"confirmMount"_s,
              .text = tr("&Confirm mount…"),
-             .what = tr("Makes the mount that its agents report the default"),
+             .what = tr("Use the mount reported by this store's agents as the default"),
              .question = std::bind_front(mountConfirmation, std::ref(session)),
              .call =
                  [&session](const Store &store, QObject *context,
@@ -394,17 +395,16 @@ std::vector<RecordAction<StoreRow>> storeActions(Session &session, Page &page)
              .isShown = [](const Store &store) { return !store.reportedMount.isEmpty(); },
              .place = ActionPlace::Button});
     if (session.may(model::permissions::agentMint))
-        actions.push_back(
-            {.name = u"renameStore"_s,
-             .text = tr("Re&name…"),
-             .what = tr("Gives the store another name, and keeps the former one valid"),
-             .dialog = std::bind_front(renameStore, std::ref(session)),
-             .notice = always(tr("Store renamed."))});
+        actions.push_back({.name = u"renameStore"_s,
+                           .text = tr("Re&name…"),
+                           .what = tr("Rename the store. The previous name will still work"),
+                           .dialog = std::bind_front(renameStore, std::ref(session)),
+                           .notice = always(tr("Store renamed."))});
     if (session.may(model::permissions::agentRevoke))
         actions.push_back(
             {.name = u"forgetStore"_s,
              .text = tr("&Forget…"),
-             .what = tr("Removes this store, which has no agent, from all lists"),
+             .what = tr("Remove this store, which has no agents, from all lists"),
              .question = storeForgetting,
              .call = callById(session, &BrokerApis::inventory, &client::InventoryApi::forgetStore),
              .notice = always(tr("Store forgotten.")),
@@ -427,7 +427,7 @@ RecordAction<StoreRow> storeConnecting(Session &session)
         return {};
     return {.name = u"connectStore"_s,
             .text = tr("Connect s&tore…"),
-            .what = tr("Creates an agent for a secret store, and shows how to start it"),
+            .what = tr("Create an agent for a secret store and get setup instructions"),
             .dialog = [&session](const Store &, QWidget *parent) {
                 return new CreateAgentDialog(session, parent);
             }};
@@ -442,8 +442,9 @@ public:
         start({.one = tr("store"),
                .many = tr("stores"),
                .empty = {.title = tr("No stores"),
-                         .detail = tr("An agent runs next to a secret store, and reads and writes "
-                                      "its secrets. The store appears when its agent connects.")},
+                         .detail =
+                             tr("An agent runs next to a secret store to read and write its "
+                                "secrets. The store will appear here once its agent connects.")},
                .columns = storeColumns(),
                .searchHint = tr("Store or agent"),
                .row = rowOfStore,
@@ -547,11 +548,11 @@ private:
                    client::JobFilter{.agentId = row.isAgent ? core::toText(row.id) : QString()},
                    client::PageRequest{.limit = row.isAgent ? int(shown) : searched}));
         Section section{.name = u"jobs"_s,
-                        .title = tr("Last jobs"),
+                        .title = tr("Recent jobs"),
                         .action = {.name = u"allJobs"_s,
                                    .text = tr("Show all"),
                                    .run = linkTo(u"jobs"_s),
-                                   .what = tr("Opens the jobs of all stores")},
+                                   .what = tr("Show jobs for all stores")},
                         .text = jobs.text};
         if (!jobs)
             return section;
@@ -560,9 +561,10 @@ private:
                 section.lines.push_back(lineOfJob(job, linkTo(u"jobs"_s, core::toText(job.id))));
         }
         if (section.lines.empty())
-            section.text = jobs->nextCursor.isEmpty()
-                               ? tr("No jobs.")
-                               : tr("None of the newest %1 jobs is for this store.").arg(searched);
+            section.text =
+                jobs->nextCursor.isEmpty()
+                    ? tr("No jobs.")
+                    : tr("None of the %1 most recent jobs are for this store.").arg(searched);
         return section;
     }
 
@@ -573,11 +575,11 @@ private:
                               .sections = {agentsOf(row), jobsOf(row)}};
         if (row.isAgent) {
             const Agent &agent = row.servedBy.front();
-            content.line = tr("May serve %1").arg(oneLine(agentScopeText(agent)));
+            content.line = tr("Can serve %1").arg(oneLine(agentScopeText(agent)));
             if (groupOfAgent(agent).first == 0)
                 content.notes = {
-                    {.text = withBoldStart(tr(
-                         "Start this agent on its machine. Its store appears when it connects."))}};
+                    {.text = withBoldStart(tr("Start this agent on its machine. Its store will "
+                                              "appear once it connects."))}};
             content.details = agentFacts(agent);
             return content;
         }
@@ -593,7 +595,7 @@ private:
                        .lead = tr("Automatic"),
                        .text = discoveryModeText(row)},
                       {.name = tr("Last discovery"),
-                       .lead = tr("Last one"),
+                       .lead = tr("Last run"),
                        .text = row.lastDiscoveryAt ? relativeText(*row.lastDiscoveryAt)
                                                    : tr("never")}}});
         content.details = storeFacts(row);

@@ -70,7 +70,7 @@ Fact lockFact(const api::Location &secret, bool isLockedOnServer)
     const auto locked = ownLockAt(secret);
     Fact fact{.name = tr("Protection")};
     if (locked && *locked)
-        fact.value = tr("Locked. The agent acts only on signed orders.");
+        fact.value = tr("Locked. The agent acts on this secret only with a signed order.");
     else if (isLockedOnServer)
         fact.value =
             locked ? tr("Locked. To sign, add its lock file under “Locks…” in the menu (F10).")

@@ -18,16 +18,16 @@ using core::Result;
 
 std::vector<Column<LocksDialog::Row>> LocksDialog::columns()
 {
-    Column<Row> agent = textColumn(u"agent"_s, tr("Agent's key"), 376, &Row::agent);
+    Column<Row> agent = textColumn(u"agent"_s, tr("Agent key"), 376, &Row::agent);
     agent.isMono = true;
-    return {nameColumn(u"place"_s, tr("Locked place"), 240, &Row::place),
-            textColumn(u"name"_s, tr("You sign as"), 200, &Row::ownName), agent};
+    return {nameColumn(u"place"_s, tr("Locked location"), 240, &Row::place),
+            textColumn(u"name"_s, tr("Signing as"), 200, &Row::ownName), agent};
 }
 
 LocksDialog::LocksDialog(QWidget *parent)
     : PlainDialog(parent), m_places(new RowTableModel<Row>(
                                columns(), [](const Row &row) { return row.place; }, this)),
-      m_panel(new TablePanel(*m_places, tr("Locked places"), this))
+      m_panel(new TablePanel(*m_places, tr("Locked locations"), this))
 {
     setObjectName(u"locksDialog"_s);
     const auto makeButton = [this](const QString &name, const QString &text, const QString &tip,
@@ -41,25 +41,26 @@ LocksDialog::LocksDialog(QWidget *parent)
     };
     QPushButton *copy =
         makeButton(u"copyKey"_s, tr("Copy my &key"),
-                   tr("Copies the public key for the lock file. The first time, it makes one"),
+                   tr("Copy your public key for the lock file. A key is created on first use"),
                    &LocksDialog::copyKey);
-    QPushButton *add = makeButton(u"addLock"_s, tr("&Add lock file…"),
-                                  tr("Locks the places of that file for this console and sbctl"),
-                                  &LocksDialog::chooseFile);
+    QPushButton *add =
+        makeButton(u"addLock"_s, tr("&Add lock file…"),
+                   tr("Treat the locations in a lock file as locked in this console and sbctl"),
+                   &LocksDialog::chooseFile);
     m_remove = makeButton(u"removeLock"_s, tr("&Remove…"),
-                          tr("Removes the lock file of the selected place from this machine"),
+                          tr("Remove the selected location's lock file from this machine"),
                           &LocksDialog::removeFile);
-    m_panel->setRowName(tr("place"), tr("places"));
-    m_panel->setEmptyText({.title = tr("No lock file"),
-                           .detail = tr("You need one only if your secrets are locked.")});
+    m_panel->setRowName(tr("location"), tr("locations"));
+    m_panel->setEmptyText({.title = tr("No lock files"),
+                           .detail = tr("You need a lock file only if your secrets are locked.")});
     QVBoxLayout &column =
         fillListDialog(*this, *m_panel, {copy, add, m_remove}, m_remove,
-                       {.title = tr("Locks"), .close = tr("Closes this window (Esc)")}, {900, 440});
-    QLabel *hint = makeLabel(TextRole::Muted,
-                             tr("The server can neither read nor change the secrets in these "
-                                "places. Get lock files from Git or their operator, never from "
-                                "the server."),
-                             this);
+                       {.title = tr("Locks"), .close = tr("Close this window (Esc)")}, {900, 440});
+    QLabel *hint =
+        makeLabel(TextRole::Muted,
+                  tr("The server cannot read or change secrets in these locations. Get lock files "
+                     "from Git or from the operator who manages them, never from the server."),
+                  this);
     hint->setWordWrap(true);
     m_result->setObjectName(u"result"_s);
     column.insertWidget(1, hint);
@@ -103,9 +104,9 @@ void LocksDialog::copyKey()
             return m_result->showMessage(Tone::Bad, key.error().message);
         const QString line = lock::toText(lock::publicKeyOf(*key));
         QGuiApplication::clipboard()->setText(line);
-        m_result->showMessage(
-            Tone::Good,
-            tr("Copied. Send it to the operator of the lock file. It is no secret.\n%1").arg(line));
+        m_result->showMessage(Tone::Good, tr("Copied. Send this key to the operator who manages "
+                                             "the lock file. It is safe to share.\n%1")
+                                              .arg(line));
     });
 }
 

@@ -24,7 +24,7 @@ OrderView::OrderView(Session &session, QPushButton &button, QWidget *parent)
     column->addWidget(m_refusal);
     column->addLayout(m_orders);
     column->addSpacing(spacing::one);
-    column->addWidget(makeLabel(TextRole::Section, tr("What the server says, unsigned"), this));
+    column->addWidget(makeLabel(TextRole::Section, tr("Reported by the server (unsigned)"), this));
     hide();
     m_summary->setProperty("role", u"banner"_s);
     setTone(*m_summary, toneName(Tone::Info));
@@ -40,7 +40,7 @@ Result<void> OrderView::checkShown() const
     if (hasRefused())
         return lock::notInLock(m_refusal->text());
     if (m_fetch.isRunning())
-        return lock::notInLock(tr("The change to undo has not arrived yet. Read it first."));
+        return lock::notInLock(tr("The change you are undoing is still loading. Review it first."));
     return {};
 }
 
@@ -69,8 +69,7 @@ void OrderView::showOrder(const QString &name, const QString &title, const lock:
 void OrderView::showUndone(const lock::Order &order)
 {
     m_undone = order;
-    showOrder(u"undoneOrder"_s, tr("The signed change to undo"), order,
-              lock::summaryOfUndone(order));
+    showOrder(u"undoneOrder"_s, tr("Signed change to undo"), order, lock::summaryOfUndone(order));
 }
 
 void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
@@ -78,8 +77,8 @@ void OrderView::fetchUndone(const lock::Order &undo, const QUuid &id)
     m_isLocked = true;
     const auto take = [this, undo](const client::ApiResult<AccessRequest> &response) {
         if (!response)
-            return refuse(
-                tr("The change to undo cannot be shown. %1").arg(problemText(response.error())));
+            return refuse(tr("Could not show the change you are undoing. %1")
+                              .arg(problemText(response.error())));
         const auto order = lock::undoneOrderOf(undo, *response);
         if (!order)
             return refuse(order.error().message);
@@ -115,8 +114,8 @@ void OrderToApprove::follow(const AccessRequest &unverified)
     if (hasRefused())
         return;
     if (m_firstText.value_or(unverified.order) != unverified.order)
-        return refuse(tr("The order has changed while this window was open, so it cannot be "
-                         "signed. Tell your security team."));
+        return refuse(tr("The order changed while this window was open, so it cannot be signed. "
+                         "Report this to your security team."));
     m_firstText = unverified.order;
     const auto found = lock::readOwnLocks().andThen(
         [&](const lock::OwnLocks &locks) { return lock::knownOrderOf(locks, unverified); });
@@ -128,8 +127,8 @@ void OrderToApprove::follow(const AccessRequest &unverified)
     if (!m_shown) {
         m_shown = known;
         button().setText(tr("Sign and &approve"));
-        showOrder(u"order"_s, tr("Locked. You sign this order"), known->order,
-                  tr("You sign: %1").arg(lock::summaryOf(known->order)));
+        showOrder(u"order"_s, tr("Locked. You are signing this order"), known->order,
+                  tr("You are signing: %1").arg(lock::summaryOf(known->order)));
         if (!known->order.undo.isEmpty())
             fetchUndone(known->order, unverified.undoesId.value_or(QUuid()));
     }

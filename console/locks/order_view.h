@@ -52,7 +52,7 @@ private:
     QVBoxLayout *m_orders = new QVBoxLayout;
     Banner *m_refusal = new Banner(this);
     QFrame *m_summary = new QFrame(this);
-    TextBlock *m_summaryText = new TextBlock(tr("What you sign"), m_summary);
+    TextBlock *m_summaryText = new TextBlock(tr("What you are signing"), m_summary);
     client::CallSlot m_fetch{this};
     std::optional<lock::Order> m_undone;
     bool m_isLocked = false;

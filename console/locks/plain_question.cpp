@@ -28,7 +28,9 @@ void confirmPlain(const lock::Secrets &secrets, QWidget *parent,
     for (const api::Location &secret : secrets)
         lines.append(lock::notLockedText(secret));
     auto *question = new ConfirmDialog(
-        {.title = tr("Go on without a lock?"), .what = lines.join(u'\n'), .action = tr("&Go on")},
+        {.title = tr("Continue without a lock?"),
+         .what = lines.join(u'\n'),
+         .action = tr("&Go ahead")},
         [](QObject *, const client::ResponseCallback<void> &done) { done({}); }, parent);
     question->setAttribute(Qt::WA_DeleteOnClose);
     QObject::connect(question, &QDialog::accepted, parent, agreed);

@@ -50,10 +50,11 @@ ApiResult<AccessRequest> withOrderKept(ApiResult<AccessRequest> response,
     if (!response)
         return response;
     if (const auto kept = lock::keepOrder(response->id, made.order, made.down); !kept)
-        return client::apiFailure(client::ApiError::malformed(
-            tr("The request has arrived, but this machine has not kept its order. %1")
-                .arg(kept.error().message),
-            0));
+        return client::apiFailure(
+            client::ApiError::malformed(tr("The server received the request, but its order could "
+                                           "not be saved on this machine. %1")
+                                            .arg(kept.error().message),
+                                        0));
     return response;
 }
 
@@ -149,8 +150,8 @@ FoundLock RequestSender::lockOf(const AccessRequest &draft) const
         draft.undoesId || std::ranges::count(m_lockedOnServer, lock::typedLocationOf(draft)) > 0;
     if (locked && !*locked && needsFile)
         return lock::notInLock(
-            tr("Locked. You need the lock file for this secret. Get it from its operator, never "
-               "from the server, and add it under “Locks…” in the menu (F10)."));
+            tr("Locked. You need the lock file for this secret. Get it from the operator who "
+               "manages it, never from the server, and add it under “Locks…” in the menu (F10)."));
     return locked;
 }
 
@@ -180,7 +181,7 @@ void RequestSender::sendPlain(const client::RequestDraft &draft, const RequestCo
         return requests.submitRead(draft, content.keys, key, context, withoutOrder(done));
     const QString notice = plainNotice(lock::typedLocationOf(draft), m_intended);
     if (lock::carriesValue(*content.values) && !notice.isEmpty())
-        return done(notSent({.message = tr("%1 Send again to confirm that.").arg(notice)}));
+        return done(notSent({.message = tr("%1 Submit again to confirm.").arg(notice)}));
     requests.submitPatch(draft, *content.values, key, context, withoutOrder(done));
 }
 

@@ -35,8 +35,8 @@ core::Failure keychainFailure(const KeychainResponse &response)
 {
     const QString text =
         response.state == KeychainState::Missing
-            ? tr("The console keeps its signing key only in a keychain, and none is running. Start "
-                 "one, such as GNOME Keyring or KWallet, or use sbctl.")
+            ? tr("The console needs a keychain to store its signing key, but none is running. "
+                 "Start one, such as GNOME Keyring or KWallet, or use sbctl.")
             : tr("The console cannot use the keychain for its signing key. Start or unlock the "
                  "keychain, or use sbctl. %1")
                   .arg(response.problem);
@@ -55,7 +55,7 @@ Result<std::optional<lock::SshKey>> findOwnKey()
     const auto key = lock::sshKeyFrom(core::toText(*line).trimmed());
     if (!key)
         return failure(ErrorCode::InvalidValue,
-                       tr("The key in %1 is damaged.").arg(publicKeyPath()));
+                       tr("The key in %1 is corrupted.").arg(publicKeyPath()));
     return std::optional(*key);
 }
 
@@ -66,9 +66,10 @@ Result<lock::SshKey> ownKey()
         return failure(found);
     if (const auto &key = *found)
         return *key;
-    return failure(ErrorCode::NotInLock,
-                   tr("This console has no signing key yet. Choose “Copy my key” under “Locks…” "
-                      "in the menu (F10), and send it to the operator of the lock file."));
+    return failure(
+        ErrorCode::NotInLock,
+        tr("This console has no signing key yet. Choose “Copy my key” under “Locks…” in the menu "
+           "(F10), then send the key to the operator who manages the lock file."));
 }
 
 void readSigningKey(QObject *context, const SigningKeyCallback &done)
@@ -83,8 +84,8 @@ void readSigningKey(QObject *context, const SigningKeyCallback &done)
             lock::publicKeyOf(*response.secret) == key)
             return done(std::move(*response.secret));
         done(failure(ErrorCode::Unavailable,
-                     tr("The keychain has not returned your signing key. Unlock the keychain. If "
-                        "the key is lost, remove %1, and “Copy my key” makes a new one.")
+                     tr("Could not get your signing key from the keychain. Unlock the keychain. If "
+                        "the key is lost, delete %1 and choose “Copy my key” to create a new one.")
                          .arg(QDir::toNativeSeparators(publicKeyPath()))));
     });
 }

@@ -39,7 +39,8 @@ QrView::QrView(QWidget *parent) : QWidget(parent)
 {
     setObjectName(u"qrCode"_s);
     setAccessibleName(tr("QR code"));
-    setAccessibleDescription(tr("For the camera of your phone. The key beside it says the same."));
+    setAccessibleDescription(tr("Scan this QR code with your phone's camera. The key next to it "
+                                "contains the same information."));
 }
 
 void QrView::setCode(std::optional<qr::QrCode> code)
@@ -70,16 +71,16 @@ AppKeyView::AppKeyView(QWidget *parent)
       m_note(makeLabel(TextRole::Muted, {}, this))
 {
     setObjectName(u"appKey"_s);
-    m_text->setAccessibleName(tr("Key for the authenticator app"));
+    m_text->setAccessibleName(tr("Authenticator app key"));
     auto *copy = new QPushButton(icon(u"copy"_s), tr("Copy &key"), this);
     copy->setObjectName(u"copyKey"_s);
     copy->setAutoDefault(false);
-    copy->setToolTip(
-        tr("For an app on this computer. The clipboard is cleared after a short time."));
+    copy->setToolTip(tr("Copy the key to use in an app on this computer. The clipboard will be "
+                        "cleared shortly afterwards."));
     m_note->setObjectName(u"copyNote"_s);
     m_note->setWordWrap(true);
-    QLabel *hint = makeLabel(
-        TextRole::Muted, tr("If your app cannot scan the code, enter this key in the app:"), this);
+    QLabel *hint = makeLabel(TextRole::Muted,
+                             tr("If you cannot scan the code, enter this key in your app:"), this);
     hint->setWordWrap(true);
     auto *beside = new QVBoxLayout;
     beside->setSpacing(spacing::one);
@@ -98,11 +99,11 @@ AppKeyView::AppKeyView(QWidget *parent)
     connect(copy, &QPushButton::clicked, this, [this, &clipboard] {
         clipboard.copy(m_key);
         const auto time = std::chrono::duration_cast<std::chrono::seconds>(clipboard.keepFor());
-        m_note->setText(tr("Copied. The clipboard is cleared after %1 s.").arg(time.count()));
+        m_note->setText(tr("Copied. The clipboard will be cleared in %1 s.").arg(time.count()));
     });
     connect(&clipboard, &SecretClipboard::cleared, this, [this] {
         if (!m_note->text().isEmpty())
-            m_note->setText(tr("The clipboard was cleared."));
+            m_note->setText(tr("Clipboard cleared."));
     });
 }
 

@@ -33,10 +33,11 @@ QString dayOf(const QDateTime &time)
 
 CertificateQuestion::CertificateQuestion(QWidget *parent)
     : QWidget(parent), m_warning(new Banner(this)), m_facts(new FactList(this)),
-      m_compared(new QCheckBox(tr("The administrator has &confirmed this fingerprint"), this))
+      m_compared(new QCheckBox(tr("My administrator has &confirmed this fingerprint"), this))
 {
     m_compared->setObjectName(u"compared"_s);
-    m_compared->setToolTip(tr("Required, because the console will accept this certificate"));
+    m_compared->setToolTip(
+        tr("You must confirm this before the console will trust the certificate"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::two);
@@ -57,12 +58,12 @@ void CertificateQuestion::ask(const ConnectionProfile &profile, const QSslCertif
     m_warning->showMessage(
         Tone::Warning,
         profile.pinnedCertificate.isEmpty()
-            ? tr("No trusted authority has signed the certificate of this server. "
-                 "Someone may be intercepting the connection. Nothing has been sent. "
-                 "Ask your administrator for the SHA-256 fingerprint.")
-            : tr("This is not the certificate that you have trusted. Either it was "
-                 "renewed, or someone is intercepting the connection. Nothing has been "
-                 "sent. Ask your administrator for the new SHA-256 fingerprint."));
+            ? tr("This server's certificate is not signed by a trusted authority. Someone may be "
+                 "intercepting the connection. Nothing has been sent. Ask your administrator for "
+                 "the SHA-256 fingerprint.")
+            : tr("This is not the certificate you trusted earlier. Either it was renewed, or "
+                 "someone is intercepting the connection. Nothing has been sent. Ask your "
+                 "administrator for the new SHA-256 fingerprint."));
     m_facts->setFacts({
         {tr("Server"), profile.server.toDisplayString()},
         {tr("Trusted"), inBytes(profile.pinnedCertificate), true},

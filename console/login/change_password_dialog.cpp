@@ -20,15 +20,16 @@ ChangePasswordDialog::ChangePasswordDialog(Session &session, QWidget *parent)
     m_wantedField->setObjectName(u"wanted"_s);
     m_againField->setObjectName(u"again"_s);
     addRow(tr("C&urrent password"), m_currentField);
-    m_currentField->setToolTip(tr("The password that you sign in with"));
-    m_againField->setToolTip(tr("Detects typing errors"));
+    m_currentField->setToolTip(tr("The password you use to sign in"));
+    m_againField->setToolTip(tr("Enter it again to catch typos"));
     addRow(tr("&New password"), m_wantedField,
-           tr("At least %1 characters and hard to guess. Not your current password.")
+           tr("Must be at least %1 characters, hard to guess, and different from your current "
+              "password.")
                .arg(minPasswordCharacters));
-    addRow(tr("&Repeat new password"), m_againField);
+    addRow(tr("Confi&rm new password"), m_againField);
     addEffect(Tone::Info,
               session.isSignedIn()
-                  ? tr("This ends all your other sessions. API tokens stay valid.")
+                  ? tr("This will end all your other sessions. API tokens will stay valid.")
                   : tr("Choose a new password for %1 to continue.").arg(session.profile().email));
     connect(&m_session, &Session::stateChanged, this, &ChangePasswordDialog::follow);
     connect(&m_session, &Session::signInFailed, this, [this] { done(Rejected); });
@@ -49,8 +50,8 @@ QString ChangePasswordDialog::signInHint() const
         return tr("Your password was changed. Use the new one from now on. Any API tokens you have "
                   "are still valid.");
     if (m_isUnclear)
-        return tr("The server did not say whether it changed your password. Try the new one "
-                  "first.");
+        return tr(
+            "The server did not confirm whether your password was changed. Try the new one first.");
     return {};
 }
 
@@ -59,11 +60,12 @@ QString ChangePasswordDialog::problemOfInput() const
     if (m_currentField->text().isEmpty())
         return tr("Enter your current password.");
     if (m_wantedField->text().size() < minPasswordCharacters)
-        return tr("The new password must have at least %1 characters.").arg(minPasswordCharacters);
+        return tr("The new password must be at least %1 characters long.")
+            .arg(minPasswordCharacters);
     if (m_wantedField->text() != m_againField->text())
-        return tr("The new passwords differ. Enter both again.");
+        return tr("The new passwords do not match. Enter both again.");
     if (m_wantedField->text() == m_currentField->text())
-        return tr("The new password must differ from the current one.");
+        return tr("The new password must be different from your current one.");
     return {};
 }
 
@@ -111,13 +113,13 @@ void ChangePasswordDialog::refused(const client::ApiError &error, bool wasUnclea
     if (error.error.code == core::ErrorCode::InvalidCredentials) {
         m_current.clear();
         m_currentField->setFocus();
-        return showProblem(tr("The current password is wrong."));
+        return showProblem(tr("Your current password is incorrect."));
     }
     fillCurrent();
     m_wantedField->setFocus();
     showProblem(m_isUnclear ? problemText(error) + u' ' +
-                                  tr("It may have changed your password. If you have to sign in, "
-                                     "try the new one first.")
+                                  tr("Your password may have been changed. If you are asked to "
+                                     "sign in, try the new one first.")
                             : problemText(error));
 }
 

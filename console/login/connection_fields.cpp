@@ -38,12 +38,12 @@ ConnectionFields::ConnectionFields(QWidget *parent)
 {
     address->setObjectName(u"server"_s);
     address->setPlaceholderText(u"broker.example.org"_s);
-    address->setToolTip(tr("Host name, with a port or a path if the server has one"));
+    address->setToolTip(tr("Host name, plus a port or path if needed"));
     plainHttp->setObjectName(u"plainHttp"_s);
-    plainHttp->setToolTip(tr("Others on the network can read passwords and values"));
+    plainHttp->setToolTip(tr("Others on the network will be able to read passwords and values"));
     name->setObjectName(u"name"_s);
-    name->setPlaceholderText(tr("Optional, for example Shop"));
-    name->setToolTip(tr("Shown in place of the address"));
+    name->setPlaceholderText(tr("Optional, such as Shop"));
+    name->setToolTip(tr("Shown instead of the server address"));
     environment->setObjectName(u"environment"_s);
     environment->addItem(tr("Production"), static_cast<int>(EnvironmentKind::Production));
     environment->addItem(tr("Staging"), static_cast<int>(EnvironmentKind::Staging));
@@ -97,13 +97,13 @@ ConnectionFields::read(const ConnectionProfile &base) const
     if (!certificates.isEmpty()) {
         if (const auto known = client::caCertificatesFrom(certificates); !known)
             return faultAt(u"/ca_file"_s,
-                           tr("The file cannot be used: %1").arg(known.error().message));
+                           tr("Cannot use this file: %1").arg(known.error().message));
     }
     const QString pinned = pin->text().toLower().remove(u':').remove(u' ');
     if (!pinned.isEmpty() && !fingerprint.match(pinned).hasMatch())
-        return faultAt(u"/pin"_s, tr("Enter a SHA-256 fingerprint of 64 hexadecimal digits."));
+        return faultAt(u"/pin"_s, tr("Enter a SHA-256 fingerprint (64 hexadecimal digits)."));
     if (!pinned.isEmpty() && server->scheme() != "https"_L1)
-        return faultAt(u"/pin"_s, tr("Only https servers have a certificate."));
+        return faultAt(u"/pin"_s, tr("Certificates only apply to https servers."));
     ConnectionProfile profile = base;
     profile.server = *server;
     profile.allowsPlainHttp = isInTheClear();

@@ -29,8 +29,7 @@ LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore 
       m_password(new PasswordField(this)), m_code(new CodeField(this)),
       m_securityKey(new SecurityKeyOffer(this)),
       m_remember(new QCheckBox(tr("&Keep me signed in on this computer"), this)),
-      m_notKept(
-          makeLabel(TextRole::Muted, tr("The keychain of this computer is not available."), this)),
+      m_notKept(makeLabel(TextRole::Muted, tr("This computer's keychain is not available."), this)),
       m_connection(this), m_remove(new QPushButton(tr("Re&move this server…"), this)),
       m_advanced(new QPushButton(tr("A&dvanced"), this)), m_withProvider(new QPushButton(this)),
       m_question(new CertificateQuestion(this))
@@ -70,17 +69,17 @@ LoginDialog::LoginDialog(Session &session, ProfileStore &store, CredentialStore 
 void LoginDialog::makeRows()
 {
     m_servers->setObjectName(u"servers"_s);
-    m_servers->setToolTip(tr("Choose a server or add another one"));
+    m_servers->setToolTip(tr("Choose a server or add a new one"));
     m_email->setObjectName(u"email"_s);
-    m_email->setToolTip(tr("The address of your Secret Broker account"));
+    m_email->setToolTip(tr("The email address for your Secret Broker account"));
     m_password->setObjectName(u"password"_s);
     m_password->setToolTip(tr("The console never stores your password"));
     m_remember->setObjectName(u"remember"_s);
-    m_remember->setToolTip(tr("Stores the session, not the password, in the system's keychain"));
+    m_remember->setToolTip(tr("Store your session (not your password) in the system keychain"));
     addRow(tr("Se&rver"), m_servers);
-    addField(u"/email"_s, tr("&E-mail"), m_email);
+    addField(u"/email"_s, tr("&Email"), m_email);
     addField(u"/password"_s, tr("&Password"), m_password);
-    m_code->setToolTip(tr("Each code works once"));
+    m_code->setToolTip(tr("Each code works only once"));
     addField(u"/code"_s, tr("C&ode"), m_code);
     form().addRow(QString(), m_securityKey);
     connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
@@ -90,7 +89,7 @@ void LoginDialog::makeRows()
     m_notKept->setWordWrap(true);
     form().addRow(QString(), m_notKept);
     m_withProvider->setObjectName(u"withProvider"_s);
-    m_withProvider->setToolTip(tr("Opens your browser. You need no password of Secret Broker."));
+    m_withProvider->setToolTip(tr("Sign in with your browser. No Secret Broker password needed."));
     m_withProvider->setAutoDefault(false);
     form().addRow(QString(), m_withProvider);
     connect(m_withProvider, &QPushButton::clicked, this, &LoginDialog::signInWithProvider);
@@ -100,13 +99,13 @@ void LoginDialog::makeRows()
     m_connection.plainHttp->setAccessibleDescription(m_connection.plainHttp->toolTip());
     addField(u"/name"_s, tr("Server &name"), m_connection.name);
     addField(u"/environment"_s, tr("Envir&onment"), m_connection.environment,
-             tr("Production gets a mark beside the name of the server."));
+             tr("Production servers have a label next to their name."));
     addField(u"/ca_file"_s, tr("CA &file"), m_connection.caFile,
-             tr("Optional. Without it, the system's authorities apply."));
+             tr("Optional. Defaults to the system's certificate authorities."));
     addField(u"/pin"_s, tr("&Trusted certificate"), m_connection.pin,
              tr("Optional. If set, no other certificate is accepted."));
     m_remove->setObjectName(u"removeServer"_s);
-    m_remove->setToolTip(tr("Deletes its settings and stored session on this computer"));
+    m_remove->setToolTip(tr("Delete this server's settings and saved session from this computer"));
     m_remove->setAutoDefault(false);
     setTone(*m_remove, u"link"_s);
     form().addRow(QString(), m_remove);
@@ -123,7 +122,7 @@ void LoginDialog::makeRows()
 void LoginDialog::makeButtons()
 {
     m_advanced->setObjectName(u"advanced"_s);
-    m_advanced->setToolTip(tr("Name, environment and certificate of the server"));
+    m_advanced->setToolTip(tr("Server name, environment and certificate"));
     m_advanced->setCheckable(true);
     m_advanced->setAutoDefault(false);
     setTone(*m_advanced, u"link"_s);
@@ -142,8 +141,8 @@ void LoginDialog::go(Step step)
     switch (step) {
     case Step::Server:
         setHeading(tr("Connect to your server"));
-        m_intro->setText(tr("Enter the address of your Secret Broker server. Your administrator "
-                            "knows it."));
+        m_intro->setText(tr("Enter the address of your Secret Broker server. If you don't know it, "
+                            "ask your administrator."));
         break;
     case Step::Certificate:
         setHeading(CertificateQuestion::titleFor(m_candidate));
@@ -153,17 +152,15 @@ void LoginDialog::go(Step step)
         break;
     case Step::Code:
         setHeading(tr("Enter a code"));
-        m_intro->setText(tr("Open your authenticator app and enter its code for %1. If you have "
-                            "lost your phone, "
-                            "enter one of your recovery codes. If you have none, an administrator "
-                            "can remove your "
-                            "second factor.")
+        m_intro->setText(tr("Enter the code for %1 from your authenticator app. If you have lost "
+                            "your phone, enter a recovery code. If you have no recovery codes, an "
+                            "administrator can remove your second factor.")
                              .arg(oneLine(m_candidate.email)));
         break;
     case Step::Browser:
         setHeading(tr("Continue in your browser"));
-        m_intro->setText(tr("Sign in with %1 on the page that has opened in your browser. The "
-                            "console then continues by itself.")
+        m_intro->setText(tr("Sign in with %1 on the page that just opened in your browser. The "
+                            "console will continue automatically.")
                              .arg(oneLine(m_provider.provider())));
         break;
     }
@@ -183,7 +180,7 @@ void LoginDialog::showButtons()
     const bool isWaiting = m_step == Step::Browser;
     QPushButton &send = sendButton();
     send.setText(isQuestion               ? tr("&Trust certificate")
-                 : isWaiting              ? tr("&Open the browser again")
+                 : isWaiting              ? tr("&Open browser again")
                  : m_step == Step::Server ? tr("&Connect")
                  : m_step == Step::SignIn && hidesPassword()
                      ? tr("Sign in &with %1").arg(oneLine(m_provider.provider()))
@@ -196,8 +193,8 @@ void LoginDialog::showButtons()
                          (m_step == Step::Server && !m_store.profiles().empty());
     QPushButton &cancel = *buttons().button(QDialogButtonBox::Cancel);
     cancel.setText(hasBack ? tr("Back") : tr("Cancel"));
-    cancel.setToolTip(hasBack || isWaiting ? tr("Returns without any change (Esc)")
-                                           : tr("Closes this window (Esc)"));
+    cancel.setToolTip(hasBack || isWaiting ? tr("Go back without making changes (Esc)")
+                                           : tr("Close this window (Esc)"));
     // In place of the pages there is nothing to return to.
     cancel.setVisible(hasBack || isWaiting || isWindow());
 }
@@ -246,8 +243,8 @@ void LoginDialog::showRows()
     m_withProvider->setText(tr("Sign in &with %1").arg(oneLine(m_provider.provider())));
     setFieldVisible(*m_withProvider, hasPassword && !m_provider.provider().isEmpty());
     if (isForProvider)
-        m_intro->setText(tr("This opens your browser. The password of an emergency account belongs "
-                            "under “Advanced”."));
+        m_intro->setText(tr("This will open your browser. To use an emergency account instead, "
+                            "enter its password under “Advanced”."));
     m_intro->setVisible(isServer || m_step == Step::Code || m_step == Step::Browser ||
                         isForProvider);
     m_advanced->setVisible(hasForm);
@@ -295,9 +292,9 @@ void LoginDialog::removeServer()
     const ConnectionProfile profile = chosenProfile();
     auto *question = new ConfirmDialog(
         {.title = tr("Remove “%1” from this computer?").arg(oneLine(profile.title())),
-         .what = tr("The console forgets its address and certificate, your session, your saved "
-                    "searches, the layout of its lists, and a request that you have not submitted "
-                    "yet. Nothing changes on the server."),
+         .what = tr("This removes the server's address and certificate, your session, saved "
+                    "searches, list layouts, and any request you have not submitted yet. Nothing "
+                    "will change on the server."),
          .action = tr("&Remove server")},
         [this, profile](QObject *, const client::ResponseCallback<void> &done) {
             m_credentials.erase(keychainKeyOf(profile), this, [](const KeychainResponse &) {});
@@ -321,7 +318,7 @@ void LoginDialog::askKeychain()
         m_remember->setChecked(false);
         m_remember->setEnabled(false);
         m_remember->setToolTip(
-            tr("The system's keychain is not available: %1").arg(response.problem.toHtmlEscaped()));
+            tr("The system keychain is not available: %1").arg(response.problem.toHtmlEscaped()));
         showRows();
     });
 }
@@ -406,7 +403,7 @@ void LoginDialog::signIn()
     const QString email = m_email->text().trimmed();
     // The browser has told who signs in.
     if (email.isEmpty() && !m_provider.wantsPassword())
-        return showFault(u"/email"_s, tr("Enter your e-mail address."));
+        return showFault(u"/email"_s, tr("Enter your email address."));
     if (m_password->text().isEmpty())
         return showFault(u"/password"_s, tr("Enter your password."));
     m_candidate = *read;
@@ -463,7 +460,7 @@ void LoginDialog::signInWithProvider()
 void LoginDialog::openBrowserAgain()
 {
     if (!m_provider.openBrowser())
-        showProblem(tr("No browser could be opened on this computer."));
+        showProblem(tr("Could not open a browser on this computer."));
 }
 
 void LoginDialog::handleProviderResponse(const client::ApiResult<client::LoginSession> &response)
@@ -499,10 +496,10 @@ void LoginDialog::refused(const client::ApiError &error)
     // The server does not tell which accounts may use a password.
     const bool mayNeedProvider = error.error.code == core::ErrorCode::InvalidCredentials &&
                                  !m_provider.provider().isEmpty() && !m_provider.wantsPassword();
-    showProblem(mayNeedProvider
-                    ? tr("E-mail or password is wrong, or you can sign in only with %1.")
-                          .arg(oneLine(m_provider.provider()))
-                    : problemText(error));
+    showProblem(mayNeedProvider ? tr("Either your email or password is incorrect, or your account "
+                                     "requires signing in with %1.")
+                                      .arg(oneLine(m_provider.provider()))
+                                : problemText(error));
     if (wasInBrowser && !m_provider.wantsPassword())
         (hidesPassword() ? &sendButton() : m_withProvider)->setFocus();
     else

@@ -13,9 +13,9 @@ namespace {
 
 QString whyFreshLogin(int maxAgeSeconds)
 {
-    return maxAgeSeconds > 0 ? tr("This action needs a sign-in within the last %1.")
+    return maxAgeSeconds > 0 ? tr("To do this, you must have signed in within the last %1.")
                                    .arg(spanText(std::chrono::seconds(maxAgeSeconds)))
-                             : tr("This action needs a recent sign-in.");
+                             : tr("This action requires a recent sign-in.");
 }
 
 } // namespace
@@ -28,10 +28,10 @@ ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent
     setObjectName(u"freshLoginDialog"_s);
     const bool hasPassword = session.user().hasPasswordLogin;
     const QString how =
-        hasPassword ? tr("Enter the password of %1. The action then continues by itself.")
+        hasPassword ? tr("Enter the password for %1. Your action will resume automatically.")
                           .arg(oneLine(session.user().email))
-                    : tr("Sign in with your company's account in your browser. The action then "
-                         "continues by itself.");
+                    : tr("Use your browser to sign in with your company account. Your action will "
+                         "resume automatically.");
     QLabel *why = makeLabel(TextRole::Body,
                             whyFreshLogin(session.proofs().maxAgeSeconds()) + u' ' + how, this);
     why->setObjectName(u"why"_s);
@@ -41,11 +41,11 @@ ReauthenticationDialog::ReauthenticationDialog(Session &session, QWidget *parent
     askForCode(false);
     if (!hasPassword) {
         setFieldVisible(*m_password, false);
-        sendButton().setText(tr("&Open the browser"));
+        sendButton().setText(tr("&Open browser"));
     }
     buttons()
         .button(QDialogButtonBox::Cancel)
-        ->setToolTip(tr("You stay signed in, and the action is not done (Esc)"));
+        ->setToolTip(tr("Cancel the action and stay signed in (Esc)"));
     if (!hasPassword)
         sendButton().setFocus();
     // The console was locked, or the session has ended.
@@ -64,11 +64,11 @@ ReauthenticationDialog::~ReauthenticationDialog()
 void ReauthenticationDialog::makePasswordRows()
 {
     m_password->setObjectName(u"password"_s);
-    m_password->setToolTip(tr("The password that you sign in with"));
-    m_code->setToolTip(tr("Each code works once"));
+    m_password->setToolTip(tr("The password you use to sign in"));
+    m_code->setToolTip(tr("Each code works only once"));
     addField(u"/password"_s, tr("&Password"), m_password);
     addField(u"/code"_s, tr("C&ode"), m_code,
-             tr("From your authenticator app, or a recovery code."));
+             tr("Use a code from your authenticator app, or a recovery code."));
     form().addRow(QString(), m_securityKey);
     connect(m_securityKey, &SecurityKeyOffer::opened, m_code, qOverload<>(&QWidget::setFocus));
 }
@@ -100,7 +100,7 @@ void ReauthenticationDialog::proveWithBrowser()
 {
     m_provider.start(m_session.proofs().maxAgeSeconds(),
                      [this](const client::ApiResult<void> &response) { handleResponse(response); });
-    sendButton().setText(tr("&Open the browser again"));
+    sendButton().setText(tr("&Open browser again"));
 }
 
 void ReauthenticationDialog::handleResponse(const client::ApiResult<void> &response)

@@ -43,7 +43,7 @@ SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
     makeRows();
     connect(&session, &Session::stateChanged, this, &SecondFactorDialog::follow);
     connect(m_key, &AppKeyView::forgotten, this,
-            [this] { offerSetUp(tr("The console was locked and has deleted the key.")); });
+            [this] { offerSetUp(tr("The key was deleted when the console locked.")); });
     const core::SecretBytes typed = m_isRequired ? session.takePassword() : core::SecretBytes();
     if (m_isRequired)
         offerSetUp(tr("This server requires a second factor."));
@@ -56,8 +56,8 @@ SecondFactorDialog::SecondFactorDialog(Session &session, QWidget *parent)
 void SecondFactorDialog::makeRows()
 {
     m_password->setObjectName(u"password"_s);
-    m_password->setToolTip(tr("The password that you sign in with"));
-    m_code->setToolTip(tr("Each code works once"));
+    m_password->setToolTip(tr("The password you use to sign in"));
+    m_code->setToolTip(tr("Each code works only once"));
     addField(u"/password"_s, tr("&Password"), m_password);
     addField(u"/code"_s, tr("C&ode"), m_code);
     form().addRow(QString(), m_securityKey);
@@ -65,7 +65,7 @@ void SecondFactorDialog::makeRows()
     m_tokens->setObjectName(u"tokens"_s);
     m_tokens->setWordWrap(true);
     m_revokeTokens->setObjectName(u"revokeTokens"_s);
-    m_revokeTokens->setToolTip(tr("Programs can no longer use them"));
+    m_revokeTokens->setToolTip(tr("Programs will no longer be able to use these tokens"));
     setTone(*m_revokeTokens, u"danger"_s);
     for (QWidget *tool :
          {static_cast<QWidget *>(m_tokens), static_cast<QWidget *>(m_revokeTokens)}) {
@@ -121,26 +121,27 @@ void SecondFactorDialog::showStatus(const api::SecondFactor &factor)
     setHeading(tr("Second factor"));
     const QString left =
         counted(static_cast<int>(factor.recoveryCodes), tr("recovery code"), tr("recovery codes"));
-    QStringList sentences{tr("Your second factor is enabled, with %1 left. To use another phone or "
-                             "to get new recovery codes, disable it and enable it again.")
+    QStringList sentences{tr("Your second factor is enabled, and you have %1 left. To switch "
+                             "phones or get new recovery codes, disable and re-enable it.")
                               .arg(left)};
     if (m_hasSecurityKeys)
-        sentences.append(tr("Disabling it also removes %1.")
+        sentences.append(tr("Disabling it will also remove %1.")
                              .arg(counted(static_cast<int>(factor.securityKeys), tr("security key"),
                                           tr("security keys"))));
     if (factor.recoveryCodes > 0)
         sentences.append(tr("If you have lost your phone, enter a recovery code."));
     if (m_hasSecurityKeys)
-        sentences.append(tr("To use a security key, leave the code empty at first."));
+        sentences.append(tr("To use a security key instead, leave the code field empty for now."));
     go(Step::Disable, sentences.join(u' '));
 }
 
 void SecondFactorDialog::offerSetUp(const QString &before)
 {
     setHeading(tr("Enable a second factor"));
-    const QString what = tr(
-        "Each sign-in with your password then also needs a code of an authenticator app on your "
-        "phone, such as Aegis, Google Authenticator or 1Password. This ends your other sessions.");
+    const QString what =
+        tr("When you sign in with your password, you will also need a code from an authenticator "
+           "app on your phone, such as Aegis, Google Authenticator or 1Password. Enabling this "
+           "will end your other sessions.");
     go(Step::Password, before.isEmpty() ? what : before + u' ' + what);
 }
 
@@ -172,8 +173,8 @@ void SecondFactorDialog::begin(const core::SecretBytes &password)
             return;
         setHeading(tr("Scan the QR code"));
         m_key->setKey(std::move(response->secret), response->url);
-        go(Step::Key, tr("Scan this code with your authenticator app. Then enter the six digits "
-                         "that the app shows."));
+        go(Step::Key, tr("Scan this code with your authenticator app, then enter the six-digit "
+                         "code from the app."));
     });
 }
 
@@ -195,9 +196,9 @@ void SecondFactorDialog::showCodes(const client::RecoveryCodes &codes)
     m_text->hide();
     showResult({.heading = tr("Your second factor is enabled"),
                 .subheading = tr("If you lose your phone, sign in with one of these codes. Each "
-                                 "works once. You cannot see them again."),
-                .afterLock = tr("The recovery codes were wiped. If you have not stored them, "
-                                "disable the second factor and enable it again.")});
+                                 "code works only once. They will not be shown again."),
+                .afterLock = tr("The recovery codes can no longer be shown. If you did not save "
+                                "them, disable and re-enable your second factor.")});
     SecretReveal &row = addItem({.name = tr("Recovery codes")}, linesOf(codes));
     if (isActiveWindow())
         row.use(SecretReveal::Use::Show);
@@ -212,9 +213,10 @@ void SecondFactorDialog::offerRevocation(const std::vector<api::ApiToken> &token
     QStringList names;
     for (const api::ApiToken &token : tokens)
         names.append(tr("“%1”").arg(oneLine(token.name)));
-    m_tokens->setText(tr("Your API tokens still work without a code: %1. If you do not know all of "
-                         "them, revoke them. Programs then need new ones.")
-                          .arg(names.join(u", "_s)));
+    m_tokens->setText(
+        tr("These API tokens still work without a code: %1. If there are any you do not recognise, "
+           "revoke them all. Programs that use them will need new tokens.")
+            .arg(names.join(u", "_s)));
     m_tokens->show();
     m_revokeTokens->show();
 }
@@ -253,8 +255,8 @@ void SecondFactorDialog::disable()
             // The server now accepts nothing but the set-up of another one.
             if (m_isRequired)
                 return session().demandSecondFactor(std::move(*typed));
-            offerSetUp(tr("Your second factor is disabled. You can now enable it for another "
-                          "phone."));
+            offerSetUp(
+                tr("Your second factor is disabled. You can now set it up on another phone."));
         });
 }
 

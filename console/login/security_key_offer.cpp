@@ -36,7 +36,7 @@ SecurityKeyOffer::SecurityKeyOffer(QWidget *parent)
     setObjectName(u"securityKey"_s);
     auto *button = new QPushButton(tr("Use security &key"), this);
     button->setObjectName(u"openKeyPage"_s);
-    button->setToolTip(tr("Opens this page in your browser"));
+    button->setToolTip(tr("Open this page in your browser"));
     button->setAutoDefault(false);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -61,8 +61,7 @@ void SecurityKeyOffer::open()
         Q_EMIT opened();
     else
         m_text->setSentence(
-            tr("No browser could be opened on this computer. Open this page on another "
-               "one: %1")
+            tr("Could not open a browser on this computer. Open this page on another device: %1")
                 .arg(m_page.toDisplayString()));
 }
 

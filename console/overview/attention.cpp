@@ -37,26 +37,26 @@ QString countOfPage(const client::Page<api::AccessRequest> &page, const QString 
 QString troubleOfStore(const api::Store &store)
 {
     const QString title =
-        store.hasHealth(api::StoreHealth::Unchecked) ? tr("The store %1 is not checked yet")
-        : store.hasHealth(api::StoreHealth::Failing) ? tr("The store %1 does not work")
-                                                     : tr("The store %1 has no agent online");
+        store.hasHealth(api::StoreHealth::Unchecked) ? tr("Store %1 has not been checked yet")
+        : store.hasHealth(api::StoreHealth::Failing) ? tr("Store %1 is not working")
+                                                     : tr("Store %1 has no agents online");
     return title.arg(nameInOverview(store));
 }
 
 Attention lineOfFinding(const api::LintFinding &finding)
 {
-    QString title = tr("The rule %1 needs a look");
+    QString title = tr("Rule %1 needs attention");
     if (finding.code == api::LintCode::Shadowed)
-        title = tr("Another rule decides in place of %1");
+        title = tr("Another rule overrides %1");
     else if (finding.code == api::LintCode::NeverMatches)
-        title = tr("The rule %1 never decides");
+        title = tr("Rule %1 never applies");
     else if (finding.code == api::LintCode::QuorumTooLarge)
-        title = tr("The rule %1 has too few approvers");
+        title = tr("Rule %1 has too few approvers");
     const bool hasRule = !finding.policyId.isNull();
     return {.name = u"finding"_s,
             .icon = u"down"_s,
             .title = hasRule ? title.arg(u"“%1”"_s.arg(oneLine(finding.policyName)))
-                             : tr("The rules have a gap"),
+                             : tr("There is a gap in your rules"),
             .note = oneLine(finding.summary.isEmpty() ? finding.detail : finding.summary),
             .button = hasRule ? tr("Show rule") : tr("Show rules"),
             .page = u"policies"_s,
@@ -127,7 +127,7 @@ private:
         addStep({.name = u"connectStore"_s,
                  .icon = u"store"_s,
                  .title = tr("Connect a store"),
-                 .note = tr("An agent beside your store lists the names of its secrets."),
+                 .note = tr("An agent runs next to your store and lists the names of its secrets."),
                  .button = ifAllowed(may::agentMint, tr("Connect store…")),
                  .nextStep = Attention::NextStep::ConnectStore},
                 working == m_facts.stores->items.end()
@@ -142,14 +142,14 @@ private:
         addStep({.name = u"invitePeople"_s,
                  .icon = u"user"_s,
                  .title = tr("Invite people"),
-                 .note = tr("Each colleague gets a link with which to sign in."),
+                 .note = tr("Each colleague will receive a sign-in link."),
                  .button = ifAllowed(may::userEdit, tr("Invite people…")),
                  .nextStep = Attention::NextStep::InvitePeople},
                 colleaguesText());
         addStep({.name = u"protectFolder"_s,
                  .icon = u"project"_s,
                  .title = tr("Protect a folder"),
-                 .note = tr("Name who must approve each change and each read in it."),
+                 .note = tr("Choose who must approve changes and reads in the folder."),
                  .button = tr("Protect folder…"),
                  .nextStep = Attention::NextStep::ProtectFolder},
                 {});
@@ -167,7 +167,7 @@ private:
             m_facts.users && std::ranges::any_of(m_facts.users->items, [this](const auto &user) {
                 return !user.isService() && user.id != m_user.id;
             });
-        return hasColleague ? tr("Colleagues have accounts.") : QString();
+        return hasColleague ? tr("Your colleagues have accounts.") : QString();
     }
 
     void addStores()
@@ -185,8 +185,8 @@ private:
                                     .page = u"stores"_s,
                                     .argument = core::toText(store.id)});
         }
-        addSome(troubled, {.title = tr("%1 more stores have a problem"),
-                           .note = tr("Their requests may have to wait."),
+        addSome(troubled, {.title = tr("%1 more stores have problems"),
+                           .note = tr("Requests for these stores may be delayed."),
                            .button = tr("Show stores"),
                            .page = u"stores"_s,
                            .argument = withoutFilter});
@@ -212,7 +212,7 @@ private:
         add(agents.neverConnected,
             counted(agents.neverConnected, tr("agent has never connected"),
                     tr("agents have never connected")),
-            tr("If you have started an agent, its log says why."));
+            tr("If you have already started an agent, check its log to find out why."));
     }
 
     void addFailures()
@@ -225,14 +225,13 @@ private:
         for (std::size_t at = days.size() - std::min(week, days.size()); at < days.size(); ++at)
             failed += days[at].failed;
         if (failed > 0)
-            lines.push_back(
-                {.name = u"failed"_s,
-                 .icon = u"error"_s,
-                 .title = counted(failed, tr("request has failed"), tr("requests have failed")),
-                 .note = tr("In the last %1 days.").arg(week),
-                 .button = tr("Show requests"),
-                 .page = u"inbox"_s,
-                 .argument = u"status=failed&days=%1"_s.arg(week)});
+            lines.push_back({.name = u"failed"_s,
+                             .icon = u"error"_s,
+                             .title = counted(failed, tr("request failed"), tr("requests failed")),
+                             .note = tr("In the last %1 days.").arg(week),
+                             .button = tr("Show requests"),
+                             .page = u"inbox"_s,
+                             .argument = u"status=failed&days=%1"_s.arg(week)});
     }
 
     void addReviews()
@@ -241,9 +240,9 @@ private:
             lines.push_back(
                 {.name = u"reviews"_s,
                  .icon = u"warning"_s,
-                 .title = countOfPage(*m_facts.reviews, tr("emergency waits for its review"),
-                                      tr("emergencies wait for their review")),
-                 .note = tr("Somebody on call has approved without votes."),
+                 .title = countOfPage(*m_facts.reviews, tr("emergency approval needs review"),
+                                      tr("emergency approvals need review")),
+                 .note = tr("Someone on call approved without waiting for votes."),
                  .button = tr("Show requests"),
                  .page = u"inbox"_s,
                  .argument = u"status=review"_s});
@@ -258,26 +257,25 @@ private:
         for (const api::CoverageRow &row : m_facts.coverage->rows) {
             if (!row.looksLikeProduction)
                 continue;
-            const QString secrets = counted(row.secrets, tr("secret has"), tr("secrets have"));
+            const QString secrets = counted(row.secrets, tr("secret uses"), tr("secrets use"));
             const QString change = oneLine(row.rules.change.text);
-            bare.push_back(
-                {.name = u"folder"_s,
-                 .icon = u"project"_s,
-                 .title = tr("%1 looks like production").arg(oneLine(row.folder)),
-                 .note = row.rules.change.policy == row.rules.read.policy
-                             ? tr("%1 the default rule: %2.").arg(secrets, change)
-                             : tr("%1 the default rule for changes or for reads. A change needs "
-                                  "%2, and a read needs %3.")
-                                   .arg(secrets, change, oneLine(row.rules.read.text)),
-                 .button = mayProtect ? tr("Protect folder…") : tr("Show folders"),
-                 .nextStep = mayProtect ? Attention::NextStep::ProtectFolder
-                                        : Attention::NextStep::OpenPage,
-                 .page = u"coverage"_s,
-                 .argument =
-                     mayProtect && !row.secretRefPrefix.isEmpty() ? row.folder : QString()});
+            bare.push_back({.name = u"folder"_s,
+                            .icon = u"project"_s,
+                            .title = tr("%1 looks like production").arg(oneLine(row.folder)),
+                            .note = row.rules.change.policy == row.rules.read.policy
+                                        ? tr("%1 the default rule: %2.").arg(secrets, change)
+                                        : tr("%1 the default rule for changes or reads. Changes "
+                                             "need %2, and reads need %3.")
+                                              .arg(secrets, change, oneLine(row.rules.read.text)),
+                            .button = mayProtect ? tr("Protect folder…") : tr("Show folders"),
+                            .nextStep = mayProtect ? Attention::NextStep::ProtectFolder
+                                                   : Attention::NextStep::OpenPage,
+                            .page = u"coverage"_s,
+                            .argument = mayProtect && !row.secretRefPrefix.isEmpty() ? row.folder
+                                                                                     : QString()});
         }
         addSome(bare, {.title = tr("%1 more folders look like production"),
-                       .note = tr("Their secrets have the default rule."),
+                       .note = tr("Their secrets use the default rule."),
                        .button = tr("Show folders"),
                        .page = u"coverage"_s});
     }
@@ -288,8 +286,8 @@ private:
             return;
         std::vector<Attention> found;
         std::ranges::transform(m_facts.findings->items, std::back_inserter(found), lineOfFinding);
-        addSome(found, {.title = tr("The rules have %1 more problems"),
-                        .note = tr("Each rule names its own."),
+        addSome(found, {.title = tr("%1 more problems in your rules"),
+                        .note = tr("See each rule for details."),
                         .button = tr("Show rules"),
                         .page = u"policies"_s});
     }
@@ -312,8 +310,8 @@ private:
             lines.push_back({.name = u"silent"_s,
                              .icon = u"info"_s,
                              .tone = Tone::Info,
-                             .title = tr("Nobody is told of requests in production"),
-                             .note = tr("The rule “%1” has no channel.").arg(oneLine(policy.name)),
+                             .title = tr("No one is notified about production requests"),
+                             .note = tr("Rule “%1” has no channels.").arg(oneLine(policy.name)),
                              .button = tr("Show rule"),
                              .page = u"policies"_s,
                              .argument = core::toText(policy.id)});
@@ -325,27 +323,29 @@ private:
         if (!m_facts.secrets)
             return;
         if (const int outside = static_cast<int>(m_facts.secrets->changedOutside); outside > 0)
-            lines.push_back({.name = u"outside"_s,
-                             .icon = u"patch"_s,
-                             .title = counted(outside, tr("secret was changed outside"),
-                                              tr("secrets were changed outside")),
-                             .note = tr("Somebody has written to the store without a request."),
-                             .button = tr("Show secrets"),
-                             .page = u"secrets"_s,
-                             .argument = u"status=outside"_s});
+            lines.push_back(
+                {.name = u"outside"_s,
+                 .icon = u"patch"_s,
+                 .title = counted(outside, tr("secret was changed outside Secret Broker"),
+                                  tr("secrets were changed outside Secret Broker")),
+                 .note = tr("Someone made a change directly in the store, without a request."),
+                 .button = tr("Show secrets"),
+                 .page = u"secrets"_s,
+                 .argument = u"status=outside"_s});
         const int overdue = static_cast<int>(m_facts.secrets->overdue);
         if (overdue == 0)
             return;
         QStringList notes;
         if (m_facts.mostOverdue && !m_facts.mostOverdue->items.empty()) {
             const api::DiscoveredSecret &first = m_facts.mostOverdue->items.front();
-            notes << (first.mayBeDueEarlier.value_or(false) ? tr("Longest: %1, by at least %2.")
-                                                            : tr("Longest: %1, by %2."))
+            notes << (first.mayBeDueEarlier.value_or(false)
+                          ? tr("Most overdue: %1, by at least %2.")
+                          : tr("Most overdue: %1, by %2."))
                          .arg(oneLine(first.shownName()),
                               spanSince(first.dueAt.value_or(m_now), m_now));
         }
         if (const int changing = static_cast<int>(m_facts.secrets->overdueWithChange); changing > 0)
-            notes << counted(changing, tr("has a change waiting."), tr("have a change waiting."));
+            notes << counted(changing, tr("has a pending change."), tr("have a pending change."));
         lines.push_back(
             {.name = u"overdue"_s,
              .icon = u"clock"_s,
@@ -369,10 +369,10 @@ private:
             if (each.mailError.isEmpty() && each.status != api::InvitationStatus::Failed)
                 continue;
             lost.push_back(line);
-            lost.back().title = tr("The invitation of %1 is not sent").arg(oneLine(each.email));
+            lost.back().title = tr("The invitation to %1 was not sent").arg(oneLine(each.email));
             lost.back().note = oneLine(each.statusText);
         }
-        line.title = tr("%1 more invitations are not sent");
+        line.title = tr("%1 more invitations were not sent");
         addSome(lost, line);
     }
 
@@ -383,20 +383,21 @@ private:
             return;
         const api::PendingStats &pending = m_facts.figures->pending;
         const core::Timestamp oldest = pending.oldestAt.value_or(m_now);
-        const QString count = counted(pending.count, tr("waits"), tr("wait"));
+        const QString count =
+            counted(pending.count, tr("request is pending"), tr("requests are pending"));
         Attention line{.name = u"waiting"_s,
                        .icon = u"inbox"_s,
                        .tone = Tone::Info,
-                       .title = counted(pending.count, tr("request waits for other approvers"),
-                                        tr("requests wait for other approvers")),
-                       .note =
-                           tr("%1 in all, the oldest for %2.").arg(count, spanSince(oldest, m_now)),
+                       .title = counted(pending.count, tr("request is waiting for other approvers"),
+                                        tr("requests are waiting for other approvers")),
+                       .note = tr("%1 in total. The oldest has been waiting for %2.")
+                                   .arg(count, spanSince(oldest, m_now)),
                        .button = tr("Show requests"),
                        .page = u"inbox"_s,
                        .argument = u"status=pending"_s};
         if (m_facts.waiting && !m_facts.waiting->items.empty()) {
-            line.title = countOfPage(*m_facts.waiting, tr("request waits for you"),
-                                     tr("requests wait for you"));
+            line.title = countOfPage(*m_facts.waiting, tr("request is waiting for you"),
+                                     tr("requests are waiting for you"));
             line.button = tr("Open inbox");
             line.argument = u"waiting"_s;
         } else if (m_now.seconds() - oldest.seconds() <= 86'400) {

@@ -38,10 +38,11 @@ QString subjectsText(const QStringList &subjects)
 /// Says why a subject is not shown.
 QString lackText(const OverviewGaps &gaps, const QString &subject)
 {
-    return gaps.forbidden.contains(subject) ? tr("You may not see the %1.").arg(subject)
-           : gaps.tooOld.contains(subject)  ? tr("The server is too old for this.")
-           : gaps.failed.isEmpty()          ? tr("Loading…")
-                                            : tr("This could not be loaded.");
+    return gaps.forbidden.contains(subject)
+               ? tr("You do not have permission to view %1.").arg(subject)
+           : gaps.tooOld.contains(subject) ? tr("This requires a newer server version.")
+           : gaps.failed.isEmpty()         ? tr("Loading…")
+                                           : tr("Could not load this section.");
 }
 
 Chip chipInOverview(const api::Store &store)
@@ -49,12 +50,12 @@ Chip chipInOverview(const api::Store &store)
     if (store.hasHealth(api::StoreHealth::Unchecked))
         return {tr("not checked"), Tone::Neutral};
     if (store.hasHealth(api::StoreHealth::Failing))
-        return {tr("does not work"), Tone::Bad};
+        return {tr("not working"), Tone::Bad};
     const auto online = std::ranges::count_if(store.agents, [](const api::StoreAgent &agent) {
         return agent.status == api::AgentStatus::Active;
     });
     if (online == 0 || (store.health && !store.hasHealth(api::StoreHealth::Working)))
-        return {tr("no agent online"), Tone::Bad};
+        return {tr("no agents online"), Tone::Bad};
     return {counted(static_cast<int>(online), tr("agent online"), tr("agents online")), Tone::Good};
 }
 
@@ -205,31 +206,32 @@ private:
         if (!gaps.failed.isEmpty())
             section.lines.insert(
                 section.lines.begin(),
-                cardLineOf(
-                    {.name = u"retry"_s,
-                     .icon = u"error"_s,
-                     .title = tr("The %1 could not be checked").arg(subjectsText(gaps.failed)),
-                     .note = gaps.problem,
-                     .button = tr("Try again")},
-                    [this] { refresh(); }));
+                cardLineOf({.name = u"retry"_s,
+                            .icon = u"error"_s,
+                            .title = tr("Could not check %1").arg(subjectsText(gaps.failed)),
+                            .note = gaps.problem,
+                            .button = tr("Try again")},
+                           [this] { refresh(); }));
         QStringList remarks;
         if (!gaps.loading.isEmpty() && count > 0)
-            remarks << tr("Still checking the %1…").arg(subjectsText(gaps.loading));
+            remarks << tr("Still checking %1…").arg(subjectsText(gaps.loading));
         if (!gaps.tooOld.isEmpty())
-            remarks << tr("The server is too old to check the %1.").arg(subjectsText(gaps.tooOld));
+            remarks << tr("Checking %1 requires a newer server version.")
+                           .arg(subjectsText(gaps.tooOld));
         if (!gaps.forbidden.isEmpty())
-            remarks << tr("You may not check the %1.").arg(subjectsText(gaps.forbidden));
+            remarks
+                << tr("You do not have permission to check %1.").arg(subjectsText(gaps.forbidden));
         section.text = remarks.join(u' ');
         m_attention->card().setUnfolded(true);
         m_attention->setSection(section);
         const auto &coverage = m_loader.facts().coverage;
         const QString allWell = gaps.forbidden.isEmpty() && !(coverage && coverage->isPartial)
                                     ? tr("Nothing needs attention")
-                                    : tr("Nothing that you can see needs attention");
+                                    : tr("Nothing you have access to needs attention");
         m_title->setText(
-            count > 0 ? counted(count, tr("thing needs attention"), tr("things need attention"))
+            count > 0 ? counted(count, tr("item needs attention"), tr("items need attention"))
             : gaps.isComplete()      ? allWell
-            : gaps.loading.isEmpty() ? tr("Not everything could be checked")
+            : gaps.loading.isEmpty() ? tr("Some checks could not be completed")
                                      : tr("Loading…"));
     }
 
@@ -260,11 +262,11 @@ private:
         Section section{.name = u"latest"_s,
                         .title = tr("Latest requests"),
                         .action = {u"allRequests"_s, tr("Show all"), linkTo(u"requests"_s),
-                                   tr("Shows all requests that you may see")}};
+                                   tr("Show all requests you have access to")}};
         if (!latest)
             section.text = lackText(gaps, tr("requests"));
         else if (latest->items.empty())
-            section.text = tr("There is no request that you may see.");
+            section.text = tr("There are no requests that you have access to.");
         else
             for (const api::AccessRequest &request : latest->items)
                 section.lines.push_back(cardLineOf(request));
@@ -281,7 +283,7 @@ private:
         }
         const bool mayEdit = m_session.may(model::permissions::policyEdit);
         section.action = {u"rules"_s, tr("Rules"), linkTo(mayEdit ? u"policies"_s : u"coverage"_s),
-                          tr("Shows which rule decides where")};
+                          tr("Show which rule applies to each folder")};
         const int all = sum->own + sum->byDefault + sum->likeProduction + sum->refused;
         m_own->setText(tr("%1 of %2").arg(QLocale().toString(sum->own), QLocale().toString(all)));
         m_rules->setSegments(
@@ -294,9 +296,9 @@ private:
              {sum->refused, tr("cannot be requested"), Tone::Neutral}});
         section.widget = all > 0 ? m_share : nullptr;
         if (m_loader.facts().coverage->isPartial)
-            section.text = tr("Only the secrets that you may see count.");
+            section.text = tr("Includes only secrets you have access to.");
         else if (all == 0)
-            section.text = tr("No secret is known yet.");
+            section.text = tr("No known secrets yet.");
         m_coverage->setSection(section);
     }
 
@@ -307,10 +309,10 @@ private:
             return m_days->setSection({.name = u"days"_s,
                                        .title = tr("Requests"),
                                        .text = lackText(gaps, tr("requests"))});
-        std::vector<Segment> segments{{0, tr("done"), Tone::Good},
+        std::vector<Segment> segments{{0, tr("executed"), Tone::Good},
                                       {0, tr("waiting"), Tone::Info},
                                       {0, tr("failed"), Tone::Bad},
-                                      {0, tr("not done"), Tone::Muted}};
+                                      {0, tr("not executed"), Tone::Muted}};
         std::vector<BarDay> days;
         std::vector<CardLine> table;
         int all = 0;
@@ -343,14 +345,14 @@ private:
         };
         m_days->setSection(
             {.name = u"days"_s,
-             .title = tr("%1 in %2 days")
+             .title = tr("%1 in the last %2 days")
                           .arg(counted(all, tr("request"), tr("requests")))
                           .arg(days.size()),
-             .action = {u"asTable"_s, isTable ? tr("As a chart") : tr("As a table"), toggle,
-                        tr("Each request counts on the day of its creation")},
+             .action = {u"asTable"_s, isTable ? tr("Show chart") : tr("Show table"), toggle,
+                        tr("Requests are counted on the day they were created")},
              .lines = isTable ? table : std::vector<CardLine>(),
              .widget = isTable ? nullptr : m_chart,
-             .text = isTable && all == 0 ? tr("No day has a request.") : QString()});
+             .text = isTable && all == 0 ? tr("No requests in this period.") : QString()});
     }
 
     void showStores(const OverviewGaps &gaps)
@@ -362,8 +364,8 @@ private:
             section.rest = {{.name = tr("Stores"), .text = lackText(gaps, tr("stores"))}};
             return m_stores->setSection(section);
         }
-        section.lines.front().actions = {{u"allStores"_s, tr("Show"), linkTo(u"stores"_s),
-                                          tr("Shows the stores with their agents")}};
+        section.lines.front().actions = {
+            {u"allStores"_s, tr("Show"), linkTo(u"stores"_s), tr("Show stores and their agents")}};
         std::optional<core::Timestamp> discovery;
         for (const api::Store &store : stores->items) {
             section.lines.push_back(
@@ -378,8 +380,8 @@ private:
         }
         section.rest = {{.name = tr("Discovery"),
                          .text = discovery ? tr("Last discovery: %1").arg(relativeText(*discovery))
-                                 : stores->items.empty() ? tr("No store is connected yet.")
-                                                         : tr("No discovery has succeeded yet.")}};
+                                 : stores->items.empty() ? tr("No stores connected yet.")
+                                                         : tr("No successful discovery yet.")}};
         m_stores->setSection(section);
     }
 

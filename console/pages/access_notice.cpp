@@ -37,7 +37,7 @@ QDialog *reportingAccess(QDialog *dialog)
         }
         if (lines.isEmpty())
             return;
-        lines.prepend(withAccessOf(*dialog, tr("The change is saved.")));
+        lines.prepend(withAccessOf(*dialog, tr("Change saved.")));
         auto *message = new QMessageBox(QMessageBox::Warning, tr("Result of the change"), {},
                                         QMessageBox::Close, dialog->parentWidget());
         message->setObjectName(u"accessWarning"_s);

@@ -348,7 +348,7 @@ void ObjectPage::received()
             m_shownId.clear();
             panel().view().selectSourceRow(-1);
             showNotice(
-                {.text = tr("What the link names is not in this list. It may have been removed."),
+                {.text = tr("The linked item is not in this list. It may have been removed."),
                  .tone = Tone::Info});
         }
     }

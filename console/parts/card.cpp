@@ -17,7 +17,7 @@ Card::Card(QWidget *parent)
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(0);
     m_showAll->setObjectName(u"showAll"_s);
-    m_showAll->setToolTip(tr("Shows the other lines, too"));
+    m_showAll->setToolTip(tr("Show the remaining rows"));
     m_showAll->setAutoDefault(false);
     setTone(*m_showAll, u"link"_s);
     m_more->setProperty("role", u"line"_s);

@@ -142,7 +142,7 @@ void CardLineView::addStart(QBoxLayout &layout, bool isItem)
         auto *box = new QCheckBox(this);
         box->setObjectName(u"tick"_s);
         box->setAccessibleName(spokenText(m_line));
-        box->setToolTip(console::tr("Chooses this key for “Read…”, “Rotate…” and “Change…”"));
+        box->setToolTip(console::tr("Select this key for “Read…”, “Rotate…” and “Change…”"));
         box->setFixedWidth(scaled(18));
         connect(box, &QCheckBox::clicked, this, [this] { Callback(m_line.tick.toggle)(); });
         m_renewals.emplace_back([this, box] { box->setChecked(m_line.tick.isSet); })();

@@ -142,7 +142,7 @@ QWidget *ChipField::makeChip(qsizetype at)
     cross->setText(u"✕"_s);
     cross->setFixedWidth(scaled(22));
     cross->setAccessibleName(tr("Remove %1").arg(label->text()));
-    cross->setToolTip(tr("Removes it. Backspace removes the last one"));
+    cross->setToolTip(tr("Remove this item. Press Backspace to remove the last one"));
     connect(cross, &QToolButton::clicked, this, [this, at] { remove(at); });
     auto *row = new QHBoxLayout(chip);
     row->setContentsMargins(spacing::one, 0, 0, 0);

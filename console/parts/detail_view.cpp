@@ -17,9 +17,8 @@ DetailView::DetailView(const QString &name, QWidget *parent)
     : Detail(name, parent), m_caption(new TextBlock(tr("Kind"), this)),
       m_noteBox(new QWidget(this)), m_facts(new FactList(this)),
       m_source(new TextBlock(tr("JSON"), this)),
-      m_more(addLink(u"more"_s, tr("More"), tr("Shows the other actions"))),
-      m_details(
-          addLink(u"details"_s, tr("Detai&ls"), tr("Shows or hides IDs, exact times and JSON")))
+      m_more(addLink(u"more"_s, tr("More"), tr("Show more actions"))),
+      m_details(addLink(u"details"_s, tr("Detai&ls"), tr("Show or hide IDs, exact times and JSON")))
 {
     setObjectName(u"detail"_s);
     m_caption->setFont(fontOf(TextRole::Small));

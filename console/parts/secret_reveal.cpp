@@ -47,18 +47,18 @@ void SecretReveal::makeButtons()
     m_toggle->setAction({.name = u"toggle"_s,
                          .text = tr("Show"),
                          .run = toggle,
-                         .what = tr("It is hidden again when another window is in front")},
+                         .what = tr("Show the value until you switch to another window")},
                         subject);
     m_save->setAction({.name = u"save"_s,
                        .text = tr("Save…"),
                        .run = [this] { use(Use::Save); },
-                       .what = tr("Creates a file that only you can read")},
+                       .what = tr("Save to a file that only you can read")},
                       subject);
     m_copy->setAction({.name = u"copy"_s,
                        .text = isLink ? tr("Copy link") : tr("Copy"),
                        .run = [this] { use(Use::Copy); },
                        .what = isLink ? tr("Right-click to show or save the link")
-                                      : tr("Copies all of it, also what is hidden (Ctrl+C)"),
+                                      : tr("Copy everything, including hidden text (Ctrl+C)"),
                        .isButton = true},
                       subject);
     m_copy->setIcon(icon(u"copy"_s));
@@ -132,13 +132,13 @@ void SecretReveal::setValue(core::SecretBytes value)
         return setNote(tr("The value is empty."));
     if (!m_lines->isText())
         setNote(
-            tr("%1 of binary data, which can only be saved")
+            tr("%1 of binary data (can only be saved to a file)")
                 .arg(counted(static_cast<int>(m_lines->value().size()), tr("byte"), tr("bytes"))));
     // Some desktops ignore a copy by a window that is not in front.
     if (pendingUse && isActiveWindow())
         use(*pendingUse);
     else if (pendingUse == Use::Copy && m_lines->isText())
-        setNote(tr("Not copied, because another window was in front. Press “Copy” again."));
+        setNote(tr("Not copied because another window was active. Click “Copy” again."));
 }
 
 void SecretReveal::use(Use wanted)

@@ -41,7 +41,7 @@ void SectionView::setSection(const Section &section)
     m_export->setAction(isList ? Action{.name = u"exportSection"_s,
                                         .text = tr("Export…"),
                                         .run = section.exportAll,
-                                        .what = tr("Saves the whole list as CSV or JSON lines")}
+                                        .what = tr("Save the full list as CSV or JSON lines")}
                                : Action(),
                         section.title);
     offerSearch(isList && m_lines.size() > Card::itemsAtFirst);
@@ -70,7 +70,7 @@ void SectionView::offerSearch(bool isOffered)
         m_search->setObjectName(u"searchSection"_s);
         m_search->setAccessibleName(tr("Search"));
         m_search->setPlaceholderText(tr("Search"));
-        m_search->setToolTip(tr("Shows only the lines that contain this text"));
+        m_search->setToolTip(tr("Show only rows that contain this text"));
         m_column->insertWidget(m_column->indexOf(m_card), m_search);
         connect(m_search, &QLineEdit::textChanged, this, &SectionView::showLines);
     }
@@ -86,7 +86,7 @@ void SectionView::showLines()
     std::erase_if(found, [text = m_search->text().trimmed()](const CardLine &line) {
         return !spokenText(line).contains(text, Qt::CaseInsensitive);
     });
-    const CardLine none{.name = tr("Search"), .text = tr("No line contains this text.")};
+    const CardLine none{.name = tr("Search"), .text = tr("No matching rows.")};
     m_card->setLines(found, found.empty() ? std::vector{none} : m_rest);
 }
 

@@ -15,11 +15,11 @@ using namespace Qt::StringLiterals;
 Split::Split(QWidget &list, QWidget &detail, QWidget &notices, QWidget *parent)
     : QWidget(parent), m_list(list), m_detail(detail), m_notices(notices),
       m_grid(new QGridLayout(this)), m_pane(new QFrame(this)),
-      m_back(new QPushButton(tr("Back to the list"), m_pane))
+      m_back(new QPushButton(tr("Back to list"), m_pane))
 {
     m_pane->setProperty("role", u"pane"_s);
     m_back->setObjectName(u"back"_s);
-    m_back->setToolTip(tr("Shows the list in place of this (Esc)"));
+    m_back->setToolTip(tr("Go back to the list (Esc)"));
     setTone(*m_back, u"back"_s);
     auto *column = new QVBoxLayout(m_pane);
     column->setContentsMargins(0, 0, 0, 0);

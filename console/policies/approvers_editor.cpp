@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 ApproversEditor::ApproversEditor(NameDirectory &names, QWidget *parent)
     : QWidget(parent), m_names(names),
       m_add(makeLineAdder({u"addGroup"_s, tr("Add role"), [this] { addGroup(); },
-                           tr("People with another role must approve, too")},
+                           tr("Also require approval from another role")},
                           parent))
 {
     auto *column = new QVBoxLayout(this);
@@ -62,10 +62,10 @@ void ApproversEditor::addLine()
     const Line line{
         .widget = row->parentWidget(),
         .number = new QSpinBox(this),
-        .role = makeRoles(at == 0 ? tr("all who can approve") : tr("Choose a role"), u"· %1"_s),
+        .role = makeRoles(at == 0 ? tr("anyone who can approve") : tr("Choose a role"), u"· %1"_s),
         .remover = makeLineRemover({u"removeGroup%1"_s.arg(at), tr("Remove role %1").arg(at + 1),
                                     [this, at] { removeGroup(at); },
-                                    tr("Requests no longer need its approval")},
+                                    tr("Stop requiring approval from this role")},
                                    this)};
     line.number->setObjectName(at == 0 ? u"min_approvers"_s : u"groupNumber%1"_s.arg(at - 1));
     line.number->setAccessibleName(tr("Approvals from role %1").arg(at + 1));
@@ -74,9 +74,10 @@ void ApproversEditor::addLine()
     line.number->setFixedWidth(scaled(44));
     line.role->setObjectName(at == 0 ? u"approver_role_id"_s : u"groupRole%1"_s.arg(at - 1));
     line.role->setAccessibleName(tr("Role %1").arg(at + 1));
-    line.role->setToolTip(tr("Only users with this role count. A person counts for one role"));
+    line.role->setToolTip(tr("Only approvals from users with this role count. Each person counts "
+                             "towards only one role"));
     row->addWidget(line.number);
-    row->addWidget(makeLabel(TextRole::Muted, tr("of"), this));
+    row->addWidget(makeLabel(TextRole::Muted, tr("from"), this));
     row->addWidget(line.role, 1);
     row->addWidget(line.remover);
     m_lines.push_back(line);
@@ -87,17 +88,17 @@ void ApproversEditor::addEmergency()
 {
     QComboBox *role = makeRoles(tr("nobody"), tr("· %1, without votes"));
     role->setObjectName(u"emergency_role_id"_s);
-    role->setAccessibleName(tr("Role for emergencies"));
-    role->setToolTip(
-        tr("Users with this role can approve without votes. An approver must review it later"));
+    role->setAccessibleName(tr("Emergency role"));
+    role->setToolTip(tr("Users with this role can approve a request without waiting for votes. An "
+                        "approver must review the approval afterwards"));
     const auto remove = [role] {
         role->setFocus();
         role->setCurrentIndex(0);
     };
     m_emergency = {.role = role,
                    .remover =
-                       makeLineRemover({u"removeEmergency"_s, tr("Remove the role for emergencies"),
-                                        remove, tr("Nobody can approve without votes")},
+                       makeLineRemover({u"removeEmergency"_s, tr("Remove emergency role"), remove,
+                                        tr("No one will be able to give an emergency approval")},
                                        this)};
     QHBoxLayout *row = addRow(tr("In an emergency"));
     row->addWidget(role, 1);
@@ -186,9 +187,9 @@ QString ApproversEditor::problem() const
     const api::ApproverGroups all = groups();
     if (std::any_of(all.begin() + 1, all.end(),
                     [](const auto &group) { return group.roleId.isNull(); }))
-        return tr("Choose a role in each line, or remove the line.");
+        return tr("Choose a role in each row, or remove the row.");
     return all.size() > 1 && all.front().minApprovers == 0
-               ? tr("Each role needs at least 1 approval. Raise the number, or remove the role.")
+               ? tr("Each role needs at least 1 approval. Increase the number, or remove the role.")
                : QString();
 }
 

@@ -12,9 +12,10 @@ namespace sb::console {
 using namespace Qt::StringLiterals;
 
 ChannelsEditor::ChannelsEditor(QWidget *parent)
-    : QWidget(parent), m_people(new TickList({{tr("Approvers by e-mail"), u"email:approvers"_s},
-                                              {tr("Requester by e-mail"), u"email:requester"_s}},
-                                             tr("They hear what happens to their requests"), this)),
+    : QWidget(parent),
+      m_people(new TickList({{tr("Email approvers"), u"email:approvers"_s},
+                             {tr("Email requester"), u"email:requester"_s}},
+                            tr("Keep these people updated on their requests"), this)),
       m_column(new QVBoxLayout(this))
 {
     const auto add = [this] {
@@ -22,7 +23,7 @@ ChannelsEditor::ChannelsEditor(QWidget *parent)
         m_lines.back().kind->setFocus();
     };
     m_add = makeLineAdder({u"addChannel"_s, tr("Add address"), add,
-                           tr("Notifies an e-mail address, Slack, Teams or a webhook")},
+                           tr("Notify an email address, Slack, Teams or a webhook")},
                           parent);
     m_column->setContentsMargins(0, 0, 0, 0);
     m_column->setSpacing(spacing::half);
@@ -43,7 +44,7 @@ void ChannelsEditor::addLine(const QString &channel)
     auto *kind = new QComboBox(widget);
     kind->setObjectName(u"channelKind"_s);
     kind->setAccessibleName(tr("Channel"));
-    kind->setToolTip(tr("Decides the format of the notifications"));
+    kind->setToolTip(tr("Determines the notification format"));
     // A newer server may have further kinds.
     QStringList kinds{u"email"_s, u"slack"_s, u"teams"_s, u"webhook"_s,
                       channel.section(u':', 0, 0)};
@@ -54,12 +55,12 @@ void ChannelsEditor::addLine(const QString &channel)
     auto *address = new QLineEdit(channel.section(u':', 1), widget);
     address->setObjectName(u"channelAddress"_s);
     address->setAccessibleName(tr("Address"));
-    address->setToolTip(tr("An e-mail address, or the URL of an incoming webhook"));
+    address->setToolTip(tr("An email address or incoming webhook URL"));
     address->setCursorPosition(0);
     const auto explain = [kind, address] {
         address->setPlaceholderText(kind->currentData() == u"email"_s
                                         ? u"security@example.org"_s
-                                        : tr("URL of the webhook, https://…"));
+                                        : tr("Webhook URL (https://…)"));
     };
     explain();
     const auto remove = [this, widget] {
@@ -72,9 +73,9 @@ void ChannelsEditor::addLine(const QString &channel)
     row->setSpacing(spacing::one);
     row->addWidget(kind);
     row->addWidget(address, 1);
-    row->addWidget(makeLineRemover(
-        {u"removeChannel"_s, tr("Remove address"), remove, tr("It gets no more notifications")},
-        widget));
+    row->addWidget(makeLineRemover({u"removeChannel"_s, tr("Remove address"), remove,
+                                    tr("Stop sending notifications to this address")},
+                                   widget));
     m_column->addWidget(widget);
     widget->show();
     m_lines.push_back({.widget = widget, .kind = kind, .address = address});
@@ -126,14 +127,15 @@ QString ChannelsEditor::problem() const
         const bool isMail = line.kind->currentData() == u"email"_s;
         const bool isUrl = address.startsWith("https://"_L1, Qt::CaseInsensitive);
         if (isMail && isUrl)
-            return tr("A URL is no e-mail address. Choose Slack, Teams or Webhook for it.");
+            return tr(
+                "This is a URL, not an email address. Choose Slack, Teams or Webhook instead.");
         if (isMail && (!address.contains(u'@') || address.contains(u' ')))
-            return tr("“%1” is no e-mail address. Enter one address in each line.")
+            return tr("“%1” is not a valid email address. Enter one address per row.")
                 .arg(oneLine(address));
         if (const QString pasted = api::validateTypedAddress(address); isMail && !pasted.isEmpty())
             return tr("“%1” %2.").arg(oneLine(address), pasted);
         if (!isMail && !isUrl)
-            return tr("The address for %1 must begin with https://.").arg(line.kind->currentText());
+            return tr("The %1 address must start with https://.").arg(line.kind->currentText());
     }
     return {};
 }

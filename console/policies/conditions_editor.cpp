@@ -53,7 +53,8 @@ ConditionsEditor::ConditionsEditor(NameDirectory &names, QWidget *parent)
       m_add(makeLineAdder({u"addCondition"_s, tr("Add condition"), [this] { addCondition(); },
                            tr("A request must meet every condition")},
                           parent)),
-      m_everywhere(makeLabel(TextRole::Muted, tr("Every request that no earlier rule fits"), this))
+      m_everywhere(
+          makeLabel(TextRole::Muted, tr("Any request not matched by an earlier rule"), this))
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -104,9 +105,9 @@ void ConditionsEditor::addLine(const QString &key, const QString &value)
                                            .value = new QComboBox(widget)});
     line.keys->setObjectName(u"conditionKey"_s);
     line.keys->setAccessibleName(tr("Condition"));
-    line.keys->setToolTip(tr("What the rule looks at in a request"));
+    line.keys->setToolTip(tr("The part of the request to check"));
     line.keys->setFixedWidth(scaled(170));
-    line.value->setToolTip(tr("The rule fits only requests with this value"));
+    line.value->setToolTip(tr("The rule only matches requests with this value"));
     line.value->setInsertPolicy(QComboBox::NoInsert);
     line.value->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     const auto remove = [this, &line] {
@@ -122,7 +123,7 @@ void ConditionsEditor::addLine(const QString &key, const QString &value)
     row->addWidget(line.verb);
     row->addWidget(line.value, 1);
     row->addWidget(makeLineRemover({u"removeCondition"_s, tr("Remove condition"), remove,
-                                    tr("The rule then fits more requests")},
+                                    tr("The rule will match more requests")},
                                    widget));
     showKey(line, value);
     layout()->addWidget(widget);
@@ -151,13 +152,13 @@ void ConditionsEditor::showKey(const Line &line, const QString &value)
     static const QStringList closed{u"environment_type"_s, u"provider_type"_s, u"type"_s};
     const QSignalBlocker quiet(line.value);
     const bool isPath = line.key == pathCondition;
-    line.verb->setText(isPath ? tr("begins with") : tr("is"));
+    line.verb->setText(isPath ? tr("starts with") : tr("is"));
     line.value->setObjectName(line.key);
     line.value->setAccessibleName(labelOfBound(line.key));
     line.value->setEditable(!closed.contains(line.key));
     line.value->setPlaceholderText(line.value->isEditable() ? QString() : tr("Choose"));
     if (QLineEdit *text = line.value->lineEdit()) {
-        text->setPlaceholderText(isPath ? tr("Such as shop/prod/") : tr("Name"));
+        text->setPlaceholderText(isPath ? tr("For example, shop/prod/") : tr("Name"));
         line.value->completer()->setCompletionMode(QCompleter::PopupCompletion);
         line.value->completer()->setFilterMode(Qt::MatchContains);
     }
@@ -220,9 +221,9 @@ QString ConditionsEditor::problem() const
     for (const Line &line : m_lines) {
         const QString text = chosenValue(*line.value);
         if (text.isEmpty())
-            return tr("Fill in the condition “%1”, or remove it.").arg(labelOfCondition(line.key));
+            return tr("Fill in the “%1” condition, or remove it.").arg(labelOfCondition(line.key));
         if (line.key == "project_id"_L1 && !core::uuidFromText(text))
-            return tr("There is no project “%1”. Choose one from the list.").arg(oneLine(text));
+            return tr("Project “%1” does not exist. Choose one from the list.").arg(oneLine(text));
     }
     return {};
 }

@@ -31,8 +31,8 @@ QString folderEnvironment(const CoverageRow &row)
 
 QString uncoveredText(const api::PathCheck &path)
 {
-    const QString sentence = path.kind == api::RuleKind::Policy   ? tr("The rule “%1” %2")
-                             : path.kind == api::RuleKind::Target ? tr("The environment “%1” %2")
+    const QString sentence = path.kind == api::RuleKind::Policy   ? tr("Rule “%1” %2")
+                             : path.kind == api::RuleKind::Target ? tr("Environment “%1” %2")
                                                                   : tr("A grant of “%1” %2");
     return sentence.arg(path.rule, coveredText(path, false));
 }
@@ -66,15 +66,17 @@ private:
         Record<CoverageRow> folders{
             .one = tr("folder"),
             .many = tr("folders"),
-            .empty = {.title = tr("No known secrets"),
-                      .detail = tr("Folders appear when an agent has listed its store.")},
+            .empty =
+                {.title = tr("No known secrets"),
+                 .detail =
+                     tr("Folders will appear once an agent has listed the secrets in its store.")},
             .columns = coverageColumns(
                 [this](const CoverageRow &row) { return coverText(coverOf(row, m_forAll)); }),
             .sections = [this](const CoverageRow &row, ObjectPage &) { return contentOf(row); },
             .list = std::bind_front(&CoveragePage::fetchRows, this),
             .actions = {{.name = u"exportCoverage"_s,
                          .text = tr("E&xport CSV…"),
-                         .what = tr("Saves all folders with their rules as a report"),
+                         .what = tr("Save a report of all folders and their rules"),
                          .run = [this](const CoverageRow &) { chooseFile(); },
                          .place = ActionPlace::HeaderLink}}};
         if (!session().may(model::permissions::policyEdit))
@@ -84,10 +86,10 @@ private:
         };
         folders.creation = {.name = u"protectFolder"_s,
                             .text = tr("&Protect folder…"),
-                            .what = tr("Names who must approve requests in a folder"),
+                            .what = tr("Choose who must approve requests in a folder"),
                             .dialog = form,
                             .notice =
-                                always(tr("Folder protected. That applies to new requests."))};
+                                always(tr("Folder protected. This applies to new requests."))};
         RecordAction<CoverageRow> selected = folders.creation;
         selected.name = u"protectSelected"_s;
         selected.text = tr("Pro&tect…");
@@ -110,9 +112,10 @@ private:
         const bool mayOpen = session().may(model::permissions::policyEdit) ||
                              session().may(model::permissions::workflowEdit);
         if (rule != m_rules.end())
-            line.note = Sentence(tr("By ")).addLink(
-                oneLine(rule->name),
-                mayOpen ? linkTo(u"policies"_s, core::toText(rule->id)) : Callback());
+            line.note =
+                Sentence(tr("Rule: "))
+                    .addLink(oneLine(rule->name),
+                             mayOpen ? linkTo(u"policies"_s, core::toText(rule->id)) : Callback());
         return line;
     }
 
@@ -198,8 +201,9 @@ private:
             QSaveFile file(path);
             if (!file.open(QIODevice::WriteOnly) ||
                 file.write(api::coverageCsv(response->rows)) < 0 || !file.commit())
-                return showNotice({.text = tr("The file was not saved: %1").arg(file.errorString()),
-                                   .tone = Tone::Bad});
+                return showNotice(
+                    {.text = tr("Could not save the file: %1").arg(file.errorString()),
+                     .tone = Tone::Bad});
             showNotice({.text = tr("Coverage exported.")});
         };
         session().apis().rules.coverage(m_export, write);
@@ -245,7 +249,7 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
          .title = tr("Read"),
          .text =
              [](const Row &row) {
-                 return row.rules.read.text == row.rules.change.text ? tr("the same")
+                 return row.rules.read.text == row.rules.change.text ? tr("same")
                                                                      : row.rules.read.text;
              },
          .width = 160,

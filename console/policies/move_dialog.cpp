@@ -32,14 +32,13 @@ public:
           m_session(session), m_names(names), m_rules(onlyPolicies(rules)), m_id(moved.id)
     {
         setObjectName(u"moveRuleDialog"_s);
-        choice(
-            u"place"_s, tr("&New place"), &RulePlace::before,
-            [this](const QVariant &) { return places(); },
-            {.hint = tr("The upper rule decides. If a file has your rules, change the order there, "
-                        "too, or “sbctl "
-                        "apply” resets it."),
-             .placeholder = places().empty() ? tr("There is no other place") : tr("Choose a place"),
-             .whenEmpty = tr("Choose a place.")})
+        choice(u"place"_s, tr("&New position"), &RulePlace::before,
+               [this](const QVariant &) { return places(); },
+               {.hint = tr("Rules higher in the list take precedence. If you keep your rules in a "
+                           "file, change the order there too, or “sbctl apply” will reset it."),
+                .placeholder =
+                    places().empty() ? tr("No other position available") : tr("Choose a position"),
+                .whenEmpty = tr("Choose a position.")})
             ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         m_preview =
             &preview(session, [this](const RulePlace &place) { return callsOf(editsFor(place)); });
@@ -129,7 +128,8 @@ private:
             return fail(current.error());
         if (const Rules seen = std::exchange(m_rules, onlyPolicies(*current)); seen != m_rules) {
             fillFields({});
-            return showProblem(tr("The rules have changed meanwhile. Choose the place again."));
+            return showProblem(tr(
+                "The rules have changed since you opened this window. Choose the position again."));
         }
         QObject *context = call().start();
         if (m_edits.size() > 1)

@@ -34,10 +34,10 @@ QString testedApprovers(const api::Explanation &explanation)
         const QString people =
             group.approvers.isEmpty() ? tr("nobody") : group.approvers.join(u", "_s);
         lines.append(
-            oneLine(tr("%1 of %2: %3")
+            oneLine(tr("%1 from %2: %3")
                         .arg(QString::number(group.minApprovers),
-                             group.roleId.isNull() ? tr("all who can approve") : group.roleName,
-                             group.hasMoreApprovers ? tr("%1 and more").arg(people) : people)));
+                             group.roleId.isNull() ? tr("anyone who can approve") : group.roleName,
+                             group.hasMoreApprovers ? tr("%1 and others").arg(people) : people)));
     }
     return lines.join(u'\n');
 }
@@ -46,11 +46,11 @@ QString testedApprovers(const api::Explanation &explanation)
 QString triedText(const api::ConsideredPolicy &tried, const NameOf &nameOf)
 {
     if (tried.outcome == api::PolicyOutcome::Matched)
-        return tr("Decides");
+        return tr("Applies");
     if (tried.outcome == api::PolicyOutcome::Lower)
-        return tr("Fits, but another rule comes first");
+        return tr("Matches, but another rule takes precedence");
     if (tried.outcome == api::PolicyOutcome::WorkflowDisabled)
-        return tr("Fits, but its workflow is disabled");
+        return tr("Matches, but its workflow is disabled");
     if (tried.outcome == api::PolicyOutcome::Disabled)
         return tr("Disabled");
     QStringList differences;
@@ -70,20 +70,20 @@ PolicySimulator::PolicySimulator(Session &session, NameDirectory &names, QWidget
     setObjectName(u"simulator"_s);
     m_verdict->setObjectName(u"verdict"_s);
     m_secret->setObjectName(u"secretRef"_s);
-    m_secret->setToolTip(tr("A known secret fills in the other fields"));
+    m_secret->setToolTip(tr("Choose a known secret to fill in the other fields"));
     m_action->setObjectName(u"action"_s);
-    m_action->setToolTip(tr("What the request asks for"));
+    m_action->setToolTip(tr("The action being requested"));
     m_action->addItem(tr("Change"), u"patch"_s);
     m_action->addItem(tr("Read"), u"read"_s);
-    setSubheading(tr("Shows which rule would decide. It creates no request and tells nobody."));
+    setSubheading(tr("See which rule would apply. No request is created, and no one is notified."));
     addField(u"/target_secret_ref"_s, tr("&Secret"), m_secret);
     addRow(tr("&Action"), m_action);
-    Fold *place = &fold(tr("Shows provider, store, project and environment"), tr("Place"));
+    Fold *place = &fold(tr("Show provider, store, project and environment"), tr("Location"));
     for (const PlaceFields::Row &row : m_place.rows())
         addField(row.pointer, row.label, row.field);
     const auto sumUp = [this, place] {
         place->setSummary(m_place.hasPlace() ? m_place.parts().join(u" · "_s)
-                                             : tr("Follows from the name"));
+                                             : tr("Inferred from the name"));
     };
     sumUp();
     column().addWidget(m_facts);
@@ -144,7 +144,7 @@ void PolicySimulator::send()
     forgetResult();
     const QString name = m_secret->text().trimmed();
     if (name.isEmpty())
-        return showFault(u"/target_secret_ref"_s, tr("Enter the path of a secret."));
+        return showFault(u"/target_secret_ref"_s, tr("Enter a secret path."));
     if (m_isPlaceOfName || (m_place.hasPlace() && api::isPlainPath(name)))
         return simulate();
     m_session.apis().inventory.resolveName(name, call(), [this, name](const auto &secret) {
@@ -193,14 +193,14 @@ void PolicySimulator::simulate()
 void PolicySimulator::showResult(const api::Explanation &explanation)
 {
     m_verdict->showMessage(Tone::Info, QString(ruleText(explanation) + u' ' +
-                                               tr("You are the requester in this test.")));
+                                               tr("This test assumes you are the requester.")));
     const QString notInLock = u"not_in_lock"_s;
     m_facts->setFacts({{tr("Warnings"), explanation.warnings.contains(notInLock)
                                             ? model::warningText(notInLock)
                                             : explanation.quorum.value_or(api::Quorum()).warning},
                        {tr("Can approve"), testedApprovers(explanation)},
                        {tr("In an emergency"), emergencyApproversText(explanation)},
-                       {tr("Tested in"), m_place.parts().join(u" · "_s)},
+                       {tr("Tested location"), m_place.parts().join(u" · "_s)},
                        {tr("Agents"), agentsText(explanation.agents)}});
     std::vector<CardLine> lines;
     lines.reserve(explanation.considered.size());

@@ -67,7 +67,7 @@ QString watchText(const Environment &environment)
     if (rule.maxAgeSeconds > 0)
         parts.append(tr("Due after %1").arg(durationText(rule.maxAgeSeconds)));
     if (rule.outsideChanges)
-        parts.append(tr("Changes outside"));
+        parts.append(tr("Outside changes"));
     if (!rule.notificationChannels.isEmpty())
         parts.append(channelsText(withHostsOnly(rule.notificationChannels)));
     return parts.isEmpty() ? tr("None") : parts.join(u"; "_s);
@@ -76,16 +76,16 @@ QString watchText(const Environment &environment)
 RuleEffect watchEffect(const Environment &environment)
 {
     const api::WatchRule rule = watchOf(environment);
-    const QString due =
-        rule.maxAgeSeconds > 0
-            ? tr("A secret is due %1 after its last change").arg(durationText(rule.maxAgeSeconds))
-            : tr("Only secrets with a date come due");
+    const QString due = rule.maxAgeSeconds > 0
+                            ? tr("Secrets are due for rotation %1 after their last change")
+                                  .arg(durationText(rule.maxAgeSeconds))
+                            : tr("Secrets are due for rotation only if they have a due date");
     const auto addresses = static_cast<int>(rule.notificationChannels.size());
-    return {tr("%1, and %2 told of that%3.")
+    return {tr("%1. %2 notified about secrets due for rotation%3.")
                 .arg(due,
-                     addresses == 0 ? tr("nobody is")
+                     addresses == 0 ? tr("No one is")
                                     : counted(addresses, tr("address is"), tr("addresses are")),
-                     rule.outsideChanges ? tr(" and of changes outside") : QString())};
+                     rule.outsideChanges ? tr(" and outside changes") : QString())};
 }
 
 Choices environmentStages()
@@ -145,7 +145,7 @@ bool namesStage(const QString &name, const QString &stage)
 Confirmation projectRestoring(Session &session, const Project &project)
 {
     return withEffect({.title = tr("Restore project “%1”?").arg(oneLine(project.name)),
-                       .what = tr("New requests for it are allowed again."),
+                       .what = tr("New requests for this project will be allowed again."),
                        .action = tr("&Restore project"),
                        .isDanger = false},
                       session, {client::dry_run::restoringProject(project.id)});
@@ -154,19 +154,18 @@ Confirmation projectRestoring(Session &session, const Project &project)
 Confirmation projectArchiving(const Project &project)
 {
     return {.title = tr("Archive project “%1”?").arg(oneLine(project.name)),
-            .what = tr("New requests for it are refused until you restore it."),
+            .what = tr("New requests for this project will be refused until you restore it."),
             .action = tr("&Archive project")};
 }
 
 Confirmation environmentRemoval(Session &session, const Environment &environment)
 {
-    return withEffect(
-        {.title = tr("Remove environment “%1”?").arg(oneLine(environment.name)),
-         .what = tr("Rules for this environment no longer apply to its secrets. It cannot be "
-                    "restored."),
-         .action = tr("&Remove environment"),
-         .name = environment.name},
-        session, {client::dry_run::removingEnvironment(environment.id)});
+    return withEffect({.title = tr("Remove environment “%1”?").arg(oneLine(environment.name)),
+                       .what = tr("Rules for this environment will no longer apply to its secrets. "
+                                  "The environment cannot be restored."),
+                       .action = tr("&Remove environment"),
+                       .name = environment.name},
+                      session, {client::dry_run::removingEnvironment(environment.id)});
 }
 
 void correctTargets(Environment &environment, const api::PathCheck &mistake)
@@ -200,34 +199,32 @@ Section environmentSection(Session &session, ObjectPage &page, const Project &pr
         session.apis().projects.removeEnvironment(id, context, std::move(done));
     };
     const bool isProduction = environment.type == api::EnvironmentType::Prod;
-    return {
-        .name = u"environment-"_s + environment.name,
-        .title = oneLine(environment.name),
-        .action = {u"deleteEnvironment"_s, tr("Remove…"),
-                   page.asking(environmentRemoval(session, environment), removal,
-                               tr("Environment removed.")),
-                   tr("Its secrets no longer belong to an environment")},
-        .rest = {
-            {.name = tr("Type of %1").arg(environment.name),
-             .lead = tr("Type"),
-             .text = isProduction ? Sentence().add(stageOf(environment), Emphasis::Bold)
-                                  : Sentence(stageOf(environment)),
-             .actions = editing(u"editStage"_s, editStage,
-                                tr("Whether this environment is production, for example"),
-                                tr("Type saved. It applies to new requests."))},
-            {.name = tr("Paths of %1").arg(environment.name),
-             .lead = tr("Paths"),
-             .text = oneLine(targetsText(environment)),
-             .actions = editing(u"editTargets"_s, editTargets,
-                                tr("The paths that belong to this environment"),
-                                tr("Paths saved. They apply to new requests."))},
-            {.name = tr("Watch of %1").arg(environment.name),
-             .lead = tr("Watch"),
-             .text = oneLine(watchText(environment)),
-             .actions = editing(
-                 u"editWatch"_s, editWatch,
-                 tr("When its secrets come due, and who is told of that and of changes outside"),
-                 tr("Watch saved."))}}};
+    return {.name = u"environment-"_s + environment.name,
+            .title = oneLine(environment.name),
+            .action = {u"deleteEnvironment"_s, tr("Remove…"),
+                       page.asking(environmentRemoval(session, environment), removal,
+                                   tr("Environment removed.")),
+                       tr("Its secrets will no longer belong to an environment")},
+            .rest = {{.name = tr("Type of %1").arg(environment.name),
+                      .lead = tr("Type"),
+                      .text = isProduction ? Sentence().add(stageOf(environment), Emphasis::Bold)
+                                           : Sentence(stageOf(environment)),
+                      .actions = editing(u"editStage"_s, editStage,
+                                         tr("Set the environment type, such as production"),
+                                         tr("Type saved. It applies to new requests."))},
+                     {.name = tr("Paths in %1").arg(environment.name),
+                      .lead = tr("Paths"),
+                      .text = oneLine(targetsText(environment)),
+                      .actions = editing(u"editTargets"_s, editTargets,
+                                         tr("Edit the paths that belong to this environment"),
+                                         tr("Paths saved. They apply to new requests."))},
+                     {.name = tr("Monitoring for %1").arg(environment.name),
+                      .lead = tr("Monitoring"),
+                      .text = oneLine(watchText(environment)),
+                      .actions = editing(u"editWatch"_s, editWatch,
+                                         tr("Set when secrets are due for rotation, and who is "
+                                            "notified about due dates and outside changes"),
+                                         tr("Monitoring settings saved."))}}};
 }
 
 DetailContent projectContent(Session &session, const Project &project, ObjectPage &page)
@@ -238,7 +235,7 @@ DetailContent projectContent(Session &session, const Project &project, ObjectPag
                                       {tr("Changed"), exactText(project.updatedAt)}}};
     if (!project.isActive())
         content.notes.push_back(
-            {Tone::Info, withBoldStart(tr("It is archived. The server refuses new requests."))});
+            {Tone::Info, withBoldStart(tr("This project is archived. New requests are refused."))});
     const auto environments = page.load<client::Page<Environment>>(
         u"environments"_s,
         callOf(session, &BrokerApis::projects, &client::ProjectApi::environments, project.id));
@@ -246,7 +243,7 @@ DetailContent projectContent(Session &session, const Project &project, ObjectPag
         content.sections.push_back(
             {.name = u"environments"_s,
              .title = tr("Environments"),
-             .text = environments ? tr("It has none yet. Create some, such as dev and prod.")
+             .text = environments ? tr("No environments yet. Create some, such as dev and prod.")
                                   : environments.text});
         return content;
     }
@@ -269,60 +266,59 @@ PageEntry projectsPage()
 Record<Project> projects(Session &session, NameDirectory & /*names*/)
 {
     using client::ProjectApi;
-    return {
-        .one = tr("project"),
-        .many = tr("projects"),
-        .empty = {.title = tr("No projects"),
-                  .detail = tr("A project groups the secrets of a product. Rules and roles can be "
-                               "limited to it.")},
-        .columns = projectColumns(),
-        .searchHint = tr("Search projects"),
-        .row = projectRow,
-        .sections = std::bind_front(projectContent, std::ref(session)),
-        .list = sortedByName<Project>(callOf(session, &BrokerApis::projects, &ProjectApi::list),
-                                      [](const Project &each) { return each.name; }),
-        .creation = {.name = u"newProject"_s,
-                     .text = tr("&Create project…"),
-                     .what = tr("Groups the secrets of a product in environments"),
-                     .dialog = [&](const Project &,
-                                   QWidget *parent) { return newProject(session, parent); },
-                     .notice = always(tr("Project created. Add its environments next."))},
-        .actions = {
-            {.name = u"activateProject"_s,
-             .text = tr("&Restore…"),
-             .what = tr("Allows new requests again"),
-             .question = std::bind_front(projectRestoring, std::ref(session)),
-             .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, true),
-             .notice = always(tr("Project restored.")),
-             .isShown = [](const Project &project) { return !project.isActive(); }},
-            {.name = u"archiveProject"_s,
-             .text = tr("&Archive…"),
-             .what = tr("Stops new requests; the project can be restored"),
-             .question = projectArchiving,
-             .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, false),
-             .notice = always(tr("Project archived.")),
-             .isShown = &Project::isActive,
-             .isDangerous = true},
-            {.name = u"newEnvironment"_s,
-             .text = tr("Create e&nvironment…"),
-             .what = tr("A part of this project, such as dev or prod"),
-             .dialog = std::bind_front(newEnvironment, std::ref(session)),
-             .notice = always(tr("Environment created. Add the paths of its secrets next.")),
-             .place = ActionPlace::Main}}};
+    return {.one = tr("project"),
+            .many = tr("projects"),
+            .empty = {.title = tr("No projects"),
+                      .detail = tr("A project groups a product's secrets. You can limit rules and "
+                                   "roles to a project.")},
+            .columns = projectColumns(),
+            .searchHint = tr("Search projects"),
+            .row = projectRow,
+            .sections = std::bind_front(projectContent, std::ref(session)),
+            .list = sortedByName<Project>(callOf(session, &BrokerApis::projects, &ProjectApi::list),
+                                          [](const Project &each) { return each.name; }),
+            .creation = {.name = u"newProject"_s,
+                         .text = tr("&Create project…"),
+                         .what = tr("Group a product's secrets into environments"),
+                         .dialog = [&](const Project &,
+                                       QWidget *parent) { return newProject(session, parent); },
+                         .notice = always(tr("Project created. Next, add its environments."))},
+            .actions = {
+                {.name = u"activateProject"_s,
+                 .text = tr("&Restore…"),
+                 .what = tr("Allow new requests again"),
+                 .question = std::bind_front(projectRestoring, std::ref(session)),
+                 .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, true),
+                 .notice = always(tr("Project restored.")),
+                 .isShown = [](const Project &project) { return !project.isActive(); }},
+                {.name = u"archiveProject"_s,
+                 .text = tr("&Archive…"),
+                 .what = tr("Block new requests. You can restore the project later"),
+                 .question = projectArchiving,
+                 .call = callById(session, &BrokerApis::projects, &ProjectApi::setActive, false),
+                 .notice = always(tr("Project archived.")),
+                 .isShown = &Project::isActive,
+                 .isDangerous = true},
+                {.name = u"newEnvironment"_s,
+                 .text = tr("Create e&nvironment…"),
+                 .what = tr("Add an environment to this project, such as dev or prod"),
+                 .dialog = std::bind_front(newEnvironment, std::ref(session)),
+                 .notice = always(tr("Environment created. Next, add its secret paths.")),
+                 .place = ActionPlace::Main}}};
 }
 
 QDialog *newProject(Session &session, QWidget *parent)
 {
     auto *form = new RecordForm<Project>(u"newProjectDialog"_s, tr("Create project"),
                                          tr("&Create project"), {}, parent);
-    form->line(u"name"_s, tr("&Name"), &Project::name,
-               {.tip = tr("For example the name of a product or a team"),
-                .whenEmpty = tr("Enter a name.")});
     form->line(
-        u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
-        {.tip = tr("The team that is responsible"), .placeholder = tr("Optional, such as a team")});
-    form->showEffectOf(always(
-        RuleEffect{tr("The project has no secrets until you give it an environment with paths.")}));
+        u"name"_s, tr("&Name"), &Project::name,
+        {.tip = tr("For example, a product or team name"), .whenEmpty = tr("Enter a name.")});
+    form->line(u"owner_team_id"_s, tr("&Owner"), &Project::ownerTeamId,
+               {.tip = tr("The team responsible for this project"),
+                .placeholder = tr("Team name (optional)")});
+    form->showEffectOf(always(RuleEffect{
+        tr("The project will have no secrets until you add an environment with paths.")}));
     return form->start(
         {.create = callOf(session, &BrokerApis::projects, &client::ProjectApi::create)});
 }
@@ -334,12 +330,12 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
         tr("&Create environment"), {.projectId = project.id, .type = api::EnvironmentType::Dev},
         parent);
     QLineEdit *name = form->line(u"name"_s, tr("&Name"), &Environment::name,
-                                 {.tip = tr("Rules select requests by this name"),
-                                  .placeholder = tr("For example dev"),
+                                 {.tip = tr("Rules match requests by this name"),
+                                  .placeholder = tr("For example, dev"),
                                   .whenEmpty = tr("Enter a name.")});
     QComboBox *stage =
         form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
-                     {.tip = tr("Rules and roles can be for all environments of a type")});
+                     {.tip = tr("Rules and roles can apply to all environments of a given type")});
     // Policies depend on the stage, so a forgotten field should be right.
     const auto following =
         QObject::connect(name, &QLineEdit::textChanged, stage, [stage](const QString &typed) {
@@ -354,7 +350,8 @@ QDialog *newEnvironment(Session &session, const Project &project, QWidget *paren
                      [following] { QObject::disconnect(following); });
     form->showEffectOf([](const Environment &typed) {
         return RuleEffect{
-            tr("Rules and roles for the type “%1” apply to its requests.").arg(stageOf(typed))};
+            tr("Rules and roles for the “%1” type will apply to this environment's requests.")
+                .arg(stageOf(typed))};
     });
     // Requesters can name the new environment, and may get a weaker policy with it.
     form->preview(session, [](const Environment &typed) {
@@ -373,14 +370,14 @@ QDialog *editStage(Session &session, const Project &project, const Environment &
         tr("&Change type"), environment, parent);
     form->reserveRoom(roomForPreview);
     form->choice(u"type"_s, tr("&Type"), &Environment::type, always(environmentStages()),
-                 {.tip = tr("Requests for the type Production are marked")});
+                 {.tip = tr("Requests in production environments are highlighted")});
     form->showEffectOf([before = environment.type](const Environment &changed) -> RuleEffect {
         if (before == api::EnvironmentType::Prod && changed.type != before)
-            return {tr("Rules and roles for production no longer apply to new requests. You "
-                       "need the permission “Edit rules” for this."),
+            return {tr("Rules and roles for production will no longer apply to new requests. You "
+                       "need the permission “Edit rules” to do this."),
                     Tone::Warning};
-        return {
-            tr("Rules and roles for the type “%1” apply to new requests.").arg(stageOf(changed))};
+        return {tr("Rules and roles for the “%1” type will apply to new requests.")
+                    .arg(stageOf(changed))};
     });
     form->preview(session, [](const Environment &typed) {
         return DryRunCalls{client::dry_run::settingType(typed)};
@@ -400,10 +397,11 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
 {
     static constexpr std::int64_t secondsOfDay = 24LL * 3600;
     constexpr int maxDays = 36'500;
-    auto *form = new RecordForm<Environment>(
-        u"editWatchDialog"_s,
-        tr("Edit watch of “%1” in “%2”").arg(oneLine(environment.name), oneLine(project.name)),
-        tr("&Save watch"), environment, parent);
+    auto *form =
+        new RecordForm<Environment>(u"editWatchDialog"_s,
+                                    tr("Edit monitoring for “%1” in “%2”")
+                                        .arg(oneLine(environment.name), oneLine(project.name)),
+                                    tr("&Save settings"), environment, parent);
     const auto daysOf = [](const Environment &each) {
         return static_cast<int>(watchOf(each).maxAgeSeconds / secondsOfDay);
     };
@@ -412,17 +410,18 @@ QDialog *editWatch(Session &session, const Project &project, const Environment &
         if (days != daysOf(each))
             watchIn(each).maxAgeSeconds = days * secondsOfDay;
     };
-    form->number(u"max_age_seconds"_s, tr("Maximum &age in days"), {daysOf, setDays}, 0, maxDays,
-                 {.tip = tr("With 0, only secrets with a date come due")});
-    form->check(u"outside_changes"_s, tr("Changes &outside"),
-                tr("Report secrets that change, appear or go without a request"),
+    form->number(
+        u"max_age_seconds"_s, tr("Maximum &age in days"), {daysOf, setDays}, 0, maxDays,
+        {.tip = tr("If set to 0, secrets are due for rotation only if they have a due date")});
+    form->check(u"outside_changes"_s, tr("&Outside changes"),
+                tr("Report secrets changed, added or removed without a request"),
                 {[](const Environment &each) { return watchOf(each).outsideChanges; },
                  [](Environment &each, const bool &isOn) { watchIn(each).outsideChanges = isOn; }},
-                {.tip = tr("Discoveries notice them")});
+                {.tip = tr("Outside changes are detected during discovery")});
     auto *channels = new ChannelsEditor(form);
     channels->offerOnlyAddresses();
     form->add(
-        u"notification_channels"_s, tr("Who is &told"), channels, &ChannelsEditor::edited, {},
+        u"notification_channels"_s, tr("No&tifications"), channels, &ChannelsEditor::edited, {},
         {.fill =
              [=](const Environment &each) {
                  channels->setValue(watchOf(each).notificationChannels);
@@ -453,8 +452,8 @@ QDialog *editTargets(Session &session, const Project &project, const Environment
     // Several projects may have an environment of the same name.
     auto *form = new RecordForm<Environment>(
         u"editTargetsDialog"_s,
-        tr("Edit secret paths of “%1” in “%2”").arg(name, oneLine(project.name)), tr("&Save paths"),
-        environment, parent);
+        tr("Edit secret paths for “%1” in “%2”").arg(name, oneLine(project.name)),
+        tr("&Save paths"), environment, parent);
     auto *targets = new TargetsEditor(form);
     form->add(u"targets"_s, tr("S&ecret paths"), targets, &TargetsEditor::edited, {},
               {.fill = [=](const Environment &each) { targets->setValue(each.targets); },

@@ -105,7 +105,7 @@ public:
         addApprovers();
         auto *purpose = new Banner(this);
         purpose->showMessage(Tone::Info,
-                             tr("Each change and read in the folder will need these approvals."));
+                             tr("Every change and read in this folder will need these approvals."));
         addBelowForm(*purpose);
         m_preview = &addPreview(session);
         connect(m_preview, &ChangePreview::resultReady, this,
@@ -133,12 +133,11 @@ protected:
         if (input.folder.isEmpty())
             return showFault(u"/folder"_s, tr("Choose a folder."));
         if (const QString rest = m_approvers->line().text().trimmed(); !rest.isEmpty())
-            return showFault(
-                u"/approvers"_s,
-                tr("Choose a person or a group for “%1” from the list, or delete that text.")
-                    .arg(oneLine(rest)));
+            return showFault(u"/approvers"_s,
+                             tr("Replace “%1” with a person or group from the list, or clear it.")
+                                 .arg(oneLine(rest)));
         if (m_approvers->chips().isEmpty() && !input.production)
-            return showFault(u"/approvers"_s, tr("Name at least one person or group."));
+            return showFault(u"/approvers"_s, tr("Add at least one person or group."));
         // The server refuses if it has other objections by now.
         input.weaken = m_accepted.contains("weaken"_L1);
         input.anyway = m_accepted.contains("anyway"_L1);
@@ -177,7 +176,8 @@ private:
     void addFolder()
     {
         m_folder->setObjectName(u"folder"_s);
-        m_folder->setToolTip(tr("The rule covers all secrets in it, also future ones"));
+        m_folder->setToolTip(
+            tr("The rule covers all secrets in this folder, including future ones"));
         m_folder->setEditable(true);
         m_folder->setInsertPolicy(QComboBox::NoInsert);
         m_folder->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -186,7 +186,7 @@ private:
         // Otherwise the list would replace a typed folder with one that differs only in case.
         m_folder->completer()->setCaseSensitivity(Qt::CaseSensitive);
         m_folder->lineEdit()->setPlaceholderText(
-            tr("Choose a folder, or type one such as shop/prod/"));
+            tr("Choose a folder, or type one like shop/prod/"));
         listWithDetails(*m_folder->view());
         showChoiceDetail(*m_folder, [this](const QVariant &) {
             return m_folder->currentData(Qt::AccessibleTextRole)
@@ -194,9 +194,8 @@ private:
                 .mid(m_folder->currentText().size() + 1);
         });
         m_production->setObjectName(u"production"_s);
-        m_production->setToolTip(
-            tr("Marks the requests of this folder as production. Without approvers, "
-               "the folder joins your rule for production"));
+        m_production->setToolTip(tr("Mark this folder's requests as production. If you add no "
+                                    "approvers, the folder will use your production rule"));
         addLine(u"/folder"_s, tr("&Folder"), {m_folder, m_production}, m_folder);
         // The mark follows the name of the folder until the user sets it.
         const auto following = connect(m_folder, &QComboBox::editTextChanged, this, [this] {
@@ -243,8 +242,8 @@ private:
         QLineEdit &line = m_approvers->line();
         line.setObjectName(u"approvers"_s);
         line.setAccessibleName(tr("Who approves"));
-        line.setToolTip(tr("They replace the approvers that you have named for this folder before. "
-                           "Write a group as your identity provider does"));
+        line.setToolTip(tr("These replace any approvers you previously set for this folder. Enter "
+                           "group names exactly as they appear in your identity provider"));
         addLine(u"/approvers"_s, tr("&Who approves"),
                 {m_approvals, makeLabel(TextRole::Muted, tr("of"), this), m_approvers},
                 m_approvers);
@@ -324,7 +323,7 @@ private:
                     return showProblem(problemText(response.error()));
                 for (const api::Store &store : response->items) {
                     if (!store.mountNote.isEmpty())
-                        m_mountNotes.append(oneLine(tr("Check the store “%1” first. %2")
+                        m_mountNotes.append(oneLine(tr("Check store “%1” first. %2")
                                                         .arg(store.name.isEmpty()
                                                                  ? storeTypeName(store.providerType)
                                                                  : store.name,

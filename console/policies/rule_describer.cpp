@@ -63,17 +63,16 @@ std::vector<Fact> ruleDetails(const Rule &rule, const NameOf &nameOf)
         {tr("Hint for requesters"), workflow.justificationHint},
         {tr("Requests expire after"), durationText(workflow.requestTtlSeconds)},
         {tr("Values deleted"),
-         tr("%1 after the request, %2 after its approval, and no sooner than %3 after an agent "
-            "has started")
+         tr("%1 after the request, %2 after approval, and no sooner than %3 after an agent starts")
              .arg(durationText(workflow.wrapTtlCreatedSeconds),
                   durationText(workflow.wrapTtlApprovedSeconds),
                   durationText(workflow.wrapTtlClaimedSeconds))},
         {tr("Reveal within"),
-         tr("%1 after an agent has read the values").arg(durationText(api::revealTtlOf(workflow)))},
-        {tr("Reminds after"),
+         tr("%1 after an agent reads the values").arg(durationText(api::revealTtlOf(workflow)))},
+        {tr("Reminder after"),
          workflow.remindAfterSeconds > 0 ? durationText(workflow.remindAfterSeconds) : QString()},
         {tr("Changed"), exactText(std::max(rule.updatedAt, workflow.updatedAt))},
-        {tr("JSON of the workflow"),
+        {tr("Workflow JSON"),
          rule.isPolicy() ? QString::fromUtf8(QJsonDocument(workflow.source).toJson()).trimmed()
                          : QString(),
          true}};
@@ -81,7 +80,7 @@ std::vector<Fact> ruleDetails(const Rule &rule, const NameOf &nameOf)
 
 Section channelsOf(const api::Workflow &workflow)
 {
-    Section section{.name = u"channels"_s, .title = tr("Who is told")};
+    Section section{.name = u"channels"_s, .title = tr("Notifications")};
     for (const QString &channel : withHostsOnly(workflow.notificationChannels))
         section.lines.push_back({.lead = labelOfChannelKind(channel.section(u':', 0, 0)),
                                  .leadRole = TextRole::Body,
@@ -89,7 +88,7 @@ Section channelsOf(const api::Workflow &workflow)
     if (!section.lines.empty() &&
         std::ranges::all_of(workflow.notificationChannels,
                             [](const QString &each) { return each.startsWith("email:"_L1); }))
-        section.text = tr("E-mails arrive only if this server is set up to send them.");
+        section.text = tr("Emails are only delivered if this server is set up to send them.");
     return section;
 }
 
@@ -153,8 +152,7 @@ ListRow RuleDescriber::rowOf(const Rule &rule) const
     for (const api::CoverageRow *folder : foldersOf(rule))
         secrets += folder->secrets;
     return {.kind = RowKind::ChipsBelow,
-            .group = isUnused ? tr("Workflows that no rule uses")
-                              : tr("The first rule that fits decides"),
+            .group = isUnused ? tr("Unused workflows") : tr("The first matching rule applies"),
             .badge = rule.position > 0
                          ? Badge{.number = QString::number(rule.position)}
                          : Badge{.icon = rule.isPolicy() ? u"cancel"_s : u"workflow"_s,
@@ -180,7 +178,7 @@ Action RuleDescriber::moving(const QUuid &id, const QUuid &otherId, bool isAbove
         .text =
             (isAbove ? tr("Move above %1…") : tr("Move below %1…")).arg(labelOf(*find(otherId))),
         .run = page.opening(dialog, tr("Rule moved.")),
-        .what = tr("Shows what the new order changes"),
+        .what = tr("Preview the effect of the new order"),
         .isButton = true};
 }
 
@@ -192,8 +190,8 @@ Note RuleDescriber::noteOf(const Rule &rule, const api::LintFinding &finding) co
         return {Tone::Warning, withBoldStart(oneLine(finding.summary.isEmpty() ? finding.detail
                                                                                : finding.summary))};
     const QString cause = finding.isOtherWeaker
-                              ? tr(" %1 comes first, and is less strict.")
-                              : tr(" %1 or another earlier rule fits all its requests.");
+                              ? tr(" %1 comes first and is less strict.")
+                              : tr(" %1 or another earlier rule matches all of its requests.");
     return {Tone::Warning,
             Sentence()
                 .add(oneLine(finding.summary), Emphasis::Bold)
@@ -230,7 +228,7 @@ Note RuleDescriber::exceptionNote(const api::LintFinding &finding) const
             {.name = u"addSuggestedCondition"_s,
              .text = tr("Add condition…"),
              .run = page.opening(dialog, tr("Condition added.")),
-             .what = tr("Keeps the rule as an exception for production"),
+             .what = tr("Keep the rule as an exception for production"),
              .isButton = true}};
 }
 
@@ -238,10 +236,13 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
 {
     std::vector<Note> notes;
     if (!rule.enabled)
-        notes.push_back({Tone::Info, withBoldStart(tr("It is disabled. New requests ignore it."))});
+        notes.push_back(
+            {Tone::Info,
+             withBoldStart(tr("This rule is disabled. It does not apply to new requests."))});
     else if (!rule.workflow.enabled)
-        notes.push_back({Tone::Info, withBoldStart(tr("The workflow is disabled. New requests "
-                                                      "ignore it."))});
+        notes.push_back(
+            {Tone::Info,
+             withBoldStart(tr("The workflow is disabled. It does not apply to new requests."))});
     for (const api::LintFinding &finding : insights.findings) {
         const auto stricter = finding.isOtherWeaker && finding.otherPolicyId == rule.id
                                   ? find(finding.policyId)
@@ -249,12 +250,11 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
         if (finding.policyId == rule.id)
             notes.push_back(noteOf(rule, finding));
         else if (stricter != rules.end())
-            notes.push_back(
-                {Tone::Warning,
-                 withBoldStart(tr("It is weaker than %1. It comes first, and so decides "
-                                  "in a part of production.")
-                                   .arg(labelOf(*stricter))),
-                 moving(rule.id, stricter->id, false)});
+            notes.push_back({Tone::Warning,
+                             withBoldStart(tr("This rule is weaker than %1. Because it comes "
+                                              "first, it applies to some production requests.")
+                                               .arg(labelOf(*stricter))),
+                             moving(rule.id, stricter->id, false)});
         if (finding.policyId == rule.id || stricter != rules.end())
             notes.push_back(exceptionNote(finding));
     }
@@ -264,16 +264,17 @@ std::vector<Note> RuleDescriber::notesOf(const Rule &rule) const
         notes.push_back({Tone::Info, insights.withoutFindings});
     if (rule.workflow.minApprovers == 0 || !rule.workflow.notificationChannels.isEmpty())
         return notes;
-    Note silent{Tone::Info,
-                withBoldStart(tr("Nobody is told of these requests. The rule has no channel."))};
+    Note silent{
+        Tone::Info,
+        withBoldStart(tr("No one is notified about these requests. The rule has no channels."))};
     const auto dialog = [rule, describer = *this](QWidget *parent) {
         return addChannel(describer.session, describer.page.names(), rule, parent);
     };
     if (session.may(model::permissions::workflowEdit))
         silent.action = {.name = u"addMail"_s,
-                         .text = tr("Add e-mail…"),
+                         .text = tr("Add email…"),
                          .run = page.opening(dialog, tr("Rule saved. It applies to new requests.")),
-                         .what = tr("Opens the form of the rule"),
+                         .what = tr("Edit this rule"),
                          .isButton = true};
     notes.push_back(std::move(silent));
     return notes;
@@ -290,9 +291,8 @@ Sentence RuleDescriber::roleLink(Sentence start, const QUuid &role, const QStrin
 Section RuleDescriber::approversOf(const Rule &rule) const
 {
     const api::Workflow &workflow = rule.workflow;
-    Section section{.name = u"approvers"_s,
-                    .title = tr("Who approves"),
-                    .text = termsOf(workflow, rule.selector)};
+    Section section{
+        .name = u"approvers"_s, .title = tr("Approvers"), .text = termsOf(workflow, rule.selector)};
     if (workflow.minApprovers == 0)
         return section;
     // Only a policy has a place, on which its people depend.
@@ -300,7 +300,8 @@ Section RuleDescriber::approversOf(const Rule &rule) const
         if (!rule.isPolicy())
             return Loaded<Approvers>();
         if (!session.may(model::permissions::policyEdit))
-            return Loaded<Approvers>{.text = tr("You may not see these people.")};
+            return Loaded<Approvers>{.text =
+                                         tr("You do not have permission to see who can approve.")};
         return page.load<Approvers>(key, callOf(session, &BrokerApis::rules, method, rule.id));
     };
     const Loaded<Approvers> people = load(u"approvers"_s, &client::RuleApi::approvers);
@@ -308,11 +309,12 @@ Section RuleDescriber::approversOf(const Rule &rule) const
     for (const api::ApproverGroup &group : groups) {
         const bool hasRole = !group.roleId.isNull();
         const QString role = group.roleName.isEmpty() ? nameOf()(group.roleId) : group.roleName;
-        const Sentence count = Sentence().add(tr("%1 of ").arg(group.minApprovers), Emphasis::Bold);
+        const Sentence count =
+            Sentence().add(tr("%1 from ").arg(group.minApprovers), Emphasis::Bold);
         section.boxes.push_back(
             withApprovers({.joint = section.boxes.empty() ? QString() : tr("and"),
                            .title = hasRole ? roleLink(count, group.roleId, role)
-                                            : Sentence(count).add(tr("all who can approve"))},
+                                            : Sentence(count).add(tr("anyone who can approve"))},
                           people, groups.size() > 1 ? role : QString()));
     }
     if (session.may(model::permissions::roleEdit) &&
@@ -347,13 +349,13 @@ Section RuleDescriber::sharersOf(const Rule &rule) const
 
 Section RuleDescriber::placesOf(const Rule &rule) const
 {
-    Section section{.name = u"folders"_s, .title = tr("Where it decides")};
+    Section section{.name = u"folders"_s, .title = tr("Where it applies")};
     if (rule.position == 0)
         return section;
     const QString policy = rule.isPolicy() ? rule.name : QString();
     for (const api::CoverageRow *folder : foldersOf(rule)) {
-        const QString only = folder->rules.read.policy != policy     ? tr("only changes")
-                             : folder->rules.change.policy != policy ? tr("only reads")
+        const QString only = folder->rules.read.policy != policy     ? tr("changes only")
+                             : folder->rules.change.policy != policy ? tr("reads only")
                                                                      : QString();
         section.lines.push_back({.badge = {.icon = u"project"_s},
                                  .lead = oneLine(folder->folder),
@@ -363,9 +365,9 @@ Section RuleDescriber::placesOf(const Rule &rule) const
     if (!insights.coverage)
         section.text = insights.withoutCoverage;
     else if (insights.coverage->isPartial)
-        section.text = tr("Secrets that you may not list are left out.");
+        section.text = tr("Secrets you cannot list are not included.");
     else if (section.lines.empty())
-        section.text = tr("It decides for no known secret.");
+        section.text = tr("This rule does not apply to any known secrets.");
     return section;
 }
 
@@ -412,8 +414,8 @@ std::vector<Segment> RuleDescriber::segments() const
     const QString place =
         bare.size() == 1 ? oneLine(bare.front()) : tr("%1 folders").arg(bare.size());
     Segment risk = segment(RuleCover::NeedsRule, Tone::Bad,
-                           tr("in %1 looks like production, but has the default rule").arg(place),
-                           tr("in %1 look like production, but have the default rule").arg(place));
+                           tr("in %1 looks like production but uses the default rule").arg(place),
+                           tr("in %1 look like production but use the default rule").arg(place));
     const auto dialog = [describer = *this, first = bare.value(0)](QWidget *parent) {
         return protectFolder(describer.session, first.endsWith(u'/') ? first : QString(), parent);
     };
@@ -421,12 +423,12 @@ std::vector<Segment> RuleDescriber::segments() const
         risk.action = {
             .name = u"protectBare"_s,
             .text = tr("Protect…"),
-            .run = page.opening(dialog, tr("Folder protected. That applies to new requests.")),
-            .what = tr("Names who must approve requests in the folder")};
-    return {segment(RuleCover::OwnRule, Tone::Info, tr("secret has a rule of its own"),
-                    tr("secrets have a rule of their own")),
-            segment(RuleCover::DefaultRule, Tone::Muted, tr("has the default rule"),
-                    tr("have the default rule")),
+            .run = page.opening(dialog, tr("Folder protected. This applies to new requests.")),
+            .what = tr("Choose who must approve requests in this folder")};
+    return {segment(RuleCover::OwnRule, Tone::Info, tr("secret has its own rule"),
+                    tr("secrets have their own rule")),
+            segment(RuleCover::DefaultRule, Tone::Muted, tr("uses the default rule"),
+                    tr("use the default rule")),
             segment(RuleCover::Refused, Tone::Neutral, tr("cannot be requested"),
                     tr("cannot be requested")),
             risk};

@@ -118,7 +118,7 @@ void RuleDialog::addConditions()
 void RuleDialog::addApprovers()
 {
     m_approvers = new ApproversEditor(m_names, this);
-    add(u"further_groups"_s, tr("Who a&pproves"), m_approvers, &ApproversEditor::edited, {},
+    add(u"further_groups"_s, tr("A&pprovers"), m_approvers, &ApproversEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_approvers->setWorkflow(each); },
          .read = [this](RuleDraft &each) { m_approvers->read(each); },
          .describe = [this](const RuleDraft &each) { return needsOf(each, std::cref(m_names)); },
@@ -134,7 +134,7 @@ void RuleDialog::addApprovers()
 void RuleDialog::addChannels()
 {
     m_channels = new ChannelsEditor(this);
-    add(u"notification_channels"_s, tr("Who is &told"), m_channels, &ChannelsEditor::edited, {},
+    add(u"notification_channels"_s, tr("No&tifications"), m_channels, &ChannelsEditor::edited, {},
         {.fill = [this](const RuleDraft &each) { m_channels->setValue(each.notificationChannels); },
          .read = [this](RuleDraft &each) { each.notificationChannels = m_channels->value(); },
          .describe = [](const RuleDraft &each) { return channelsText(each.notificationChannels); },
@@ -159,8 +159,8 @@ void RuleDialog::askForChannels()
             return;
         m_usualChannels = *usual;
         if (usual->isEmpty() && m_offersChannels)
-            m_note->showMessage(Tone::Info, tr("This server sends no e-mails. Add the address of a "
-                                               "channel in Slack or Teams, or of a webhook."));
+            m_note->showMessage(Tone::Info, tr("This server does not send email. Add the address "
+                                               "of a Slack or Teams channel, or a webhook."));
         tickUsualChannels();
     });
 }
@@ -194,13 +194,13 @@ void RuleDialog::addMore()
         return added;
     };
     m_reasonFold = startFold(u"reasonFold"_s, tr("Reason and sign-in"),
-                             tr("Shows what requesters and approvers must do"));
+                             tr("Show requirements for requesters and approvers"));
     addRequirements();
     m_timeFold = startFold(u"timeFold"_s, tr("Time limits"),
-                           tr("Shows how long requests, values and access last"));
+                           tr("Show time limits for requests, values and access"));
     addTimeLimits();
     m_nameFold = startFold(u"nameFold"_s, m_policyId ? tr("Name and workflow") : tr("Status"),
-                           tr("Shows how other rules can use these settings"));
+                           tr("Show how other rules can use these settings"));
     if (m_policyId) {
         addPolicySettings();
         addWorkflowChoice();
@@ -218,8 +218,8 @@ void RuleDialog::addMore()
     continueIn(outer);
     const auto lostDefault = [this] {
         return m_sharing->needsCopy() && m_workflow.value.isDefault && !typed().isDefault
-                   ? tr("“Default” cannot change for only this rule. Tick it again, or change all "
-                        "rules that share these settings.")
+                   ? tr("“Default” cannot be changed for this rule alone. Select it again, or "
+                        "change all rules that share these settings.")
                    : QString();
     };
     m_sharing = add(u"shared"_s, {}, new SharingChoice(this), &SharingChoice::edited, {},
@@ -232,8 +232,8 @@ void RuleDialog::addMore()
 void RuleDialog::addPolicySettings()
 {
     line(u"name"_s, tr("&Name"), inPolicy(&Policy::name),
-         {.tip = tr("Requests show it as the reason for their approvals"),
-          .placeholder = tr("Leave empty to name it after its place")});
+         {.tip = tr("Shown on requests to explain why they need approval"),
+          .placeholder = tr("Leave empty to name the rule after its location")});
     // “Move” changes the priority, and “Disable” the status of a saved rule.
     addUnshown(
         tr("Priority"),
@@ -265,12 +265,12 @@ void RuleDialog::addWorkflowChoice()
             entry.second, each.enabled ? needsOf(each, std::cref(m_names)) : tr("disabled")));
     };
     // No existing workflow is preset, because it could let requests through without approval.
-    reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("Who a&pproves"),
+    reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("A&pprovers"),
               inPolicy(&Policy::workflowId), m_names, Kind::Workflows,
               {.tip = tr("Several rules can share approvers, channels and time limits"),
                .placeholder = m_mayEditWorkflow ? QString() : tr("Choose a workflow"),
                .whenEmpty = m_mayEditWorkflow ? QString() : tr("Choose a workflow.")},
-              m_mayEditWorkflow ? tr("A new one, as in this form") : QString(), textOf)
+              m_mayEditWorkflow ? tr("New workflow with these settings") : QString(), textOf)
         ->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
 }
 
@@ -300,20 +300,21 @@ void RuleDialog::addRequirements()
           {.name = tr("Approvers can approve their own requests")});
     check(u"require_justification"_s, tr("Reason"), tr("Re&quired"),
           &Workflow::requireJustification, {.name = tr("Reason required")});
-    line(
-        u"justification_pattern"_s, tr("Ticket pattern"), &Workflow::justificationPattern,
-        {.tip = tr("A regular expression. A request is refused unless its reason contains a match"),
-         .placeholder = tr("Optional, like \\bOPS-[0-9]+\\b")});
+    line(u"justification_pattern"_s, tr("Ticket pattern"), &Workflow::justificationPattern,
+         {.tip = tr(
+              "A regular expression. Requests are refused unless part of their reason matches it"),
+          .placeholder = tr("Optional, such as \\bOPS-[0-9]+\\b")});
     line(u"justification_hint"_s, tr("Hint for requesters"), &Workflow::justificationHint,
-         {.tip = tr("Requesters see it at the reason, and when a ticket number is missing"),
-          .placeholder = tr("Optional, such as: Name the ticket")});
+         {.tip = tr(
+              "Shown to requesters next to the reason field, and when a ticket number is missing"),
+          .placeholder = tr("Optional, such as “Include the ticket number”")});
     addSeconds(
         u"fresh_login_seconds"_s, tr("&Last sign-in"), &Workflow::freshLoginSeconds,
         {0, 300, 900, 3'600, 28'800},
         [](qint64 each) {
-            return each == 0 ? tr("At any time") : tr("At most %1 ago").arg(durationText(each));
+            return each == 0 ? tr("Any time") : tr("Within the last %1").arg(durationText(each));
         },
-        tr("Who decides a request or reveals a value must have signed in within this time"));
+        tr("How recently someone must have signed in to vote on a request or reveal a value"));
 }
 
 void RuleDialog::addTimeLimits()
@@ -322,25 +323,27 @@ void RuleDialog::addTimeLimits()
                               const Part<RuleDraft, std::int64_t> &seconds,
                               const QString &tip) { duration(key, label, seconds, {.tip = tip}); };
     limit(u"request_ttl_seconds"_s, tr("Requests e&xpire after"), &Workflow::requestTtlSeconds,
-          tr("The time that approvers have for a decision"));
+          tr("How long approvers have to decide"));
     addSeconds(
-        u"max_access_seconds"_s, tr("Longest access"), &Workflow::maxAccessSeconds,
+        u"max_access_seconds"_s, tr("Maximum access"), &Workflow::maxAccessSeconds,
         accessLengths(0),
-        [](qint64 each) { return each == 0 ? tr("One reveal") : api::accessLengthText(each); },
-        tr("For how long one approval can let the requester of a read reveal the values again"));
+        [](qint64 each) { return each == 0 ? tr("Single reveal") : api::accessLengthText(each); },
+        tr("How long a requester can keep revealing values after a read is approved"));
     addSeconds(
-        u"remind_after_seconds"_s, tr("Remind &by mail"), &Workflow::remindAfterSeconds,
+        u"remind_after_seconds"_s, tr("Remind &by email"), &Workflow::remindAfterSeconds,
         {0, 900, 3'600, 14'400, 86'400, 259'200},
         [](qint64 each) {
             return each == 0 ? tr("Never") : tr("After %1").arg(durationText(each));
         },
-        tr("Each approver gets one mail with everything that waits for them"));
+        tr("Each approver receives one email listing everything that needs their attention"));
     limit(u"wrap_ttl_created_seconds"_s, tr("Delete &values after"),
-          &Workflow::wrapTtlCreatedSeconds, tr("Undecided changes expire then, too"));
+          &Workflow::wrapTtlCreatedSeconds,
+          tr("Pending change requests also expire after this time"));
     limit(u"wrap_ttl_approved_seconds"_s, tr("&Approval valid for"),
-          &Workflow::wrapTtlApprovedSeconds, tr("An agent must start within this time"));
-    limit(u"wrap_ttl_claimed_seconds"_s, tr("Agent has at least"), &Workflow::wrapTtlClaimedSeconds,
-          tr("Once an agent has started, the server keeps the values for at least this time"));
+          &Workflow::wrapTtlApprovedSeconds,
+          tr("An agent must pick up the request within this time"));
+    limit(u"wrap_ttl_claimed_seconds"_s, tr("Minimum agent time"), &Workflow::wrapTtlClaimedSeconds,
+          tr("Once an agent has started, the server keeps the values for at least this long"));
     limit(u"reveal_ttl_seconds"_s, tr("&Reveal within"),
           {api::revealTtlOf,
            [](RuleDraft &each, std::int64_t seconds) {
@@ -349,19 +352,18 @@ void RuleDialog::addTimeLimits()
                if (seconds != api::revealTtlOf(each))
                    each.revealTtlSeconds = seconds;
            }},
-          tr("The time that requesters have after an agent has read the values"));
+          tr("How long requesters have to reveal the values after an agent reads them"));
 }
 
 void RuleDialog::addWorkflowState()
 {
-    line(
-        u"description"_s, tr("Description"), &Workflow::description,
-        {.tip = tr("Helps others to choose a workflow for a rule"), .placeholder = tr("Optional")});
+    line(u"description"_s, tr("Description"), &Workflow::description,
+         {.tip = tr("Helps others choose a workflow for a rule"), .placeholder = tr("Optional")});
     onlyIfOwn();
     check(m_policyId ? u"workflow_enabled"_s : u"enabled"_s, tr("Workflow status"), tr("Enabled"),
           &Workflow::enabled, {.name = tr("Workflow enabled")});
     onlyIfOwn();
-    check(u"is_default"_s, tr("&Default"), tr("Use the workflow where no rule fits"),
+    check(u"is_default"_s, tr("&Default"), tr("Use this workflow when no rule matches"),
           &Workflow::isDefault);
     onlyIfOwn();
 }
@@ -436,7 +438,7 @@ RuleEffect RuleDialog::follow(const RuleDraft &draft)
     updateSendText();
     if (!settings || (m_conditions && !m_conditions->problem().isEmpty())) {
         m_outcome->showRule(
-            settings ? tr("Say where the rule applies.") : tr("Choose who approves."), {}, {});
+            settings ? tr("Choose where the rule applies.") : tr("Choose who approves."), {}, {});
         return {};
     }
     const api::Selector &selector = draft.policy.selector;
@@ -460,7 +462,7 @@ void RuleDialog::sumUp(const RuleDraft &draft)
     Sentence reason(!draft.justificationPattern.isEmpty() ? tr("Ticket required")
                     : draft.requireJustification          ? tr("Reason required")
                                                           : tr("Reason optional"));
-    reason.addItem(draft.allowSelfApproval ? tr("own approvals count") : tr("no own approvals"));
+    reason.addItem(draft.allowSelfApproval ? tr("self-approval allowed") : tr("no self-approval"));
     if (draft.freshLoginSeconds > 0)
         reason.addItem(tr("recent sign-in"));
     m_reasonFold->setSummary(reason.text);
@@ -468,10 +470,10 @@ void RuleDialog::sumUp(const RuleDraft &draft)
         tr("Expires after %1 · %2")
             .arg(durationText(draft.requestTtlSeconds),
                  draft.maxAccessSeconds == 0
-                     ? tr("one reveal")
+                     ? tr("single reveal")
                      : tr("access up to %1").arg(api::accessLengthText(draft.maxAccessSeconds))));
     const QString name =
-        draft.policy.name.isEmpty() ? tr("Named after its place") : oneLine(draft.policy.name);
+        draft.policy.name.isEmpty() ? tr("Named automatically") : oneLine(draft.policy.name);
     const QString status = draft.enabled ? tr("Enabled") : tr("Disabled");
     m_nameFold->setSummary(m_policyId ? name : status);
     const bool isOwn = hasOwnWorkflow(draft);

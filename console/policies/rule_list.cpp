@@ -157,9 +157,8 @@ void saveTogether(Session &session, ChangePreview &preview, const DryRunCalls &c
         client::ApiError refusal = saved.error();
         if (refusal.error.details.front().pointer == "/fail_if_weaker"_L1) {
             preview.renew();
-            refusal.error.message =
-                tr("Nothing is saved, because this change now makes a rule weaker. "
-                   "Read the new effect before you try again.");
+            refusal.error.message = tr("Not saved: this change would now weaken a rule. Review its "
+                                       "updated effect, then try again.");
         }
         // They repeat the message, with the number of a call that the user does not know.
         refusal.error.details.clear();

@@ -36,7 +36,7 @@ CardLine lineOfFolder(const api::EffectRow &row)
     const QString change = !row.summary.isEmpty() ? row.summary
                            : row.change.isEmpty() ? row.text
                                                   : row.change;
-    const QString secrets = row.secrets == 0 ? tr("no known secret")
+    const QString secrets = row.secrets == 0 ? tr("no known secrets")
                                              : counted(row.secrets, tr("secret"), tr("secrets"));
     return {.badge = {.icon = u"project"_s},
             .title = Sentence(oneLine(row.folder)).add(u"  "_s + secrets, Emphasis::Muted),
@@ -88,11 +88,13 @@ Sentence warningsOf(const api::Effect &effect)
             losses.append(lossLineOf(row));
     }
     if (effect.isWeaker && losses.isEmpty())
-        losses.append({tr("Weaker: "), tr("some requests need less than today.")});
+        losses.append(
+            {tr("Weaker: "), tr("some requests will have fewer requirements than they do now.")});
     if (losses.size() > mostLosses)
-        others.prepend(losses.at(mostLosses).isMixed
-                           ? tr("More folders are affected. See the list above.")
-                           : tr("More folders get weaker. The list marks them."));
+        others.prepend(
+            losses.at(mostLosses).isMixed
+                ? tr("More folders are affected. See the list above.")
+                : tr("Other folders will also have weaker rules. They are marked in the list."));
     for (const LossLine &loss : losses.mid(0, mostLosses))
         line().add(loss.lead, Emphasis::Bold).add(loss.text);
     for (const QString &other : std::as_const(others))
@@ -132,7 +134,8 @@ void RuleOutcome::showRule(const Sentence &rule, const QString &terms,
 
 void RuleOutcome::showSentences()
 {
-    m_rule->setSentence(m_isOutranked ? Sentence(tr("Another rule decides there.")) : m_sentence);
+    m_rule->setSentence(m_isOutranked ? Sentence(tr("Another rule applies to these requests."))
+                                      : m_sentence);
     if (m_differences.empty())
         return m_changes->setSection(
             {.name = u"terms"_s, .text = m_isOutranked ? QString() : m_terms});
@@ -155,7 +158,7 @@ void RuleOutcome::showDecision(const std::optional<api::RuleDecision> &decision)
     m_isOutranked = decision && decision->isOutranked();
     showSentences();
     m_caption->setText(holds || m_isOutranked ? tr("After saving")
-                                              : tr("Only where this rule decides"));
+                                              : tr("Only where this rule applies"));
     m_decided->setSection(
         {.name = u"decided"_s,
          .text = holds && decision->secrets > 0 ? oneLine(decision->text) : QString()});
@@ -171,7 +174,7 @@ void RuleOutcome::showFolders(const api::Effect &effect)
                 ? tr("For future secrets")
                 : tr("For %1").arg(counted(effect.changedSecrets, tr("secret"), tr("secrets")));
     if (effect.isPartial)
-        section.text = tr("Secrets that you may not list are left out.");
+        section.text = tr("Secrets you cannot list are not included.");
     m_folders->setSection(section);
 }
 

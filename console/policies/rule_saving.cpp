@@ -48,12 +48,12 @@ std::optional<api::LintFinding> findingAbout(const api::WrittenPolicy &policy)
 Doubt<std::any> doubtAboutOverriding(const api::LintFinding &finding)
 {
     Doubt<std::any> doubt{
-        .text = tr("It takes requests from the rule %1, which then gets this warning: %2")
+        .text = tr("This overrides %1 for some requests, so that rule will show a warning: %2")
                     .arg(core::quoted(finding.policyName),
                          finding.summary.isEmpty() ? finding.detail : finding.summary)};
     if (finding.suggestedCondition.empty())
         return doubt;
-    doubt.text += u' ' + tr("If you intend this exception, limit the rule to production.");
+    doubt.text += u' ' + tr("If this exception is intended, limit the rule to production.");
     doubt.action = tr("Add condition");
     doubt.remedy = [condition = finding.suggestedCondition](std::any &object) {
         std::any_cast<RuleDraft &>(object).policy.selector.insert(condition.begin(),
@@ -259,7 +259,7 @@ void RuleDialog::offerPlaceAbove(const api::LintFinding &finding, QObject *conte
         done(Doubt<std::any>{.text =
                                  finding.summary.isEmpty()
                                      ? finding.detail
-                                     : tr("%1 The rule %2 comes first.")
+                                     : tr("%1 Rule %2 comes first.")
                                            .arg(finding.summary, core::quoted(other->value.name)),
                              .action = tr("Move above"),
                              .remedy = raise});
@@ -333,7 +333,7 @@ void RuleDialog::send()
         if (noteSharers(*rules))
             return showFault(
                 u"/shared"_s,
-                tr("Another rule has got these settings meanwhile. Choose which rules change."));
+                tr("Another rule now shares these settings. Choose which rules to change."));
         EditDialogBase::send();
     };
     QObject *context = call().start();

@@ -22,17 +22,16 @@ Confirmation ruleSwitching(Session &session, const NameOf &nameOf, const Rule &r
     api::Policy changed = rule;
     changed.enabled = !rule.enabled;
     const QString name = oneLine(rule.name);
-    return withEffect(
-        changed.enabled
-            ? Confirmation{.title = tr("Enable rule “%1”?").arg(name),
-                           .what = policyEffect(changed, rule.workflow, nameOf).text,
-                           .action = tr("E&nable rule"),
-                           .isDanger = false}
-            : Confirmation{.title = tr("Disable rule “%1”?").arg(name),
-                           .what = tr("The next rule that fits decides its requests, and may need "
-                                      "fewer approvals."),
-                           .action = tr("&Disable rule")},
-        session, {client::dry_run::saving(changed)});
+    return withEffect(changed.enabled
+                          ? Confirmation{.title = tr("Enable rule “%1”?").arg(name),
+                                         .what = policyEffect(changed, rule.workflow, nameOf).text,
+                                         .action = tr("E&nable rule"),
+                                         .isDanger = false}
+                          : Confirmation{.title = tr("Disable rule “%1”?").arg(name),
+                                         .what = tr("The next matching rule will apply to its "
+                                                    "requests and may require fewer approvals."),
+                                         .action = tr("&Disable rule")},
+                      session, {client::dry_run::saving(changed)});
 }
 
 bool mayUnprotect(const Session &session)
@@ -81,12 +80,13 @@ QDialog *ruleRemoval(Session &session, const Rule &rule, QWidget *parent)
                           .action = tr("&Remove rule"),
                           .name = rule.name};
     if (rule.isProtection && mayUnprotect(session)) {
-        question.what = tr("This also removes the folder's workflow, role and grants, unless they "
-                           "were edited or are in use.");
+        question.what = tr("This will also remove the folder's workflow, role and grants, unless "
+                           "they have been edited or are in use.");
         return protectionRemoval(session, question, rule.id, parent);
     }
-    question.what = tr("The next rule that fits decides its requests, and may need fewer "
-                       "approvals. The rule cannot be restored. Its settings stay as a workflow.");
+    question.what =
+        tr("The next matching rule will apply to its requests and may require fewer approvals. "
+           "This rule cannot be restored, but its settings will be kept as a workflow.");
     const auto remove = [&session, id = rule.id](QObject *context,
                                                  client::ResponseCallback<void> done) {
         session.apis().rules.removePolicy(id, context, std::move(done));
@@ -98,7 +98,8 @@ QDialog *ruleRemoval(Session &session, const Rule &rule, QWidget *parent)
 Confirmation workflowRemoval(const Rule &rule)
 {
     return {.title = tr("Remove workflow “%1”?").arg(oneLine(rule.name)),
-            .what = tr("It cannot be restored. Pending requests keep its rules."),
+            .what = tr(
+                "The workflow cannot be restored. Pending requests will keep their current rules."),
             .action = tr("&Remove workflow"),
             .name = rule.name};
 }
@@ -108,9 +109,9 @@ class RulesPage final : public RecordPage<Rule>
 public:
     RulesPage(const PageInfo &info, const PageContext &context, QWidget *parent)
         : RecordPage(info, context, parent), m_band(new QWidget(this)),
-          m_bar(new Bar(tr("Secrets by their rule"), Qt::Horizontal, m_band)),
+          m_bar(new Bar(tr("Secrets by rule"), Qt::Horizontal, m_band)),
           m_partial(
-              makeLabel(TextRole::Muted, tr("Secrets that you may not list are left out."), m_band))
+              makeLabel(TextRole::Muted, tr("Secrets you cannot list are not included."), m_band))
     {
         start(record());
         m_bar->setObjectName(u"coverageBar"_s);
@@ -189,7 +190,7 @@ private:
         const auto takeFindings = [this](const client::ApiResult<Findings> &response) {
             m_insights.findings = response ? response->items : std::vector<api::LintFinding>();
             m_insights.withoutFindings = response ? QString()
-                                                  : tr("The rule was not checked for mistakes. %1")
+                                                  : tr("Could not check this rule for problems. %1")
                                                         .arg(problemText(response.error()));
             refreshTexts();
         };
@@ -227,9 +228,10 @@ private:
     QWidget *m_band;
     Bar *m_bar;
     QLabel *m_partial;
-    RuleInsights m_insights{.withoutCoverage = session().may(model::permissions::secretList)
-                                                   ? tr("Loading…")
-                                                   : tr("You may not list secrets.")};
+    RuleInsights m_insights{.withoutCoverage =
+                                session().may(model::permissions::secretList)
+                                    ? tr("Loading…")
+                                    : tr("You do not have permission to list secrets.")};
     CostlyLoad m_costly;
     /// The rules that `m_insights` is about.
     Rules m_examined;
@@ -254,7 +256,8 @@ Record<Rule> RulesPage::record()
     Record<Rule> rules{
         .one = tr("rule"),
         .many = tr("rules"),
-        .empty = {.title = tr("No rules"), .detail = tr("The server refuses every request.")},
+        .empty = {.title = tr("No rules"),
+                  .detail = tr("Without rules, the server refuses all requests.")},
         // Letters that the user types in the list search the first column.
         .columns =
             {{u"name"_s, tr("Name"), &Rule::name},
@@ -296,13 +299,13 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
     };
     record.creation = {.name = u"newPolicy"_s,
                        .text = tr("&New rule…"),
-                       .what = tr("Says who must approve which requests"),
+                       .what = tr("Define who must approve which requests"),
                        .dialog = form,
                        .notice = saved};
     record.actions = {
         {.name = u"testRequest"_s,
          .text = tr("Test a re&quest…"),
-         .what = tr("Shows which rule would decide a request, and who could approve it"),
+         .what = tr("See which rule would apply to a request and who could approve it"),
          .dialog =
              [this](const Rule &, QWidget *parent) {
                  auto *dialog = new PolicySimulator(session(), names(), parent);
@@ -313,14 +316,14 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
          .place = ActionPlace::HeaderLink},
         {.name = u"protectFolder"_s,
          .text = tr("&Protect folder…"),
-         .what = tr("Names who must approve requests in a folder"),
+         .what = tr("Choose who must approve requests in a folder"),
          .dialog = [this](const Rule &,
                           QWidget *parent) { return protectFolder(session(), {}, parent); },
-         .notice = always(tr("Folder protected. That applies to new requests.")),
+         .notice = always(tr("Folder protected. This applies to new requests.")),
          .place = ActionPlace::Header},
         {.name = u"movePolicy"_s,
          .text = tr("Mo&ve…"),
-         .what = tr("Gives the rule another place in the order. You can also drag it"),
+         .what = tr("Change the rule's position in the list. You can also drag it"),
          .dialog =
              [this](const Rule &, QWidget *parent) {
                  return moveRule(session(), names(), model().rows(), currentRow(), -1, parent);
@@ -329,21 +332,21 @@ void RulesPage::addPolicyActions(Record<Rule> &record)
          .isShown = [this](const Rule &rule) { return rule.isPolicy() && policyCount() > 1; }},
         {.name = u"enablePolicy"_s,
          .text = tr("Ena&ble…"),
-         .what = tr("Applies it to new requests"),
+         .what = tr("Apply this rule to new requests"),
          .question = switching,
          .call = turn,
          .notice = always(tr("Rule enabled.")),
          .isShown = [](const Rule &rule) { return !rule.enabled; }},
         {.name = u"disablePolicy"_s,
          .text = tr("&Disable…"),
-         .what = tr("New requests ignore it until it is enabled again"),
+         .what = tr("Skip this rule for new requests until it is enabled again"),
          .question = switching,
          .call = turn,
          .notice = always(tr("Rule disabled.")),
          .isShown = [](const Rule &rule) { return rule.isPolicy() && rule.enabled; }},
         {.name = u"deletePolicy"_s,
          .text = tr("&Remove…"),
-         .what = tr("The next rule that fits decides new requests"),
+         .what = tr("The next matching rule will apply to new requests"),
          .dialog = std::bind_front(ruleRemoval, std::ref(session())),
          .notice = always(tr("Rule removed.")),
          .isShown = [](const Rule &rule) { return rule.isPolicy() && !rule.isSystem; },
@@ -363,10 +366,10 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
     const RecordAction<Rule> creation{
         .name = u"newWorkflow"_s,
         .text = tr("New &workflow…"),
-        .what = tr("Defines approvers and time limits that rules can use later"),
+        .what = tr("Define approvers and time limits that rules can use later"),
         .dialog = [this](const Rule &,
                          QWidget *parent) { return editWorkflow(session(), names(), {}, parent); },
-        .notice = always(tr("Workflow created. Choose it in a rule to use it.")),
+        .notice = always(tr("Workflow created. To use it, select it in a rule.")),
         // It stands at the end of the list, where the new workflow appears.
         .isShown = [](const Rule &rule) { return rule.selector.empty(); },
         .place = ActionPlace::Menu};
@@ -374,7 +377,7 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
     record.actions.push_back(
         {.name = u"deleteWorkflow"_s,
          .text = tr("&Remove…"),
-         .what = tr("No rule uses this workflow"),
+         .what = tr("Remove this unused workflow"),
          .question = workflowRemoval,
          .call = callById(session(), &BrokerApis::rules, &client::RuleApi::removeWorkflow),
          .notice = always(tr("Workflow removed.")),
@@ -386,7 +389,7 @@ void RulesPage::addWorkflowActions(Record<Rule> &record)
     record.actions.push_back(
         {.name = u"editWorkflow"_s,
          .text = tr("&Edit workflow…"),
-         .what = tr("Changes apply to new requests of all rules that use it"),
+         .what = tr("Changes apply to new requests for all rules that use this workflow"),
          .dialog =
              [this](const Rule &rule, QWidget *parent) {
                  return editWorkflow(session(), names(), rule.workflow, parent);

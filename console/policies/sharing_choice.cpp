@@ -12,10 +12,10 @@ SharingChoice::SharingChoice(QWidget *parent)
 {
     m_question->setWordWrap(true);
     m_one->setObjectName(u"changeOne"_s);
-    m_one->setToolTip(tr("It gets its own approvers, channels and time limits"));
+    m_one->setToolTip(tr("This rule will have its own approvers, channels and time limits"));
     m_one->setChecked(true);
     m_all->setObjectName(u"changeAll"_s);
-    m_all->setToolTip(tr("They keep the same approvers, channels and time limits"));
+    m_all->setToolTip(tr("The rules will continue to share approvers, channels and time limits"));
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(0, spacing::one, 0, 0);
     grid->setHorizontalSpacing(spacing::three);
@@ -36,7 +36,7 @@ bool SharingChoice::setOthers(const Rules &others, const NameOf &nameOf)
     if (others.size() == 1) {
         const Rule &other = others.front();
         m_question->setText(
-            tr("%1, “%2”, shares these settings")
+            tr("%1 (“%2”) shares these settings")
                 .arg(other.position > 0 ? tr("Rule %1").arg(other.position) : tr("A disabled rule"),
                      whereOf(other, nameOf)));
         m_all->setText(tr("Change both"));

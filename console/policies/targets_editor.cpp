@@ -58,7 +58,7 @@ TargetsEditor::TargetsEditor(QWidget *parent) : QWidget(parent), m_list(new QVBo
     column->addLayout(m_list);
     column->addWidget(
         makeLineAdder({u"addTarget"_s, tr("Add path"), [this] { addLine().path->setFocus(); },
-                       tr("One more line, for another path")},
+                       tr("Add a row for another path")},
                       this));
     addLine();
 }
@@ -76,7 +76,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     made->provider = new QComboBox(made->widget);
     made->provider->setObjectName(u"provider"_s);
     made->provider->setAccessibleName(tr("Provider"));
-    made->provider->setToolTip(tr("The kind of secret store"));
+    made->provider->setToolTip(tr("The type of secret store"));
     for (const api::ProviderType &type : api::providerTypes)
         made->provider->addItem(type.name.toString(), type.name.toString());
     // A newer server may have other providers.
@@ -105,14 +105,14 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
         return field;
     };
     made->path = addText(u"path"_s, tr("Path"), QString(),
-                         tr("All secrets whose path starts like this. Leave empty for all secrets "
-                            "of a store or KV mount."),
+                         tr("Includes all secrets whose paths start with this text. Leave empty to "
+                            "include an entire store or KV mount."),
                          target.secretRefPrefix, 3);
     made->cluster = addText(u"cluster"_s, tr("Store"), tr("Any store"),
                             tr("Optional. Only secrets in this store."),
                             target.clusterName.value_or(QString()), 2);
     made->mount = addText(u"mount"_s, tr("KV mount"), tr("Any mount"),
-                          tr("Optional. Only secrets in this mount of Vault."),
+                          tr("Optional. Only secrets in this Vault mount."),
                           target.kvMount.value_or(QString()), 2);
     const auto followProvider = [made] {
         const QString type = made->provider->currentData().toString();
@@ -132,7 +132,7 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     followProvider();
     QWidget *gone =
         makeLineRemover({u"removeTarget"_s, tr("Remove path"), [this, made] { remove(*made); },
-                         tr("These secrets no longer belong to the environment")},
+                         tr("These secrets will no longer belong to the environment")},
                         made->widget);
     row->addWidget(gone, 0, Qt::AlignBottom);
     m_list->addWidget(made->widget);
@@ -204,7 +204,7 @@ QString TargetsEditor::describe(const QString &pointer, const QString &fault) co
                          : member == "cluster_name"_L1      ? tr("Store")
                          : member == "kv_mount"_L1          ? tr("KV mount")
                                                             : QString();
-    const QString line = tr("Line %1").arg(at + 1);
+    const QString line = tr("Row %1").arg(at + 1);
     return name.isEmpty() ? u"%1: %2"_s.arg(line, fault) : u"%1, %2: %3"_s.arg(line, name, fault);
 }
 

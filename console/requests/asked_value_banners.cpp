@@ -47,10 +47,10 @@ void ValueLinkBanner::follow(const api::AccessRequest &request)
     }
     if (m_keys.isEmpty() || !request.isPending() || request.requesterId != m_session.user().id)
         return hide();
-    if (const auto may = checkNotLocked(m_secret, tr("A link for a value")); !may)
+    if (const auto may = checkNotLocked(m_secret, tr("Requesting a value by link")); !may)
         return showMessage(Tone::Bad, may.error().message);
     showMessage(Tone::Info,
-                tr("The request waits for a value. Send a link to the person who has it."),
+                tr("This request is waiting for a value. Send a link to the person who has it."),
                 tr("Create link…"));
 }
 
@@ -103,9 +103,9 @@ void WantedValuesBanner::render()
     const api::WantedValue &first = m_wanted.front();
     showMessage(Tone::Info,
                 m_wanted.size() == 1
-                    ? tr("%1 asks you for the value of %2.")
+                    ? tr("%1 asked you for the value of %2.")
                           .arg(oneLine(first.requesterName), core::quoted(first.keyName))
-                    : tr("Requests wait for %1 values from you.").arg(m_wanted.size()),
+                    : tr("You have been asked to enter %1 values.").arg(m_wanted.size()),
                 tr("Enter value…"));
 }
 

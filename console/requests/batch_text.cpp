@@ -43,14 +43,15 @@ QString nextStepsText(const std::vector<AccessRequest> &requests)
             sentences.append(counted(count, one, many));
     };
     const int unconfirmed = howMany(requests, lacksReceipt);
-    add(executed - unconfirmed, tr("is executed."), tr("are executed."));
-    add(unconfirmed, tr("is not confirmed by the agent."), tr("are not confirmed by the agent."));
+    add(executed - unconfirmed, tr("completed."), tr("completed."));
+    add(unconfirmed, tr("has not been confirmed by the agent."),
+        tr("have not been confirmed by the agent."));
     add(howMany(requests, [](const auto &each) { return !each.note.isEmpty(); }),
-        tr("has a note of the agent."), tr("have a note of the agent."));
+        tr("has a note from the agent."), tr("have a note from the agent."));
     add(approved, tr("is ready for an agent."), tr("are ready for an agent."));
-    add(waiting, tr("waits for approvers."), tr("wait for approvers."));
-    add(static_cast<int>(requests.size()) - executed - approved - waiting,
-        tr("has ended without success."), tr("have ended without success."));
+    add(waiting, tr("is waiting for approval."), tr("are waiting for approval."));
+    add(static_cast<int>(requests.size()) - executed - approved - waiting, tr("did not succeed."),
+        tr("did not succeed."));
     return sentences.join(u' ');
 }
 
@@ -59,18 +60,19 @@ QString nextStepsText(const std::vector<AccessRequest> &requests)
 QString effectOfVotes(const std::vector<AccessRequest> &requests, api::Decision decision)
 {
     if (decision == api::Decision::Reject)
-        return tr("This ends %1. Nothing is written or read.")
+        return tr("This will close %1. Nothing will be written or read.")
             .arg(requestCountText(requests.size()));
     const int last = howMany(requests, isLastApproval);
     const int others = static_cast<int>(requests.size()) - last;
     const int warned = howMany(requests, [](const auto &each) { return !each.warnings.isEmpty(); });
     QStringList sentences;
     if (last > 0)
-        sentences.append(tr("This is the last approval for %1, which an agent then carries out.")
+        sentences.append(tr("If you approve, %1 will be fully approved and run by an agent.")
                              .arg(counted(last, tr("request"), tr("requests"))));
     if (others > 0)
-        sentences.append(tr("%1 more approvals after yours.")
-                             .arg(counted(others, tr("request needs"), tr("requests need"))));
+        sentences.append(
+            tr("%1 more approvals after yours.")
+                .arg(counted(others, tr("request will need"), tr("requests will need"))));
     if (warned > 0)
         sentences.append(
             tr("%1 a warning.").arg(counted(warned, tr("request has"), tr("requests have"))));
@@ -84,7 +86,7 @@ QString noticeOfVotes(const std::vector<AccessRequest> &requests)
         return each.status == api::RequestStatus::Rejected;
     };
     return std::all_of(requests.begin(), requests.end(), isRejected)
-               ? tr("Rejected %1. The requester sees your reason.").arg(count)
+               ? tr("Rejected %1. The requester will see your reason.").arg(count)
                : tr("Approved %1. %2").arg(count, nextStepsText(requests));
 }
 

@@ -26,7 +26,7 @@ QString progressOf(const AccessRequest &request)
             : unhidden(api::withLocalTimes(request.progressText));
     // The server's unverified text must not be mistaken for the agent's confirmation.
     const auto kept = lock::findKeptOrder(request.id);
-    return !kept || *kept ? tr("The server says: %1").arg(unverified) : unverified;
+    return !kept || *kept ? tr("Reported by the server: %1").arg(unverified) : unverified;
 }
 
 bool isLastApproval(const AccessRequest &request)
@@ -40,15 +40,14 @@ QString approvalEffect(const AccessRequest &request)
     if (!request.approvalEffect.isEmpty())
         return oneLine(api::withLocalTimes(request.approvalEffect));
     // Lists and older servers have no text. Nobody may give the last approval without knowing it.
-    return isLastApproval(request) ? tr("This is the last approval.")
+    return isLastApproval(request) ? tr("Yours is the last approval needed.")
                                    : tr("More approvals are needed after yours.");
 }
 
 QString emergencyApprovalEffect(const AccessRequest &request)
 {
-    return tr("%1 Your approval replaces all missing votes at once. All approvers are told, and "
-              "one of "
-              "them must review what you have done.")
+    return tr("%1 Your approval will take effect immediately, without waiting for the remaining "
+              "votes. All approvers will be notified, and one of them must review it afterwards.")
         .arg(progressOf(request));
 }
 
@@ -56,7 +55,7 @@ QString decisionNotice(const AccessRequest &request)
 {
     const QString secret = oneLine(request.shownName().left(160));
     if (request.status == api::RequestStatus::Rejected)
-        return tr("Rejected the request for %1. The requester sees your reason.").arg(secret);
+        return tr("Rejected the request for %1. The requester will see your reason.").arg(secret);
     return tr("Approved the request for %1. %2").arg(secret, progressOf(request));
 }
 
@@ -72,12 +71,12 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
     using Status = api::RequestStatus;
     const QString secret = oneLine(request.shownName().left(160));
     if (isOutcomeUnknown(request))
-        return {tr("It is unclear whether %1 was changed. Check the secret store.").arg(secret),
+        return {tr("%1 may or may not have been changed. Check the secret store.").arg(secret),
                 Tone::Bad};
     if (const auto checked = checkExecution(request); checked && checked->tone != Tone::Good)
         return {tr("Request for %1: %2").arg(secret, checked->text), checked->tone};
     if (isOwn && request.isReadyToReveal())
-        return {tr("The values of %1 are ready to reveal.").arg(secret)};
+        return {tr("The values in %1 are ready to reveal.").arg(secret)};
     const QString progress = request.status == Status::Approved
                                  ? outcomeText(request)
                                  : (progressOf(request) + u' ' + request.note).trimmed();
@@ -85,7 +84,8 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
     if (!request.rolloutFailure.isEmpty())
         return {text + u' ' + oneLine(request.rolloutFailure), Tone::Bad};
     if (request.status == Status::Executed && request.isToReview())
-        return {text + u' ' + tr("Nobody has reviewed the emergency yet."), Tone::Warning};
+        return {text + u' ' + tr("The emergency approval has not been reviewed yet."),
+                Tone::Warning};
     if (request.status == Status::Executed)
         return {text, Tone::Good};
     const bool hasGoneWrong = request.status == Status::Failed ||

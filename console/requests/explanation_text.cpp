@@ -37,11 +37,11 @@ QString ruleText(const api::Explanation &explanation)
                              : tr("The default rule “%1” applies").arg(oneLine(workflow.name));
     const QString access = workflow.maxAccessSeconds == 0
                                ? QString()
-                               : u' ' + tr("A read can ask for access for up to %1.")
+                               : u' ' + tr("Read requests can include timed access for up to %1.")
                                             .arg(api::accessLengthText(workflow.maxAccessSeconds));
     return tr("%1: the request needs %2. %3%4")
         .arg(rule, oneLine(needs),
-             workflow.allowSelfApproval ? tr("Requesters may approve their own requests.")
+             workflow.allowSelfApproval ? tr("Requesters can approve their own requests.")
                                         : tr("Requesters cannot approve their own requests."),
              access);
 }
@@ -56,7 +56,7 @@ QString emergencyApproversText(const api::Explanation &explanation)
 QString agentsText(const api::AgentCount &agents)
 {
     if (agents.matching == 0)
-        return tr("No agent serves this secret");
+        return tr("No agent handles this secret");
     if (agents.matching == 1)
         return agents.live > 0 ? tr("The agent for this secret is online")
                                : tr("The agent for this secret is offline");

@@ -47,8 +47,8 @@ InboxPage::InboxPage(const PageContext &context, QWidget *parent)
                        tr("Secret, key, person or reason"), 1);
     panel().addAboveRows(*m_filters);
     panel().view().setAccessibleDescription(
-        tr("A approves, and R rejects. The right arrow key shows each of "
-           "alike requests. The menu key shows more actions."));
+        tr("Press A to approve or R to reject. Press the right arrow key to expand a group of "
+           "similar requests, or the menu key for more actions."));
     makeHeading();
     followView();
     connectList();
@@ -118,14 +118,14 @@ void InboxPage::makeHeading()
             takeFocus();
     });
     m_export->setObjectName(u"export"_s);
-    m_export->setToolTip(tr("Saves the requests of this list as CSV or JSON lines"));
+    m_export->setToolTip(tr("Save this list of requests as CSV or JSON lines"));
     headingBar().addWidget(m_export);
     connect(m_export, &QPushButton::clicked, &panel(), &TablePanel::chooseExport);
     if (!m_maySubmit)
         return;
     auto *add = new QPushButton(icon(u"add"_s), tr("New request…"), this);
     add->setObjectName(u"newRequest"_s);
-    add->setToolTip(tr("Asks to change or read a secret (Ctrl+N)"));
+    add->setToolTip(tr("Request to change or read a secret (Ctrl+N)"));
     headingBar().addWidget(add);
     connect(add, &QPushButton::clicked, this, &InboxPage::submit);
 }
@@ -139,13 +139,12 @@ void InboxPage::showTabs()
     };
     add(View::Waiting, m_mayApprove,
         m_waiting > 0 ? tr("Wai&ting %1").arg(m_waiting) : tr("Wai&ting"),
-        tr("Requests that you can decide or review now"));
+        tr("Requests you can vote on or review now"));
     add(View::Emergency, m_hasEmergencies, tr("Emergen&cy"),
-        tr("Requests that you can approve without votes"));
+        tr("Requests you can give emergency approval for"));
     add(View::Mine, m_maySubmit || m_mayApprove, tr("M&ine"), tr("Your own requests"));
-    add(View::Decided, m_mayApprove, tr("&Decided"),
-        tr("Requests that you have approved or rejected"));
-    add(View::All, true, tr("All"), tr("All requests that you may see, with filters"));
+    add(View::Decided, m_mayApprove, tr("&Decided"), tr("Requests you have approved or rejected"));
+    add(View::All, true, tr("All"), tr("All requests you can see, with filters"));
     heading().setTabs(tabs, idOfView(m_view));
 }
 
@@ -170,14 +169,15 @@ void InboxPage::startView(View view)
 
 void InboxPage::followView()
 {
-    const QStringList titles{tr("No requests to decide"), tr("No requests for an emergency"),
-                             tr("You have no requests"), tr("You have decided no requests"),
+    const QStringList titles{tr("No requests are waiting for you"),
+                             tr("No requests are eligible for emergency approval"),
+                             tr("You have no requests"), tr("You have not voted on any requests"),
                              tr("No requests")};
     const bool offersNew = m_view == View::Mine && m_maySubmit;
     panel().setEmptyText({.icon = isQueue() ? u"done"_s : u"requests"_s,
                           .title = titles.at(static_cast<int>(m_view)),
-                          .detail = offersNew ? tr("Ask to change or read a secret.")
-                                              : tr("New requests appear here automatically."),
+                          .detail = offersNew ? tr("Create a request to change or read a secret.")
+                                              : tr("New requests will appear here automatically."),
                           .action = offersNew ? tr("New request…") : QString()});
     m_filters->setVisible(m_view == View::All);
     m_export->setVisible(m_view == View::All);
@@ -218,7 +218,7 @@ void InboxPage::activateRow()
 void InboxPage::addSetActions(QMenu &menu)
 {
     if (!m_apart.isEmpty())
-        menu.addAction(tr("Group alike requests\tLeft"), this, &InboxPage::foldAgain);
+        menu.addAction(tr("Group similar requests\tLeft"), this, &InboxPage::foldAgain);
     const std::vector<api::AccessRequest> all = alike();
     if (all.size() <= std::max<std::size_t>(1, m_detail->set().requests.size()))
         return;

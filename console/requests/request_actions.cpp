@@ -39,13 +39,14 @@ const QString subjectOfSeveral = u"several"_s;
 QString whatWithdrawingDoes(const api::AccessRequest &request)
 {
     if (request.isPending())
-        return request.isPatch() ? tr("Nobody can approve the request for %1 any more. The "
-                                      "server deletes its new values.")
-                                 : tr("Nobody can approve the request for %1 any more.");
-    return request.isPatch() ? tr("The request for %1 is approved. If no agent has fetched a "
-                                  "value yet, nothing is written.")
-                             : tr("The request for %1 is approved. If you have not revealed a "
-                                  "value yet, the values are deleted.");
+        return request.isPatch()
+                   ? tr("The request for %1 will be closed and can no longer be approved. Its new "
+                        "values will be deleted from the server.")
+                   : tr("The request for %1 will be closed and can no longer be approved.");
+    return request.isPatch() ? tr("The request for %1 is already approved. If no agent has fetched "
+                                  "a value yet, nothing will be written.")
+                             : tr("The request for %1 is already approved. If you have not "
+                                  "revealed a value yet, the values will be deleted.");
 }
 
 } // namespace
@@ -85,22 +86,22 @@ std::vector<RequestActions::Offer> RequestActions::links(const api::AccessReques
     const bool seesSecret = request.maySeeSecret.value_or(
         request.secretId && m_session.may(model::permissions::secretList));
     return {{.name = u"showEach"_s,
-             .text = tr("Show each"),
-             .what = tr("Gives each request its own row (Right in the list)"),
+             .text = tr("Ungroup"),
+             .what = tr("Show each request in its own row (Right arrow in the list)"),
              .run = [this](const auto &) { Q_EMIT eachWanted(); },
              .isShown = !isSingle,
              .needs = Needs::Nothing,
              .place = Place::Link},
             {.name = u"comment"_s,
              .text = tr("Co&mment…"),
-             .what = tr("Asks or answers without a vote"),
+             .what = tr("Ask a question or reply without voting"),
              .key = Qt::Key_C,
              .run = std::bind_front(&RequestActions::comment, this),
              .isShown = isSingle && request.mayComment.value_or(false),
              .place = Place::Link},
             {.name = u"copyLink"_s,
              .text = m_copied.isActive() ? tr("Copied") : tr("Copy link"),
-             .what = tr("Copies a link that opens this request"),
+             .what = tr("Copy a link to this request"),
              .run = std::bind_front(&RequestActions::copyLink, this),
              .isShown = isSingle,
              .needs = Needs::Nothing,
@@ -119,28 +120,28 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
     const bool isSingle = m_detail.hasArrived() && !m_detail.isSet();
     const bool corrects = isSingle && request.mayCorrect.value_or(false);
     const QString correction =
-        request.isSigned() ? tr("Replaces your request with a new one")
-                           : tr("Replaces your request with a new one. Its values can stay");
+        request.isSigned() ? tr("Replace your request with a new one")
+                           : tr("Replace your request with a new one. You can reuse its values");
     return {{.name = u"withdraw"_s,
              .text = tr("&Withdraw…"),
-             .what = tr("Ends your request, if it is not too late"),
+             .what = tr("Withdraw your request before it takes effect"),
              .run = std::bind_front(&RequestActions::withdraw, this),
              .isShown = isSingle && request.requesterId == m_session.user().id &&
                         (request.isPending() || request.mayCancel.value_or(false))},
             {.name = u"endAccess"_s,
              .text = tr("End access…"),
-             .what = tr("Ends the access before its time"),
+             .what = tr("End this timed access early"),
              .run = std::bind_front(&RequestActions::endAccess, this),
              .isShown = request.mayEndAccess.value_or(false) &&
                         api::hasRunningAccess(request, currentTime())},
             {.name = u"undo"_s,
              .text = tr("&Undo…"),
-             .what = tr("Requests the keys as they were before this change"),
+             .what = tr("Request to revert the keys to their state before this change"),
              .run = std::bind_front(&RequestActions::undo, this),
              .isShown = request.mayUndo.value_or(false)},
             {.name = u"again"_s,
              .text = corrects ? tr("Corr&ect…") : tr("Re&quest again…"),
-             .what = corrects ? correction : tr("Opens a new request for the same secret"),
+             .what = corrects ? correction : tr("Start a new request for the same secret"),
              .run = std::bind_front(&RequestActions::requestAgain, this),
              .isShown = (corrects || m_detail.sequel().requestsAgain) &&
                         !request.deletesOrRestores() &&
@@ -159,8 +160,9 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
         m_detail.isSet() ? u" %1"_s.arg(m_detail.set().requests.size()) : QString();
     return {{.name = u"emergency"_s,
              .text = reviews ? tr("Revie&w…") : tr("Emerge&ncy…"),
-             .what = reviews ? tr("Closes the review of this emergency with your comment")
-                             : tr("Approves the request without votes. A review must follow"),
+             .what = reviews ? tr("Close this emergency review with a comment")
+                             : tr("Approve the request without waiting for votes. A review is "
+                                  "required afterwards"),
              .key = Qt::Key_E,
              .run = std::bind_front(&RequestActions::openEmergency, this),
              .isShown = reviews ||
@@ -168,22 +170,22 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .needs = Needs::Vote},
             {.name = u"reject"_s,
              .text = isPending ? tr("&Reject%1…").arg(count) : tr("Sto&p…"),
-             .what = isPending ? tr("Asks for a reason, and ends the request")
-                               : tr("Ends the approved request, if it is not too late"),
+             .what = isPending ? tr("Reject the request with a reason")
+                               : tr("Stop the approved request before it takes effect"),
              .key = Qt::Key_R,
              .run = std::bind_front(&RequestActions::decide, this, Decision::Reject),
              .isShown = mayDecide || request.mayReject.value_or(false),
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
              .text = revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"),
-             .what = tr("Lists the values. You can see each one once (Enter in the list)"),
+             .what = tr("Open the list of values. You can view each one once (Enter in the list)"),
              .run = std::bind_front(
                  revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
              .isShown = m_detail.sequel().reveals,
              .place = Place::Main},
             {.name = u"approve"_s,
              .text = tr("&Approve%1…").arg(count),
-             .what = tr("Shows what your approval causes"),
+             .what = tr("See what your approval will do, then confirm"),
              .key = Qt::Key_A,
              .run = std::bind_front(&RequestActions::decide, this, Decision::Approve),
              .isShown = mayDecide,
@@ -297,16 +299,16 @@ void RequestActions::endAccess(const api::AccessRequest &request)
                 done({});
             });
     };
-    auto *dialog = new ConfirmDialog(
-        {.title = tr("End this access?"),
-         .what =
-             tr("%1 can no longer reveal %2 without a new request. Values that are not "
-                "revealed yet are deleted.")
-                 .arg(request.requesterId == m_session.user().id ? tr("You")
-                                                                 : oneLine(requesterText(request)),
-                      oneLine(request.shownName().left(400))),
-         .action = tr("&End access")},
-        action, m_page.window());
+    auto *dialog =
+        new ConfirmDialog({.title = tr("End this access?"),
+                           .what = tr("%1 will no longer be able to reveal %2 without a new "
+                                      "request. Any values not yet revealed will be deleted.")
+                                       .arg(request.requesterId == m_session.user().id
+                                                ? tr("You")
+                                                : oneLine(requesterText(request)),
+                                            oneLine(request.shownName().left(400))),
+                           .action = tr("&End access")},
+                          action, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // It may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
@@ -446,8 +448,7 @@ void RequestActions::openEmergency(const api::AccessRequest &request)
         if (!request.emergency)
             return m_watch.follow(request);
         Q_EMIT decided(request);
-        m_page.showNotice(
-            {.text = tr("The review is closed."), .stay = Notice::Stay::UntilReplaced});
+        m_page.showNotice({.text = tr("Review closed."), .stay = Notice::Stay::UntilReplaced});
     });
     // The call may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, this, &RequestActions::refresh);
@@ -547,7 +548,8 @@ void RequestActions::revealAgain(const api::AccessRequest &request)
 {
     if (m_repeatRevealCall.isRunning())
         return;
-    if (const auto may = checkNotLocked(lock::shownLocationOf(request), tr("A repeat reveal"));
+    if (const auto may =
+            checkNotLocked(lock::shownLocationOf(request), tr("Revealing values again"));
         !may)
         return m_page.showNotice({.text = may.error().message, .tone = Tone::Bad});
     m_session.requests().revealAgain(

@@ -51,7 +51,7 @@ QString addressAndName(const AccessRequest &request)
 QString approvalsCell(const AccessRequest &request)
 {
     if (request.emergency)
-        return request.isToReview() ? tr("To review") : tr("Emergency");
+        return request.isToReview() ? tr("Needs review") : tr("Emergency");
     return voteCountText(request);
 }
 
@@ -97,7 +97,7 @@ std::vector<Column<AccessRequest>> requestColumns(const NameOf &projectName)
         hiddenRequestColumn(u"provider"_s, tr("Provider"), &AccessRequest::targetProviderType),
         hiddenRequestColumn(u"mount"_s, tr("KV mount"),
                             [](Row row) { return row.kvMount.value_or(QString()); }),
-        requestTimeColumn(u"updated"_s, tr("Last changed"), &AccessRequest::updatedAt),
+        requestTimeColumn(u"updated"_s, tr("Last updated"), &AccessRequest::updatedAt),
         hiddenRequestColumn(u"id"_s, tr("ID"), [](Row row) { return core::toText(row.id); }),
     };
 }

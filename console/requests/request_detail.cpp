@@ -103,21 +103,20 @@ void RequestDetail::makeSections()
     connect(m_view, &RequestView::otherRequestWanted, this,
             [this] { Q_EMIT otherWanted(m_request.otherRequestId.value_or(QUuid())); });
     addRelated(u"correction"_s, tr("Show correction"),
-               tr("Opens the request that has replaced this one"),
+               tr("Open the request that replaced this one"),
                [this] { return m_request.correctedById; });
-    addRelated(u"corrected"_s, tr("Show the request that this corrects"),
-               tr("Opens the request that this one has replaced"),
+    addRelated(u"corrected"_s, tr("Show original request"),
+               tr("Open the request that this one replaced"),
                [this] { return m_request.correctsId; });
-    addRelated(u"undoneRequest"_s, tr("Show the change that this undoes"), tr("Opens that request"),
-               [this] {
+    addRelated(u"undoneRequest"_s, tr("Show original change"),
+               tr("Open the change that this request undoes"), [this] {
                    return m_request.undone.value(u"is_hidden").toBool() ? std::nullopt
                                                                         : m_request.undoesId;
                });
-    addRelated(u"itsUndo"_s, tr("Show the undo"),
-               tr("Opens the request that has undone this change"),
+    addRelated(u"itsUndo"_s, tr("Show undo request"), tr("Open the request that undid this change"),
                [this] { return m_request.undo.value_or(api::Undo()).requestId; });
     addRelated(u"firstRequest"_s, tr("Show first request"),
-               tr("Shows the request whose approval allows this one"),
+               tr("Show the original request. Its approval also covers this request"),
                [this] { return m_request.accessRequestId; });
     sections().setSpacing(12);
     for (QWidget *part : std::initializer_list<QWidget *>{m_outcome, m_valueLink, m_view})
@@ -133,7 +132,7 @@ void RequestDetail::makeSections()
 void RequestDetail::makeDetails()
 {
     m_details =
-        addLink(u"details"_s, tr("Detai&ls"), tr("Shows or hides IDs, all events and the rule"));
+        addLink(u"details"_s, tr("Detai&ls"), tr("Show or hide IDs, all events and the rule"));
     m_details->setCheckable(true);
     connect(m_details, &QPushButton::toggled, this, [this](bool isShown) {
         m_details->setText(isShown ? tr("Hide detai&ls") : tr("Detai&ls"));
@@ -142,7 +141,7 @@ void RequestDetail::makeDetails()
         renderView();
         scrollToTop();
     });
-    m_tabs->setAccessibleName(tr("Details of the request"));
+    m_tabs->setAccessibleName(tr("Request details"));
     m_tabs->setFixedHeight(scaled(420));
     const auto addScrolled = [&](QWidget *part, const QString &name) {
         auto *content = new QWidget;
@@ -360,12 +359,12 @@ void RequestDetail::renderOutcome()
     if (values && !isRevealable)
         adjusted.progressText = values->waiting == 0
                                     ? tr("All values have been revealed.")
-                                    : tr("The time to reveal the values is over. "
+                                    : tr("The time limit for revealing these values has passed. "
                                          "Request them again if you still need them.");
     QString outcome = isShown ? outcomeText(adjusted) : QString();
     // If the outcome is unknown, the text already says what to check.
     if (isOwn && m_request.status == api::RequestStatus::Failed && !isOutcomeUnknown(m_request))
-        outcome += u'\n' + tr("Request it again after the cause has been corrected.");
+        outcome += u'\n' + tr("Submit a new request once the problem is fixed.");
     if (!m_problem.isEmpty())
         return m_outcome->showMessage(Tone::Bad, m_problem, tr("Try again"));
     if (outcome.isEmpty())
@@ -389,7 +388,7 @@ void RequestDetail::renderView()
         m_thread->setRequest(withExplainedApprovers(m_request, m_policy->explanation()), m_events);
     } else {
         headline().title().setSentence(m_problem.isEmpty() ? tr("Loading…")
-                                                           : tr("The request could not be loaded"));
+                                                           : tr("Could not load the request"));
         headline().showLine({}, {});
     }
     m_view->setVisible(hasArrived() && !showsDetails);
@@ -398,7 +397,7 @@ void RequestDetail::renderView()
         link->setVisible(isSingle && !showsDetails && other());
     if (isSingle && !m_threadProblem.isEmpty())
         m_threadNote->showMessage(Tone::Bad,
-                                  tr("The events did not arrive. %1").arg(m_threadProblem));
+                                  tr("Could not load the history. %1").arg(m_threadProblem));
     else
         m_threadNote->hide();
     m_tabs->setVisible(showsDetails);

@@ -29,7 +29,7 @@ RequestFilters::RequestFilters(const Session &session, QWidget *parent)
     m_whose->addItem(tr("Anyone"));
     m_whose->addItem(tr("Mine"), core::toText(session.user().id));
     m_whose->setAccessibleName(tr("Requester"));
-    m_whose->setToolTip(tr("Shows the requests of all users, or only yours"));
+    m_whose->setToolTip(tr("Show everyone's requests or only yours"));
     // All others see only their own requests.
     if (!session.may(model::permissions::requestReadAll) &&
         !session.may(model::permissions::secretApprove))
@@ -40,15 +40,15 @@ RequestFilters::RequestFilters(const Session &session, QWidget *parent)
           RequestStatus::Failed, RequestStatus::Rejected, RequestStatus::Expired,
           RequestStatus::Cancelled})
         m_status->addItem(labelOfRequestStatus(status), api::toName(status));
-    m_status->addItem(tr("running access"), runningAccess);
-    m_status->addItem(tr("to review"), openReview);
+    m_status->addItem(tr("active access"), runningAccess);
+    m_status->addItem(tr("needs review"), openReview);
     m_status->setAccessibleName(tr("Status"));
-    m_status->setToolTip(tr("Shows only requests with this status"));
+    m_status->setToolTip(tr("Filter by status"));
     m_type->addItem(tr("Any action"));
     m_type->addItem(tr("Change"), u"patch"_s);
     m_type->addItem(tr("Read"), u"read"_s);
     m_type->setAccessibleName(tr("Action"));
-    m_type->setToolTip(tr("Shows only requests to change, or only requests to read"));
+    m_type->setToolTip(tr("Show only change requests or only read requests"));
     auto *row = new QHBoxLayout;
     row->setSpacing(spacing::one);
     for (QComboBox *combo : {m_whose, m_status, m_type}) {
@@ -58,7 +58,7 @@ RequestFilters::RequestFilters(const Session &session, QWidget *parent)
     }
     row->addStretch(1);
     m_period->setObjectName(u"period"_s);
-    m_period->setToolTip(tr("Removes the filter, and shows requests of any time"));
+    m_period->setToolTip(tr("Remove this filter to show requests from any time"));
     m_period->hide();
     connect(m_period, &QPushButton::clicked, this, [this] {
         setDays(0);

@@ -15,7 +15,7 @@ RequestPolicy::RequestPolicy(Session &session, const NameOf &projectName, QWidge
 {
     auto *filter = new TableFilterModel(*m_model, this);
     auto *table = new TableView(this);
-    table->setAccessibleName(tr("Checked rules"));
+    table->setAccessibleName(tr("Rules checked"));
     table->setTable(*filter);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, spacing::one, 0, 0);

@@ -49,11 +49,10 @@ void RequestRollout::setRequest(const api::AccessRequest &request)
             return clear();
         }
         if (response) {
-            m_text->setSentence(
-                response->items.empty()
-                    ? tr("No application is known to use this secret.")
-                    : tr("Each application is checked until it is known to use the new "
-                         "values."));
+            m_text->setSentence(response->items.empty()
+                                    ? tr("No applications are known to use this secret.")
+                                    : tr("Checks continue until each application is confirmed to "
+                                         "be using the new values."));
             m_model->setRows(std::move(response->items));
         } else {
             m_text->setSentence(problemText(response.error()));

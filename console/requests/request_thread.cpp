@@ -41,8 +41,9 @@ TimelineEntry openStep(const QString &title, const QStringList &people)
 
 QString neededText(int count, const QString &role)
 {
-    return role.isEmpty() ? tr("Needs %1").arg(counted(count, tr("approval"), tr("approvals")))
-                          : tr("Needs %1 of %2").arg(QString::number(count), role);
+    return role.isEmpty()
+               ? tr("Needs %1").arg(counted(count, tr("approval"), tr("approvals")))
+               : tr("Needs %1 from %2").arg(counted(count, tr("approval"), tr("approvals")), role);
 }
 
 TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
@@ -52,9 +53,9 @@ TimelineEntry stepOfGroup(const api::GroupVotes &group, const QString &voter)
     if (group.includesCaller && step.people.count(voter) == 1)
         step.people[step.people.indexOf(voter)] = tr("%1 (you)").arg(voter);
     if (group.approvers.isEmpty())
-        step.title.addItem(tr("Nobody can approve"), Emphasis::Alarm);
+        step.title.addItem(tr("No one can approve"), Emphasis::Alarm);
     else if (group.hasMoreApprovers)
-        step.title.addItem(tr("Others can approve, too"), Emphasis::Muted);
+        step.title.addItem(tr("Others can also approve"), Emphasis::Muted);
     return step;
 }
 
@@ -73,23 +74,24 @@ TimelineEntry stepOfVotes(const api::AccessRequest &request, const QUuid &userId
         openStep(neededText(request.requiredApprovals - request.approveCount, possible.roleName),
                  people.mid(0, maxNamed));
     if (request.approveCount > 0)
-        step.title.addItem(tr("%1 given").arg(voteCountText(request)), Emphasis::Muted);
+        step.title.addItem(tr("%1 received").arg(voteCountText(request)), Emphasis::Muted);
     if (request.possibleApprovers && people.isEmpty())
-        step.title.addItem(tr("Nobody can approve"), Emphasis::Alarm);
+        step.title.addItem(tr("No one can approve"), Emphasis::Alarm);
     else if (people.size() > maxNamed)
-        step.title.addItem(tr("Others can approve, too"), Emphasis::Muted);
+        step.title.addItem(tr("Others can also approve"), Emphasis::Muted);
     return step;
 }
 
 QString workOfAgent(const api::AccessRequest &request)
 {
     if (!request.isPatch())
-        return tr("An agent reads the values.");
+        return tr("An agent will read the values.");
     if (request.deletesOrRestores())
-        return request.deletesSecret ? tr("An agent deletes the secret.")
-                                     : tr("An agent restores the secret.");
-    return request.removedKeys.isEmpty() && !request.undoesId ? tr("An agent writes the values.")
-                                                              : tr("An agent changes the secret.");
+        return request.deletesSecret ? tr("An agent will delete the secret.")
+                                     : tr("An agent will restore the secret.");
+    return request.removedKeys.isEmpty() && !request.undoesId
+               ? tr("An agent will write the values.")
+               : tr("An agent will change the secret.");
 }
 
 /// Says whom the request waits for, and what follows.
@@ -127,9 +129,9 @@ RequestThread::RequestThread(Session &session, QWidget *parent)
 {
     m_entries->setObjectName(u"thread"_s);
     m_remind->setObjectName(u"remind"_s);
-    m_remind->setToolTip(tr("Tells the approvers again. You can do that once an hour"));
+    m_remind->setToolTip(tr("Notify the approvers again. You can do this once an hour"));
     m_call->setObjectName(u"callEmergency"_s);
-    m_call->setToolTip(tr("Tells those who can approve in an emergency"));
+    m_call->setToolTip(tr("Notify the emergency approvers"));
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(spacing::two);
     for (QPushButton *button : {m_remind, m_call}) {
@@ -207,7 +209,7 @@ void RequestThread::fetchComments()
     m_session.requests().comments(m_request.id, m_commentCall, [this](auto response) {
         if (!response)
             return Q_EMIT noticeRaised(
-                {.text = tr("The comments did not arrive. %1").arg(problemText(response.error())),
+                {.text = tr("Could not load the comments. %1").arg(problemText(response.error())),
                  .tone = Tone::Bad});
         m_comments = std::move(response->items);
         renderEvents();
@@ -220,7 +222,7 @@ void RequestThread::remind()
         return;
     m_session.requests().remind(
         m_request.id, client::makeIdempotencyKey(), m_remindCall, [this](const auto &response) {
-            Q_EMIT noticeRaised({.text = response ? tr("The server sends the approvers a reminder.")
+            Q_EMIT noticeRaised({.text = response ? tr("A reminder is being sent to the approvers.")
                                                   : problemText(response.error()),
                                  .tone = response ? Tone::Info : Tone::Bad});
             Q_EMIT changed();
@@ -235,18 +237,17 @@ void RequestThread::confirmCall()
             id, key, context, [this, done](const ApiResult<api::AccessRequest> &response) {
                 if (!response)
                     return done(client::apiFailure(response));
-                Q_EMIT noticeRaised(
-                    {.text = tr("The server tells those who can approve in an emergency."),
-                     .tone = Tone::Info});
+                Q_EMIT noticeRaised({.text = tr("The emergency approvers are being notified."),
+                                     .tone = Tone::Info});
                 done({});
             });
     };
     auto *dialog = new ConfirmDialog(
-        {.title = tr("Call for an emergency approval?"),
-         .what = tr("%1 They get a message now. You can call them once an hour.")
+        {.title = tr("Request emergency approval?"),
+         .what = tr("%1 They will be notified now. You can do this once an hour.")
                      .arg(oneLine(api::withLocalTimes(
                          m_request.reminders.value_or(api::Reminders()).emergencyText))),
-         .action = tr("&Send message"),
+         .action = tr("&Send notification"),
          .isDanger = false},
         action, window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -87,7 +87,7 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
     else if (isRemoved && known->state != api::KeyState::Removed)
         line.text.addItem(tr("remove"));
     if (api::isOfWholeSecret(request))
-        line.text.addItem(tr("the whole secret"), Emphasis::Bold);
+        line.text.addItem(tr("entire secret"), Emphasis::Bold);
     if (known && known->lastSetAt)
         line.aside = tr("last set %1").arg(relativeText(*known->lastSetAt));
     else if (known)
@@ -125,7 +125,7 @@ std::vector<CardLine> linesOfKeys(const AccessRequest &request)
     });
     std::vector<CardLine> lines;
     if (request.targetKeys.isEmpty())
-        lines.push_back({.text = Sentence().add(tr("All keys of the secret"), Emphasis::Bold)});
+        lines.push_back({.text = Sentence().add(tr("All keys in the secret"), Emphasis::Bold)});
     for (const QString &key : std::as_const(keys))
         lines.push_back(lineOfKey(request, key, known.value(key)));
     return lines;
@@ -249,14 +249,14 @@ void showHeadline(Headline &headline, const AccessRequest &request, const NameOf
 void showHeadlineOfSet(Headline &headline, const RequestSet &set, const NameOf &projectName)
 {
     const AccessRequest &first = set.requests.front();
-    headline.title().setSentence(tr("%1 asks to %2 in %3")
+    headline.title().setSentence(tr("%1 wants to %2 in %3")
                                      .arg(oneLine(requesterNameText(first)),
                                           actionOfSet(set.requests),
                                           oneLine(environmentOf(first, projectName))));
     Sentence line(counted(static_cast<int>(set.requests.size()), tr("request"), tr("requests")));
     if (set.different > 0)
-        line.addItem(counted(set.different, tr("different request has its own row"),
-                             tr("different requests have their own rows")));
+        line.addItem(counted(set.different, tr("request differs and is listed separately"),
+                             tr("requests differ and are listed separately")));
     headline.showLine({}, line);
 }
 

@@ -31,7 +31,7 @@ api::RequestSummary summaryOf(const AccessRequest &request)
                                 .place = locationText(request),
                                 .sentence = tr("%1 in %2").arg(action, request.effectiveRef)};
     if (request.isToReview())
-        summary.tags.push_back({.text = tr("to review"), .level = u"danger"_s});
+        summary.tags.push_back({.text = tr("needs review"), .level = u"danger"_s});
     return summary;
 }
 
@@ -99,7 +99,8 @@ ShownStatus statusWithoutReview(const AccessRequest &request)
 {
     const QString label = labelOfRequestStatus(request.status);
     if (isOutcomeUnknown(request))
-        return {.text = tr("%1, unclear").arg(label), .icon = u"warning"_s, .tone = Tone::Bad};
+        return {
+            .text = tr("%1, outcome unknown").arg(label), .icon = u"warning"_s, .tone = Tone::Bad};
     const std::chrono::seconds left(request.valuesExpireAt.value_or(core::Timestamp()).seconds() -
                                     currentTime().seconds());
     if (request.accessSeconds && api::hasRunningAccess(request, currentTime()))

@@ -76,7 +76,7 @@ QString labelOfRollout(const api::OpenEnum<PollingState> &state)
     if (state == PollingState::Active)
         return tr("in progress");
     if (state == PollingState::Applied)
-        return tr("uses the new values");
+        return tr("using the new values");
     if (state == PollingState::Failed)
         return tr("failed");
     if (state == PollingState::AppliedUnverified)
@@ -89,11 +89,11 @@ QString labelOfEvidence(const api::OpenEnum<RolloutEvidence> &evidence)
     if (evidence == RolloutEvidence::OperationFinished)
         return tr("a sync finished after the change");
     if (evidence == RolloutEvidence::NewRevision)
-        return tr("the Git revision changed, which proves no rollout");
+        return tr("the Git revision changed, which does not prove a rollout");
     if (evidence == RolloutEvidence::WorkloadCreated)
         return tr("new pods were created after the change");
     if (evidence == RolloutEvidence::StablePolls)
-        return tr("healthy and synced in three checks in a row");
+        return tr("healthy and synced for three consecutive checks");
     return evidence.text();
 }
 

@@ -35,19 +35,19 @@ const QMap<QString, ActionText> &actions()
         {u"request.reject"_s, {"%1 rejected the request", "reject", Tone::Bad}},
         {u"request.cancel"_s, {"%1 withdrew the request", "cancel"}},
         {u"request.comment"_s, {"%1 commented", "info", Tone::Info}},
-        {u"request.redact"_s, {"%1 removed a text", "info"}},
-        {u"request.reveal_again"_s, {"%1 asked for a repeat reveal", "reveal", Tone::Info}},
-        {u"request.end_access"_s, {"%1 ended the access", "cancel"}},
-        {u"request.emergency"_s, {"%1 approved in an emergency", "warning", Tone::Warning}},
+        {u"request.redact"_s, {"%1 redacted some text", "info"}},
+        {u"request.reveal_again"_s, {"%1 requested another reveal", "reveal", Tone::Info}},
+        {u"request.end_access"_s, {"%1 ended the timed access", "cancel"}},
+        {u"request.emergency"_s, {"%1 gave an emergency approval", "warning", Tone::Warning}},
         {u"request.review"_s, {"%1 closed the review", "done", Tone::Good}},
         {u"request.undone"_s, {"The change was undone", "undo", Tone::Info}},
         {u"request.expire"_s, {"The request expired", "clock", Tone::Warning}},
-        {u"value.link"_s, {"%1 created a link for a value", "info"}},
+        {u"value.link"_s, {"%1 created a link for entering a value", "info"}},
         {u"value.enter"_s, {"%1 entered a value", "user", Tone::Info}},
         {u"job.enqueue"_s, {"Queued for an agent", "job"}},
         {u"job.claim"_s, {"%1 started the job", "agents"}},
         {u"job.renew"_s, {"%1 is still working", "agents"}},
-        {u"job.write"_s, {"%1 began to write", "agents"}},
+        {u"job.write"_s, {"%1 started writing", "agents"}},
         {u"job.complete"_s, {"%1 finished the job", "done", Tone::Good}},
         {u"job.fail"_s, {"The job failed", "error", Tone::Bad}},
         {u"job.lapse"_s, {"The agent stopped responding", "warning", Tone::Warning}},
@@ -59,7 +59,7 @@ const QMap<QString, ActionText> &actions()
         {u"request.gitops_observation_started"_s,
          {"Checking whether applications use the new values", "integration"}},
         {u"request.gitops_observation_skipped"_s,
-         {"No application is known to use this secret", "integration"}},
+         {"No applications are known to use this secret", "integration"}},
     };
     return table;
 }
@@ -81,11 +81,11 @@ ActionText actionOf(const api::TimelineEvent &event)
         event.data.value("job_status"_L1).toString() == "failed"_L1)
         return {"%1 could not finish the job", "error", Tone::Bad};
     if (event.type == "request.approve"_L1 && event.data.contains("access_request_id"_L1))
-        return {"Approved with the first request of the access", "approve", Tone::Good};
+        return {"Covered by the earlier approval for timed access", "approve", Tone::Good};
     if (event.type == "request.approve"_L1 && event.data.value("required"_L1).toInt(-1) == 0)
         return {"Approved automatically", "approve", Tone::Good};
     if (event.data.value("by_link"_L1).toBool())
-        return {"Somebody with the link entered a value", "user", Tone::Info};
+        return {"Someone entered a value using the link", "user", Tone::Info};
     if (event.data.contains("corrected_by_id"_L1))
         return {"%1 replaced the request with a corrected one", "cancel"};
     return actions().value(event.type);
@@ -115,8 +115,8 @@ QString detailOf(const api::TimelineEvent &event, const api::AccessRequest &requ
     const auto number = [&](QLatin1StringView member) { return event.data.value(member).toInt(); };
     QStringList parts;
     if (event.type == "request.submit"_L1 && number("min_approvers"_L1) > 0)
-        parts = {counted(number("min_approvers"_L1), tr("approval is needed"),
-                         tr("approvals are needed"))};
+        parts = {
+            counted(number("min_approvers"_L1), tr("approval required"), tr("approvals required"))};
     else if (event.type == "request.approve"_L1 && number("required"_L1) > 0)
         parts = {tr("%1 of %2 approvals").arg(number("approves"_L1)).arg(number("required"_L1)),
                  inQuotes(voteText(event, request))};
@@ -146,8 +146,8 @@ TimelineEntry transitionText(const api::TimelineEvent &event)
     const bool isDisabled = event.data.value("cause"_L1).toString() == "requester disabled"_L1;
     return {.icon = iconOfRequestStatus(status),
             .tone = toneOfRequestStatus(status),
-            .title = tr("The status changed to “%1”").arg(labelOfRequestStatus(status)),
-            .detail = isDisabled ? tr("The account of the requester was disabled.") : QString()};
+            .title = tr("Status changed to “%1”").arg(labelOfRequestStatus(status)),
+            .detail = isDisabled ? tr("The requester's account was disabled.") : QString()};
 }
 
 /// The event reports the outcome for one application.
@@ -160,7 +160,7 @@ TimelineEntry rolloutText(const QJsonObject &data)
     if (state == "applied"_L1)
         return {.icon = u"integration"_s,
                 .tone = Tone::Good,
-                .title = tr("%1 uses the new values").arg(application),
+                .title = tr("%1 is using the new values").arg(application),
                 .detail = evidence};
     if (state == "failed"_L1)
         return {.icon = u"integration"_s,
@@ -168,14 +168,14 @@ TimelineEntry rolloutText(const QJsonObject &data)
                 .title = tr("The rollout of %1 failed").arg(application)};
     return {.icon = u"integration"_s,
             .tone = Tone::Warning,
-            .title = tr("It is not known whether %1 uses the new values").arg(application),
+            .title = tr("Could not confirm whether %1 is using the new values").arg(application),
             .detail = data.value("reason"_L1).toString()};
 }
 
 QString approvedByText(const api::AccessRequest &request)
 {
     if (request.emergency)
-        return tr("Approved in an emergency by %1.").arg(oneLine(request.emergency->userName));
+        return tr("Emergency approval by %1.").arg(oneLine(request.emergency->userName));
     QStringList voters;
     for (const api::Approval &vote : request.approvals.value_or(std::vector<api::Approval>())) {
         if (vote.decision == api::Decision::Approve)
@@ -225,7 +225,7 @@ QString outcomeText(const api::AccessRequest &request)
     if (request.status == Status::Approved || request.status == Status::Executed ||
         request.status == Status::Failed)
         text.prepend(approvedByText(request) + u' ');
-    const QString review = request.isToReview() ? tr("Nobody has reviewed it yet.") : QString();
+    const QString review = request.isToReview() ? tr("Not reviewed yet.") : QString();
     for (const QString &more :
          {request.rolloutFailure, request.whatToCheck, request.note, review}) {
         if (!more.isEmpty())

@@ -29,7 +29,7 @@ core::Result<QUrl> serverFrom(const QString &text)
 {
     QString address = text.trimmed();
     if (address.isEmpty())
-        return core::failure(core::ErrorCode::InvalidValue, tr("Enter the address of the server."));
+        return core::failure(core::ErrorCode::InvalidValue, tr("Enter the server address."));
     if (QHostAddress(address).protocol() == QAbstractSocket::IPv6Protocol)
         address = u'[' + address + u']';
     if (!address.contains(u"://"_s))
@@ -37,13 +37,12 @@ core::Result<QUrl> serverFrom(const QString &text)
     const QUrl url(address, QUrl::StrictMode);
     if (!url.isValid() || url.host().isEmpty())
         return core::failure(core::ErrorCode::InvalidValue,
-                             tr("This is not an address. Enter one such as "
-                                "broker.example.org."));
+                             tr("Enter a valid address, like broker.example.org."));
     if (url.scheme() != "https"_L1 && url.scheme() != "http"_L1)
         return core::failure(core::ErrorCode::InvalidValue, tr("Use https:// or http://."));
     if (!url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment())
         return core::failure(core::ErrorCode::InvalidValue,
-                             tr("Enter the host name, port and path only."));
+                             tr("Enter only the host name, port and path."));
     return url;
 }
 

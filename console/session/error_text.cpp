@@ -57,35 +57,35 @@ QString meaningOf(ErrorCode code)
 {
     switch (code) {
     case ErrorCode::LockedOut:
-        return tr("Too many wrong passwords. Signing in is blocked for a while.");
+        return tr("Too many incorrect passwords. Sign-in is temporarily blocked.");
     case ErrorCode::Unauthenticated:
         return tr("Your session has ended. Nothing was changed.");
     case ErrorCode::FreshLoginRequired:
-        return tr("This action needs a recent sign-in. Nothing was changed.");
+        return tr("This action requires a recent sign-in. Nothing was changed.");
     case ErrorCode::AlreadyVoted:
         return tr("You have already voted on this request.");
     case ErrorCode::SelfApproval:
-        return tr("You cannot decide your own request.");
+        return tr("You cannot vote on your own request.");
     case ErrorCode::NotEligible:
-        return tr("You cannot decide this request. Its rule needs other approvers.");
+        return tr("You cannot vote on this request because its rule requires other approvers.");
     case ErrorCode::WrapConsumed:
-        return tr("This value was revealed before. Each value can be revealed once.");
+        return tr("This value has already been revealed. Each value can only be revealed once.");
     case ErrorCode::WrapExpired:
-        return tr("The time to reveal this value has expired.");
+        return tr("The time limit for revealing this value has passed.");
     case ErrorCode::NotReady:
         return tr("The values are not available yet.");
     case ErrorCode::RateLimited:
-        return tr("The server has received too many calls.");
+        return tr("Rate limit exceeded.");
     case ErrorCode::IdempotencyMismatch:
-        return tr("An earlier attempt has arrived with other content. Check its result "
-                  "before you send this too.");
+        return tr("The server already received a different version of this submission. Check "
+                  "whether it went through before you try again.");
     case ErrorCode::AlreadyDone:
-        return tr("An earlier attempt has arrived, but its secret was lost with the "
-                  "reply. Revoke the result and create a new one.");
+        return tr("An earlier attempt succeeded, but the response containing the secret was lost. "
+                  "Revoke the item it created, then create a new one.");
     case ErrorCode::InProgress:
         return tr("An earlier attempt is still running. Try again in a moment.");
     case ErrorCode::PreconditionFailed:
-        return tr("Someone else has changed this. Reload to see the latest version.");
+        return tr("Someone else has changed this item. Reload to see the latest version.");
     default:
         return {};
     }
@@ -100,7 +100,7 @@ QString missingPermissionText(const ApiError &error)
     if (!parts.hasMatch())
         return error.error.message.contains("permission"_L1)
                    ? serverMessageOf(error)
-                   : tr("You do not have the permission for this. %1").arg(serverMessageOf(error));
+                   : tr("You do not have permission to do this. %1").arg(serverMessageOf(error));
     const QString ability = model::abilityOf(parts.captured(1));
     // `For this secret` or `To read all keys of …`
     const QString purpose = sentenceOf(parts.captured(2));
@@ -108,7 +108,7 @@ QString missingPermissionText(const ApiError &error)
         !purpose.isEmpty()
             ? tr("%1, you need a role that lets you %2.").arg(purpose.chopped(1), ability)
         : parts.hasCaptured(3)
-            ? tr("You need a role without a scope that lets you %1.").arg(ability)
+            ? tr("You need a role, granted without a scope, that lets you %1.").arg(ability)
             : tr("You need a role that lets you %1.").arg(ability);
     return need + u' ' + tr("Ask an administrator.");
 }
@@ -129,11 +129,11 @@ QString refusalText(const ApiError &error)
 {
     QString text = meaningOf(error.error.code);
     if (error.error.code == ErrorCode::NotFound)
-        text = tr("Not found. It does not exist, or you are not allowed to see it.");
+        text = tr("Not found. Either it does not exist, or you do not have permission to view it.");
     else if (error.error.code == ErrorCode::MissingPermission)
         text = missingPermissionText(error);
     else if (text.isEmpty() && error.status >= 500 && error.error.code != ErrorCode::Unavailable)
-        text = tr("The server has an internal problem (%1). Try again later.").arg(error.status);
+        text = tr("Internal server error (%1). Try again later.").arg(error.status);
     if (text.isEmpty())
         text = serverMessageOf(error);
     const int wait = error.error.retryAfterSeconds;

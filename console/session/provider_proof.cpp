@@ -57,7 +57,7 @@ void ProviderProof::openBrowser(const QUrl &server, int maxAgeSeconds,
     });
     if (!QDesktopServices::openUrl(m_login->address()))
         callback(noProof({.code = core::ErrorCode::Unavailable,
-                          .message = tr("No browser could be opened on this computer.")}));
+                          .message = tr("Could not open a browser on this computer.")}));
 }
 
 } // namespace sb::console

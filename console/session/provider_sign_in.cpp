@@ -110,15 +110,15 @@ void ProviderSignIn::start(const ConnectionProfile &profile,
         fail(reason);
     });
     connect(&m_timeout, &QTimer::timeout, &m_attempt->context, [this, fail] {
-        const QString reason = tr("Nobody signed in with the browser within %1 minutes. To try "
-                                  "again, choose “Sign in with %2”.")
+        const QString reason = tr("Browser sign-in timed out after %1 minutes. To try again, "
+                                  "choose “Sign in with %2”.")
                                    .arg(QString::number(loginTimeout.count()), m_provider);
         cancel();
         fail(reason);
     });
     if (!openBrowser())
         refuse({.code = core::ErrorCode::Unavailable,
-                .message = tr("No browser could be opened on this computer.")});
+                .message = tr("Could not open a browser on this computer.")});
 }
 
 bool ProviderSignIn::openBrowser()

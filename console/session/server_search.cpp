@@ -32,7 +32,7 @@ bool isBroker(const client::ApiResult<api::SignedInUser> &response)
 ApiError strangerAt(const QUrl &server, int status)
 {
     return ApiError::malformed(
-        tr("The server at %1 is not a Secret Broker.").arg(server.toDisplayString()), status);
+        tr("%1 is not a Secret Broker server.").arg(server.toDisplayString()), status);
 }
 
 } // namespace

@@ -21,7 +21,7 @@ core::Result<client::TransportSettings> transportFor(const ConnectionProfile &pr
     auto certificates = client::caCertificatesFrom(profile.caFile);
     if (!certificates)
         return core::failure(core::ErrorCode::InvalidValue,
-                             tr("The certificate file %1 cannot be used: %2")
+                             tr("Cannot use the certificate file %1: %2")
                                  .arg(profile.caFile, certificates.error().message));
     settings.caCertificates = std::move(*certificates);
     return settings;

@@ -35,7 +35,7 @@ void FilterChips::rebuild()
             new QPushButton(icon(u"cancel"_s), QString(what).replace(u"&"_s, u"&&"_s), this);
         chip->setObjectName(u"filter-"_s + m_model.table().styleOf(column).id);
         chip->setAccessibleName(tr("Remove filter %1").arg(what));
-        chip->setToolTip(tr("Shows the rows that this filter hides"));
+        chip->setToolTip(tr("Remove this filter"));
         chip->setAutoDefault(false);
         m_row->insertWidget(at++, chip);
         connect(chip, &QPushButton::clicked, this,

@@ -58,7 +58,7 @@ TablePanel::TablePanel(TableModel &model, const QString &name, QWidget *parent)
     below->addStretch(1);
     layout->addLayout(below);
     m_further->setObjectName(u"searchFurther"_s);
-    m_further->setToolTip(tr("Loads more of the list and filters it too"));
+    m_further->setToolTip(tr("Load more rows to include them in the search"));
     m_further->setAutoDefault(false);
     setTone(*m_further, u"link"_s);
     connect(&m_model, &TableModel::stateChanged, this, &TablePanel::update);
@@ -89,9 +89,9 @@ void TablePanel::makeBar(const QString &name)
     m_bar->setContentsMargins(0, 0, 0, 0);
     m_bar->setSpacing(spacing::one);
     m_bar->addStretch(1);
-    m_quickFilter->setAccessibleName(tr("Quick filter of %1").arg(name));
+    m_quickFilter->setAccessibleName(tr("Quick filter for %1").arg(name));
     m_quickFilter->setObjectName(u"quickFilter"_s);
-    m_quickFilter->setToolTip(tr("Shows the rows that contain all words, in any column"));
+    m_quickFilter->setToolTip(tr("Show rows that contain all of these words, in any column"));
     m_quickFilter->setClearButtonEnabled(true);
     m_quickFilter->addAction(icon(u"search"_s, Tone::Muted), QLineEdit::LeadingPosition);
     m_quickFilter->setMaximumWidth(320);
@@ -154,7 +154,7 @@ void TablePanel::showAsRows(const std::function<ListRow(int row)> &rowAt,
     m_quickFilter->setProperty("role", u"search"_s);
     restyle(*m_quickFilter);
     m_quickFilter->setMaximumWidth(QWIDGETSIZE_MAX);
-    m_quickFilter->setToolTip(tr("Shows the rows that contain all words (Ctrl+F)"));
+    m_quickFilter->setToolTip(tr("Show rows that contain all of these words (Ctrl+F)"));
     showPlaceholder(placeholder.isEmpty() ? tr("Search") : placeholder);
     m_tools->setVisible(!placeholder.isEmpty());
     // The empty space before the field.
@@ -257,7 +257,7 @@ void TablePanel::update()
         m_emptyState->setText({.icon = u"clock"_s, .title = tr("Loading…")});
     else if (state == "failed"_L1)
         m_emptyState->setText({.icon = u"error"_s,
-                               .title = tr("The list could not be loaded"),
+                               .title = tr("Could not load the list"),
                                .detail = m_model.problem(),
                                .action = tr("Try again")});
     else if (state == "filtered"_L1)
@@ -295,7 +295,7 @@ void TablePanel::updateCount()
     if (isSearching())
         text = tr("%1 · Searching…").arg(text);
     if (m_model.state() == TableModel::State::Failed)
-        text = tr("%1 · The last refresh failed").arg(text.isEmpty() ? loaded : text);
+        text = tr("%1 · Last refresh failed").arg(text.isEmpty() ? loaded : text);
     m_count->setText(text);
     m_count->setVisible(m_model.rowCount() > 0 && !text.isEmpty());
     // Without any match, the empty state shows this button instead.
@@ -309,15 +309,15 @@ EmptyStateText TablePanel::filteredText() const
     if (isSearching())
         return {.icon = u"search"_s,
                 .title = tr("Searching…"),
-                .detail = tr("No match in the first %1.").arg(loaded)};
+                .detail = tr("No matches in the first %1.").arg(loaded)};
     if (m_model.hasMore())
         return {.icon = u"filter"_s,
-                .title = tr("No match yet"),
-                .detail = tr("The first %1 were searched. The server has more.").arg(loaded),
+                .title = tr("No matches yet"),
+                .detail = tr("Searched the first %1. There are more on the server.").arg(loaded),
                 .action = tr("Search more")};
     return {.icon = u"filter"_s,
-            .title = tr("No match"),
-            .detail = tr("The filter hides %1.").arg(loaded),
+            .title = tr("No matches"),
+            .detail = tr("The filter is hiding %1.").arg(loaded),
             .action = tr("Clear filter")};
 }
 
@@ -362,8 +362,7 @@ void TablePanel::emptyActionPressed()
 
 void TablePanel::chooseExport()
 {
-    const QString title =
-        m_model.hasMore() ? tr("Export the loaded %1") : tr("Export the displayed %1");
+    const QString title = m_model.hasMore() ? tr("Export loaded %1") : tr("Export displayed %1");
     chooseExportFile(*this, title.arg(m_rowsName), m_name.toLower(),
                      [this](const QString &path) { exportTo(path); });
 }
@@ -383,7 +382,7 @@ void TablePanel::exportTo(const QString &path)
                     Q_EMIT noticeRaised(tr("Export to %1 failed: %2").arg(path, problem));
                 else if (m_model.hasMore())
                     Q_EMIT noticeRaised(
-                        tr("Exported the %1 loaded so far to %2. The server has more.")
+                        tr("Exported the %1 loaded so far to %2. There are more on the server.")
                             .arg(this->rows(rows), path));
                 else
                     Q_EMIT noticeRaised(tr("Exported %1 to %2.").arg(this->rows(rows), path));

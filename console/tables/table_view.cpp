@@ -123,7 +123,7 @@ TableView::TableView(QWidget *parent) : QTableView(parent), m_fitter(nullptr)
 {
     setItemDelegate(new CellDelegate(this));
     setAccessibleDescription(
-        tr("Ctrl+C copies the selected row. The menu key shows more actions."));
+        tr("Press Ctrl+C to copy the selected row, or the menu key for more actions."));
     setSelectionBehavior(SelectRows);
     setSelectionMode(SingleSelection);
     setAlternatingRowColors(false);
@@ -340,7 +340,8 @@ void TableView::allowSeveral()
 {
     setSelectionMode(ExtendedSelection);
     setAccessibleDescription(
-        tr("Shift or Ctrl selects several rows, and Ctrl+A all. %1").arg(accessibleDescription()));
+        tr("Hold Shift or Ctrl to select multiple rows, or press Ctrl+A to select all. %1")
+            .arg(accessibleDescription()));
 }
 
 void TableView::selectSourceRow(int row)
@@ -463,7 +464,7 @@ void TableView::askForFilter(int column)
     dialog->setObjectName(u"columnFilter"_s);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Filter by column"));
-    dialog->setLabelText(tr("Show rows whose “%1” contains:")
+    dialog->setLabelText(tr("Show rows where “%1” contains:")
                              .arg(m_table->headerData(column, Qt::Horizontal).toString()));
     const QString before = m_table->columnFilter(column);
     dialog->setTextValue(before);
@@ -483,7 +484,7 @@ void TableView::fillColumnMenu(QMenu &menu, int under)
         const QString title = m_table->headerData(column, Qt::Horizontal).toString();
         const bool isLeftOut = m_fitter->leftOut().count(column) > 0;
         QAction *action =
-            columns.addAction(isLeftOut ? tr("%1 (in a wider window)").arg(title) : title);
+            columns.addAction(isLeftOut ? tr("%1 (needs a wider window)").arg(title) : title);
         const bool isShown = !isColumnHidden(column) || isLeftOut;
         action->setCheckable(true);
         action->setChecked(isShown);

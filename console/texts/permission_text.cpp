@@ -25,7 +25,7 @@ QStringList firstAbilities(const QStringList &keys)
     QStringList all = model::abilitiesOf(keys);
     if (all.size() <= most)
         return all;
-    return all.first(most - 1) << tr("do %1 more things").arg(all.size() - most + 1);
+    return all.first(most - 1) << tr("do %1 other things").arg(all.size() - most + 1);
 }
 
 } // namespace
@@ -54,7 +54,7 @@ QString permissionTip(const QString &key)
 {
     const model::Permission *known = model::findPermission(key);
     return known ? u"%1: %2"_s.arg(key, known->description)
-                 : tr("Only a newer console knows this permission.");
+                 : tr("This permission requires a newer version of the console.");
 }
 
 QString permissionsText(const QStringList &keys)
@@ -80,7 +80,7 @@ QString grantSentence(const api::Role &role, const api::Scope &scope, const QStr
     QStringList keys = role.permissions;
     keys.removeIf([&](const QString &key) { return !hasEffectIn(scope, key); });
     if (areAllPermissions(keys))
-        return tr("Does everything, everywhere");
+        return tr("Can do everything, everywhere");
     // A rule can still ask for the role.
     if (keys.isEmpty())
         return tr("Counts as “%1” %2").arg(oneLine(role.name), place);

@@ -41,12 +41,12 @@ QString conditionText(const QString &key, const QString &value, const NameOf &na
     if (key == "cluster_name"_L1)
         return tr("in the store “%1”").arg(oneLine(value));
     if (key == "environment_type"_L1)
-        return tr("in environments of the type “%1”").arg(oneLine(labelOfStage(value)));
+        return tr("in “%1” environments").arg(oneLine(labelOfStage(value)));
     if (key == "environment"_L1)
         return tr("in the environment “%1”").arg(oneLine(value));
     if (key == "project_id"_L1) {
         const auto id = core::uuidFromText(value);
-        return tr("of the project “%1”").arg(oneLine(id ? nameOf(*id) : value));
+        return tr("in the project “%1”").arg(oneLine(id ? nameOf(*id) : value));
     }
     return tr("with %1 “%2”").arg(key, oneLine(value));
 }
@@ -74,7 +74,7 @@ QString prefixAdvice(const api::NamePrefix &prefix)
     if (!api::lacksSlash(prefix))
         return oneLine(api::validateNamePrefix(prefix));
     const QString advice =
-        tr("“%1” also covers longer names, such as “%1-2”. End a folder with “/”.")
+        tr("“%1” also matches longer names, such as “%1-2”. To match a folder, add a trailing “/”.")
             .arg(oneLine(prefix.text));
     return u"%1 %2"_s.arg(advice, api::slashCaveat(prefix)).trimmed();
 }
@@ -91,15 +91,15 @@ QString approvalsEffect(const api::Workflow &workflow, Access access)
         const QString what = access == Access::Write  ? tr("written")
                              : access == Access::Read ? tr("revealed")
                                                       : tr("written and revealed");
-        return tr("Values are %1 without anybody looking.").arg(what);
+        return tr("Values are %1 without anyone reviewing the request.").arg(what);
     }
     if (!workflow.allowSelfApproval)
         return workflow.emergencyRoleId
-                   ? tr("Nobody approves their own request, except in an emergency.")
-                   : tr("Nobody approves their own request.");
+                   ? tr("No one can approve their own request, except in an emergency.")
+                   : tr("No one can approve their own request.");
     return letsOneActAlone(workflow)
-               ? tr("Approvers can approve their own requests, so nobody else has to look.")
-               : tr("One of the approvals may be the requester's.");
+               ? tr("Approvers can approve their own requests, without review by anyone else.")
+               : tr("One of the approvals can come from the requester.");
 }
 
 Sentence withNeeds(Sentence start, const QString &needs)
@@ -113,10 +113,10 @@ QString freshLoginEffect(const api::Workflow &workflow, Access access)
     const bool hasReveals = access != Access::Write;
     if (workflow.freshLoginSeconds == 0 || (!hasVotes && !hasReveals))
         return {};
-    const QString what = !hasReveals ? tr("Deciding needs")
-                         : !hasVotes ? tr("Revealing needs")
-                                     : tr("Deciding and revealing need");
-    return tr("%1 a sign-in that is at most %2 old.")
+    const QString what = !hasReveals ? tr("Voting requires")
+                         : !hasVotes ? tr("Revealing requires")
+                                     : tr("Voting and revealing require");
+    return tr("%1 a sign-in within the last %2.")
         .arg(what, durationText(workflow.freshLoginSeconds));
 }
 
@@ -124,14 +124,15 @@ QString accessEffect(const api::Workflow &workflow, Access access)
 {
     if (workflow.maxAccessSeconds == 0 || access == Access::Write)
         return {};
-    return tr("Access lasts up to %1.").arg(api::accessLengthText(workflow.maxAccessSeconds));
+    return tr("Timed access lasts up to %1.").arg(api::accessLengthText(workflow.maxAccessSeconds));
 }
 
 QString emergencyEffect(const api::Workflow &workflow, const NameOf &nameOf)
 {
     if (!workflow.emergencyRoleId || workflow.minApprovers == 0)
         return {};
-    return tr("In an emergency, one person with the role “%1” is enough, even the requester.")
+    return tr("In an emergency, anyone with the “%1” role can approve on their own, including the "
+              "requester.")
         .arg(oneLine(nameOf(*workflow.emergencyRoleId)));
 }
 
@@ -155,8 +156,8 @@ QString whereOf(const api::Selector &selector, const NameOf &nameOf)
 Sentence ruleSentence(const api::Selector &selector, const QString &where, const QString &needs)
 {
     if (selector.empty())
-        return withNeeds(
-            Sentence().add(tr("Every other request"), Emphasis::Bold).add(tr(" needs ")), needs);
+        return withNeeds(Sentence().add(tr("All other requests"), Emphasis::Bold).add(tr(" need ")),
+                         needs);
     // The text then begins with the reads or the changes.
     if (accessOf(selector) != Access::Any)
         return withNeeds(Sentence().add(where, Emphasis::Bold).add(tr(" need ")), needs);
@@ -168,7 +169,7 @@ Sentence ruleSentence(const api::Selector &selector, const QString &where, const
 
 Sentence workflowSentence(const QString &needs)
 {
-    return withNeeds(tr("A request with this workflow needs "), needs);
+    return withNeeds(tr("A request that uses this workflow needs "), needs);
 }
 
 QString termsOf(const api::Workflow &workflow, const api::Selector &selector)
@@ -181,7 +182,7 @@ QString termsOf(const api::Workflow &workflow, const api::Selector &selector)
 RuleEffect ruleNote(const api::Policy &policy, const api::Workflow &workflow)
 {
     if (!workflow.enabled)
-        return {tr("The workflow is disabled, so the next rule that fits decides."), Tone::Warning};
+        return {tr("The workflow is disabled, so the next matching rule applies."), Tone::Warning};
     const QString advice = prefixAdvice(api::namePrefixOf(policy.selector));
     if (!policy.enabled)
         return {sentences({tr("Disabled: has no effect until you enable it."), advice})};
@@ -208,16 +209,15 @@ QString allTermsOf(const api::Workflow &workflow, const api::Selector &selector,
                    const NameOf &nameOf)
 {
     const QString where =
-        workflow.isDefault ? tr("These settings also hold where no rule fits.") : QString();
+        workflow.isDefault ? tr("These settings also apply when no rule matches.") : QString();
     const QString requestTime = durationText(workflow.requestTtlSeconds);
     const QString expiry =
         workflow.minApprovers == 0 ? QString()
         : workflow.wrapTtlCreatedSeconds < workflow.requestTtlSeconds
             // The new values wait in the server, and no longer than this.
-            ? tr("Undecided requests expire after %1, or after %2 if they change "
-                 "values.")
+            ? tr("Pending requests expire after %1, or after %2 if they change values.")
                   .arg(requestTime, durationText(workflow.wrapTtlCreatedSeconds))
-            : tr("Undecided requests expire after %1.").arg(requestTime);
+            : tr("Pending requests expire after %1.").arg(requestTime);
     return sentences(
         {termsOf(workflow, selector), emergencyEffect(workflow, nameOf), expiry, where});
 }
@@ -226,8 +226,8 @@ RuleEffect withHolders(const RuleEffect &effect, const QString &roleName, int ho
 {
     const QString role = oneLine(roleName);
     const QString few = holders == 0
-                            ? tr("Nobody has the role “%1” yet.").arg(role)
-                            : tr("Only %1 the role “%2”.")
+                            ? tr("No one has the “%1” role yet.").arg(role)
+                            : tr("Only %1 the “%2” role.")
                                   .arg(counted(holders, tr("user has"), tr("users have")), role);
     return {sentences({few, effect.text}), Tone::Warning, tr("&Grant role…")};
 }
@@ -245,19 +245,19 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
         (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
     // Such a role can still be the approver role of a workflow.
     if (able.isEmpty())
-        return {unable.isEmpty() ? tr("The role “%1” has no permissions.").arg(oneLine(role->name))
-                                 : tr("The permissions of “%1” have no effect in this scope.")
+        return {unable.isEmpty() ? tr("The “%1” role has no permissions.").arg(oneLine(role->name))
+                                 : tr("The permissions in “%1” have no effect in this scope.")
                                        .arg(oneLine(role->name)),
                 Tone::Warning};
     if (scope.empty())
         return {tr("%1 can %2, everywhere.").arg(who, core::enumeration(able))};
     const QString rest = unable.isEmpty() ? QString()
                          : unable.size() > 2
-                             ? tr("The other permissions of the role have no effect in this scope.")
+                             ? tr("The role's other permissions have no effect in this scope.")
                              : tr("The permission to %1 has no effect in this scope.")
                                    .arg(core::enumeration(unable));
     return {
-        sentences({tr("%1 can %2, only for secrets %3.")
+        sentences({tr("%1 can %2, but only for secrets %3.")
                        .arg(who, core::enumeration(able), conditionsOf(scope, nameOf).join(u' ')),
                    rest, prefixAdvice(api::namePrefixOf(scope))})};
 }
@@ -265,12 +265,12 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
 RuleEffect targetsEffect(const api::Environment &environment)
 {
     if (environment.targets.empty())
-        return {tr("“%1” has no secrets. Requests belong to it only if the "
-                   "requester names it, so its rules can be avoided.")
+        return {tr("“%1” has no secrets. A request only belongs to this environment if the "
+                   "requester specifies it, so its rules can be bypassed.")
                     .arg(oneLine(environment.name)),
                 Tone::Warning};
-    QStringList parts{tr("Every request for these secrets belongs to “%1”, even if "
-                         "the requester does not name it.")
+    QStringList parts{tr("All requests for these secrets will be assigned to “%1”, even if the "
+                         "requester does not specify it.")
                           .arg(oneLine(environment.name))};
     for (const api::EnvironmentTarget &target : environment.targets)
         parts.append(

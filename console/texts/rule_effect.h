@@ -23,7 +23,7 @@ struct RuleEffect
     bool operator==(const RuleEffect &) const = default;
 };
 
-/// Returns e.g. `Every other request needs 2 approvers. Nobody approves their own request.`
+/// Returns e.g. `All other requests need 2 approvers. No one can approve their own request.`
 [[nodiscard]] RuleEffect policyEffect(const api::Policy &policy, const api::Workflow &workflow,
                                       const NameOf &nameOf);
 /// Returns only what is unusual about a rule. Mostly that is nothing.

@@ -29,7 +29,7 @@ QString checkedPlaceText(const api::Scope &place)
 QString coveredText(const api::PathCheck &path, bool isPartial)
 {
     const QString place =
-        checkedPlaceText(path.place) + (isPartial ? tr(" that you may list") : QString());
+        checkedPlaceText(path.place) + (isPartial ? tr(" that you can list") : QString());
     if (path.state == api::PathState::Covers) {
         QStringList names = path.secretNames;
         if (path.secrets > names.size())
@@ -41,8 +41,8 @@ QString coveredText(const api::PathCheck &path, bool isPartial)
     }
     const QString verdict = path.state == api::PathState::Dead ? tr("covers nothing %1.")
                             : path.state == api::PathState::Unknown
-                                ? tr("cannot be checked, because no secret is known %1.")
-                                : tr("covers no known secret %1.");
+                                ? tr("cannot be checked because there are no known secrets %1.")
+                                : tr("covers no known secrets %1.");
     // Servers before 0.8.0 send no advice.
     const QString advice = path.advice.isEmpty() && path.isMistake() ? path.text : path.advice;
     return u"%1 %2"_s.arg(verdict.arg(place), advice).trimmed();

@@ -38,7 +38,7 @@ QString labelOfBound(const QString &key)
     if (key == "provider_type"_L1)
         return tr("Provider");
     if (key == "secret_ref_prefix"_L1)
-        return tr("Path begins with");
+        return tr("Path starts with");
     if (key == "cluster_name"_L1)
         return tr("Store");
     if (key == "kv_mount"_L1)
@@ -72,7 +72,7 @@ QString differenceText(const api::SelectorMismatch &mismatch, const NameOf &name
 {
     // The beginning says more than the whole path of the request.
     if (mismatch.key == "secret_ref_prefix"_L1)
-        return tr("Path does not begin with %1").arg(mismatch.rule);
+        return tr("Path does not start with %1").arg(mismatch.rule);
     const QString has = mismatch.request.value_or(QString());
     return tr("%1: %2, not %3")
         .arg(labelOfBound(mismatch.key),

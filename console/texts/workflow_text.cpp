@@ -20,7 +20,7 @@ QString needsOf(const api::Workflow &workflow, const NameOf &nameOf)
 QString labelOfChannelKind(const QString &kind)
 {
     if (kind == QLatin1StringView("email"))
-        return tr("E-mail");
+        return tr("Email");
     return kind.left(1).toUpper() + kind.mid(1);
 }
 

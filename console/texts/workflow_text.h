@@ -10,9 +10,9 @@ namespace sb::console {
 [[nodiscard]] QString needsOf(const api::Workflow &workflow, const NameOf &nameOf);
 /// Returns e.g. `14 days`, `1 hour 30 minutes` or `20 seconds`.
 [[nodiscard]] QString durationText(std::int64_t seconds);
-/// Returns e.g. `E-mail` for `email`.
+/// Returns e.g. `Email` for `email`.
 [[nodiscard]] QString labelOfChannelKind(const QString &kind);
-/// Returns e.g. `E-mail: approvers; E-mail: requester`.
+/// Returns e.g. `Email: approvers; Email: requester`.
 [[nodiscard]] QString channelsText(const QStringList &channels);
 
 } // namespace sb::console

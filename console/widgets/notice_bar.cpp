@@ -34,7 +34,7 @@ NoticeBar::NoticeBar(QWidget *parent)
     closing->setObjectName(u"closeNotice"_s);
     closing->setIcon(icon(u"cancel"_s, Tone::Muted));
     closing->setAccessibleName(tr("Close"));
-    closing->setToolTip(tr("Removes this notice"));
+    closing->setToolTip(tr("Dismiss this notice"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(spacing::three, 0, spacing::three, 0);
     row->setSpacing(spacing::one);

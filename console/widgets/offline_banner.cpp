@@ -31,15 +31,15 @@ void OfflineBanner::tick()
     const auto age = std::chrono::seconds(core::SystemClock().now().seconds() - m_since.seconds());
     const auto left = std::chrono::ceil<std::chrono::seconds>(m_untilRetry());
     const QString next =
-        left.count() > 0 ? tr("Next attempt in %1.").arg(remainingText(left)) : tr("Trying now…");
-    const QString what = m_status == 0 ? tr("The server cannot be reached.")
+        left.count() > 0 ? tr("Retrying in %1.").arg(remainingText(left)) : tr("Retrying…");
+    const QString what = m_status == 0 ? tr("Cannot reach the server.")
                          : m_status < 500
-                             ? tr("A proxy answers in place of the server (%1).").arg(m_status)
+                             ? tr("A proxy responded instead of the server (%1).").arg(m_status)
                              : tr("The server is not available (%1).").arg(m_status);
     showMessage(Tone::Warning,
-                tr("%1 The displayed data is at least %2 old. %3")
+                tr("%1 The data shown is at least %2 old. %3")
                     .arg(what, remainingText(std::max(age, std::chrono::seconds(1))), next),
-                tr("Try now"));
+                tr("Retry now"));
 }
 
 } // namespace sb::console

@@ -62,7 +62,7 @@ QTextCharFormat formatOf(Emphasis emphasis, const QString &address)
     if (!address.startsWith(ownLink)) {
         format.setFontUnderline(true);
         format.setToolTip(
-            TextBlock::tr("Opens %1 in your browser").arg(QUrl(address).host(QUrl::FullyEncoded)));
+            TextBlock::tr("Open %1 in your browser").arg(QUrl(address).host(QUrl::FullyEncoded)));
     }
     return format;
 }
@@ -193,7 +193,7 @@ void TextBlock::follow(const QString &address)
         open();
     } else if (!QDesktopServices::openUrl(QUrl(address))) {
         QToolTip::showText(mapToGlobal(QPoint()),
-                           tr("No browser could be started. Copy the address instead."), this);
+                           tr("Could not open a browser. Copy the address instead."), this);
     }
 }
 

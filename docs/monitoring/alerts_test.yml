@@ -18,8 +18,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: secret-broker, instance: a}
             exp_annotations:
-              summary: "a does not respond"
-              description: "Users and agents cannot use this server. “systemctl status sb-server” and “journalctl --unit sb-server” show why, or “kubectl describe pods” in Kubernetes."
+              summary: "a is not responding"
+              description: "Users and agents cannot use this server. Check “systemctl status sb-server” and “journalctl --unit sb-server”, or “kubectl describe pods” on Kubernetes."
 
   - interval: 1m
     name: pods that were replaced, and then deleted
@@ -37,8 +37,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: secret-broker}
             exp_annotations:
-              summary: "Prometheus finds no server in the job secret-broker"
-              description: "Users and agents cannot use this server. “systemctl status sb-server” and “journalctl --unit sb-server” show why, or “kubectl describe pods” in Kubernetes."
+              summary: "Prometheus found no servers in the secret-broker job"
+              description: "Users and agents cannot use this server. Check “systemctl status sb-server” and “journalctl --unit sb-server”, or “kubectl describe pods” on Kubernetes."
 
   - interval: 1m
     name: a key service that stays unavailable, and one that was unavailable for a moment
@@ -56,7 +56,7 @@ tests:
           - exp_labels: {severity: critical, instance: a, check: kms}
             exp_annotations:
               summary: "a is not ready: kms"
-              description: "/readyz shows the cause, and the log has the details. Repair that system."
+              description: "Check /readyz for the cause and the log for details, then fix the failing system."
 
   - interval: 1m
     name: a full disk
@@ -73,7 +73,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "PostgreSQL's disk is full"
-              description: "Calls that write to the database fail with 503 until there is space. Existing data is safe. Make room. No restart is needed."
+              description: "Calls that write to the database will fail with 503 until you free up space. Existing data is safe. No restart is needed."
 
   - interval: 1m
     name: server errors
@@ -94,7 +94,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "More than 2 % of the responses of a are server errors"
+              summary: "More than 2% of responses from a are server errors"
               description: "The log has one line per error, with the correlation ID that the caller received. The usual cause is the database or the key service."
 
   - interval: 1m
@@ -118,8 +118,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "1 % of the responses of a take longer than a second"
-              description: "Find out whether the key service (sb_kms_call_duration_seconds), the queue (sb_http_queue_depth) or the database is slow. A second server helps only against the queue. Calls that wait on purpose are not counted."
+              summary: "1% of responses from a take longer than a second"
+              description: "Find out whether the key service (sb_kms_call_duration_seconds), the queue (sb_http_queue_depth) or the database is slow. Adding a server only helps with the queue. Calls that wait by design are not counted."
 
   - interval: 1m
     name: full queues
@@ -138,8 +138,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a, lane: normal}
             exp_annotations:
-              summary: "Calls wait for a worker at a (normal)"
-              description: "A call that waits for 8 seconds fails with 503. So do new calls while 256 wait (32 with passwords). Agents with running jobs are exempt. Look for a lock in pg_stat_activity. Otherwise raise DATABASE_MAX_CONNS, which limits the workers."
+              summary: "Calls are waiting for a worker on a (normal)"
+              description: "Calls fail with 503 after waiting 8 seconds, or immediately if 256 are already waiting (32 for password calls). Agents with running jobs are exempt. Look for a lock in pg_stat_activity. Otherwise raise DATABASE_MAX_CONNS, which limits the workers."
 
   - interval: 1m
     name: jobs that no agent claims, reported by every server
@@ -161,15 +161,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, type: patch}
             exp_annotations:
-              summary: "An approved patch has waited for an agent for more than ten minutes"
-              description: "No live agent serves its store, or all of them are busy: sbctl agent list, sbctl job list --status queued. “sbctl request show” names a problem with the secret store."
+              summary: "An approved patch has been waiting for an agent for more than ten minutes"
+              description: "No online agent serves its store, or all of them are busy. Check sbctl agent list and sbctl job list --status queued. “sbctl request show” reports any problem with the secret store."
       - eval_time: 14m
         alertname: SecretBrokerDiscoveryWaits
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "A discovery has waited for an agent for more than two hours"
-              description: "The list of that store’s secrets becomes outdated. Look for its agent: sbctl agent list."
+              summary: "A discovery has been waiting for an agent for more than two hours"
+              description: "That store’s list of secrets may be out of date. Check its agent: sbctl agent list."
 
   - interval: 1m
     name: a job that a lock refuses
@@ -185,8 +185,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: agent-1}
             exp_annotations:
-              summary: "The lock of the agent at agent-1 has refused a job"
-              description: "The log of the agent has the reason. If no late order or wrong lock file explains it, somebody may control the server."
+              summary: "The lock on the agent at agent-1 refused a job"
+              description: "Check the agent's log for the reason. Unless a late order or an incorrect lock file explains it, the server may be compromised."
 
   - interval: 1m
     name: a store that stays unavailable, and one that fails for a moment
@@ -205,7 +205,7 @@ tests:
           - exp_labels: {severity: critical, instance: agent-1, store: vault}
             exp_annotations:
               summary: "The agent at agent-1 cannot use its store vault"
-              description: "Approved requests for this store wait. /readyz of the agent shows the cause. Unseal Vault, replace the agent's token or make room. No restart is needed."
+              description: "Approved requests for this store are waiting. Check the agent's /readyz for the cause. Unseal Vault, replace the agent's token or free up space. No restart is needed."
 
   - interval: 1m
     name: lost leases
@@ -223,8 +223,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Agents lose their jobs before they finish them"
-              description: "They crash, hang, or cannot reach the server for longer than SB_JOB_LEASE. Other claims repeat the jobs. Look for restarts in “journalctl --unit sb-agent”, and for a network that cuts long calls."
+              summary: "Agents are losing job leases before finishing"
+              description: "They are crashing, hanging or unable to reach the server for longer than SB_JOB_LEASE. The jobs will be picked up again. Check “journalctl --unit sb-agent” for restarts, and check whether the network drops long-running calls."
 
   - interval: 1m
     name: agents without a heartbeat
@@ -242,8 +242,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "2 agents send no heartbeat"
-              description: "sbctl agent list shows them. Restart them, or revoke those that no longer exist."
+              summary: "2 agents are not sending heartbeats"
+              description: "Run sbctl agent list to see them. Restart them, or revoke those that no longer exist."
 
   - interval: 1m
     name: a failing secret store
@@ -261,8 +261,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "2 secret stores do not work"
-              description: "Their agents cannot use them, or their last discovery has failed. sbctl store list shows the cause."
+              summary: "2 secret stores are failing"
+              description: "Their agents cannot use them, or their last discovery failed. Run sbctl store list to see why."
 
   - interval: 1m
     name: a failing key service
@@ -277,8 +277,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a, operation: decrypt}
             exp_annotations:
-              summary: "The key service rejects calls of a or does not respond (decrypt)"
-              description: "Values can be neither stored nor revealed, but none is lost. Check the key service, then the server's credentials for it."
+              summary: "The key service is rejecting calls from a or is not responding (decrypt)"
+              description: "Values cannot be stored or revealed, but none have been lost. Check the key service, then the server's credentials for it."
 
   - interval: 1m
     name: failing background tasks
@@ -298,15 +298,15 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, task: discover}
             exp_annotations:
-              summary: "The background task discover fails repeatedly"
-              description: "Expired or overdue work is not handled. The log has the cause. If it is the database's rights, run “sb-server migrate” again."
+              summary: "The background task discover keeps failing"
+              description: "Expired or overdue work is not being processed. Check the log for the cause. If database privileges are missing, run “sb-server migrate” again."
       - eval_time: 10m
         alertname: SecretBrokerSweeperFails
         exp_alerts:
           - exp_labels: {severity: warning, task: agents-stale}
             exp_annotations:
-              summary: "The background task agents-stale fails repeatedly"
-              description: "Expired or overdue work is not handled. The log has the cause. If it is the database's rights, run “sb-server migrate” again."
+              summary: "The background task agents-stale keeps failing"
+              description: "Expired or overdue work is not being processed. Check the log for the cause. If database privileges are missing, run “sb-server migrate” again."
 
   - interval: 1m
     name: a certificate that expires soon, one that is valid for longer, and one that was renewed
@@ -326,8 +326,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "The certificate of a expires in 13d 23h 40m 0s"
-              description: "After that, users and agents cannot connect. Replace the file. No restart is needed. If it is replaced automatically, find out why that failed."
+              summary: "The certificate for a expires in 13d 23h 40m 0s"
+              description: "After that, users and agents will not be able to connect. Replace the file. No restart is needed. If it is normally replaced automatically, find out why that failed."
 
   - interval: 1m
     name: Vault tokens of a server and an agent that expire within a week, one that is valid for longer, and one that was replaced
@@ -346,19 +346,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "The Vault token of a expires in 6d 22h 20m 0s"
-              description: "It cannot be renewed further. Write a new token, created with -period, into its file, or let the program log in by AppRole. No restart is needed."
+              summary: "The Vault token for a expires in 6d 22h 20m 0s"
+              description: "It can no longer be renewed. Create a new token with -period and write it to the token file, or switch to AppRole login. No restart is needed."
       - eval_time: 90m
         alertname: SecretBrokerVaultTokenEnds
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "The Vault token of a expires in 6d 21h 10m 0s"
-              description: "It cannot be renewed further. Write a new token, created with -period, into its file, or let the program log in by AppRole. No restart is needed."
+              summary: "The Vault token for a expires in 6d 21h 10m 0s"
+              description: "It can no longer be renewed. Create a new token with -period and write it to the token file, or switch to AppRole login. No restart is needed."
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              summary: "The Vault token of b expires in 6d 23h 30m 0s"
-              description: "It cannot be renewed further. Write a new token, created with -period, into its file, or let the program log in by AppRole. No restart is needed."
+              summary: "The Vault token for b expires in 6d 23h 30m 0s"
+              description: "It can no longer be renewed. Create a new token with -period and write it to the token file, or switch to AppRole login. No restart is needed."
 
   - interval: 1m
     name: a certificate that cannot be used, and one that was corrected
@@ -377,7 +377,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "a cannot use its new certificate or key"
-              description: "It uses the old certificate until that expires or the server restarts. The log has the cause: the key belongs to another certificate, the certificate expired, or other users can read the key."
+              description: "It will keep using the old certificate until that expires or the server restarts. Check the log for the cause: the key belongs to another certificate, the certificate expired, or other users can read the key."
 
   - interval: 1m
     name: metrics that become outdated
@@ -393,7 +393,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "a cannot read its metrics from the database"
-              description: "The metrics of requests, jobs, agents and secrets show old values. Check the database."
+              description: "Request, job, agent and secret metrics are stale. Check the database."
 
   - interval: 1m
     name: new agents, also the first one since the start
@@ -413,8 +413,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, instance: a}
             exp_annotations: &created
-              summary: "Somebody has created an agent, or replaced the secret of one"
-              description: "An agent gets the values of approved requests for its stores. sbctl audit --action agent.mint and --action agent.rotate show who did it. If nobody expected that, revoke the agent: sbctl agent revoke."
+              summary: "Someone created an agent or replaced an agent's secret"
+              description: "An agent receives the values of approved requests for its stores. sbctl audit --action agent.mint and --action agent.rotate show who did it. If this was unexpected, revoke the agent: sbctl agent revoke."
       - eval_time: 35m
         alertname: SecretBrokerAgentCreated
         exp_alerts:
@@ -447,8 +447,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, action: user.set_password}
             exp_annotations:
-              summary: "Somebody has changed another account or a role (user.set_password)"
-              description: "Such a change can lead into an account, or make somebody an approver. sbctl audit --action user.set_password shows who changed what. Take back a change that nobody expected."
+              summary: "Someone changed another account or a role (user.set_password)"
+              description: "Changes like this can give someone access to an account or make them an approver. sbctl audit --action user.set_password shows who changed what. Revert any unexpected changes."
 
   - interval: 1m
     name: weakened rules, also for the first time since the start
@@ -468,8 +468,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations: &weakened
-              summary: "A change has weakened the rules of secrets"
-              description: "Secrets need less than before. sbctl audit --action protection.weaken shows who changed what, and the folders. sbctl coverage shows today's rules. Take back a change that nobody expected."
+              summary: "A change weakened the rules for some secrets"
+              description: "Some secrets now have weaker requirements. sbctl audit --action protection.weaken shows who changed what, and in which folders. sbctl coverage shows the current rules. Revert any unexpected changes."
       - eval_time: 35m
         alertname: SecretBrokerRulesWeakened
         exp_alerts:
@@ -506,8 +506,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: &refused
-              summary: "More than thirty refused calls per minute"
-              description: "The cause is an attack or a misconfigured client. sbctl audit shows the callers."
+              summary: "More than 30 calls per minute are being refused"
+              description: "This indicates an attack or a misconfigured client. Run sbctl audit to see the callers."
 
   - interval: 1m
     name: only wrong logins
@@ -546,8 +546,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "An approval in an emergency waits for its review"
-              description: "Somebody has approved a request without votes. “sbctl request list --to-review” lists these requests. One of their approvers ends this alert with “sbctl request review”."
+              summary: "An emergency approval is awaiting review"
+              description: "Someone approved a request without votes. Run “sbctl request list --to-review” to see these requests. One of their approvers can clear this alert with “sbctl request review”."
       - eval_time: 20m
         alertname: SecretBrokerEmergencyToReview
         exp_alerts: []
@@ -568,8 +568,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "A notification has not been delivered for more than fifteen minutes"
-              description: "Its receiver rejects it or does not respond, or no server delivers. The log has the channel and the error. sb_sweeper_runs_total shows whether a server tries."
+              summary: "A notification has been undelivered for more than fifteen minutes"
+              description: "The receiver is rejecting it or not responding, or no server is sending it. Check the log for the channel and the error. sb_sweeper_runs_total shows whether a server is trying."
 
   - interval: 1m
     name: overdue secrets until they are changed
@@ -587,8 +587,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
-              summary: "Secrets are overdue: 3"
-              description: "“sbctl secret list --due-within 30d” lists them. Request new values, or move a date with “sbctl secret set-due”."
+              summary: "Overdue secrets: 3"
+              description: "Run “sbctl secret list --due-within 30d” to see them. Request new values, or change a due date with “sbctl secret set-due”."
       - eval_time: 120m
         alertname: SecretBrokerSecretsOverdue
         exp_alerts: []

@@ -3,7 +3,7 @@
 name: secret-broker
 
 x-broker: &broker
-  image: ${SB_IMAGE:?must name the image from scripts/image}
+  image: ${SB_IMAGE:?must be set to the image built by scripts/image}
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]

@@ -4,13 +4,13 @@
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>LicenseRef-proprietary</project_license>
   <name>Secret Broker</name>
-  <summary>Request access to secrets, and approve requests</summary>
+  <summary>Request access to secrets and approve requests</summary>
   <description>
     <p>
-      Secret Broker controls who may change or read secrets in other systems, such as Vault. With this console, people request access,
+      Secret Broker controls who can change or read secrets in other systems, such as Vault. Use this console to request access,
       approve requests, manage agents and policies, and read the audit trail.
     </p>
-    <p>The console needs a Secret Broker server, which your organisation runs.</p>
+    <p>The console requires a Secret Broker server run by your organisation.</p>
   </description>
   <launchable type="desktop-id">sb-console.desktop</launchable>
   <categories>

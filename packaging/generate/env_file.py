@@ -12,11 +12,11 @@ from settings_page import plain, settings_of
 
 HEAD = """\
 # Settings of {program}, read by {unit}.service. See also {program} --help and {program}(8).
-# One NAME=value per line. Lines that start with # show the defaults. Put a value with spaces, "#" or "\\" in quotes.
+# One NAME=value per line. Lines that start with # show the defaults. Quote values that contain spaces, "#" or "\\".
 # After a change, run: systemctl restart {unit}
 #
-# Secrets can be in this file, because other users cannot read it. A secret can also be in a file of its own: set
-# NAME_FILE to the path of a file with mode 0600 that belongs to the service's user.
+# You can keep secrets in this file because other users cannot read it. To keep a secret in a separate file, set
+# NAME_FILE to the path of a file that has mode 0600 and is owned by the service user.
 """
 
 

@@ -112,7 +112,7 @@ def environment_section(name, page_path):
         body = plain(setting.meaning) + (f" ({'; '.join(notes)})" if notes else "")
         page += [".TP", ".B " + setting.name, roff(body.strip())]
     if name in DAEMONS:
-        page += [".PP", roff("Each secret NAME has a twin NAME_FILE that names a file with the value.")]
+        page += [".PP", roff("For each secret NAME, you can set NAME_FILE to read the value from a file.")]
     return page
 
 
@@ -152,7 +152,7 @@ def main(program, section, version, epoch, page_path, *flags):
         is_list = exit_codes[0].startswith("  ")
         page += [".SH EXIT STATUS", *(render(blocks(exit_codes)) if is_list else [roff(" ".join(exit_codes) + ".")])]
     if name in DAEMONS:
-        page += [".SH FILES", ".TP", f".B /etc/secret\\-broker/{name.removeprefix('sb-')}.env", "The settings of the service."]
+        page += [".SH FILES", ".TP", f".B /etc/secret\\-broker/{name.removeprefix('sb-')}.env", "The service settings."]
     page += [".SH SEE ALSO", roff(OTHERS[name])]
     print("\n".join(page))
 

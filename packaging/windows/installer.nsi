@@ -41,16 +41,16 @@ VIAddVersionKey LegalCopyright "See licenses\README.txt"
 !define MUI_COMPONENTSPAGE_NODESC
 !define MUI_PAGE_HEADER_TEXT "Install ${PRODUCT}"
 !define MUI_PAGE_HEADER_SUBTEXT "The desktop console, and sbctl for the command line"
-!define MUI_COMPONENTSPAGE_TEXT_TOP "The programs are installed for you alone. You need no administrator rights. If the console is running, it quits first."
+!define MUI_COMPONENTSPAGE_TEXT_TOP "Setup installs for your account only and does not need administrator rights. If the console is running, it will be closed."
 !define MUI_COMPONENTSPAGE_TEXT_COMPLIST " "
 !insertmacro MUI_PAGE_COMPONENTS
 !insertmacro MUI_PAGE_INSTFILES
 !define MUI_FINISHPAGE_TITLE "${PRODUCT} is installed"
-!define MUI_FINISHPAGE_TEXT "You find it in the start menu. At the first start, it asks for the address of your server."
+!define MUI_FINISHPAGE_TEXT "You can find it in the Start menu. The first time you open it, it will ask for your server address."
 !define MUI_FINISHPAGE_RUN "${CONSOLE}"
 !define MUI_FINISHPAGE_RUN_TEXT "&Start ${PRODUCT}"
 !insertmacro MUI_PAGE_FINISH
-!define MUI_UNCONFIRMPAGE_TEXT_TOP "The programs are removed from this folder. Your settings and remembered sign-ins stay."
+!define MUI_UNCONFIRMPAGE_TEXT_TOP "The programs will be removed from this folder. Your settings and saved sign-ins will be kept."
 !insertmacro MUI_UNPAGE_CONFIRM
 !insertmacro MUI_UNPAGE_INSTFILES
 !insertmacro MUI_LANGUAGE English
@@ -147,7 +147,7 @@ SectionEnd
 
 Function .onInit
     ${IfNot} ${AtLeastWin10}
-        MessageBox MB_ICONSTOP "${PRODUCT} needs Windows 10 or later. Use the address of your server in a browser." /SD IDOK
+        MessageBox MB_ICONSTOP "${PRODUCT} requires Windows 10 or later. Open your server's address in a browser instead." /SD IDOK
         SetErrorLevel 2
         Quit
     ${EndIf}

@@ -35,10 +35,10 @@ export function accessText(request) {
   if (!request.access_seconds && !request.access_request_id) return '';
   // That warning has the duration.
   if (request.warnings.includes('allows_repeated_reveals')) return '';
-  const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal within an access';
-  if (accessLeft(request)) return `${what}. It ends in ${accessLeft(request)}.`;
-  if (request.access_ends_at || request.access_request_id) return `${what}. It has ended.`;
-  return canStart(request) ? `${what}, from the first reveal.` : `${what}. It never started.`;
+  const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal during timed access';
+  if (accessLeft(request)) return `${what}. Ends in ${accessLeft(request)}.`;
+  if (request.access_ends_at || request.access_request_id) return `${what}. Ended.`;
+  return canStart(request) ? `${what}, starting at the first reveal.` : `${what}. Never started.`;
 }
 
 /** @param {number} [first] */
@@ -52,10 +52,11 @@ export function accessField(first = 0) {
   function limitTo(max) {
     const all = [0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first, max ?? 0];
     const lengths = [...new Set(all)].filter((seconds) => seconds <= (max ?? Infinity)).sort((one, other) => one - other);
-    update(input, ...lengths.map((value) => h('option', {value}, value ? `${lengthText(value)} from the first reveal` : 'One reveal')));
+    update(input, ...lengths.map((value) => h('option', {value}, value ? `${lengthText(value)} from the first reveal` : 'Single reveal')));
     input.value = String(lengths.filter((seconds) => seconds <= wanted).pop());
-    setText(hint, max === 0 ? 'The workflow allows only one reveal.' : 'During this time, you can reveal the values again without a new approval. ' +
-      (max ? `The workflow allows up to ${lengthText(max)}.` : 'The workflow sets the limit.'));
+    setText(hint, max === 0 ? 'The workflow allows only one reveal.'
+      : 'During this time, you can reveal the values again without another approval. ' +
+      (max ? `The workflow allows up to ${lengthText(max)}.` : 'The maximum depends on the workflow.'));
   }
   limitTo();
 

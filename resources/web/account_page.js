@@ -21,7 +21,7 @@ function askForProof(dialog, effect, send) {
   password.required = true;
   const code = h('input', {...verbatim, name: 'code', autocomplete: 'one-time-code'});
   const fields = [h('p', {}, effect), accountInput(me().email), field('Password', password),
-    field('Code', code, 'From your authenticator app, or a recovery code.')];
+    field('Code', code, 'Use a code from your authenticator app, or a recovery code.')];
   return ask({...dialog, fields, action: () => {
     if (!password.value) throw new Slip(password, 'Enter your password.');
     if (!code.value.trim()) throw new Slip(code, 'Enter the code.');
@@ -29,12 +29,14 @@ function askForProof(dialog, effect, send) {
   }});
 }
 
-const addSecurityKey = () => askForProof({title: 'Add a security key', submit: 'Continue'}, 'The next page asks you to touch the key.',
+const addSecurityKey = () =>
+  askForProof({title: 'Add a security key', submit: 'Continue'}, 'You will be asked to touch your key on the next page.',
   async (proof) => location.assign((await poster()('auth/second-factor/security-keys', proof)).url));
 
 /** @param {SecondFactor} factor */
 const disableSecondFactor = ({required}) => askForProof({title: 'Disable your second factor?', submit: 'Disable second factor', isDangerous: true},
-  `Your app, recovery codes and security keys stop working. ${required ? 'You must set up a new app at once.' : 'Your password alone signs you in.'}`,
+  'Your authenticator app, recovery codes and security keys will stop working. ' +
+    (required ? 'You will have to set up a new app right away.' : 'You will sign in with just your password.'),
   (proof) => poster()('auth/second-factor/disable', proof));
 
 /** @param {UserSession} session */
@@ -61,36 +63,38 @@ export function accountPage() {
   function drawFactor(factor) {
     const state = `Enabled. You have ${counted(factor.recovery_codes, 'unused recovery code')} and ${counted(factor.security_keys, 'security key')}.`;
     factorCard.hidden = false;
-    update(factorCard, h('h2', {}, 'Second factor'), h('p', {}, factor.enabled ? state : 'Not set up. Your password alone signs you in.'),
+    update(factorCard, h('h2', {}, 'Second factor'),
+      h('p', {}, factor.enabled ? state : 'Not set up. You currently sign in with just your password.'),
       factor.enabled ? buttons(button('Add security key…', addSecurityKey),
-        button('Disable…', act(async () => await disableSecondFactor(factor) && 'Your second factor is disabled.')))
-        : buttons(button('Set up second factor…', act(async () => await addSecondFactor() && 'Your second factor is enabled.'))));
+        button('Disable…', act(async () => await disableSecondFactor(factor) && 'Second factor disabled.')))
+        : buttons(button('Set up second factor…', act(async () => await addSecondFactor() && 'Second factor enabled.'))));
   }
 
   /** @param {UserSession} session */
   function sessionItem(session) {
-    const end = () => remove(`users/${id}/sessions/${session.id}`).then(() => `The session of ${sessionName(session)} has ended.`);
-    const facts = [session.address, `signed in ${exact(session.created_at)}`, session.last_used_at && `used ${ago(session.last_used_at)}`];
+    const end = () => remove(`users/${id}/sessions/${session.id}`).then(() => `Session ended: ${sessionName(session)}.`);
+    const facts =
+      [session.address, `signed in ${exact(session.created_at)}`, session.last_used_at && `last used ${ago(session.last_used_at)}`];
     return h('li', {}, h('div', {}, sessionName(session), h('p', {class: 'hint'}, facts.filter(Boolean).join(' · '))),
       session.is_current ? tag('This browser', 'accent')
-        : button('End', act(end), {'data-key': session.id, 'aria-label': `End the session of ${sessionName(session)}`}));
+        : button('End', act(end), {'data-key': session.id, 'aria-label': `End session: ${sessionName(session)}`}));
   }
 
   async function refresh() {
     /** @type {[UserSession[], SecondFactor | false]} */
     const [sessions, factor] = await Promise.all([get(`users/${id}/sessions`, {limit: String(maxListSize)}), hasPassword && get('auth/second-factor')]);
     if (factor) drawFactor(factor);
-    const endOthers = () => remove(`users/${id}/sessions`).then(({ended}) => `You have ended ${counted(ended, 'session')}.`);
+    const endOthers = () => remove(`users/${id}/sessions`).then(({ended}) => `Ended ${counted(ended, 'session')}.`);
     sessionCard.hidden = false;
     update(sessionCard, h('h2', {}, 'Sessions'), h('ul', {class: 'sessions'}, ...sessions.map(sessionItem)),
       sessions.length > 1 && buttons(button('End all other sessions', act(endOthers))));
   }
 
   page.append(h('section', {class: 'card'}, h('p', {}, `You are signed in as ${personText(name, email)}.`),
-    !hasPassword && h('p', {class: 'hint'}, 'Your identity provider manages your password and your second factor.'),
+    !hasPassword && h('p', {class: 'hint'}, 'Your identity provider manages your password and second factor.'),
     buttons(button('Sign out', () => run(signOut)),
       hasPassword && button('Change password…', act(async () => await changePassword() &&
-        'Your password is changed. Your other sessions have ended. Any API tokens you have are still valid.')),
+        'Password changed. Your other sessions have been signed out. Any API tokens you have are still valid.')),
       button('Keyboard shortcuts', showShortcuts, {class: 'with-desktop'}))), factorCard, sessionCard);
   return {title: 'Your account', content: [page], refresh};
 }

@@ -39,10 +39,10 @@ export function newPasswordFields() {
   const wanted = h('input', {type: 'password', name: 'new', autocomplete: 'new-password', autofocus: true});
   const again = h('input', {type: 'password', name: 'again', autocomplete: 'new-password'});
   return {
-    fields: [field('New password', wanted, 'At least 12 characters and hard to guess.'), field('New password again', again)],
+    fields: [field('New password', wanted, 'Must be at least 12 characters and hard to guess.'), field('Confirm new password', again)],
     read() {
       if ([...wanted.value].length < 12) throw new Slip(wanted, 'The new password is too short. Use at least 12 characters.');
-      if (wanted.value !== again.value) throw new Slip(again, 'The two new passwords differ. Type them again.');
+      if (wanted.value !== again.value) throw new Slip(again, 'The new passwords do not match. Enter them again.');
       return wanted.value;
     },
   };
@@ -56,7 +56,8 @@ export function choosePassword({user, password, signOut}) {
   const current = passwordInput(true);
   const wanted = newPasswordFields();
   return new Promise((resolve) => showGate('Choose your password',
-    h('p', {}, signOut ? 'Somebody else has set your password. Replace it with one that only you know.' : 'The change ends your other sessions.'),
+    h('p', {}, signOut ? 'Your password was set by someone else. Replace it with one that only you know.'
+      : 'Changing your password will sign you out of your other sessions.'),
     form({
       fields: [accountInput(user.email), !password && field('Current password', current), ...wanted.fields],
       submit: 'Change password',
@@ -75,7 +76,7 @@ export function choosePassword({user, password, signOut}) {
 function qrCode(rows) {
   const margin = 4;
   const size = rows.length + 2 * margin;
-  const canvas = h('canvas', {'class': 'qr', 'width': size, 'height': size, 'role': 'img', 'aria-label': 'QR code with the key below'});
+  const canvas = h('canvas', {'class': 'qr', 'width': size, 'height': size, 'role': 'img', 'aria-label': 'QR code for the key below'});
   const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
   rows.forEach((row, y) => [...row].forEach((module, x) => module === '1' && pen.fillRect(x + margin, y + margin, 1, 1)));
   return canvas;
@@ -86,10 +87,10 @@ function showRecoveryCodes({recovery_codes: codes, api_tokens: tokens = []}) {
   const statusLine = h('p', {class: 'hint', role: 'status'});
   const copyAll = () => copy(codes.join('\n')).then(() => setText(statusLine, 'Copied.'), (error) => setText(statusLine, messageOf(error)));
   return new Promise((resolve) => showGate('Save your recovery codes',
-    h('p', {}, 'Each code works once if you lose your phone. You see them only now.'),
+    h('p', {}, 'Use these codes if you lose your phone. Each code works only once. They will not be shown again.'),
     h('ul', {class: 'codes'}, ...codes.map((code) => h('li', {}, code))),
     tokens.length > 0 && h('p', {class: 'note plain'}, `Your account has ${counted(tokens.length, 'API token')}. Tokens work ` +
-      'without a code. If you do not know all of them, revoke them in the console.'),
+      'without a code. If you do not recognise all of them, revoke them in the console.'),
     form({fields: [statusLine], submit: 'Continue', others: [button('Copy codes', copyAll)], action: () => resolve(undefined)})));
 }
 
@@ -112,13 +113,14 @@ export async function setUpSecondFactor({user, password, signOut}) {
   if (!key) return false;
   const code = h('input', {...verbatim, name: 'code', inputmode: 'numeric', autocomplete: 'one-time-code'});
   await showRecoveryCodes(await new Promise((resolve) => showGate(title,
-    h('p', {}, 'Scan this with your authenticator app, ', h('a', {href: key.url}, 'open it in an app on this device'), ', or type the key.'),
+    h('p', {}, 'Scan this code with your authenticator app, ', h('a', {href: key.url}, 'open it in an app on this device'),
+      ', or enter the key manually.'),
     key.qr_code && key.qr_code.length > 0 && qrCode(key.qr_code),
     h('p', {class: 'app-key'}, key.secret.replace(/(.{4})(?=.)/g, '$1 ')),
     form({
-      fields: [field('Code', code, 'The six digits that the app shows.')],
+      fields: [field('Code', code, 'Enter the six-digit code from the app.')],
       submit: 'Enable second factor',
-      others: [button(signOut ? 'Start again' : 'Cancel', () => location.reload())],
+      others: [button(signOut ? 'Start over' : 'Cancel', () => location.reload())],
       action: async () => resolve(await post('auth/second-factor/confirm', {code: code.value.trim()})),
     }))));
   return true;

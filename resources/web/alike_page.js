@@ -27,10 +27,10 @@ export function alikePage() {
   let isDeciding = false;
   let isClosed = false;
   let lastLoad = 0;
-  const title = heading('Alike requests');
+  const title = heading('Similar requests');
   const statusLine = h('p', {class: 'note plain', role: 'status'});
   const fault = faultLine();
-  const [decided, different, alike] = ['Decided', 'Different, to decide one by one', 'Alike'].map(section);
+  const [decided, different, alike] = ['Decided', 'To review individually', 'Similar'].map(section);
   const body = h('div', {class: 'request'}, statusLine, fault, different.element, decided.element, alike.element);
   const actions = h('div', {class: 'buttons'});
   const run = runner(fault, actions);
@@ -41,7 +41,7 @@ export function alikePage() {
     // A load that has begun during the votes has counted only some of them.
     ++lastLoad;
     voted.push(...now);
-    if (now.length > 0) setText(statusLine, `You have ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
+    if (now.length > 0) setText(statusLine, `You ${verb === 'approve' ? 'approved' : 'rejected'} ${counted(now.length, 'request')}.`);
     reloadData();
   });
 
@@ -69,8 +69,9 @@ export function alikePage() {
     if (isClosed || isDeciding || load !== lastLoad) return;
     const waiting = found.reverse();
     members = waiting.filter((each) => alikePath(each) && each.summary.is_routine);
-    if (members.length > 0) setText(title, `${requesterName(members[0])} asks to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
-    else if (voted.length === 0) setText(statusLine, 'No alike requests wait for your decision.');
+    if (members.length > 0) setText(title,
+      `${requesterName(members[0])} wants to ${actionOfSet(members)} in ${visible(`${project}/${filter.environment}`)}.`);
+    else if (voted.length === 0) setText(statusLine, 'No similar requests are waiting for your decision.');
     rows = new Map([[decided, done], [different, waiting.filter((each) => !members.includes(each))], [alike, members]]);
     drawRows();
     update(actions, ...members.length === 0 ? [onwardLink()] : [
@@ -80,7 +81,7 @@ export function alikePage() {
     firstDialog = null;
   }
 
-  return {title: 'Alike requests', layout: 'beside', content: [title, body], actions, refresh,
+  return {title: 'Similar requests', layout: 'beside', content: [title, body], actions, refresh,
     requests: () => [...rows.values()].flat(),
     redraw: drawRows,
     // The next request is known only once the list is loaded.

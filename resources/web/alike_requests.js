@@ -102,7 +102,7 @@ class Entry {
     update(this.keys, ...request.summary.is_routine ? shortKeys(request) : []);
     this.drawNotes([]);
     if (!alikePath(request)) {
-      this.end(false, `Left out. ${request.status === 'pending' ? 'It does not wait for your vote.' : progressText(request)}`);
+      this.end(false, `Skipped. ${request.status === 'pending' ? 'It is not waiting for your vote.' : progressText(request)}`);
     } else if (this.verb === 'approve' && (hasNewConcern || !request.summary.is_routine && !this.isDifferent)) {
       // Only once for each concern, because the person may tick it again.
       this.isDifferent = true;
@@ -170,11 +170,11 @@ class Entry {
   async explain(error) {
     if (isProblem(error, 'signed_in_again')) throw error;
     if (error instanceof Cancelled) {
-      this.showResult('Your vote was not sent, because it needs a recent sign-in.', 'bad');
+      this.showResult('Your vote was not submitted because it requires a recent sign-in.', 'bad');
       return false;
     }
     if (isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error')) {
-      this.showResult(`It is unclear whether your vote counts. You can send it again. ${messageOf(error)}`, 'bad');
+      this.showResult(`Your vote may not have been recorded. You can submit it again. ${messageOf(error)}`, 'bad');
       return false;
     }
     try {
@@ -182,7 +182,7 @@ class Entry {
       this.showResult(isProblem(error, 'precondition_failed') ? reviewAgainText(changeText(this.request, current)) : messageOf(error), 'bad');
       this.show(current);
     } catch (other) {
-      this.end(false, `Left out, because it was not loaded. ${messageOf(other)}`);
+      this.end(false, `Skipped because it could not be loaded. ${messageOf(other)}`);
     }
     return true;
   }
@@ -193,10 +193,10 @@ class Entry {
  * @param {string} text
  */
 async function voteOnEach(confirmed, text) {
-  for (const entry of confirmed) entry.showResult('Not sent yet.', 'plain');
+  for (const entry of confirmed) entry.showResult('Not submitted yet.', 'plain');
   for (const [entry, seen] of new Map(confirmed.map((each) => [each, each.request]))) {
     if (entry.tick.disabled) continue;
-    if (!entry.isTicked) entry.showResult('Not sent: this request has a new warning or comment.', 'bad');
+    if (!entry.isTicked) entry.showResult('Not submitted: this request has a new warning or comment.', 'bad');
     else if (!await entry.vote(text, seen)) return;
   }
 }
@@ -209,7 +209,7 @@ function drawCommonNotes(entries, place) {
   const all = entries.filter((entry) => !entry.tick.disabled).map((entry) => entry.notes());
   const common = all.length < 2 ? [] : all[0].filter((note) => all.every((notes) => notes.some((each) => each.isEqualNode(note))));
   for (const entry of entries) entry.drawNotes(common);
-  update(place, common.length > 0 && h('strong', {}, 'For each request'), ...common);
+  update(place, common.length > 0 && h('strong', {}, 'Applies to each request'), ...common);
 }
 
 /**
@@ -246,7 +246,7 @@ export async function decideAlike(alike, verb) {
   const buttons = () => [...list.closest('form')?.querySelectorAll('.buttons button') ?? []];
   const oddText = () => different().length === 0 ? ''
     : `${counted(different().length, 'request')} at the top ${different().length === 1 ? 'has' : 'have'} a warning or comment. ` +
-      'Tick only what you have checked.';
+      'Select only what you have reviewed.';
   const odd = h('p', {class: 'note bad total', role: 'status'}, oddText());
   const common = h('div', {class: 'alike remarks'});
   drawCommonNotes(entries, common);
@@ -260,19 +260,19 @@ export async function decideAlike(alike, verb) {
   list.addEventListener('change', recount);
   const text = h('textarea', {name: isApproval ? 'comment' : 'reason', rows: 2, maxlength: 4000, required: !isApproval});
   const fields = [
-    h('p', {}, `${personText(first.requester_name, first.requester_email)} asks for these in `,
+    h('p', {}, `${personText(first.requester_name, first.requester_email)} submitted these requests in `,
       h('strong', {}, visible(`${project}/${first.target_scope.environment}`)), '.'),
-    alike.length > maxAtOnce && h('p', {}, `These are the oldest ${maxAtOnce} of ${alike.length}.`),
+    alike.length > maxAtOnce && h('p', {}, `Showing the oldest ${maxAtOnce} of ${alike.length}.`),
     odd,
     common,
     // Above the list, so that its focus does not scroll past the requests.
-    isApproval ? field('Comment', text, 'Optional. It is kept with each vote.')
-      : field('Reason', text, 'One rejection ends a request. The requester sees your reason.'),
+    isApproval ? field('Comment', text, 'Optional. Saved with each vote.')
+      : field('Reason', text, 'A single rejection closes a request. The requester will see your reason.'),
     list];
   followReports(entries, recount);
   await ask({title: `${isApproval ? 'Approve' : 'Reject'} these requests?`, submit: label(), isDangerous: !isApproval, fields, action: async () => {
     const confirmed = ticked();
-    if (confirmed.length === 0) throw new Error('No request is ticked.');
+    if (confirmed.length === 0) throw new Error('Select at least one request.');
     if (!isApproval && !text.value.trim()) throw new Slip(text, 'Enter a reason.');
     list.setAttribute('inert', '');
     await voteOnEach(confirmed, text.value.trim()).finally(() => {
@@ -283,8 +283,8 @@ export async function decideAlike(alike, verb) {
     if (missed.length === 0) return;
     setText(buttons()[0], 'Close');
     const named = missed.slice(0, 3).join(', ') + (missed.length > 3 ? ` and ${missed.length - 3} more` : '');
-    throw new Error(`You have ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
-      `The list says what has happened to ${named}.`);
+    throw new Error(`You ${isApproval ? 'approved' : 'rejected'} ${counted(entries.filter((entry) => entry.hasVote).length, 'request')}. ` +
+      `See the list for what happened to ${named}.`);
   }});
   return entries.filter((entry) => entry.hasVote).map((entry) => entry.request);
 }

@@ -37,7 +37,7 @@ export function isProblem(error, ...codes) {
 /** @typedef {{method?: string, body?: unknown, key?: string, prefer?: string, signal?: AbortSignal, seeHeaders?: (headers: Headers) => void}} Options */
 
 const timeoutSignal = () => /** @type {AbortSignalWithTimeout} */ (AbortSignal).timeout(30000);
-const apiFailure = () => new Problem('offline', 'The server does not answer. Check your connection and try again.');
+const apiFailure = () => new Problem('offline', 'The server is not responding. Check your connection and try again.');
 
 /** @type {Record<string, string | undefined>} What people see in place of the members of a body. */
 const fieldNames = {
@@ -51,7 +51,7 @@ const fieldNames = {
   '/password': 'The password',
   '/reason': 'The reason',
   '/target_provider_config/kvMount': 'The KV mount',
-  '/target_secret_ref': 'The path of the secret',
+  '/target_secret_ref': 'The secret path',
   '/text': 'The comment',
 };
 
@@ -72,7 +72,7 @@ async function problemOf(reply) {
   if (typeof body?.error !== 'string') {
     if (reply.status >= 500) return apiFailure();
     // Gateways send a page or 404 while they have no server.
-    const text = `A proxy or another service has answered in place of the server, with the status ${reply.status}.`;
+    const text = `A proxy or another service responded instead of the server, with status ${reply.status}.`;
     return new Problem(reply.ok || reply.status === 404 ? 'offline' : 'proxy', text);
   }
   const reference = body.error === 'internal_error' ? ` ${body.correlation_id}` : '';
@@ -146,7 +146,7 @@ async function callOnce(path, options) {
     return await call(path, options);
   } catch (error) {
     await recover(error);
-    throw new Problem('signed_in_again', 'Signing in does not submit your decision. Review the details, then confirm again.');
+    throw new Problem('signed_in_again', 'Signing in did not submit your decision. Review the details, then confirm again.');
   }
 }
 

@@ -11,10 +11,11 @@ import {personText, visible} from './words.js';
 
 /** @param {WantedValue} wanted */
 function askText(wanted) {
-  const where = wanted.secret_name && ` of ${visible(wanted.secret_name)}`;
+  const where = wanted.secret_name && ` in ${visible(wanted.secret_name)}`;
   const names = {project: wanted.project_name, environment: wanted.environment};
   const place = Object.entries(names).map(([title, name]) => name ? `, ${title} “${visible(name)}”` : '').join('');
-  return `${personText(wanted.requester_name, wanted.requester_email)} asks you for “${visible(wanted.key_name)}”${where ?? ''}${place}.`;
+  return `${personText(wanted.requester_name, wanted.requester_email)} asked you for the value of ` +
+    `“${visible(wanted.key_name)}”${where ?? ''}${place}.`;
 }
 
 /**
@@ -27,11 +28,11 @@ function entry(wanted, maxKiB) {
   return {
     fields: [h('p', {}, askText(wanted)), wanted.note && h('p', {class: 'note plain prose', dir: 'auto'}, wanted.note),
       wanted.requester_has_access && h('p', {class: 'remark bad'},
-        'The requester has an approved access to this secret, and can see the new values without another approval.'),
+        'The requester has been granted timed access to this secret and can see the new values without another approval.'),
       h('div', {}, value.element, value.tools),
-      h('p', {class: 'hint'}, 'Neither the requester nor the approvers see it here. ',
+      h('p', {class: 'hint'}, 'The value is not shown here to the requester or the approvers. ',
         // Only a colleague learns where the value goes.
-        `You cannot change it afterwards${wanted.effective_ref ? ', or vote on the request' : ''}.`)],
+        `After you send it, you cannot change it${wanted.effective_ref ? ' or vote on the request' : ''}.`)],
     /** @param {(members: object) => Promise<unknown>} send */
     async sendWith(send) {
       if (value.isEmpty()) throw new Slip(value.input, 'Enter the value, or load it from a file.');
@@ -46,14 +47,16 @@ function entry(wanted, maxKiB) {
 export function wantedValues() {
   const list = h('div');
   const statusLine = h('p', {role: 'status'});
-  const element = h('section', {class: 'together', hidden: true}, h('h2', {}, 'Values asked of you'), list, statusLine);
+  const element = h('section', {class: 'together', hidden: true}, h('h2', {}, 'Values requested from you'), list, statusLine);
 
   /** @param {WantedValue} wanted */
   async function enter(wanted) {
     const {fields, sendWith} = entry(wanted);
     const post = poster();
     const action = () => sendWith((members) => post(`requests/${wanted.request_id}/values`, {key_name: wanted.key_name, ...members}));
-    if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) setText(statusLine, `You have entered “${visible(wanted.key_name)}”.`);
+    if (await ask({title: 'Enter value', fields, submit: 'Send value', action})) {
+      setText(statusLine, `You entered a value for “${visible(wanted.key_name)}”.`);
+    }
     reloadData();
   }
 
@@ -61,14 +64,15 @@ export function wantedValues() {
   async function decline(wanted) {
     const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
     const fields = [h('p', {}, askText(wanted)),
-      field('Reason', reason, 'The whole request ends. Everyone who can see it reads your reason. Do not put a value here.')];
+      field('Reason', reason, 'Declining closes the entire request. Anyone who can see the request can read your reason. ' +
+        'Don\'t include secrets.')];
     const post = poster();
     const action = async () => {
       if (!reason.value.trim()) throw new Slip(reason, 'Enter a reason.');
       await post(`requests/${wanted.request_id}/decline`, {reason: reason.value.trim()});
     };
     if (await ask({title: 'Decline this request?', fields, submit: 'Decline request', isDangerous: true, action})) {
-      setText(statusLine, `You have declined “${visible(wanted.key_name)}”. The request is rejected.`);
+      setText(statusLine, `You declined to enter “${visible(wanted.key_name)}”. The request was rejected.`);
     }
     reloadData();
   }
@@ -95,7 +99,8 @@ export function wantedValues() {
 export async function createLink(id, key) {
   let made = {url: '', expires_at: ''};
   const post = poster();
-  const effect = `Anybody who has the link can enter “${visible(key)}”, once, without an account. An earlier link for this key stops working.`;
+  const effect = `Anyone with the link can enter a value for “${visible(key)}” once, without an account. ` +
+    'Any earlier link for this key will stop working.';
   const action = async () => {
     const send = () => post(`requests/${id}/links`, {key_name: key});
     // If the answer was lost, a new link replaces the one that nobody has seen.
@@ -103,8 +108,9 @@ export async function createLink(id, key) {
   };
   if (!await ask({title: 'Create link', fields: [h('p', {}, effect)], submit: 'Create link', action})) return;
   await ask({title: 'Send this link', submit: 'Copy link', cancel: 'Close', action: () => copy(made.url), fields: [
-    field('Link', h('textarea', {class: 'secret', rows: 3, readonly: true}, made.url), `It works once, until ${exact(made.expires_at)}.`),
-    h('p', {}, 'It is not shown again. Send it only to the person who has the value.')]});
+    field('Link', h('textarea', {class: 'secret', rows: 3, readonly: true}, made.url),
+      `It can be used once and is valid until ${exact(made.expires_at)}.`),
+    h('p', {}, 'Send this link only to the person who has the value. It will not be shown again.')]});
 }
 
 /** The page of a link. It needs no account, and opening it uses up nothing. */
@@ -117,17 +123,17 @@ export async function showLinkPage() {
     wanted = await call('links/open', {method: 'POST', body: {token}});
   } catch (error) {
     if (!isProblem(error, 'not_found')) throw error;
-    showGate('No value can be entered', h('p', {}, messageOf(error)));
+    showGate('This link cannot be used', h('p', {}, messageOf(error)));
     return;
   }
   // As base64, 47 KiB fit into the 64 KiB of a call.
   const {fields, sendWith} = entry(wanted, 47);
   const send = (/** @type {object} */ members) => sizeOf({token, ...members}) > 64 * 1024
-    ? Promise.reject(new Error('A link takes a value of up to about 60 KiB. Tell the person who has sent it.'))
+    ? Promise.reject(new Error('Values sent through a link are limited to about 60 KiB. Contact the person who sent you the link.'))
     : call('links/enter', {method: 'POST', body: {token, ...members}});
   showGate('Enter a value', form({fields, submit: 'Send value', async action() {
     await sendWith(send);
     history.replaceState(null, '', new URL('enter', root));
-    showGate('The value was sent', h('p', {}, 'Thank you. The link is used up, and you can close this page.'));
+    showGate('Value sent', h('p', {}, 'Thank you. This link cannot be used again. You can close this page.'));
   }}));
 }

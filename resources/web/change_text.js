@@ -1,12 +1,15 @@
 // What an undo does. From shared/api/change_text.cpp.
 import {visible} from './words.js';
 
-export const restoreEffect = 'The deleted secret comes back with its values. Nobody sees the values.';
+export const restoreEffect = 'Restoring brings back the deleted secret and its values. No one sees the values.';
 
 /** @param {string} [versionBefore] That of the undone change. */
 export function undoEffect(versionBefore) {
-  if (!versionBefore || versionBefore === '0') return 'The change has created the secret, so its keys are removed. The secret stays.';
-  return `The keys get their values of version ${visible(versionBefore)} back. Keys that the change has added are removed. Nobody sees the values.`;
+  if (!versionBefore || versionBefore === '0') {
+    return 'The change created the secret, so undoing it removes its keys. The secret itself is kept.';
+  }
+  return `Undoing reverts the keys to their values in version ${visible(versionBefore)} and removes any keys that the change added. ` +
+    'No one sees the values.';
 }
 
 /** @param {AccessRequest} request Returns nothing unless it is an undo. */

@@ -17,7 +17,7 @@ export async function copy(text, whenReplaced) {
   try {
     await navigator.clipboard.writeText(text);
   } catch {
-    throw new Error('The browser does not let this page copy. Select the text and copy it yourself.');
+    throw new Error('Your browser blocked access to the clipboard. Select the text and copy it manually.');
   }
   replace(whenReplaced);
 }

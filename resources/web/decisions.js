@@ -42,8 +42,8 @@ async function confirm(request, {fields = [], isDecision, ...dialog}, decide) {
 export function approve(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
   const facts = liveFacts(request, {tone: isProduction(request) ? 'production' : 'plain', effectOf: approvalEffect, isAllowed: (now) => now.may_decide});
-  const fields = [...facts.elements, field('Comment', comment, 'Optional. The requester sees it.')];
-  const words = request.deletes_secret ? {title: 'Approve this delete?', submit: 'Approve delete', isDangerous: true}
+  const fields = [...facts.elements, field('Comment', comment, 'Optional. Visible to the requester.')];
+  const words = request.deletes_secret ? {title: 'Approve this deletion?', submit: 'Approve deletion', isDangerous: true}
     : {title: 'Approve this request?', submit: 'Approve'};
   // With the count, nobody gives the last approval without knowing it.
   return confirm(request, {...words, fields, isDecision: true}, (post) => facts.approve((seen) => post('approve',
@@ -54,7 +54,7 @@ export function approve(request) {
 /** @param {AccessRequest} request */
 export function reject(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
-  const fields = [field('Reason', reason, `One rejection ends the request. ${requesterName(request)} sees your reason.`)];
+  const fields = [field('Reason', reason, `A single rejection closes the request. ${requesterName(request)} will see your reason.`)];
   return confirm(request, {title: 'Reject this request?', submit: 'Reject', isDangerous: true, fields, isDecision: true}, (post) => {
     if (!reason.value.trim()) throw new Slip(reason, 'Enter a reason.');
     return post('reject', {approver_id: me().id, reason: reason.value.trim()});
@@ -63,17 +63,17 @@ export function reject(request) {
 
 /** @param {AccessRequest} request */
 export function withdraw(request) {
-  const outcome = request.type === 'patch' ? 'Its values are deleted, and nothing is written.' : 'Nothing is revealed.';
-  const effect = `The request ends${request.approve_count > 0 ? ', and its approvals no longer count' : ''}. ` +
-    (deletesOrRestores(request) ? 'The secret stays as it is.' : outcome);
+  const outcome = request.type === 'patch' ? 'Its values will be deleted and nothing will be written.' : 'Nothing will be revealed.';
+  const effect = `The request will be closed${request.approve_count > 0 ? ' and its approvals will no longer count' : ''}. ` +
+    (deletesOrRestores(request) ? 'The secret will not be changed.' : outcome);
   return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('cancel', {actor_id: me().id}));
 }
 
 /** @param {AccessRequest} request */
 export function endAccess(request) {
-  const effect = `${isOwn(request) ? 'You' : requesterName(request)} can no longer reveal the values without a new request. ` +
-    'Values that are not revealed yet are deleted.';
+  const effect = `${isOwn(request) ? 'You' : requesterName(request)} will no longer be able to reveal the values without a new request. ` +
+    'Any values not yet revealed will be deleted.';
   return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('end-access'));
 }
@@ -82,8 +82,9 @@ export function endAccess(request) {
 export async function addComment(request) {
   const text = h('textarea', {name: 'text', rows: 3, maxlength: 4000, required: true});
   const colleague = isOwn(request) && request.asked_values?.some((each) => each.email)
-    ? 'So does a colleague who is asked for a value and has commented. ' : '';
-  const hint = `This is no vote. Everyone who can see the request reads it. ${colleague}You cannot change it. Do not put a value here.`;
+    ? 'Any colleague who was asked for a value and has commented can also see it. ' : '';
+  const hint = 'Commenting does not approve the request. Your comment is visible to anyone who can see this request. ' +
+    `${colleague}Comments can't be edited. Don't include secrets.`;
   await confirm(request, {title: 'Comment on this request', submit: 'Add comment', fields: [field('Comment', text, hint)]}, (post) => {
     if (!text.value.trim()) throw new Slip(text, 'Enter a comment.');
     return post('comments', {text: text.value.trim()});
@@ -92,20 +93,24 @@ export async function addComment(request) {
 
 /** @param {AccessRequest} request */
 export function callEmergency(request) {
-  const effect = `${withLocalTimes(request.reminders?.emergency_text ?? '')} They get a message now. Use this only if the request cannot wait.`;
-  return confirm(request, {title: 'Call for an emergency approval?', submit: 'Send message', fields: [h('p', {}, effect)]}, (post) => post('call-emergency'));
+  const effect = `${withLocalTimes(request.reminders?.emergency_text ?? '')} They will be notified immediately. ` +
+    'Use this only if the request cannot wait.';
+  return confirm(request, {title: 'Request emergency approval?', submit: 'Send notification', fields: [h('p', {}, effect)]}, (post) =>
+    post('call-emergency'));
 }
 
-const noValue = 'Everyone who can see the request reads it. Do not put a value here.';
+const noValue = 'Visible to anyone who can see this request. Don\'t include secrets.';
 
 /** @param {AccessRequest} request */
 export function approveInEmergency(request) {
   const reason = h('textarea', {name: 'reason', rows: 2, maxlength: 4000, required: true});
   const facts = liveFacts(request, {tone: 'bad', isAllowed: (now) => now.may_use_emergency, effectOf: (now) =>
-    `${progressText(now)} Your approval replaces all missing votes at once. All approvers are told, and one of them must review what you have done.`});
+    `${progressText(now)} Your approval will take effect immediately, in place of the remaining votes. ` +
+    'All approvers will be notified, and one of them must review it afterwards.'});
   const fields = [...facts.elements, field('Reason', reason, noValue)];
-  return confirm(request, {title: 'Approve in an emergency?', submit: 'Approve without votes', isDangerous: true, fields, isDecision: true}, (post) => {
-    if (!reason.value.trim()) throw new Slip(reason, 'Enter why this cannot wait.');
+  const dialog = {title: 'Give emergency approval?', submit: 'Approve without votes', isDangerous: true, fields, isDecision: true};
+  return confirm(request, dialog, (post) => {
+    if (!reason.value.trim()) throw new Slip(reason, 'Explain why this cannot wait.');
     return facts.approve((seen) => post('emergency', {reason: reason.value.trim(), seen_warnings: seen.warnings}));
   });
 }
@@ -114,11 +119,11 @@ export function approveInEmergency(request) {
 export function closeReview(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000, required: true});
   const {user_name: name, user_email: email, reason} = request.emergency ?? {};
-  const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} approved without votes:`, prose(reason)),
+  const fields = [h('p', {class: 'remark bad'}, `${personText(name, email)} gave emergency approval without a vote:`, prose(reason)),
     reasonBlock(request), ...warningsToDecide(request), ...keysToDecide(request),
-    h('p', {}, 'The review ends for all approvers. Nothing is undone.'), field('Comment', comment, noValue)];
-  return confirm(request, {title: 'Close the review of this emergency?', submit: 'Close review', fields}, (post) => {
-    if (!comment.value.trim()) throw new Slip(comment, 'Enter what you have found.');
+    h('p', {}, 'This closes the review for all approvers. Nothing will be undone.'), field('Comment', comment, noValue)];
+  return confirm(request, {title: 'Close this emergency review?', submit: 'Close review', fields}, (post) => {
+    if (!comment.value.trim()) throw new Slip(comment, 'Describe what you found.');
     return post('review', {comment: comment.value.trim()});
   });
 }

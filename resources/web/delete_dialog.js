@@ -13,7 +13,8 @@ export async function requestDelete(secret) {
   const {provider_type: type, cluster_name: store, kv_mount: mount, effective_ref: ref} = secret.location;
   const target = {target_provider_type: type, target_secret_ref: ref, target_provider_config: mount ? {kvMount: mount} : {},
     ...store ? {cluster_name: store} : {unnamed_store: true}, deletes_secret: true};
-  const refuse = (/** @type {string} */ why) => ask({title: 'The delete is not possible', submit: 'OK', cancel: '', fields: [h('p', {}, why)]});
+  const refuse = (/** @type {string} */ why) =>
+    ask({title: 'Cannot delete this secret', submit: 'OK', cancel: '', fields: [h('p', {}, why)]});
   /** @type {RequestPreview | undefined} */
   const preview = await call('requests/preview', {method: 'POST', body: {...target, type: 'patch'}})
     .catch((error) => refuse(messageOf(error)).then(() => undefined));
@@ -26,11 +27,12 @@ export async function requestDelete(secret) {
   const post = poster();
   let madeId = '';
   const fields = [
-    h('p', {}, 'An agent deletes ', h('strong', {}, visible(secret.secret_name)), '. An undo can bring the secret back.'),
+    h('p', {}, 'An agent will delete ', h('strong', {}, visible(secret.secret_name)),
+      '. You can restore the secret by undoing the deletion.'),
     ...warningRemarks(preview),
     preview.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)),
-    field('Reason', justification, preview.justification_hint ?? 'Approvers and the audit trail see it. Do not put a value here.')];
-  await ask({title: 'Delete this secret?', submit: 'Request delete', isDangerous: true, fields, action: async () => {
+    field('Reason', justification, preview.justification_hint ?? 'Shown to approvers and in the audit trail. Don\'t include secrets.')];
+  await ask({title: 'Delete this secret?', submit: 'Request deletion', isDangerous: true, fields, action: async () => {
     try {
       const made = await post('requests', {...target, requester_id: me().id, justification: justification.value.trim()});
       follow(made);

@@ -10,9 +10,9 @@ const entry = /^[ \t]*(?:export[ \t]+(?!=))?([\w.-]+)[ \t]*=/;
  */
 function plainValue(rest, following) {
   const hash = rest.indexOf('#');
-  if (hash >= 0 && !/[ \t]/.test(rest[hash - 1] ?? '')) return {fault: 'The # may start a comment or belong to the value.'};
+  if (hash >= 0 && !/[ \t]/.test(rest[hash - 1] ?? '')) return {fault: 'The “#” could start a comment or be part of the value.'};
   const value = (hash < 0 ? rest : rest.slice(0, hash)).replace(/^[ \t]+|[ \t]+$/g, '');
-  if (value.startsWith('`')) return {fault: 'Programs read backquotes differently.'};
+  if (value.startsWith('`')) return {fault: 'Programs interpret backticks inconsistently.'};
   if (!value && hash < 0 && /^\s*['"`]/.test(following)) return {fault: 'The value seems to be on the next line.'};
   if (/^[\s\p{Cf}]|[\s\p{Cf}]$/u.test(value)) return {fault: 'The value starts or ends with an invisible space.'};
   return {value};
@@ -25,7 +25,9 @@ function plainValue(rest, following) {
  */
 function quotedValue(quote, inner, behind) {
   if (!/^[ \t]*(#|$)/.test(behind)) return {fault: 'There is text after the closing quote.'};
-  if ((quote === '"' ? /\\[\\'"$`abftuv]/ : /\\[\\']/).test(inner)) return {fault: 'Programs read the backslash in these quotes differently.'};
+  if ((quote === '"' ? /\\[\\'"$`abftuv]/ : /\\[\\']/).test(inner)) {
+    return {fault: 'Programs interpret backslashes inside these quotes inconsistently.'};
+  }
   return {value: quote === '"' ? inner.replaceAll('\\n', '\n').replaceAll('\\r', '\r') : inner};
 }
 
@@ -63,8 +65,9 @@ export function readEnv(text) {
       wrapped.push(number);
     } else if (start) {
       const read = valueAt(rest.slice(start[0].length));
-      const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value refers to another one with ${…}.' : read.fault;
-      keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Type the value.`} : {key: start[1], value: read.value});
+      const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value references another value with ${…}.' : read.fault;
+      keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Enter the value manually.`}
+        : {key: start[1], value: read.value});
       length = start[0].length + read.length;
     } else if (!/^\s*(#|$)/.test(rest.slice(0, length))) {
       unread.push(number);

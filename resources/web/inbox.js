@@ -19,10 +19,10 @@ const wide = matchMedia('(min-width: 64rem)');
 
 /** @type {Record<View, {title: string, none: string}>} */
 const views = {
-  waiting: {title: 'Waiting', none: 'No request waits for your decision.'},
-  emergency: {title: 'Emergency', none: 'There is no request that you can approve in an emergency.'},
+  waiting: {title: 'Waiting', none: 'No requests are waiting for your decision.'},
+  emergency: {title: 'Emergency', none: 'There are no requests you can give emergency approval for.'},
   mine: {title: 'Mine', none: 'You have no requests yet.'},
-  decided: {title: 'Decided', none: 'You have not approved or rejected a request yet.'},
+  decided: {title: 'Decided', none: 'You have not approved or rejected any requests yet.'},
 };
 
 /** @type {View | undefined} */
@@ -53,7 +53,7 @@ const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'max
   'placeholder': 'Search by secret, key, person or reason'});
 const statusLine = h('p', {class: 'unseen', role: 'status'});
 const wanted = wantedValues();
-const running = section('Running access');
+const running = section('Active access');
 const list = h('ul', {class: 'rows'});
 const below = h('div', {class: 'below'});
 
@@ -146,7 +146,7 @@ function setRow(members) {
   const request = {...first, justification: [...new Set(members.map((each) => each.justification))].join(' · '),
     required_approvals: haveSameVotes ? first.required_approvals : 0};
   const tags = [...new Set(members.flatMap(({summary}) => summary.tags.map(({text}) => text))),
-    different > 0 && `${different} ${different === 1 ? 'is' : 'are'} different`];
+    different > 0 && `${different} to review individually`];
   return h('li', {class: 'set'}, rowLink({path, request, place, isCurrent: isOnPage(members), action: actionOfSet(members),
     tags: tags.map((text) => text && tag(text, 'plain'))}),
   button(`Approve ${members.length}…`, () => navigate(path, {state: 'approve'}), {'data-key': `approve ${path}`}));
@@ -173,10 +173,12 @@ function showOlder() {
 }
 
 function noneText() {
-  if (search.value.trim()) return `${shown?.hasOlder ? 'None of the newest requests' : 'No request'} in “${views[view()].title}” matches.`;
+  if (search.value.trim()) {
+    return `${shown?.hasOlder ? 'None of the most recent requests' : 'No requests'} in “${views[view()].title}” match your search.`;
+  }
   if (holds('secret.request') || holds('secret.approve') || counts.emergency > 0) return views[view()].none;
-  return holds('request.read_all') ? 'You may read all requests. The console and sbctl list them, and so does the history of each secret.'
-    : 'You may not create or approve requests. Ask an administrator for a role.';
+  return holds('request.read_all') ? 'You can view all requests in the console, with sbctl, or in each secret\'s history.'
+    : 'You do not have permission to create or approve requests. Ask an administrator for a role.';
 }
 
 export function drawInbox() {
@@ -188,7 +190,7 @@ export function drawInbox() {
   const awaitsReply = (/** @type {AccessRequest} */ {id, status}) => status === 'pending' && awaited.has(id);
   update(list, ...groups().map((members) => members.length > 1 ? setRow(members) : row(members[0], isOnPage(members), awaitsReply(members[0]))));
   update(below, count === 0 && empty(noneText()), shown?.hasOlder && (count < maxListSize && limit < maxListSize ? button('Show older requests', showOlder)
-    : empty('There are older requests. sbctl lists all of them.')));
+    : empty('Older requests are not shown. Use sbctl to list them all.')));
   if (shown) setText(statusLine, `${views[view()].title}: ${counted(count, 'request')}`);
   const current = currentLink();
   // Only for another row, or each update would undo the person's scrolling.

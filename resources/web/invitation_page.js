@@ -35,7 +35,7 @@ export async function acceptInvitation() {
   const {email} = invitation;
   const wanted = newPasswordFields();
   return new Promise((resolve) => showGate('Choose your password',
-    h('p', {}, `${personText(invitation.inviter_name, invitation.inviter_email)} invites you. You sign in as ${visible(email)}.`),
+    h('p', {}, `${personText(invitation.inviter_name, invitation.inviter_email)} invited you. You will sign in as ${visible(email)}.`),
     form({
       fields: [accountInput(email), ...wanted.fields],
       submit: 'Set password',
@@ -52,7 +52,7 @@ export async function acceptInvitation() {
         try {
           await call('auth/browser-login', {method: 'POST', body: {email, password}});
         } catch (error) {
-          offerSignIn('Your password is set, but you are not signed in', error);
+          offerSignIn('Your password was set, but you are not signed in', error);
           return;
         }
         notifyTabs('signed-in');

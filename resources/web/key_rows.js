@@ -5,7 +5,7 @@ import {Slip, ask, faultLine, field, newId, verbatim} from './forms.js';
 import {keyState, keySummary} from './key_changes.js';
 import {hiddenText, valueField} from './value_field.js';
 import {fileButton, fileText} from './value_files.js';
-import {alphabetText, visible} from './words.js';
+import {alphabetText, isDefaultAlphabet, visible} from './words.js';
 
 export const maxKeys = 100;
 /** The field of a key offers all of them. */
@@ -35,14 +35,15 @@ function keyRow(first, known, drop) {
   followKey();
   key.addEventListener('input', followKey);
   const length = h('input', {type: 'number', name: 'length', min: 8, max: 1024, value: first.random ?? 32});
-  const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email, placeholder: 'E-mail of a colleague'});
+  const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: first.ask?.email, placeholder: 'Colleague\'s email'});
   const note = h('input', {name: 'note', maxlength: 500, autocomplete: 'off', value: first.ask?.note, placeholder: 'Note: what to enter (optional)'});
   const parts = {
     type: h('div', {}, value.element, value.tools),
-    random: h('div', {}, field('Length', length), h('p', {class: 'hint beside'}, `characters of ${alphabetText(first.alphabet)}, which nobody sees`)),
+    random: h('div', {}, field('Length', length), h('p', {class: 'hint beside'},
+      `${isDefaultAlphabet(first.alphabet) ? '' : 'characters from '}${alphabetText(first.alphabet)}. No one sees the value.`)),
     ask: h('div', {}, field('Colleague', email),
-      field('Note', note, 'Without an address, you get a link that works without an account. That person does not see the reason.')),
-    remove: h('div', {}, h('p', {class: 'hint beside'}, 'An agent removes this key and its value from the secret.')),
+      field('Note', note, 'Leave the email empty to get a link that works without an account. The recipient will not see your reason.')),
+    remove: h('div', {}, h('p', {class: 'hint beside'}, 'This key and its value will be removed from the secret.')),
   };
   const followKind = () => Object.entries(parts).forEach(([name, element]) => element.hidden = name !== kind.value);
   followKind();
@@ -54,7 +55,9 @@ function keyRow(first, known, drop) {
    */
   function readValue(name) {
     if (kind.value === 'remove') return {key: name, isRemoved: true};
-    if (kind.value === 'random' && !(length.value && length.validity.valid)) throw new Slip(length, 'A random value has 8 to 1,024 characters.');
+    if (kind.value === 'random' && !(length.value && length.validity.valid)) {
+      throw new Slip(length, 'A random value must be 8 to 1,024 characters long.');
+    }
     if (kind.value === 'random') return {key: name, random: length.valueAsNumber, alphabet: first.alphabet};
     // The server then keeps a value that has arrived while the form was open.
     const isSameAsk = first.isKept && first.ask && [key, email, note].every((input) => input.value === input.defaultValue);
@@ -74,14 +77,14 @@ function keyRow(first, known, drop) {
     hasValue: () => !value.isEmpty(),
     element: h('li', {}, h('div', {class: 'key-line'}, field('Key', key, state),
       button('×', drop, {'class': 'quiet drop', 'aria-label': 'Leave this key out', 'title': 'Leave this key out'})),
-      h('div', {class: 'for-values'}, field('Source of the value', kind), ...Object.values(parts))),
+      h('div', {class: 'for-values'}, field('Value source', kind), ...Object.values(parts))),
     /**
      * @param {boolean} withValue
      * @returns {DraftKey | undefined} Nothing for an empty row.
      */
     read(withValue) {
       const name = keyName();
-      if (!name && withValue && (!value.isEmpty() || kind.value !== 'type')) throw new Slip(key, 'A value has no key. Enter its name.');
+      if (!name && withValue && (!value.isEmpty() || kind.value !== 'type')) throw new Slip(key, 'Enter a key name for this value.');
       if (!name) return undefined;
       return withValue ? readValue(name) : {key: name};
     },
@@ -97,7 +100,7 @@ export async function confirmEmpty(keys) {
   const names = keys.filter((each) => each.value === '').map((each) => `“${visible(each.key)}”`);
   if (names.length === 0) return true;
   const [title, submit] = names.length === 1 ? ['Write an empty value?', 'Write empty value'] : ['Write empty values?', 'Write empty values'];
-  const text = `You have entered nothing for ${names.join(', ')}. An empty value replaces the one in the secret.`;
+  const text = `You did not enter a value for ${names.join(', ')}. Any existing value will be replaced with an empty one.`;
   return ask({title, submit, fields: [h('p', {}, text)], isDangerous: true});
 }
 
@@ -110,7 +113,7 @@ export function keyRows(first, changed) {
   let rows = [];
   const list = h('ul', {class: 'key-rows'});
   const known = h('datalist', {id: newId()});
-  const offers = h('div', {'class': 'key-offers', 'role': 'group', 'aria-label': 'Other keys of the secret'});
+  const offers = h('div', {'class': 'key-offers', 'role': 'group', 'aria-label': 'Other keys in the secret'});
   const summary = h('p', {class: 'hint'});
   const addButton = button('Add key', () => add({key: ''}).key.focus());
 
@@ -123,7 +126,7 @@ export function keyRows(first, changed) {
   /** @param {DraftKey} draft */
   function add(draft) {
     const row = keyRow(draft, known, async () => {
-      const fields = [h('p', {}, 'The value that you have entered is lost.')];
+      const fields = [h('p', {}, 'The value you entered will be lost.')];
       if (row.hasValue() && !await ask({title: 'Leave this key out?', fields, submit: 'Leave out', isDangerous: true})) return;
       drop(row);
       addButton.focus();
@@ -142,7 +145,7 @@ export function keyRows(first, changed) {
       text.value = fileText(bytes, name);
       setText(fault, '');
     }, (message) => setText(fault, message));
-    const fields = [h('div', {}, field('Lines', text, 'KEY=value, one in each line. They replace keys with the same name.'), load), fault];
+    const fields = [h('div', {}, field('Lines', text, 'One KEY=value per line. Keys with the same name will be replaced.'), load), fault];
     return ask({title: 'Paste .env', fields, submit: 'Add keys', action: () => {
       const {keys, unread, wrapped} = readEnv(text.value);
       if (keys.length === 0 || unread.length > 0) {
@@ -153,7 +156,7 @@ export function keyRows(first, changed) {
         }
         throw new Slip(text, `Line ${unread[0] ?? 1} is not in the form KEY=value. Correct or remove it.`);
       }
-      if (keys.length > maxKeys) throw new Slip(text, `These are ${keys.length} keys. A request has at most ${maxKeys}.`);
+      if (keys.length > maxKeys) throw new Slip(text, `Too many keys (${keys.length}). The limit is ${maxKeys} per request.`);
       const names = keys.map((each) => each.key);
       rows.filter((row) => row.key.value ? names.includes(row.key.value.trim()) : !row.hasValue()).forEach(drop);
       keys.forEach(add);
@@ -199,7 +202,9 @@ export function keyRows(first, changed) {
       const keys = [];
       for (const row of rows) {
         const read = row.read(withValues);
-        if (keys.some(({key}) => key === read?.key)) throw new Slip(row.key, `The key “${visible(row.key.value)}” is there twice. Remove one.`);
+        if (keys.some(({key}) => key === read?.key)) {
+          throw new Slip(row.key, `The key “${visible(row.key.value)}” appears twice. Remove one.`);
+        }
         if (read) keys.push(read);
       }
       if (withValues && keys.length === 0) throw new Slip(rows[0]?.key ?? addButton, 'Enter a key and its value.');

@@ -11,12 +11,13 @@ import {alphabetText, isDefaultAlphabet, nameText, visible} from './words.js';
  */
 export function askedHint(request, key) {
   const asked = request.asked_values?.find((each) => each.key_name === key);
-  const missing = request.status === 'pending' ? 'waits for' : 'not entered by';
+  const missing = request.status === 'pending' ? 'waiting for' : 'not entered by';
   return asked && `${asked.entered_at ? 'entered by' : missing} ${supplierText(asked)}`;
 }
 
 /** @param {{length: number, alphabet?: string}} value */
-export const randomText = ({length, alphabet}) => `${length} characters${isDefaultAlphabet(alphabet) ? '' : ` of ${alphabetText(alphabet)}`}`;
+export const randomText = ({length, alphabet}) =>
+  `${length} characters${isDefaultAlphabet(alphabet) ? '' : ` from ${alphabetText(alphabet)}`}`;
 
 /** @param {AccessRequest} request Returns only what the rows don't already show. */
 function lastUpdateText(request) {

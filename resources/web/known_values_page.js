@@ -19,14 +19,14 @@ export const mayReadKnownValues = () => holds('audit.read') && holds('request.re
 function taskOf(value) {
   const key = value.all_keys ? 'all keys' : visible(value.key);
   const path = holds('secret.list') ? `secrets/${value.secret_id}` : `requests/${value.request_id}`;
-  const how = value.known_by === 'link' ? 'asked by link' : value.known_by;
+  const how = value.known_by === 'link' ? 'requested via link' : value.known_by;
   const link = h('a', {'class': 'row', 'href': addressOf(path), 'data-key': value.id},
     h('span', {class: 'what'}, h('strong', {}, visible(value.secret)), ' ', h('code', {}, key)),
     h('span', {class: 'tags'}, tag([value.state, value.note].filter(Boolean).join(': '), value.state === 'current' ? 'accent' : 'plain'),
-      value.open_change_id && tag('change waits', 'plain')),
+      value.open_change_id && tag('change pending', 'plain')),
     h('span', {class: 'who'}, value.user),
     h('span', {class: 'when', title: exact(value.known_at)}, `${how} ${ago(value.known_at)}`));
-  return {id: value.id, name: `${key} of ${visible(value.secret)}`, secretId: value.secret_id, key: value.all_keys ? undefined : value.key,
+  return {id: value.id, name: `${key} in ${visible(value.secret)}`, secretId: value.secret_id, key: value.all_keys ? undefined : value.key,
     changeWaits: Boolean(value.open_change_id), link};
 }
 
@@ -35,7 +35,7 @@ export function knownValuesPage() {
   const title = 'Known values';
   if (!mayReadKnownValues()) {
     return {title, content: [heading(title),
-      h('p', {class: 'empty'}, 'For this report, you need a role that lets you read the audit trail and see every request.')]};
+      h('p', {class: 'empty'}, 'This report requires a role that lets you read the audit trail and view all requests.')]};
   }
   const email = h('input', {...verbatim, name: 'email', inputmode: 'email', value: new URLSearchParams(location.search).get('email') ?? ''});
   const summary = h('p', {class: 'note plain', role: 'status'});
@@ -55,14 +55,17 @@ export function knownValuesPage() {
       .catch((error) => Promise.reject(isProblem(error, 'not_found') ? new Slip(email, error.message) : error));
     const inUse = report.items.filter(({state}) => state !== 'replaced');
     const replaced = report.items.length - inUse.length;
-    setText(summary, [report.summary.text, report.archive_note, hasMore && 'This list is incomplete. “sbctl report known-values” has all rows.']
+    setText(summary,
+      [report.summary.text, report.archive_note, hasMore && 'This list is incomplete. Run “sbctl report known-values” to see all rows.']
       .filter(Boolean).join(' '));
-    setText(gaps, `${replaced > 0 ? `The list leaves out ${counted(replaced, 'replaced value')}. ` : ''}A new value does not revoke the old one. `
-      + 'The report knows no direct reads in a store, and does not link equal values.');
+    setText(gaps,
+      `${replaced > 0 ? `${counted(replaced, 'replaced value')} not shown. ` : ''}Replacing a value does not revoke the old one. `
+      + 'This report does not include reads made directly in a store, and does not link identical values.');
     work.show(inUse.map(taskOf));
   }
 
-  const choice = form({submit: 'Show report', action: load, fields: [field('E-mail address', email, 'Optional. Leave empty for all disabled accounts.')]});
+  const choice = form({submit: 'Show report', action: load,
+    fields: [field('Email address', email, 'Optional. Leave empty for all disabled accounts.')]});
   choice.classList.add('report');
   // Each report is an audit event, so live updates do not repeat it.
   return {title, content: [heading(title), choice, summary, work.element, gaps], actions, opened: () => choice.requestSubmit()};

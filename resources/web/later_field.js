@@ -13,14 +13,17 @@ export function laterField(first) {
   const input = h('input', {type: 'datetime-local', name: 'not-before', value: firstText});
   return {
     input,
-    element: h('div', {class: 'for-values'}, field('Not before', input, 'Optional, by your clock. Leave empty to write right after the approval.')),
+    element: h('div', {class: 'for-values'},
+      field('Not before', input, 'Optional, in your local time. Leave empty to write the values once approved.')),
     read() {
       // Half a time has no value, and must not count as none.
-      if (input.validity.badInput) throw new Slip(input, 'Enter the day and the time, or clear both.');
+      if (input.validity.badInput) throw new Slip(input, 'Enter both a date and a time, or clear both.');
       if (!input.value) return undefined;
       if (input.value === firstText) return first;
       const time = new Date(input.value);
-      if (Number.isNaN(time.getTime()) || localText(time) !== input.value) throw new Slip(input, 'Your clock has no such time. Enter another one.');
+      if (Number.isNaN(time.getTime()) || localText(time) !== input.value) {
+        throw new Slip(input, 'This time does not exist in your time zone. Enter a different time.');
+      }
       return time.toISOString();
     },
   };
@@ -39,7 +42,7 @@ export function dueField(first, hint) {
     element: h('div', {class: 'for-values'}, field('Due date', input, hint)),
     read() {
       if (input.value === firstText && !input.validity.badInput) return first;
-      if (!input.validity.valid) throw new Slip(input, 'Enter the day, the month and a year of four digits.');
+      if (!input.validity.valid) throw new Slip(input, 'Enter a day, a month and a four-digit year.');
       return input.value ? new Date(`${input.value}T00:00`).toISOString() : undefined;
     },
   };

@@ -4,8 +4,9 @@ import {h, setText, tag} from './dom.js';
 const programs = 'sbctl or the console';
 
 /** From shared/lock/order_text.h. */
-export const uncheckedText = 'The server says executed. Only the requester\'s machine can check that.';
-export const lockedSecretText = `This secret is locked. Use ${programs} to read or change it, or to undo a change. Enter no value here.`;
+export const uncheckedText = 'The server reports this as executed. Only the requester\'s machine can verify that.';
+export const lockedSecretText =
+  `This secret is locked. Use ${programs} to read or change it, or to undo a change. Don't enter values here.`;
 
 /** @param {unknown} isLocked */
 export const lockedTag = (isLocked) => Boolean(isLocked) && tag('Locked', 'accent');
@@ -23,12 +24,12 @@ export function forBrowsers(request) {
 
 /** @param {AccessRequest} request As the server has sent it. */
 export function lockRemark(request) {
-  const steps = [request.may_decide ? 'approve it' : request.may_use_emergency && 'approve it in an emergency',
+  const steps = [request.may_decide ? 'approve it' : request.may_use_emergency && 'give emergency approval',
     request.may_correct && 'correct it', request.may_undo && 'undo it'].filter(Boolean);
   return Boolean(request.order) && h('p', {class: 'remark accent'}, 'This secret is locked. ',
     steps.length > 0 ? `The request needs a signature: use ${programs} to ${steps.join(' or ')}.`
-      : request.values_expire_at ? `The requester reveals the values with ${programs}, on the machine that has signed the request.`
-        : `Requests for it are signed with ${programs}.`);
+      : request.values_expire_at ? `The requester can reveal the values with ${programs}, on the machine that signed the request.`
+        : `Requests for it must be signed with ${programs}.`);
 }
 
 /**

@@ -101,7 +101,7 @@ function hasJustArrived() {
 
 async function start() {
   if (!window.isSecureContext) {
-    showGate('This address is not secure', h('p', {}, 'Others could read your password here. Open an address that starts with https.'));
+    showGate('This connection is not secure', h('p', {}, 'Your password could be intercepted. Use a URL that starts with https.'));
     return;
   }
   if (currentPath() === 'enter') {
@@ -134,5 +134,5 @@ window.addEventListener('pagehide', () => {
 });
 window.addEventListener('pageshow', (event) => event.persisted && location.reload());
 
-start().catch((error) => showGate('The page cannot open', h('p', {}, messageOf(error)),
+start().catch((error) => showGate('Could not load this page', h('p', {}, messageOf(error)),
   form({submit: 'Try again', action: () => location.reload()})));

@@ -61,21 +61,25 @@ export function bodyOf({type, ref, place, keys, isWhole, justification, accessSe
     ...type === 'read' ? {target_keys: keys.map(({key}) => key)} : {key_values: Object.fromEntries(values), key_values_b64: Object.fromEntries(files)},
   };
   // The server would end the connection, and the browser would not tell why.
-  if (sizeOf(body) > 4 * 1024 * 1024) throw new Error('These values are too large for one request, which takes about 3 MiB. Create several requests.');
+  if (sizeOf(body) > 4 * 1024 * 1024) {
+    throw new Error('These values are too large for one request (the limit is about 3 MiB). Split them across several requests.');
+  }
   return body;
 }
 
 /** @returns {Page} */
 export function newPage() {
   const first = firstDraft();
-  const title = first.corrects ? 'Correct request' : 'Create request';
+  const title = first.corrects ? 'Correct your request' : 'Create request';
   if (!holds('secret.request')) {
-    return {title, content: [heading(title), h('p', {class: 'empty'}, 'You may not create requests. Ask an administrator for a role.')]};
+    return {title, content: [heading(title),
+      h('p', {class: 'empty'}, 'You do not have permission to create requests. Ask an administrator for a role.')]};
   }
   const whole = h('input', {type: 'checkbox', name: 'whole', checked: Boolean(first.isWhole)});
   const wholeField = h('div', {class: 'for-values'},
-    h('label', {class: 'choice'}, whole, 'Replace the whole secret with the value of the key “value”'));
-  const valueKeyNote = h('p', {class: 'hint'}, 'In this store, the key “value” is the whole content of the secret. Other keys are members of a JSON object.');
+    h('label', {class: 'choice'}, whole, 'Replace the whole secret with the contents of the “value” key'));
+  const valueKeyNote = h('p', {class: 'hint'},
+    'In this store, the key “value” represents the whole secret. Other keys are stored as fields in a JSON object.');
   const place = placeFields(first.place, (provider) => {
     wholeField.hidden = provider !== 'aws-sm';
     valueKeyNote.hidden = !typesWithValueKey.includes(provider);
@@ -113,7 +117,7 @@ export function newPage() {
   const linkFault = faultLine();
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'}, first.justification);
   const later = laterField(first.notBefore);
-  const due = dueField(first.dueAt, 'Optional. When the secret must be changed again. Leave empty to keep its date or rule.');
+  const due = dueField(first.dueAt, 'Optional. When the secret next needs to be changed. Leave empty to keep its current date or rule.');
   const access = accessField(first.accessSeconds);
   const post = poster();
   let isSent = false;
@@ -136,13 +140,13 @@ export function newPage() {
   /** @param {string} id */
   async function chooseLinked(id) {
     const secret = await findSecret(id);
-    if (!secret) setText(linkFault, `The secret of this link does not exist, or ${me().email} is not allowed to see it.`);
+    if (!secret) setText(linkFault, `The linked secret does not exist, or ${me().email} does not have permission to view it.`);
     if (!secret || picker.input.value) return;
     picker.choose(knownSecretOf({...secret, secret_id: id}));
   }
 
   async function submit() {
-    if (!picker.input.value.trim()) throw new Slip(picker.input, 'Enter the path of the secret.');
+    if (!picker.input.value.trim()) throw new Slip(picker.input, 'Enter the secret\'s path.');
     if (!place.hasProvider()) await picker.chooseTyped();
     const ref = picker.input.value.trim();
     if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
@@ -170,9 +174,9 @@ export function newPage() {
     throw error;
   }
 
-  const element = form({submit: title, action: submit, fields: [
+  const element = form({submit: first.corrects ? 'Submit correction' : title, action: submit, fields: [
     linkFault,
-    first.corrects && h('p', {class: 'note plain'}, 'A new request replaces the first one, and needs its own approvals.'),
+    first.corrects && h('p', {class: 'note plain'}, 'A new request will replace the original and will need its own approvals.'),
     h('fieldset', {}, h('legend', {class: 'unseen'}, 'Action'), h('div', {class: 'switch'},
       h('label', {class: 'choice'}, write, 'Change values'), h('label', {class: 'choice'}, read, 'Read values'))),
     h('div', {}, picker.element, place.element),
@@ -180,8 +184,8 @@ export function newPage() {
     keys.element,
     wholeField,
     valueKeyNote,
-    field('Reason', justification, h('span', {}, demand, 'Approvers and the audit trail see it. Do not put a value here.')),
-    h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, 'Time and due date'),
+    field('Reason', justification, h('span', {}, demand, 'Shown to approvers and in the audit trail. Don\'t include secrets.')),
+    h('details', {class: 'for-values', open: Boolean(first.notBefore || first.dueAt)}, h('summary', {}, 'Schedule and due date'),
       h('div', {class: 'fields'}, later.element, due.element)),
     access.element,
     preview.element,
@@ -207,7 +211,7 @@ export function newPage() {
       preview.check();
       await place.loadProjects();
     },
-    loss: () => !isSent && keys.hasValues() ? 'The values that you have entered are lost.' : '',
+    loss: () => !isSent && keys.hasValues() ? 'The values you entered will be lost.' : '',
     conceal: keys.hide,
     close: preview.close,
   };

@@ -61,7 +61,7 @@ function notice(request, from, tone, text) {
   };
   return h('div', {class: `notice ${tone}`},
     h('p', {}, h('a', {'href': addressOf(`requests/${id}`), 'data-key': from === exposed ? `exposed ${id}` : id}, secretText(request)), ' ', text),
-    button('×', dismiss, {'class': 'quiet', 'aria-label': `Close the notice about ${secretText(request)}`}));
+    button('×', dismiss, {'class': 'quiet', 'aria-label': `Dismiss the notice about ${secretText(request)}`}));
 }
 
 function draw() {

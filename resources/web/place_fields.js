@@ -28,7 +28,7 @@ export function placeFields(first, providerChosen) {
   const tagsToSend = () => provider.value === 'aws-sm' ? tags : undefined;
   function followProvider() {
     mountField.hidden = provider.value !== 'vault';
-    cluster.setAttribute('placeholder', hasUnnamedStore() ? 'Without a name' : 'Automatic');
+    cluster.setAttribute('placeholder', hasUnnamedStore() ? 'Unnamed' : 'Automatic');
     providerChosen(provider.value);
     const pairs = Object.entries(tagsToSend() ?? {}).map(([name, value]) => visible(`${name}=${value}`));
     setText(tagNote, pairs.length > 0 ? `The secret must have the ${pairs.length > 1 ? 'tags' : 'tag'} ${pairs.join(', ')}.` : '');
@@ -70,7 +70,7 @@ export function placeFields(first, providerChosen) {
     read() {
       if (!provider.value) {
         element.open = true;
-        throw new Slip(provider, 'The store of this secret is not known. Choose its provider, or a secret from the search.');
+        throw new Slip(provider, 'This secret\'s store is unknown. Choose a provider, or pick a secret from the search results.');
       }
       return peek();
     },

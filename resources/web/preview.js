@@ -23,7 +23,7 @@ export function previewer(read, show, pause = 1000) {
   /** @param {string} [fault] */
   function draw(fault) {
     show(preview);
-    update(element, fault && h('p', {class: 'hint'}, `The keys were not checked. ${fault}`),
+    update(element, fault && h('p', {class: 'hint'}, `Could not check the keys. ${fault}`),
       ...preview ? warningRemarks(preview) : [],
       preview?.approval_text && h('p', {class: `note ${preview.is_production ? 'production' : 'plain'}`}, withLocalTimes(preview.approval_text)));
   }

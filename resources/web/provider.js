@@ -68,7 +68,7 @@ export function takeResponse() {
   history.replaceState(null, '', location.pathname + location.search);
   const login = takeLogin(state);
   // Anybody can write such an address, so its texts count only for a login that began here.
-  if (!login) return {fault: 'This sign-in began in another browser or at another address. Sign in again here.'};
+  if (!login) return {fault: 'This sign-in was started in a different browser or at a different URL. Sign in again here.'};
   const code = response.get('code');
   if (code) return {errand: login, proof: {code, verifier: login.verifier}, fault: ''};
   return {errand: login, fault: `${response.get('error_description')} Request ID: ${response.get('request_id')}`};

@@ -64,7 +64,7 @@ export function warningsToDecide(request) {
 }
 
 /** @param {AccessRequest} request */
-const dueNote = ({due_at: due}) => due && h('p', {}, `With this change, the secret is due on ${exact(due)}.`);
+const dueNote = ({due_at: due}) => due && h('p', {}, `After this change, the secret will be due on ${exact(due)}.`);
 
 /** @param {AccessRequest} request */
 export const keysToDecide = (request) => [keyTable(request), dueNote(request), request.undoes_id && h('p', {}, undoText(request))];
@@ -74,7 +74,7 @@ export function shortFacts(request) {
   const random = new Set(Object.values(request.generated_values ?? {}).map(randomText));
   return [dueNote(request),
     request.key_changes?.keys.length === 0 && h('p', {class: 'hint'}, keySummary(request.key_changes)),
-    random.size > 0 && h('p', {class: 'hint'}, `Random values have ${[...random].join(', or ')}.`)];
+    random.size > 0 && h('p', {class: 'hint'}, `Random values will have ${[...random].join(' or ')}.`)];
 }
 
 /** @param {AccessRequest} request Most requests have none of these. */
@@ -83,7 +83,7 @@ export function optionalFacts(request) {
     fact('Undo', undoText(request)),
     fact('Access', accessText(request)),
     fact('Not before', request.not_before && planned(request.not_before)),
-    fact('Due date of the secret', request.due_at && exact(request.due_at)),
+    fact('Secret due date', request.due_at && exact(request.due_at)),
     fact('Ticket', visible(request.ticket ?? '')),
     fact('Pipeline', visible(request.pipeline_text ?? '')),
   ];

@@ -35,16 +35,17 @@ function remarks(request) {
     Boolean(id) && h('p', {class: 'remark accent'}, h('a', {href: addressOf(`requests/${id}`)}, label));
   return [...texts('bad', [request.what_to_check]), ...warningRemarks(request, warnings), link(request.other_request_id, 'Show the other request'),
     ...texts('accent', [request.note, missedTimeText(request)]), colleagueComment(request), ...correctionBlocks(request),
-    link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show the request that this corrects'),
-    link(request.access_request_id, 'Show the first request of this access'),
-    !request.undone?.is_hidden && link(request.undoes_id, `Show the ${request.restores_secret ? 'delete' : 'change'} that this undoes`),
-    link(request.undo?.request_id, 'Show the undo')];
+    link(request.corrected_by_id, 'Show correction'), link(request.corrects_id, 'Show original request'),
+    link(request.access_request_id, 'Show original access request'),
+    !request.undone?.is_hidden && link(request.undoes_id, `Show original ${request.restores_secret ? 'deletion' : 'change'}`),
+    link(request.undo?.request_id, 'Show undo request')];
 }
 
 /** @param {AccessRequest} request */
 function linkOffers(request) {
   const open = isOwn(request) && request.status === 'pending' ? request.asked_values?.filter((each) => !each.email && !each.entered_at) : [];
-  return (open ?? []).map(({key_name: key}) => h('p', {class: 'remark accent'}, `Send a link to the person who has “${visible(key)}”. `,
+  return (open ?? []).map(({key_name: key}) =>
+    h('p', {class: 'remark accent'}, `Send a link to the person who has the value for “${visible(key)}”. `,
     button('Create link…', () => createLink(request.id, key), {'data-key': `link ${key}`})));
 }
 
@@ -59,7 +60,7 @@ function setOffer(request) {
   const size = sizeOfSet(request);
   const offer = (/** @type {string} */ label, /** @type {string} */ state) =>
     button(label, () => navigate(alikePath(request), {state}), {'class': 'quiet', 'aria-keyshortcuts': `Shift+${label[0]}`});
-  return size > 1 && h('p', {class: 'remark accent'}, `This is one of ${size} alike requests. `,
+  return size > 1 && h('p', {class: 'remark accent'}, `This is one of ${size} similar requests. `,
     offer('Approve all…', 'approve'), offer('Reject all…', 'reject'));
 }
 
@@ -187,7 +188,7 @@ export function requestPage(id) {
     closeDialogs();
     setTitle('Request not found');
     update(title, h('span', {}, 'Request not found'));
-    fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
+    fill(tags, `Either it does not exist, or ${me().email} does not have permission to view it.`);
     fill(actions);
   }
 

@@ -21,7 +21,7 @@ export const withSummary = {with_summary: 'true'};
 
 /** @param {AccessRequest} request */
 function votes({status, approve_count: given, required_approvals: needed, quorum}) {
-  const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waits for ${quorum.waits_for}` : ''}`;
+  const title = `${given} of ${needed} approvals${quorum?.waits_for ? `, waiting for ${quorum.waits_for}` : ''}`;
   return status === 'pending' && needed > 0 && h('span', {'role': 'img', 'aria-label': title, title}, `${given} of ${needed}`);
 }
 
@@ -43,7 +43,8 @@ export function rowLink({path, request, action, place, tags, isCurrent = false})
 export function row(request, isCurrent, awaitsReply) {
   const tags = request.summary.tags.filter(({code}) => !awaitsReply || code !== 'comment');
   return h('li', {}, rowLink({path: `requests/${request.id}`, request, action: request.summary.action, place: secretText(request), isCurrent,
-    tags: [awaitsReply && tag('comment to answer', 'accent'), ...summaryTags({...request, summary: {...request.summary, tags}}), statusTag(request)]}));
+    tags: [awaitsReply && tag('needs reply', 'accent'), ...summaryTags({...request, summary: {...request.summary, tags}}),
+      statusTag(request)]}));
 }
 
 /** @param {string} title */

@@ -56,7 +56,7 @@ function toneOf(request) {
 }
 
 /** @param {AccessRequest} request */
-export const reviewText = ({emergency}) => emergency && !emergency.reviewed_at ? ' Nobody has reviewed this emergency yet.' : '';
+export const reviewText = ({emergency}) => emergency && !emergency.reviewed_at ? ' This emergency approval has not been reviewed yet.' : '';
 /** @param {AccessRequest} request An emergency is no success until somebody has reviewed it. */
 export const resultTone = (request) => reviewText(request) ? 'bad' : toneOf(request);
 
@@ -101,7 +101,7 @@ export function laterTag(request) {
 /** @param {AccessRequest} request */
 export function missedTimeText(request) {
   const isLate = request.status === 'pending' && request.not_before && !waitsUntil(request);
-  return isLate ? 'The time for this change has passed, so the last approval writes at once.' : '';
+  return isLate ? 'The scheduled time has passed, so the change will be written immediately after the last approval.' : '';
 }
 
 /** @param {string} text From the server. `{time:…}` stands for a time, and `{{` for `{`. */
@@ -138,7 +138,8 @@ export function warningRemarks(request, codes = request.warnings) {
 }
 
 /** @param {AskedValue} value */
-export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'somebody with a link';
+export const supplierText = (value) => value.email ? personText(value.name, value.email) : 'someone with a link';
 
 /** @param {AccessRequest} request */
-export const firstRequestText = (request) => request.history?.is_first_for_project ? `First request of ${requesterName(request)} for this project.` : '';
+export const firstRequestText = (request) => request.history?.is_first_for_project
+  ? `This is ${requesterName(request)}'s first request in this project.` : '';

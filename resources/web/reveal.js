@@ -33,8 +33,9 @@ function heldFrom(base64) {
 
 /** @param {Held} value */
 function stateText({isCopied, isSaved, isBinary, text}) {
-  const state = isCopied ? 'Copied.' : isSaved ? 'Sent to your downloads.' : 'Not copied yet. A reload loses it.';
-  return state + (isBinary ? ' The value is not text. Show and Copy give its base64, and Save gives its bytes.' : '') + (text ? '' : ' The value is empty.');
+  const state = isCopied ? 'Copied.' : isSaved ? 'Download started.' : 'Not copied yet. It will be lost if you reload.';
+  return state + (isBinary ? ' The value is not text. Show and Copy use base64, and Save downloads the raw bytes.' : '') +
+    (text ? '' : ' The value is empty.');
 }
 
 /**
@@ -54,7 +55,8 @@ export function revealedValues(requestId, wiped) {
   const statusLine = h('p', {class: 'unseen', role: 'status'});
   const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'),
     h('p', {class: 'hint'},
-      'You can reveal each value once. When you switch to another tab or app, what you have copied last is wiped here. The rest is hidden.'),
+      'You can reveal each value once. When you switch to another tab or app, ' +
+      'whatever you copied last is cleared from this page and the rest is hidden.'),
     list, fault, statusLine, all);
   const run = runner(fault, element);
   const listening = new AbortController();
@@ -80,7 +82,7 @@ export function revealedValues(requestId, wiped) {
       held.set(wrap.id, {...heldFrom(value), isShown: isWatched});
       asked.delete(wrap.id);
       wrap.consumed = true;
-      setText(statusLine, `${nameOf(wrap)} is revealed. You can copy or save it.`);
+      setText(statusLine, `Revealed ${nameOf(wrap)}. You can copy or save it.`);
       draw();
     }
     reloadData();
@@ -136,8 +138,9 @@ export function revealedValues(requestId, wiped) {
     if (exact.length === wraps.length) return setText(statusLine, result);
     const names = (/** @type {boolean} */ isHeld) =>
       lines.filter(({wrap, line}) => !line && held.has(wrap.id) === isHeld).map(({wrap}) => nameOf(wrap)).join(', ');
-    throw new Error([result, names(true) && `Programs would misread these in a .env file, so copy or save them one by one: ${names(true)}.`,
-      names(false) && `These are no longer here: ${names(false)}.`].filter(Boolean).join(' '));
+    throw new Error([result, names(true) &&
+      `Programs would misread these in a .env file, so copy or save them individually: ${names(true)}.`,
+      names(false) && `No longer available: ${names(false)}.`].filter(Boolean).join(' '));
   }
 
   /** @param {Wrap} wrap */
@@ -147,10 +150,10 @@ export function revealedValues(requestId, wiped) {
     const control = (/** @type {string} */ label, /** @type {string} */ role, /** @type {() => unknown} */ action, style = '') =>
       button(label, action, {'class': style, 'aria-label': label.replace(/…?$/, (dots) => ` ${nameOf(wrap)}${dots}`), 'data-key': `${role} ${wrap.id}`});
     if (waits(wrap)) return h('li', {}, name, control('Reveal', 'take', () => run(() => reveal([wrap])), 'primary'));
-    if (!value) return h('li', {}, name, h('span', {class: 'hint'}, wrap.consumed ? 'Revealed and wiped' : 'Expired'));
+    if (!value) return h('li', {}, name, h('span', {class: 'hint'}, wrap.consumed ? 'Revealed and cleared' : 'Expired'));
     const copyValue = async (/** @type {Held} */ now) => {
       await copyValues(now.text, [wrap.id]);
-      setText(statusLine, `${nameOf(wrap)} is copied.`);
+      setText(statusLine, `Copied ${nameOf(wrap)}.`);
     };
     return h('li', {}, name,
       control(value.isShown ? 'Hide' : 'Show', 'show', () => withValue(wrap, (now) => now.isShown = !now.isShown)),
@@ -185,7 +188,8 @@ export function revealedValues(requestId, wiped) {
     hasAny: () => held.size > 0,
     loss() {
       const count = [...held.values()].filter((value) => !value.isCopied && !value.isSaved).length + asked.size;
-      return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. Seeing ${count === 1 ? 'it' : 'them'} again needs a new request.`;
+      return count === 0 ? '' : `You have not copied ${counted(count, 'revealed value')}. ` +
+        `You will need a new request to see ${count === 1 ? 'it' : 'them'} again.`;
     },
     /** A value that the clipboard does not have stays in memory, because nobody can be asked now. A download may have been cancelled. */
     conceal() {

@@ -10,7 +10,7 @@ async function codeOfSecurityKey() {
   const {challenge} = await call('auth/second-factor/security-keys/challenge');
   const credential = /** @type {PublicKeyCredential} */ (await navigator.credentials
     .get({publicKey: {challenge: fromBase64(challenge), userVerification: 'preferred'}})
-    .catch(() => Promise.reject(new Error('The security key did not answer, or it does not belong to this server. Try again.'))));
+    .catch(() => Promise.reject(new Error('The security key did not respond or is not registered with this server. Try again.'))));
   const signed = /** @type {AuthenticatorAssertionResponse} */ (credential.response);
   const {code} = await call('auth/second-factor/security-keys/code', {method: 'POST', body: {
     key_id: toBase64(credential.rawId),
@@ -46,7 +46,7 @@ export async function provePassword(path, body, {done, back}) {
     hasKey && form({submit: 'Use security key', action: async () => sendWith(await codeOfSecurityKey())}),
     hasKey && h('p', {class: 'or'}, 'or'),
     form({
-      fields: [field('Code', code, 'From your authenticator app, or a recovery code.')],
+      fields: [field('Code', code, 'Use a code from your authenticator app, or a recovery code.')],
       submit: 'Continue',
       others: [button('Back', back)],
       action: () => {

@@ -17,7 +17,7 @@ const tones = {changed: 'good', undone: 'good', read: 'accent'};
 
 /** @param {string} id Of the secret. */
 export function secretHistory(id) {
-  const filter = choices('Show in the history', {all: 'All', patch: 'Changes', read: 'Reads'});
+  const filter = choices('Filter history', {all: 'All', patch: 'Changes', read: 'Reads'});
   const list = h('ol', {class: 'thread'});
   const below = h('div', {class: 'below'});
   const fault = faultLine();
@@ -57,8 +57,8 @@ export function secretHistory(id) {
     if (number !== lastLoad) return;
     update(list, ...entries.map((entry) => item({...entry, may_undo: entry.may_undo && !isLocked})));
     update(below, entries.length === limit && limit < maxListSize && button('Show older entries', showOlder),
-      h('p', {class: 'hint'}, entries.length === 0 && 'There are no entries. ',
-        entries.length === maxListSize && `These are the newest ${maxListSize}. sbctl shows older ones. `, note));
+      h('p', {class: 'hint'}, entries.length === 0 && 'No entries. ',
+        entries.length === maxListSize && `Showing the latest ${maxListSize} entries. Use sbctl to see older ones. `, note));
   }
 
   return {element, load};

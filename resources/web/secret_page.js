@@ -37,10 +37,10 @@ export async function findSecret(id, asksAgent = false) {
  */
 function remarks({state, changed_outside_at: outside, is_locked: isLocked, may_edit: mayEdit}, acknowledge) {
   return [isLocked && h('p', {class: 'remark accent'}, lockedSecretText),
-    state === 'missing' && h('p', {class: 'remark warning'}, 'An agent has looked for this secret, and has not found it.'),
-    state === 'unknown' && h('p', {class: 'remark accent'}, 'Only a request has named this secret. No agent has found it yet.'),
-    outside && h('p', {class: 'remark bad'}, `A change outside Secret Broker was noticed on ${exact(outside)}. `,
-      mayEdit ? button('That was in order', acknowledge, {class: 'quiet'}) : 'A change of every key ends this mark.')];
+    state === 'missing' && h('p', {class: 'remark warning'}, 'An agent looked for this secret but did not find it.'),
+    state === 'unknown' && h('p', {class: 'remark accent'}, 'This secret has only been mentioned in a request. No agent has found it yet.'),
+    outside && h('p', {class: 'remark bad'}, `A change outside Secret Broker was detected on ${exact(outside)}. `,
+      mayEdit ? button('Mark as expected', acknowledge, {class: 'quiet'}) : 'Changing every key clears this warning.')];
 }
 
 /**
@@ -54,14 +54,15 @@ function facts(secret, edit) {
     fact('Last change', withLocalTimes(secret.changed_text ?? '')
       || secret.changed_at && `${exact(secret.changed_at)} (${ago(secret.changed_at)})`),
     fact('Due date', h('p', {}, withLocalTimes(secret.due_text || 'None')), edit('Set due date…', setDue)),
-    fact('Changes outside', !secret.outside_changes && h('p', {}, 'They are ignored.'),
-      secret.watch_note ? h('p', {}, secret.watch_note) : edit(secret.outside_changes ? 'Ignore changes…' : 'Notice changes…', switchWatch)),
+    fact('Outside changes', !secret.outside_changes && h('p', {}, 'Ignored'),
+      secret.watch_note ? h('p', {}, secret.watch_note)
+        : edit(secret.outside_changes ? 'Ignore changes…' : 'Monitor changes…', switchWatch)),
   ];
 }
 
 /** @param {SecretDetails} secret */
 function rules({change_approval_text: change, read_approval_text: read}) {
-  const lines = change === read ? {'A request needs': change} : {'A change needs': change, 'A read needs': read};
+  const lines = change === read ? {'Requests need': change} : {'Changes need': change, 'Reads need': read};
   return Object.entries(lines).map(([what, text]) => h('p', {class: 'hint'}, `${what}: ${withLocalTimes(text)}`));
 }
 
@@ -98,7 +99,7 @@ export function secretPage(id) {
   const factList = h('dl', {class: 'card facts of-secret'});
   const keyCard = h('section', {class: 'card'});
   const open = section('Open requests');
-  const running = section('Running access');
+  const running = section('Active access');
   const past = secretHistory(id);
   const fault = faultLine();
   const body = h('div', {class: 'request', hidden: true}, notes, fault, keyCard, open.element, running.element,
@@ -157,7 +158,7 @@ export function secretPage(id) {
     if (!found) {
       body.hidden = true;
       setText(title, 'Secret not found');
-      fill(tags, `It does not exist, or ${me().email} is not allowed to see it.`);
+      fill(tags, `Either it does not exist, or ${me().email} does not have permission to view it.`);
       fill(actions);
       return;
     }

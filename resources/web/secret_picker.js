@@ -29,7 +29,7 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
   const list = h('ul', {'id': newId(), 'class': 'offers', 'role': 'listbox', 'aria-label': 'Known secrets', 'hidden': true});
   const combobox = {'role': 'combobox', 'aria-autocomplete': 'list', 'aria-controls': list.id, 'aria-expanded': 'false'};
   const input = h('input', {...verbatim, ...maySearch ? combobox : {}, name: 'ref', value: ref});
-  const usualHint = maySearch ? 'Search for a known secret, or type its path.' : 'The path of the secret, such as shop/prod/db.';
+  const usualHint = maySearch ? 'Search for a known secret, or type its path.' : 'The secret\'s path, such as shop/prod/db.';
   const hint = h('span', {role: 'status'}, usualHint);
   const element = field('Secret', input, hint);
   input.after(h('div', {class: 'anchor'}, list));
@@ -74,8 +74,8 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     const {items, total} = await find({search: text.trim(), limit: String(maxOffered)});
     if (text !== input.value || document.activeElement !== input) return;
     offer(items);
-    if (total === 0) setText(hint, 'No known secret matches. For a new one, type its path and choose its store.');
-    else if (total > items.length) setText(hint, `${total} secrets match. Type more to find yours.`);
+    if (total === 0) setText(hint, 'No known secrets match. To create one, enter its path and choose a store.');
+    else if (total > items.length) setText(hint, `${total} secrets match. Keep typing to narrow the results.`);
   }
 
   /** @param {string} typed */
@@ -90,7 +90,9 @@ export function secretPicker(ref, {chosen, typeFound, edited}) {
     // The submission finds the store of a path by the same rules.
     if (secret.state !== 'present' && secret.location.effective_ref === typed) typeFound(secret.location.provider_type);
     else choose(knownSecretOf(secret));
-    if (secret.state === 'missing') setText(hint, `There is no secret “${visible(secret.secret_name)}” yet. A change creates it.`);
+    if (secret.state === 'missing') {
+      setText(hint, `The secret “${visible(secret.secret_name)}” does not exist yet. A change will create it.`);
+    }
   }
 
   input.addEventListener('input', () => {

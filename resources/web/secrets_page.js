@@ -37,7 +37,7 @@ function groups(secrets) {
   const keys = [...new Set(secrets.map(keyOf))];
   return keys.map((key) => {
     const members = secrets.filter((secret) => keyOf(secret) === key);
-    const title = environmentText(members[0]) || keys.length > 1 && 'Without a project';
+    const title = environmentText(members[0]) || keys.length > 1 && 'No project';
     return h('section', {}, title && h('h2', {}, title, ' ', productionTag(members[0])),
       h('ul', {class: 'rows secrets'}, ...members.map((secret) => h('li', {}, rowLink(secret, false)))));
   });
@@ -62,7 +62,8 @@ async function storeWarnings() {
   /** @type {{provider_type: string, name: string, health?: string, health_text?: string}[]} */
   const stores = holds('agent.list') ? await get('stores', {limit: '1000'}) : [];
   return stores.filter(({health}) => health === 'failing' || health === 'unchecked').map((store) =>
-    h('p', {class: 'remark warning'}, `Secrets of the store “${visible(store.name || store.provider_type)}” may be missing. ${store.health_text}`));
+    h('p', {class: 'remark warning'},
+      `Secrets from store “${visible(store.name || store.provider_type)}” may be missing. ${store.health_text}`));
 }
 
 /** @returns {Page} */
@@ -70,7 +71,8 @@ export function secretsPage() {
   const title = 'Secrets';
   const top = h('div', {class: 'title wide'}, heading(title), mayReadKnownValues() && h('a', {href: addressOf(knownValuesPath)}, 'Known values'));
   if (!holds('secret.list')) {
-    return {title, content: [top, h('p', {class: 'empty'}, 'You may not list secrets. Ask an administrator for a role.')]};
+    return {title,
+      content: [top, h('p', {class: 'empty'}, 'You do not have permission to list secrets. Ask an administrator for a role.')]};
   }
   const first = new URLSearchParams(location.search);
   const search = h('input', {...verbatim, 'type': 'search', 'name': 'search', 'maxlength': 200, 'value': first.get('search') ?? '', 'aria-keyshortcuts': '/'});
@@ -82,7 +84,7 @@ export function secretsPage() {
     search.value = '';
     filter.choose(value);
   }, {class: 'quiet', hidden: true});
-  const [showDue, showOutside] = [showAlarm('Show overdue', 'due'), showAlarm('Show changed outside', 'outside')];
+  const [showDue, showOutside] = [showAlarm('Show overdue', 'due'), showAlarm('Show outside changes', 'outside')];
   const alarms = h('div', {class: 'note warning alarms unseen'}, alarmsText, showDue, showOutside);
   const gaps = h('div', {class: 'remarks'});
   const list = h('div', {class: 'groups'});
@@ -115,8 +117,8 @@ export function secretsPage() {
         {text: string, overdue: number, changed_outside: number, watch_note: string}, HTMLElement[]]} */
     const [{items, total, note}, summary, warnings] = await Promise.all([get('secrets', query), get('secrets-summary'), storeWarnings()]);
     if (load !== lastLoad) return;
-    const none = words || filter.read() !== 'all' ? 'No secret matches.'
-      : 'Agents have found no secret that you may see. You can still create a request with its path.';
+    const none = words || filter.read() !== 'all' ? 'No matching secrets.'
+      : 'Agents have not found any secrets you can view. You can still create a request by entering a path.';
     setText(alarmsText, summary.text);
     alarms.classList.toggle('unseen', !summary.text);
     showDue.hidden = summary.overdue === 0;
@@ -126,7 +128,8 @@ export function secretsPage() {
     update(list, ...isDue ? [] : groups(items));
     work.show(isDue ? items.map(taskOf) : []);
     update(below, total === 0 && h('p', {class: 'empty'}, none),
-      total > items.length && (limit < maxListSize ? button('Show more secrets', showMore) : h('p', {class: 'empty'}, 'Search to find the others.')));
+      total > items.length &&
+        (limit < maxListSize ? button('Show more secrets', showMore) : h('p', {class: 'empty'}, 'Use search to find more secrets.')));
   }
 
   return {

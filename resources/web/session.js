@@ -54,7 +54,8 @@ function faultNote(text) {
   return text && h('p', {class: 'note bad', role: 'alert'}, text);
 }
 
-const changedNote = () => h('p', {class: 'note good'}, 'Your password is changed. Sign in with the new one. Any API tokens you have are still valid.');
+const changedNote = () =>
+  h('p', {class: 'note good'}, 'Password changed. Sign in with your new password. Any API tokens you have are still valid.');
 
 /**
  * Shows every step that is missing until the person can work.
@@ -67,7 +68,7 @@ async function establish(note, password = '') {
   for (let found = await findSession(); ; found = await findSession()) {
     if (!found) {
       password = await signIn({before: user, note, findSession});
-      note = faultNote('Your browser did not keep the sign-in. Allow cookies for this site, and sign in again.');
+      note = faultNote('Your browser did not save your session. Allow cookies for this site, then sign in again.');
       notifyTabs('signed-in');
     } else if (user && found.id !== user.id) {
       await startOver();
@@ -142,7 +143,7 @@ async function finishProviderLogin() {
     reason = messageOf(error);
   }
   if (reason && isProof) {
-    await new Promise((resolve) => showGate('Your sign-in is not confirmed', faultNote(reason),
+    await new Promise((resolve) => showGate('Could not confirm your sign-in', faultNote(reason),
       form({submit: 'Go back', action: () => resolve(errand.inNewTab && window.close())})));
   }
   if (reason) return reason;
@@ -153,7 +154,7 @@ async function finishProviderLogin() {
 }
 
 function noteOfSignOut() {
-  const endSession = h('a', {href: new URL('api/v1/auth/oidc/end-session', root).href}, 'sign out at your identity provider');
+  const endSession = h('a', {href: new URL('api/v1/auth/oidc/end-session', root).href}, 'sign out of your identity provider');
   if (location.hash === '#signed-out') return h('p', {class: 'note good'}, 'You are signed out.');
   return location.hash === '#provider-session' &&
     h('p', {class: 'note good'}, 'You are signed out. If others use this browser, also ', endSession, '.');

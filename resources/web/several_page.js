@@ -16,7 +16,7 @@ import {maxSecretsInForm} from './work_list.js';
 
 /** @typedef {'open' | 'sent' | 'left out'} PartState */
 
-const valuesAreLost = 'The values that you have entered are lost.';
+const valuesAreLost = 'The values you entered will be lost.';
 
 /** @returns {Map<string, string[]>} The secrets of the address by their IDs, each with the keys that follow it. */
 export function linkedSecrets() {
@@ -90,8 +90,8 @@ function secretPart({secret_name: secretName, location: where}, firstKeys, {paus
 
   /** @param {string} why */
   function leaveOut(why) {
-    end('left out', h('p', {class: `remark ${why ? 'accent' : 'muted'}`}, `Left out. ${why}`),
-      mayExist && h('p', {class: 'remark bad'}, 'Its request may exist. Look for it under “Mine”.'));
+    end('left out', h('p', {class: `remark ${why ? 'accent' : 'muted'}`}, `Skipped. ${why}`),
+      mayExist && h('p', {class: 'remark bad'}, 'A request for it may already exist. Check under “Mine”.'));
   }
 
   /** @param {unknown} error Throws it if the next secrets would fail, too. */
@@ -99,7 +99,8 @@ function secretPart({secret_name: secretName, location: where}, firstKeys, {paus
     if (error instanceof Cancelled || error instanceof Problem && error.names('/justification')) throw error;
     const isUnclear = isProblem(error, 'offline', 'in_progress', 'unavailable', 'internal_error');
     mayExist = mayExist || isUnclear;
-    setText(fault, [mayExist && 'It is unclear whether this request exists.', isUnclear && 'If you send it again unchanged, you get no second one.',
+    setText(fault,
+      [mayExist && 'This request may or may not have been created.', isUnclear && 'Resubmitting it unchanged will not create a duplicate.',
       messageOf(error)].filter(Boolean).join(' '));
     if (isUnclear) throw error;
   }
@@ -129,15 +130,15 @@ function secretPart({secret_name: secretName, location: where}, firstKeys, {paus
 
 /** @param {SecretDetails} [secret] Returns nothing if the form can change it. */
 function whyLeftOut(secret) {
-  if (!secret) return 'A secret of this link does not exist, or you are not allowed to see it.';
+  if (!secret) return 'One of the linked secrets does not exist, or you do not have permission to view it.';
   const why = secret.is_locked ? lockedSecretText : !secret.may_request && 'You cannot request this secret.';
-  return why && `${visible(secret.secret_name)} is left out. ${why}`;
+  return why && `${visible(secret.secret_name)} was skipped. ${why}`;
 }
 
 /** @returns {Page} */
 export function severalPage() {
   const linked = [...linkedSecrets()];
-  const title = 'Change several secrets';
+  const title = 'Change multiple secrets';
   /** @type {ReturnType<typeof secretPart>[]} */
   let parts = [];
   /** @type {Promise<void> | undefined} */
@@ -150,8 +151,10 @@ export function severalPage() {
   const demands = h('strong');
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000, autocomplete: 'off'});
   const shared = h('div', {class: 'remarks'},
-    field('Reason', justification, h('span', {}, demands, 'Each request gets it. Approvers and the audit trail see it. Do not put a value here.')),
-    h('p', {class: 'hint'}, 'Choose “Random” only for a value that no other system has issued. An agent writes it to the store, and nowhere else.'));
+    field('Reason', justification,
+      h('span', {}, demands, 'Used for every request. Shown to approvers and in the audit trail. Don\'t include secrets.')),
+    h('p', {class: 'hint'},
+      'Choose “Random” only for values that are not issued by another system. Random values are written only to the store.'));
   const element = form({submit: 'Create requests', action: submit, fields: [shared, leftOut, list]});
   const send = /** @type {HTMLElement} */ (element.querySelector('.buttons button'));
   const fault = /** @type {HTMLElement} */ (element.querySelector('[role=alert]'));
@@ -159,7 +162,7 @@ export function severalPage() {
   // On a phone, the keyboard's Enter means “next field” to most people.
   element.addEventListener('keydown', (event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && event.preventDefault());
 
-  const createdText = () => `You have created ${counted(inState('sent').length, 'request')}.`;
+  const createdText = () => `You created ${counted(inState('sent').length, 'request')}.`;
 
   function changed() {
     const open = inState('open');
@@ -180,7 +183,7 @@ export function severalPage() {
     if (!(error instanceof Problem)) return error;
     const before = inState('sent').length > 0 ? `${createdText()} ` : '';
     return error.names('/justification') ? new Slip(justification, `${before}${name}: ${error.message}`)
-      : new Error(`${before}It is unclear whether the request for ${name} exists. ${error.message}`);
+      : new Error(`${before}The request for ${name} may or may not have been created. ${error.message}`);
   }
 
   /** @param {{part: typeof parts[number], keys: DraftKey[]}[]} entered */
@@ -200,7 +203,7 @@ export function severalPage() {
     freeze(true);
     await sendEach(entered).finally(() => freeze(false));
     const refused = inState('open').map((part) => part.name);
-    if (refused.length > 0) throw new Error(`${createdText()} Correct or leave out ${refused.join(', ')}.`);
+    if (refused.length > 0) throw new Error(`${createdText()} Fix or leave out ${refused.join(', ')}.`);
     statusLine.focus();
   }
 
@@ -210,7 +213,8 @@ export function severalPage() {
     // All parts together must stay below the server's limit of calls while they wait for agents.
     const pause = Math.max(1000, 300 * found.length);
     parts = found.flatMap((secret, at) => secret && !whyLeftOut(secret) ? [secretPart(secret, wanted[at][1], {pause, changed})] : []);
-    const reasons = [...found.map(whyLeftOut), linked.length > wanted.length && `These are the first ${wanted.length} of ${linked.length} secrets.`];
+    const reasons =
+      [...found.map(whyLeftOut), linked.length > wanted.length && `Showing the first ${wanted.length} of ${linked.length} secrets.`];
     fill(leftOut, ...reasons.map((text) => text && h('p', {class: 'remark accent'}, text)));
     fill(list, ...parts.map((part) => part.element));
     list.removeAttribute('aria-busy');

@@ -8,16 +8,16 @@ import {currentLayout} from './router.js';
 const switchedOff = 'sb.shortcuts-off';
 
 const meanings = [
-  ['J, K', 'Open the next or the previous request. In the list, ↓ and ↑ do the same'],
+  ['J, K', 'Open the next or previous request (or use ↓ and ↑ in the list)'],
   ['A, R, C', 'Approve, reject or comment'],
-  ['Shift+A, Shift+R', 'Decide all alike requests'],
-  ['E', 'Approve in an emergency, or review one'],
+  ['Shift+A, Shift+R', 'Approve or reject all similar requests'],
+  ['E', 'Give or review an emergency approval'],
   ['Enter', 'Confirm an approval'],
-  ['Ctrl+Enter', 'Send a form'],
-  ['S', 'Open the secret of the request'],
+  ['Ctrl+Enter', 'Submit a form'],
+  ['S', 'Open the request\'s secret'],
   ['N', 'Create a request'],
-  ['/ or Ctrl+K', 'Search, or paste the link to a request'],
-  ['1 to 5', 'Open a tab'],
+  ['/ or Ctrl+K', 'Search, or paste a request link'],
+  ['1 to 5', 'Switch tabs'],
   ['?', 'Show this list'],
 ];
 
@@ -26,7 +26,7 @@ export function showShortcuts() {
   isOn.addEventListener('change', () => isOn.checked ? localStorage.removeItem(switchedOff) : localStorage.setItem(switchedOff, '1'));
   return ask({title: 'Keyboard shortcuts', submit: 'Close', cancel: '', fields: [
     h('dl', {class: 'shortcuts'}, ...meanings.flatMap(([keys, meaning]) => [h('dt', {}, h('kbd', {}, keys)), h('dd', {}, meaning)])),
-    h('label', {class: 'choice'}, isOn, 'Use single keys in this browser')]});
+    h('label', {class: 'choice'}, isOn, 'Enable single-key shortcuts in this browser')]});
 }
 
 /** @param {KeyboardEvent} event Returns its key as aria-keyshortcuts spells it, or nothing if it belongs to a field or the browser. */

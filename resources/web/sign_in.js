@@ -26,10 +26,10 @@ function passwordForm(email, autofocus, {done, back}) {
   const address = h('input', {...verbatim, name: 'email', inputmode: 'email', autocomplete: 'username', value: email, autofocus});
   const password = passwordInput();
   return form({
-    fields: [field('E-mail address', address), field('Password', password)],
+    fields: [field('Email address', address), field('Password', password)],
     submit: 'Sign in',
     action: () => {
-      if (!address.value.trim()) throw new Slip(address, 'Enter your e-mail address.');
+      if (!address.value.trim()) throw new Slip(address, 'Enter your email address.');
       if (!password.value) throw new Slip(password, 'Enter your password.');
       const body = {email: address.value.trim(), password: password.value};
       return provePassword('auth/browser-login', body, {done: () => done(body.password), back});
@@ -58,9 +58,9 @@ export async function signIn({before, note, findSession}) {
       // After a session has ended, no field gets the focus: the person may be typing a value.
       const passwords = passwordForm(before?.email ?? '', !before && !provider, {done: resolve, back: show});
       showGate(before ? 'Sign in again' : 'Sign in',
-        before && h('p', {}, 'Your session has ended. The page stays as you left it.'),
-        !before && location.pathname.includes('/requests/') && h('p', {}, 'The request opens after you sign in.'),
-        !before && location.pathname.includes('/secrets/') && h('p', {}, 'The page of the secret opens after you sign in.'),
+        before && h('p', {}, 'Your session has ended. Sign in to continue where you left off.'),
+        !before && location.pathname.includes('/requests/') && h('p', {}, 'Sign in to open the request.'),
+        !before && location.pathname.includes('/secrets/') && h('p', {}, 'Sign in to open the secret\'s page.'),
         note,
         provider && form({submit: `Sign in with ${provider}`, action: () => goToProvider(methods, {inNewTab: Boolean(before)})}),
         provider ? h('details', {open: Boolean(before?.password_login)},
@@ -123,7 +123,7 @@ export async function proveAgain(user, maxAge) {
           return goToProvider(methods, {maxAge, inNewTab: true});
         },
       };
-      showGate('Confirm that it is you', h('p', {}, `This needs a recent sign-in of ${user.email}.`),
+      showGate('Confirm your identity', h('p', {}, `This action requires a recent sign-in as ${user.email}.`),
         form({...user.password_login ? withPassword : withProvider, others}));
     };
     show();

@@ -28,14 +28,16 @@ const missing = (text, hint) => h('li', {class: 'muted missing'}, h('p', {}, tex
  * @param {string[]} names
  * @param {boolean} hasMore
  */
-const whoCan = (names, hasMore) => names.length > 0 ? `Can approve: ${names.map(nameText).join(', ')}${hasMore ? ' and others' : ''}` : 'Nobody can approve.';
+const whoCan = (names, hasMore) => names.length > 0 ? `Can approve: ${names.map(nameText).join(', ')}${hasMore ? ' and others' : ''}`
+  : 'No one can approve.';
 
 /** @param {AccessRequest} request */
 function stillMissing({status, quorum, possible_approvers: possible, emergency, approve_count: given, required_approvals: needed}) {
   if (emergency && !emergency.reviewed_at) {
     const reviewers = (emergency.reviewers ?? []).map(nameText).join(', ');
-    return [missing('The review is open',
-      reviewers ? `Can close it: ${reviewers}` : 'Nobody can close it. Ask an administrator to make another person an approver of this request.')];
+    return [missing('Review pending',
+      reviewers ? `Can be closed by: ${reviewers}`
+        : 'No one can close it. Ask an administrator to make someone else an approver for this request.')];
   }
   if (status !== 'pending' || given >= needed) return [];
   if (!quorum) {
@@ -43,7 +45,7 @@ function stillMissing({status, quorum, possible_approvers: possible, emergency, 
     return [missing(`${given} of ${counted(needed, 'approval')}`, names && whoCan(names.slice(0, 8), names.length > 8))];
   }
   return quorum.groups.filter((group) => group.is_open).map((group) =>
-    missing(`Needs ${group.role_name ? `${group.min_approvers} of “${nameText(group.role_name)}”` : counted(group.min_approvers, 'approver')}`,
+    missing(`Needs ${counted(group.min_approvers, 'approval')}${group.role_name ? ` from “${nameText(group.role_name)}”` : ''}`,
       whoCan(group.approvers, group.has_more_approvers)));
 }
 

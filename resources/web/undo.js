@@ -10,7 +10,7 @@ import {navigate} from './router.js';
 import {me} from './session.js';
 import {visible} from './words.js';
 
-const changedSince = 'Somebody has changed the secret since. The undo may overwrite newer values of its keys.';
+const changedSince = 'Someone has changed the secret since then. The undo may overwrite newer values for these keys.';
 
 /**
  * @param {AccessRequest} request The change to undo, or an undo that the new one repeats.
@@ -22,7 +22,7 @@ async function askForUndo(request, isAgain) {
   /** @type {{warnings: string[], overwrite_newer?: boolean, refusal?: string}} */
   const {warnings, overwrite_newer: overwrites, refusal} = await get(path).catch((error) => ({warnings: [], refusal: messageOf(error)}));
   if (refusal) {
-    await ask({title: 'The undo is not possible now', submit: 'OK', fields: [h('p', {}, refusal)]});
+    await ask({title: 'Cannot undo right now', submit: 'OK', fields: [h('p', {}, refusal)]});
     return;
   }
   const justification = h('textarea', {name: 'justification', rows: 2, maxlength: 4000}, isAgain ? request.justification : '');
@@ -31,15 +31,15 @@ async function askForUndo(request, isAgain) {
   const post = poster();
   let madeId = '';
   const fields = [
-    h('p', {}, ...isRestore ? [] : [h('code', {}, request.target_keys.map(visible).join(', ')), ' of '],
+    h('p', {}, ...isRestore ? [] : [h('code', {}, request.target_keys.map(visible).join(', ')), ' in '],
       h('strong', {}, secretText(request)), ' ', productionTag(request)),
     h('p', {class: 'note plain'}, isRestore ? restoreEffect : undoEffect(isAgain ? request.undone?.version_before : request.version_before),
-      ' This needs the same approvals as any change of this secret.'),
+      ' This needs the same approvals as any other change to this secret.'),
     ...warnings.filter((code) => code !== 'restores_secret')
       .map((code) => h('p', {class: 'remark bad'}, code === 'changed_since' ? changedSince : `Warning: ${code}`)),
-    field('Reason', justification, 'Approvers and the audit trail see it. Do not put a value here.'), !isRestore && later.element];
-  const title = corrects ? 'Correct request' : `Undo this ${isRestore ? 'delete' : 'change'}?`;
-  await ask({title, submit: corrects ? 'Correct request' : 'Request undo', fields, action: async () => {
+    field('Reason', justification, 'Shown to approvers and in the audit trail. Don\'t include secrets.'), !isRestore && later.element];
+  const title = corrects ? 'Correct your request' : `Undo this ${isRestore ? 'deletion' : 'change'}?`;
+  await ask({title, submit: corrects ? 'Submit correction' : 'Request undo', fields, action: async () => {
     try {
       const made = await post(path, {requester_id: me().id, justification: justification.value.trim(), not_before: later.read(),
         corrects_id: corrects, overwrite_newer: overwrites});

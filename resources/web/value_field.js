@@ -12,7 +12,7 @@ export function hiddenText(rows = 1) {
 /** @param {string} value What the dots do not show. */
 function hintFor(value) {
   const lines = value.split('\n').length;
-  return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or a line break.',
+  return [lines > 1 && `${lines} lines.`, value !== value.trim() && 'Starts or ends with a space or line break.',
     /(?![\t\n\r])[\p{Cc}\p{Cf}]/u.test(value) && 'Contains invisible characters.'].filter(Boolean).join(' ');
 }
 
@@ -46,7 +46,8 @@ export function valueField({value = '', fault, rows, maxKiB, mayBeEmpty}) {
   const take = (bytes, name) => {
     if (!mayBeEmpty) refuseEmpty(bytes, name);
     input.value = '';
-    hold({base64: toBase64(bytes)}, `From ${name}, ${bytes.length.toLocaleString('en')} bytes. ${hintFor(textOf(bytes) ?? '')} Typing replaces it.`, 'loaded');
+    hold({base64: toBase64(bytes)},
+      `From ${name}, ${bytes.length.toLocaleString('en')} bytes. ${hintFor(textOf(bytes) ?? '')} Type to replace it.`, 'loaded');
   };
   // An earlier file would be sent unseen.
   const refuse = (/** @type {string} */ message) => hold(entered.base64 === undefined ? entered : {}, message, 'fault');

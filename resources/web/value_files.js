@@ -23,7 +23,7 @@ export function fileButton(take, refuse, maxKiB = largestValue) {
       if (file.size > maxKiB * 1024) throw new Error(`${name} is larger than ${maxKiB === largestValue ? '1 MiB' : `${maxKiB} KiB`}. Choose another file.`);
       take(new Uint8Array(await file.arrayBuffer()), name);
     } catch (error) {
-      refuse(error instanceof DOMException ? `The browser cannot read ${name}. ${error.message}` : messageOf(error));
+      refuse(error instanceof DOMException ? `Could not read ${name}. ${error.message}` : messageOf(error));
     }
     // Otherwise, the same file could not be chosen again.
     input.value = '';

@@ -25,7 +25,7 @@ export function workList(actions) {
   /** @type {Set<string>} */
   const ticked = new Set();
   const all = h('input', {type: 'checkbox'});
-  const selectAll = h('label', {class: 'choice', hidden: true}, all, 'Select all without a waiting change');
+  const selectAll = h('label', {class: 'choice', hidden: true}, all, 'Select all with no pending change');
   const list = h('ul', {class: 'rows secrets work'});
   const untouched = () => tasks.filter((task) => !task.changeWaits);
   const chosen = () => tasks.filter(({id}) => ticked.has(id));

@@ -31,7 +31,7 @@ Result<api::Agent> checkedAgent(const api::Agent &wanted)
     if (const auto scope = domain::normaliseAgentScope(wanted.scope); !scope)
         return failure(scope);
     if (!wanted.publicKey.isEmpty() && wanted.publicKey.size() != crypto::x25519KeyBytes)
-        return failure(ErrorCode::InvalidValue, u"must be an X25519 key of 32 bytes"_s,
+        return failure(ErrorCode::InvalidValue, u"must be a 32-byte X25519 key"_s,
                        u"/public_key"_s);
     return api::Agent{.id = QUuid::createUuid(),
                       .name = *name,
@@ -57,8 +57,8 @@ Result<AuditEvent> AgentEnrollment::create(Transaction &tx, const api::Agent &ag
         if (!scope.providers || scope.providers->contains(former.providerType))
             return failure(
                 ErrorCode::Conflict,
-                u"%1 is an alias of the %2 store %3. Use the name that the store has now, or free "
-                "the alias with “sbctl store drop-alias”."_s.arg(
+                u"%1 is an alias for the %2 store %3. Use the store's current name, or release the "
+                u"alias with “sbctl store drop-alias”."_s.arg(
                     core::quoted(former.alias), former.providerType,
                     former.name.isEmpty() ? u"without a name"_s : core::quoted(former.name)),
                 u"/scope"_s);
@@ -125,8 +125,9 @@ Result<storage::EnrolledAgent> AgentEnrollment::enroll(const domain::CallContext
         call, [&](Transaction &tx) -> Result<MaybeAudited<storage::EnrolledAgent>> {
             const auto agent = storage::agents::enroll(tx, crypto::hashApiToken(token), secretHash);
             if (!agent)
-                return failure(ErrorCode::AgentAuthRejected,
-                               u"The enrolment token is unknown, used or expired."_s);
+                return failure(
+                    ErrorCode::AgentAuthRejected,
+                    u"The enrolment token is unknown, has expired or has already been used."_s);
             MaybeAudited<storage::EnrolledAgent> done{.value = *agent};
             if (agent->isNew)
                 done.events.push_back({.action = u"agent.enroll"_s,
@@ -155,7 +156,8 @@ Result<void> AgentEnrollment::renew(const domain::CallContext &call, QByteArrayV
             if (current != crypto::hashAgentSecret(usedSecret))
                 return failure(
                     {.code = ErrorCode::WrongState,
-                     .message = u"This secret was already replaced, so it cannot be renewed."_s,
+                     .message =
+                         u"This agent secret has already been replaced, so it cannot be renewed."_s,
                      .auditAction = u"agent.rotate"_s,
                      .auditResource = enrolledResource(call.actor.id)});
             (void)storage::agents::rotateSecret(tx, call.actor.id, secretHash, renewalGraceSeconds);
@@ -177,7 +179,7 @@ Result<RotatedSecret> AgentEnrollment::rotate(const domain::CallContext &call, c
         if (!agent)
             return notFound(u"agent");
         if (agent->status == api::AgentStatus::Revoked)
-            return failure(ErrorCode::WrongState, u"This agent is revoked."_s);
+            return failure(ErrorCode::WrongState, u"This agent has been revoked."_s);
         auto secret = crypto::makeAgentSecret(m_random);
         const auto until = storage::agents::rotateSecret(
             tx, agentId, crypto::hashAgentSecret(secret), graceSeconds);

@@ -54,7 +54,7 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
                                           QByteArrayView usedSecret) const
 {
     if (key.size() != crypto::x25519KeyBytes)
-        return failure(ErrorCode::InvalidField, u"must be an X25519 key of 32 bytes"_s,
+        return failure(ErrorCode::InvalidField, u"must be a 32-byte X25519 key"_s,
                        u"/public_key"_s);
     const auto set = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         // An old secret cannot replace a key that was set with the current secret. Otherwise a
@@ -62,8 +62,8 @@ Result<void> AgentLifecycle::setPublicKey(const domain::CallContext &call, const
         if (!storage::agents::setPublicKey(tx, call.actor.id, key,
                                            crypto::hashAgentSecret(usedSecret)))
             return failure({.code = ErrorCode::AgentAuthRejected,
-                            .message = u"This secret was replaced, and the agent already uses the "
-                                       "new one."_s,
+                            .message = u"This agent secret has been replaced, and the agent is "
+                                       u"already using the new one."_s,
                             .auditAction = u"agent.public_key.set"_s,
                             .auditResource = resourceOf(call.actor.id)});
         return Audited<bool>(
@@ -91,7 +91,7 @@ Result<void> AgentLifecycle::heartbeat(const domain::CallContext &call,
     // The agent was revoked after its secret was checked.
     if (!*seen)
         return failure(ErrorCode::AgentAuthRejected,
-                       u"The agent is unknown or revoked, or its secret is wrong."_s);
+                       u"The agent is unknown or has been revoked, or its secret is incorrect."_s);
     return {};
 }
 

@@ -32,7 +32,7 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
         api::hasMounts(type) ? reader.text(u"default_mount").value_or(QString()) : QString();
     const bool servesScope = reader.boolean(u"serves_scope").value_or(false);
     if (type.size() > maxTypeLength)
-        reader.fault(reader.pointerTo(u"provider_type"), u"must have at most 64 characters"_s);
+        reader.fault(reader.pointerTo(u"provider_type"), u"must be at most 64 characters"_s);
     if (const QString fault = cluster.isEmpty() ? QString() : domain::validateClusterName(cluster);
         !fault.isEmpty())
         reader.fault(reader.pointerTo(u"cluster_name"), fault);

@@ -46,7 +46,7 @@ QByteArray secretHashFrom(ObjectReader &reader)
     const QByteArray text = reader.requiredText(u"secret_sha256").toLatin1();
     const QByteArray hash = QByteArray::fromHex(text);
     if (hash.size() != hashBytes || hash.toHex() != text.toLower())
-        reader.fault(reader.pointerTo(u"secret_sha256"), u"must be a SHA-256 in hexadecimal"_s);
+        reader.fault(reader.pointerTo(u"secret_sha256"), u"must be a hex-encoded SHA-256 hash"_s);
     return hash;
 }
 
@@ -87,7 +87,7 @@ void addAgentEnrollmentRoutes(Routes &routes, const services::AgentEnrollment &e
         orRefuse(reader.finish());
         if (valid < minTokenSeconds || valid > maxGraceSeconds)
             http::refuse(core::ErrorCode::InvalidValue,
-                         u"must be from 60 to %1 seconds (7 days)"_s.arg(maxGraceSeconds),
+                         u"must be between 60 and %1 seconds (7 days)"_s.arg(maxGraceSeconds),
                          u"/valid_seconds"_s);
         const auto invited =
             orRefuse(enrollment.invite(request.call, agent, static_cast<int>(valid)));
@@ -133,7 +133,7 @@ void addAgentSecretRoutes(Routes &routes, const services::AgentEnrollment &enrol
                     if (grace < 0 || grace > maxGraceSeconds)
                         http::refuse(
                             core::ErrorCode::InvalidValue,
-                            u"must be from 0 to %1 seconds (7 days)"_s.arg(maxGraceSeconds),
+                            u"must be between 0 and %1 seconds (7 days)"_s.arg(maxGraceSeconds),
                             u"/grace_seconds"_s);
                     const auto rotated =
                         orRefuse(enrollment.rotate(request.call, id, static_cast<int>(grace)));
@@ -203,7 +203,7 @@ void addAgentRoutes(Routes &routes, const services::AgentLifecycle &lifecycle)
         readOptionalBody(request, Strictness::Lenient, [&](ObjectReader &body) {
             beat.version = body.text(u"agent_version");
             if (beat.version && beat.version->size() > maxVersionLength)
-                body.fault(body.pointerTo(u"agent_version"), u"must have at most 100 characters"_s);
+                body.fault(body.pointerTo(u"agent_version"), u"must be at most 100 characters"_s);
             beat.stores = storesFrom(body);
             beat.abilities = abilitiesFrom(body);
         });

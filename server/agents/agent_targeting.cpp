@@ -84,7 +84,7 @@ core::Result<AgentScope> normaliseAgentScope(const QJsonObject &scope)
             bound == Bound::Provider ? read.providers : read.clusters;
         if (list)
             faults.push_back(
-                {pointer, u"means the same as another key of this object; use one of them"_s});
+                {pointer, u"is equivalent to another key in this object. Use only one of them"_s});
         list = entriesOf(rule.value());
         if (!list) {
             faults.push_back(
@@ -148,7 +148,7 @@ core::Result<JobTarget> jobTargetFrom(const QJsonObject &agentScope)
         std::optional<QString> &value = bound == Bound::Provider ? target.provider : target.cluster;
         if (value)
             faults.push_back(
-                {pointer, u"means the same as another key of this object; use one of them"_s});
+                {pointer, u"is equivalent to another key in this object. Use only one of them"_s});
         if (!isGoodEntry(rule.value()))
             faults.push_back({pointer, u"must be a string of 1 to 253 characters"_s});
         value = rule.value().toString();

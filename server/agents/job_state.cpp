@@ -11,7 +11,7 @@ namespace {
 core::Failure claimLost()
 {
     return core::failure(core::ErrorCode::ClaimLost,
-                         u"This agent no longer holds the job: its claim has ended."_s);
+                         u"This job is no longer assigned to this agent."_s);
 }
 
 bool isHolder(const api::Job &job, const QUuid &agentId, const std::optional<QUuid> &claimId)
@@ -27,12 +27,12 @@ LapseVerdict afterLapse(const api::Job &job, const ClaimLimits &limits)
                          .idleClaims = job.idleClaims + (job.claimUsed ? 0 : 1)};
     if (verdict.attempts >= limits.maxAttempts)
         verdict.failureReason =
-            u"No agent finished the job in %1 attempts. The logs of the agents have the cause."_s
+            u"No agent completed the job after %1 attempts. Check the agent logs for the cause."_s
                 .arg(verdict.attempts);
     else if (verdict.idleClaims >= limits.maxIdleClaims)
         verdict.failureReason =
-            u"Agents claimed the job %1 times and did not start it. The logs of the agents have "
-            "the cause."_s.arg(verdict.idleClaims);
+            u"The job was claimed %1 times but never started. Check the agent logs for the cause."_s
+                .arg(verdict.idleClaims);
     return verdict;
 }
 

@@ -22,7 +22,7 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
     if (store.agentCount == 0)
         return {StoreHealth::NoAgent, u"No agent serves this store."_s};
     if (!facts.hasOnlineAgent)
-        return {StoreHealth::Offline, u"None of its agents is online."_s};
+        return {StoreHealth::Offline, u"All of its agents are offline."_s};
     if (!store.trouble.isEmpty())
         return {StoreHealth::Failing, store.trouble};
     // Some agents lack the right to list, on purpose. If no automatic discovery runs, a secret that
@@ -39,14 +39,15 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
         return {store.discoveryNote.isEmpty() ? StoreHealth::Working : StoreHealth::Failing,
                 foundSecretsText(store)};
     return {StoreHealth::Unchecked,
-            isListed ? u"No discovery has finished yet. One starts by itself."_s
-                     : u"No discovery has finished yet, and none starts by itself."_s};
+            isListed ? u"Discovery has not completed yet. It will run automatically."_s
+                     : u"Discovery has not completed yet and will not run automatically."_s};
 }
 
 } // namespace
 
 QString failedDiscoveryNote(const QString &error)
 {
+    // Stored notes are recognized by this prefix, so it must not change.
     return u"The last discovery has failed: "_s + error;
 }
 

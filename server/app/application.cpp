@@ -192,7 +192,7 @@ Result<void> Application::Parts::start()
     if (!fingerprints && fingerprints.error().code == ErrorCode::InvalidValue) {
         if (const auto works = crypto::tryKms(*m_kms); !works)
             return failure(ErrorCode::Unavailable,
-                           u"The key service cannot decrypt any key: "_s + works.error().message);
+                           u"The key service cannot decrypt any keys: "_s + works.error().message);
         return failure(ErrorCode::InvalidValue,
                        anotherKeyFault(m_config) + u" ("_s + fingerprints.error().message + u')');
     }
@@ -240,14 +240,14 @@ Result<void> Application::Parts::prepareSchema()
     if (!m_migrator.mayMigrate())
         return failure(ErrorCode::WrongState,
                        state.fault.isEmpty()
-                           ? u"The database lacks migrations. Run: sb-server migrate"_s
+                           ? u"The database has pending migrations. Run: sb-server migrate"_s
                            : state.fault);
     for (const QString &grant : grantsThatGainReach(m_database))
         process::logLine(process::LogLevel::Warning, u"sb.upgrade",
                          u"This grant now also covers secrets in KV mounts: "_s + grant);
     for (const QString &rule : rulesThatGainByDefaultMounts(m_database))
         process::logLine(process::LogLevel::Warning, u"sb.upgrade",
-                         u"The default mount of a store may give more reach to the "_s + rule);
+                         u"A store's default mount may widen the scope of the "_s + rule);
     m_migrator.apply();
     return {};
 }
@@ -288,10 +288,9 @@ Result<void> Application::Parts::makeFirstAdmin()
                              .role = u"admin"_s});
     // Another server that starts at the same time may have created the administrator.
     if (!added && added.error().code != ErrorCode::Conflict)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"SB_BOOTSTRAP_ADMIN_EMAIL and SB_BOOTSTRAP_ADMIN_PASSWORD cannot be used. "_s +
-                core::textOf(added.error()));
+        return failure(ErrorCode::InvalidValue,
+                       u"SB_BOOTSTRAP_ADMIN_EMAIL or SB_BOOTSTRAP_ADMIN_PASSWORD is not valid. "_s +
+                           core::textOf(added.error()));
     return {};
 }
 
@@ -348,10 +347,9 @@ Result<void> Application::Parts::listen()
         m_tlsReloader->keep(*m_server);
     QObject::connect(m_server.get(), &http::Server::drained, &m_owner, &Application::stopped);
     if (const auto port = m_server->listen(); !port)
-        return failure(
-            ErrorCode::Unavailable,
-            u"The server cannot listen on %1 (API_ADDR, or --listen of sb-server dev): %2"_s.arg(
-                m_config.listen.toText(), port.error().message));
+        return failure(ErrorCode::Unavailable,
+                       u"The server cannot listen on %1 (set by API_ADDR, or by --listen for "
+                       u"sb-server dev): %2"_s.arg(m_config.listen.toText(), port.error().message));
     return m_config.metricsListen ? listenForMetrics() : Result<void>();
 }
 

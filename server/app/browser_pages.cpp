@@ -95,7 +95,7 @@ core::Result<http::Response> fileFor(const http::Request &request,
 {
     const auto found = files.constFind(request.pathText(u"file"));
     if (found == files.constEnd())
-        return core::failure(core::ErrorCode::NotFound, u"The pages have no such file."_s);
+        return core::failure(core::ErrorCode::NotFound, u"File not found."_s);
     // Browsers give no weights. Whoever does gets the plain file, which is always right.
     QByteArray codings = request.header("accept-encoding").value_or(QByteArray());
     return codings.replace(' ', "").split(',').contains("deflate") ? found->deflated : found->plain;
@@ -156,7 +156,7 @@ void addPages(handlers::Routes &routes)
                    // would stay in caches under the wrong version.
                    if (request.pathText(u"version") != version)
                        return core::failure(core::ErrorCode::NotFound,
-                                            u"The pages have changed. Reload the page."_s);
+                                            u"The web app has been updated. Reload the page."_s);
                    return fileFor(request, files);
                });
 }
@@ -176,8 +176,8 @@ std::optional<http::Response> pageForUnknownPath(const http::Request &request)
         isLink
             ? handlers::loginPage(
                   {.title = u"This link does not work"_s,
-                   .text =
-                       u"It was changed on its way, perhaps by a mail server. Ask the person who has sent it for a new link, in another way than by mail."_s})
+                   .text = u"The link was altered in transit, possibly by a mail server. Ask the "
+                           u"sender to share a new link without using email."_s})
             : handlers::pageOf(
                   u"Page not found"_s,
                   u"<h1>Page not found</h1><p>Check that the address is complete, or go to <a href=\"%1\">the start page</a>.</p>"_s

@@ -14,27 +14,24 @@ core::Error faultResponse(const std::exception &fault, const domain::CallContext
     logFault(call, fault.what());
     if (dynamic_cast<const std::bad_alloc *>(&fault))
         return {.code = core::ErrorCode::Unavailable,
-                .message = u"The server is short of memory. Try again."_s,
+                .message = u"The server is low on memory. Try again."_s,
                 .retryAfterSeconds = 2};
     const auto *storage = dynamic_cast<const storage::StorageError *>(&fault);
     // An operator must fix these two errors, so a quick retry does not help.
     if (storage && storage->sqlState() == "53100"_L1)
-        return {
-            .code = core::ErrorCode::Unavailable,
-            .message =
-                u"The database accepts no changes: its disk is full. An administrator must free "
-                "space."_s,
-            .retryAfterSeconds = 30};
+        return {.code = core::ErrorCode::Unavailable,
+                .message = u"The database cannot save changes because its disk is full. An "
+                           u"administrator needs to free up space."_s,
+                .retryAfterSeconds = 30};
     if (storage && storage->sqlState() == "25006"_L1)
         return {.code = core::ErrorCode::Unavailable,
-                .message =
-                    u"The database accepts no changes: it is read-only. Try again, or tell an "
-                    "administrator."_s,
+                .message = u"The database cannot save changes because it is read-only. Try again, "
+                           u"or contact an administrator."_s,
                 .retryAfterSeconds = 5};
     if (storage && storage->sqlState() == "57014"_L1)
         return {.code = core::ErrorCode::Unavailable,
-                .message = u"The database took too long for this call. Try again, and tell an "
-                           "administrator if it keeps happening."_s,
+                .message = u"The database took too long to respond. Try again, and contact an "
+                           u"administrator if it keeps happening."_s,
                 .retryAfterSeconds = 2};
     if (storage && storage->isUnavailable())
         return {.code = core::ErrorCode::Unavailable,

@@ -34,11 +34,9 @@ Result<MadeKms> makePkcs11Kms(const config::KmsSettings &settings, crypto::Rando
     if (!taken && taken.error().code != ErrorCode::Forbidden)
         return failure(taken.error().code, u"SB_KMS_PKCS11_MODULE: "_s + taken.error().message);
     if (!taken)
-        return failure(
-            ErrorCode::Forbidden,
-            u"SB_KMS_PKCS11_PIN is rejected by the token, which locks itself after several "
-            "wrong PINs ("_s +
-                taken.error().message + u")."_s);
+        return failure(ErrorCode::Forbidden, u"The token rejected SB_KMS_PKCS11_PIN and will lock "
+                                             u"after several incorrect attempts ("_s +
+                                                 taken.error().message + u")."_s);
     return MadeKms(std::move(token));
 }
 
@@ -62,7 +60,7 @@ Result<MadeKms> makeCurrentKms(const config::ServerConfig &config, crypto::Rando
 }
 
 const QString lostKeyAdvice =
-    u"Only if that key is lost for good, run “sb-server recover --new-key”."_s;
+    u"Run “sb-server recover --new-key” only if that key is permanently lost."_s;
 
 } // namespace
 
@@ -80,13 +78,13 @@ Result<MadeKms> makeKms(const config::ServerConfig &config, crypto::RandomSource
 
 QString anotherKeyFault(const config::ServerConfig &config)
 {
-    QString key = u"The key of SB_KMS_*"_s;
+    QString key = u"The key configured in SB_KMS_*"_s;
     if (config.kms.backend == KmsBackend::Local)
         key = config.hasMasterKeyFile ? u"The key in SB_WRAP_MASTER_KEY_FILE"_s
                                       : u"SB_WRAP_MASTER_KEY"_s;
-    return u"%1 is not the key of this database. Set that key again. If it is a key file that you "
-           "have replaced, name it in SB_WRAP_MASTER_KEY_PREVIOUS_FILE. %2"_s.arg(key,
-                                                                                  lostKeyAdvice);
+    return u"%1 does not match this database. Switch back to the key that the database was using. "
+           u"If you replaced a key file, set SB_WRAP_MASTER_KEY_PREVIOUS_FILE to the old file. %2"_s
+               .arg(key, lostKeyAdvice);
 }
 
 QString missingKeyFault(const config::ServerConfig &config, const storage::Database &database)
@@ -104,9 +102,9 @@ QString missingKeyFault(const config::ServerConfig &config, const storage::Datab
     strike(config.wrapMasterKeyPrevious);
     if (missing.isEmpty())
         return {};
-    return u"Stored values or second factors need a key that the settings lack (%1). Name its file "
-           "in SB_WRAP_MASTER_KEY_PREVIOUS_FILE until “sbctl kms rewrap” has succeeded. %2"_s.arg(
-               missing.join(u", "_s), lostKeyAdvice);
+    return u"Some stored values or second factors require a key that is not configured (%1). Keep "
+           u"SB_WRAP_MASTER_KEY_PREVIOUS_FILE set to that key's file until “sbctl kms rewrap” "
+           u"succeeds. %2"_s.arg(missing.join(u", "_s), lostKeyAdvice);
 }
 
 } // namespace sb::app

@@ -87,7 +87,7 @@ void MetricsCollector::collect()
              .openReviews = static_cast<double>(figures.openReviews),
              .overdueSecrets = static_cast<double>(m_totals.overdueSecrets)});
     } catch (const std::exception &error) {
-        qCWarning(metricsLog, "figures cannot be read: %s", error.what());
+        qCWarning(metricsLog, "cannot read metrics: %s", error.what());
         m_metrics.countStatsFailure();
     }
 }

@@ -52,13 +52,13 @@ void TlsReloader::reload()
     m_isFailing = !tls;
     m_metrics.countTlsReload(tls.has_value());
     if (!tls) {
-        qCCritical(tlsLog, "The new certificate cannot be used, so the old one stays: %s",
+        qCCritical(tlsLog, "The new certificate cannot be used, so the old one is still in use: %s",
                    qPrintable(tls.error().message));
         return;
     }
     for (http::Server *server : m_servers)
         server->setTls(*tls);
-    qCInfo(tlsLog, "The certificate and its key were loaded again.");
+    qCInfo(tlsLog, "Reloaded the certificate and key.");
 }
 
 void TlsReloader::reloadIfNeeded()

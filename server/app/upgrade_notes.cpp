@@ -36,16 +36,15 @@ QString storeInWords(const storage::NameAfterUpgrade &name)
 QString decisionText(const storage::NameAfterUpgrade &name)
 {
     if (name.isAlias && name.name.isEmpty())
-        return u"The store without a name has become %1. The two are one store now."_s.arg(
-            storeInWords(name));
+        return u"The unnamed store has been merged into %1."_s.arg(storeInWords(name));
     if (name.isAlias)
-        return u"%1 is now an alias of %2, whose agents have served that name."_s.arg(
+        return u"%1 is now an alias of %2, whose agents previously used that name."_s.arg(
             core::quoted(name.name), storeInWords(name));
     // The store without a name can only be the one that is renamed.
     const QString &from = name.name.isEmpty() ? name.name : name.store;
     const QString &to = name.name.isEmpty() ? name.store : name.name;
-    return u"Requests for the %1 store %2 wait, because no agent reports it. If it is %3, run:\n"
-           "  sbctl store rename %1 %4 %5 --merge"_s.arg(
+    return u"Requests for the %1 store %2 are waiting because no agent reports that store. If it "
+           u"is the same as %3, run:\n  sbctl store rename %1 %4 %5 --merge"_s.arg(
                name.providerType,
                name.name.isEmpty() ? u"without a name"_s : core::quoted(name.name),
                storeInWords(name), shellWord(from), shellWord(to));
@@ -66,8 +65,8 @@ QStringList storeDecisions(const storage::Database &database)
     for (const storage::NameAfterUpgrade &name : storage::store_upgrade::listNames(tx))
         lines.append(decisionText(name));
     if (const qint64 lost = storage::store_upgrade::countWithoutStore(tx); lost > 0)
-        lines.append(u"Executed requests whose store cannot be told: %1. They are in the history "
-                     "of no secret, and cannot be undone."_s.arg(lost));
+        lines.append(u"Could not determine the store for some executed requests (%1). They will "
+                     u"not appear in any secret's history and cannot be undone."_s.arg(lost));
     tx.commit();
     return lines;
 }

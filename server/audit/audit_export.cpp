@@ -45,9 +45,9 @@ Result<void> awaitHeldRows(const UnitOfWork &unitOfWork, const ExportRequest &re
     };
     while (unitOfWork.read(isHeldBack).value()) {
         if (Clock::now() >= deadline)
-            return failure(ErrorCode::Unavailable,
-                           u"The export would miss events that are held back. Try again later. "_s +
-                               storage::audit_stream::whyHeldBack);
+            return failure(ErrorCode::Unavailable, u"Some events are being held back and would be "
+                                                   u"missing from the export. Try again later. "_s +
+                                                       storage::audit_stream::whyHeldBack);
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
     return {};
@@ -60,8 +60,8 @@ Result<void> AuditExport::check() const
     auto fits = m_unitOfWork.read([&](Transaction &tx) -> Result<void> {
         if (storage::isAuditTrailAheadOfCluster(tx))
             return failure(ErrorCode::Unavailable,
-                           u"The database was moved, so the export would miss events. An "
-                           "administrator must run sb-server migrate."_s);
+                           u"Cannot export because the database was moved and some events would be "
+                           u"missing. An administrator must run “sb-server migrate”."_s);
         // A position with `seq` 0 lies between rows, as at the beginning of an event stream.
         const bool isKnown = m_position.seq == 0
                                  ? m_position <= storage::audit_stream::horizon(tx)
@@ -70,8 +70,8 @@ Result<void> AuditExport::check() const
                                            tx, {.xid = m_position.xid, .seq = m_position.seq - 1});
         if (!isKnown)
             return failure(ErrorCode::InvalidQuery,
-                           u"names no event of this database, which may have been restored or "
-                           "moved. Export again without a cursor"_s,
+                           u"does not match any event in this database, which may have been "
+                           u"restored or moved. Export again without a cursor"_s,
                            contract::query_names::cursor);
         return {};
     });

@@ -29,18 +29,18 @@ QString labelOfMember(const QString &member)
         {u"app_count"_s, u"Applications"_s},
         {u"argocd_endpoint_id"_s, u"Argo CD server"_s},
         {u"attempts_before"_s, u"Earlier attempts"_s},
-        {u"further_rows_omitted"_s, u"Further refusals of this minute are left out"_s},
+        {u"further_rows_omitted"_s, u"Further refusals in the same minute omitted"_s},
         {u"base_url"_s, u"Address"_s},
         {u"because"_s, u"Reason"_s},
         {u"cause"_s, u"Reason"_s},
         {u"cluster_name"_s, u"Store"_s},
         {u"effective_ref"_s, u"Path"_s},
-        {u"email"_s, u"E-mail"_s},
-        {u"email_length"_s, u"Length of the e-mail address"_s},
+        {u"email"_s, u"Email"_s},
+        {u"email_length"_s, u"Email address length"_s},
         {u"external_id"_s, u"External ID"_s},
-        {u"access_seconds"_s, u"Access for"_s},
-        {u"max_access_seconds"_s, u"Longest access"_s},
-        {u"fresh_login_seconds"_s, u"Maximum age of the sign-in"_s},
+        {u"access_seconds"_s, u"Access duration"_s},
+        {u"max_access_seconds"_s, u"Maximum access duration"_s},
+        {u"fresh_login_seconds"_s, u"Maximum time since sign-in"_s},
         {u"grace_seconds"_s, u"Old secret valid for"_s},
         {u"is_default"_s, u"Default"_s},
         {u"justification_hint"_s, u"Hint for requesters"_s},
@@ -53,14 +53,14 @@ QString labelOfMember(const QString &member)
         {u"min_approvers"_s, u"Approvals needed"_s},
         {u"notification_channels"_s, u"Notify"_s},
         {u"provider_type"_s, u"Provider"_s},
-        {u"public_key_sha"_s, u"Fingerprint of the public key"_s},
+        {u"public_key_sha"_s, u"Public key fingerprint"_s},
         {u"request_ttl_seconds"_s, u"Requests expire after"_s},
         {u"require_justification"_s, u"Reason required"_s},
         {u"reveal_ttl_seconds"_s, u"Reveal within"_s},
         {u"scim_can_enable"_s, u"SCIM can enable the user"_s},
         {u"seconds"_s, u"Blocked for"_s},
         {u"secret_ref"_s, u"Secret"_s},
-        {u"secret_ref_prefix"_s, u"Path begins with"_s},
+        {u"secret_ref_prefix"_s, u"Path starts with"_s},
         {u"selector"_s, u"Applies to"_s},
         {u"shredded_wraps"_s, u"Deleted values"_s},
         {u"target_provider_type"_s, u"Provider"_s},
@@ -68,11 +68,11 @@ QString labelOfMember(const QString &member)
         {u"token_name"_s, u"API token"_s},
         {u"ttl_seconds"_s, u"Deleted after"_s},
         {u"wrap_ttl_approved_seconds"_s, u"Approval valid for"_s},
-        {u"wrap_ttl_claimed_seconds"_s, u"Agent has at least"_s},
+        {u"wrap_ttl_claimed_seconds"_s, u"Minimum agent time"_s},
         {u"wrap_ttl_created_seconds"_s, u"Delete values after"_s},
         {u"targets"_s, u"Folders"_s},
         {u"weaken"_s, u"Weaker rules accepted"_s},
-        {u"anyway"_s, u"Objections accepted"_s},
+        {u"anyway"_s, u"Warnings accepted"_s},
         {u"wraps"_s, u"Values"_s}};
     if (const auto known = labels.constFind(member); known != labels.constEnd())
         return *known;
@@ -168,7 +168,8 @@ QString effectNote(const QJsonObject &effect)
     if (secrets > 0)
         sentences.append(u"The rule changed for %1."_s.arg(countText(secrets, u"secret"_s)));
     if (grants > 0)
-        sentences.append(u"More secrets now fall under %1."_s.arg(countText(grants, u"grant"_s)));
+        sentences.append(
+            u"More secrets are now covered by %1."_s.arg(countText(grants, u"grant"_s)));
     return sentences.join(u' ');
 }
 

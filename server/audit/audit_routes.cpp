@@ -88,7 +88,8 @@ Response exportLines(const services::UnitOfWork &unitOfWork,
         bool isNumber = false;
         wanted.limit = limit->toLongLong(&isNumber);
         if (!isNumber || *wanted.limit < 1)
-            http::refuse(ErrorCode::InvalidQuery, u"must be a whole number from 1"_s, names::limit);
+            http::refuse(ErrorCode::InvalidQuery, u"must be a whole number of at least 1"_s,
+                         names::limit);
     }
     if (const auto cursor = request.queryText(names::cursor)) {
         wanted.after = domain::eventPositionFromText(*cursor);

@@ -84,7 +84,7 @@ public:
         if (isDenied() && m_data.value("error"_L1) == m_event.action)
             text += u" made a call that the server refused."_s;
         else
-            text += (isDenied() ? u" tried the action %1."_s : u" took the action %1."_s)
+            text += (isDenied() ? u" attempted the action %1."_s : u" performed the action %1."_s)
                         .arg(core::quoted(name));
     }
 
@@ -225,7 +225,7 @@ private:
     {
         if (m_actor.id.isNull()) {
             text += m_event.actor == "system"_L1      ? u"The server"_s
-                    : m_event.actor == "anonymous"_L1 ? u"Somebody"_s
+                    : m_event.actor == "anonymous"_L1 ? u"Someone"_s
                                                       : m_event.actor;
             return;
         }
@@ -293,7 +293,9 @@ private:
             return;
         }
         const bool isOfKeys = operation == "change"_L1 || operation == "read"_L1;
-        text += (isOfKeys ? u"a %1 of "_s : u"a request to %1 "_s).arg(operation);
+        text += operation == "change"_L1
+                    ? u"a change to "_s
+                    : (isOfKeys ? u"a %1 of "_s : u"a request to %1 "_s).arg(operation);
         addSecret();
     }
 
@@ -319,7 +321,7 @@ private:
         const bool hasId = m_resource.type == "store"_L1;
         const QString name = hasId ? take(u"name"_s) : m_resource.rest;
         if (name.isEmpty()) {
-            text += hasId && isDenied() ? u"a store"_s : u"the store without a name"_s;
+            text += hasId && isDenied() ? u"a store"_s : u"the unnamed store"_s;
             return;
         }
         text += u"the store "_s;

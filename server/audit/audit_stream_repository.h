@@ -31,9 +31,10 @@ struct RowsAhead
 namespace audit_stream {
 
 /// Tells an operator why rows lie beyond the horizon.
-inline const QString whyHeldBack = QStringLiteral(
-    "The cause is an open transaction in PostgreSQL, maybe in another database. An administrator "
-    "finds it by the oldest backend_xid in pg_stat_activity, or in pg_prepared_xacts.");
+inline const QString whyHeldBack =
+    QStringLiteral("This is caused by an open PostgreSQL transaction, possibly in another "
+                   "database. To find it, an administrator can look for the oldest backend_xid in "
+                   "pg_stat_activity, or check pg_prepared_xacts.");
 
 /// Returns the position after which no row is visible yet. Call this before listing.
 [[nodiscard]] domain::EventPosition horizon(Transaction &tx);

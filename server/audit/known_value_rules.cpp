@@ -443,7 +443,7 @@ void addToSummary(api::KnownValueSummary &summary, const std::vector<api::KnownV
 QString knownValuesSentence(const api::KnownValueSummary &summary, const QString &email,
                             bool isIncomplete)
 {
-    QString what = u"no value that is in use"_s;
+    QString what = u"no values that are in use"_s;
     if (summary.current > 0) {
         what = countText(summary.current, u"value"_s) +
                (summary.current == 1 ? u" that is in use"_s : u" that are in use"_s);
@@ -454,7 +454,7 @@ QString knownValuesSentence(const api::KnownValueSummary &summary, const QString
     }
     const QString who = email.isEmpty() ? u"Disabled users know"_s : u"%1 knows"_s.arg(email);
     const QString gap =
-        isIncomplete ? u" That count may be too low, because requests were archived or lost."_s
+        isIncomplete ? u" This count may be too low because requests were archived or lost."_s
                      : QString();
     return u"%1 %2.%3"_s.arg(who, what, gap);
 }

@@ -60,23 +60,33 @@ QStringList accountWarnings(Transaction &tx, const std::optional<QStringList> &p
     QStringList warnings;
     if (!accounts.withPassword.isEmpty())
         warnings.append(
-            u"These accounts have both a password and roles from groups: %1. A login with the password does not ask the identity provider, so the roles can outlast the membership. Set SB_PASSWORD_LOGIN=false, and give no role by group to those in SB_PASSWORD_LOGIN_USERS."_s
-                .arg(domain::someNamesText(accounts.withPassword)));
+            u"These accounts have both a password and roles from groups: %1. Password logins "
+            u"bypass the identity provider, so the roles can outlast the group membership. Set "
+            u"SB_PASSWORD_LOGIN=false, and don't grant roles through groups to anyone in "
+            u"SB_PASSWORD_LOGIN_USERS."_s.arg(domain::someNamesText(accounts.withPassword)));
     if (!accounts.deactivated.isEmpty())
         warnings.append(
-            u"These accounts are enabled, although the identity provider has deactivated them: %1. They cannot log in with it, but their passwords and API tokens work. Disable them here, or activate them there."_s
-                .arg(domain::someNamesText(accounts.deactivated)));
+            u"These accounts are enabled even though the identity provider has deactivated them: "
+            u"%1. They cannot log in through the provider, but their passwords and API tokens "
+            u"still work. Disable them here, or reactivate them in the provider."_s.arg(
+                domain::someNamesText(accounts.deactivated)));
     if (!accounts.regaining.isEmpty())
         warnings.append(
-            u"These accounts will get a role back from a group, although it was removed or given an end: %1. That happens by their next login, unless they leave the group."_s
-                .arg(domain::someNamesText(accounts.regaining)));
+            u"These accounts will regain a role through a group, even though the role was removed "
+            u"or set to expire: %1. Unless they leave the group, this will happen the next time "
+            u"they log in, or sooner."_s.arg(domain::someNamesText(accounts.regaining)));
     if (!accounts.withToken.isEmpty())
         warnings.append(
-            u"These accounts have both an API token and roles from groups: %1. Without SCIM, a token keeps the roles of a former group until the person's next login. Use SCIM, or revoke the tokens of somebody who leaves a group."_s
-                .arg(domain::someNamesText(accounts.withToken)));
+            u"These accounts have both an API token and roles from groups: %1. Without SCIM, a "
+            u"token keeps the roles from a former group until the person's next login. Use SCIM, "
+            u"or revoke a person's tokens when they leave a group."_s.arg(
+                domain::someNamesText(accounts.withToken)));
     if (!accounts.unconfirmed.isEmpty())
         warnings.append(
-            u"These accounts get no roles from their former groups, because the identity provider has not confirmed the memberships: %1. A login that names the groups restores the roles. Otherwise push the groups again (“Restart provisioning” in Entra ID), or remove each person from them and add those who still belong."_s
+            u"These accounts no longer receive roles from their former groups because the identity "
+            u"provider has not confirmed their memberships: %1. A login that includes the groups "
+            u"will restore the roles. Otherwise, push the groups again (“Restart provisioning” in "
+            u"Entra ID), or remove each person from the groups and re-add those who still belong."_s
                 .arg(domain::someNamesText(accounts.unconfirmed)));
     return warnings;
 }
@@ -100,7 +110,7 @@ QString gapNoteOf(Transaction &tx, const storage::ReportFilter &period, const QS
     const auto lost = storage::reports::lostPeriod(tx, period);
     if (!lost)
         return archived;
-    return u"A restore may have lost requests and reveals between %1 and %2. %3 %4"_s
+    return u"Requests and reveals between %1 and %2 may have been lost in a restore. %3 %4"_s
         .arg(QString::fromLatin1(core::toTextTs(lost->first)),
              QString::fromLatin1(core::toTextTs(lost->second)), effect, archived)
         .trimmed();
@@ -191,8 +201,8 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
         auto rows = storage::reports::grants(tx, leftOut, m_passwordUsers, page);
         for (api::AccessReportRow &grant : rows.items)
             showEffect(grant);
-        const QString note =
-            archiveNoteOf(tx, std::nullopt, u"They do not count as a last request or vote."_s);
+        const QString note = archiveNoteOf(
+            tx, std::nullopt, u"They are not reflected in the last request and last vote dates."_s);
         AccessReportPage found{.report = {.items = std::move(rows.items), .archiveNote = note},
                                .next = rows.next};
         if (page.after)
@@ -226,7 +236,7 @@ Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &cal
         auto rows = storage::reports::requests(tx, filter, page);
         for (api::RequestReportRow &row : rows.items)
             row.allKeys = row.allKeys || api::isValueKey(row.provider, row.keys.value(0));
-        const QString note = gapNoteOf(tx, filter, u"This report lacks them."_s);
+        const QString note = gapNoteOf(tx, filter, u"They are not included in this report."_s);
         return RequestsReportPage{.report = {.items = std::move(rows.items), .archiveNote = note},
                                   .next = rows.next};
     });
@@ -249,7 +259,7 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
     if (filter.namesUser() && exposedUsers.ids.empty())
         return filter.userId ? notFound(u"user")
                              : failure(core::ErrorCode::NotFound,
-                                       u"There is no user with this e-mail address."_s);
+                                       u"There is no user with this email address."_s);
     AuditEvent event{.action = u"report.known_values"_s, .resource = u"report:known_values"_s};
     QString email;
     if (filter.namesUser()) {
@@ -261,8 +271,9 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
         KnownValuesPage found = knownValuesPageOf(tx, exposedUsers, page);
         api::KnownValueReport &report = found.report;
-        report.archiveNote = gapNoteOf(tx, {.since = exposedUsers.since},
-                                       u"This report lacks the values known from them."_s);
+        report.archiveNote = gapNoteOf(
+            tx, {.since = exposedUsers.since},
+            u"This report does not include values that users know from those requests."_s);
         if (report.summary)
             report.summary->text =
                 domain::knownValuesSentence(*report.summary, email, !report.archiveNote.isEmpty());

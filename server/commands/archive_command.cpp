@@ -36,14 +36,15 @@ int checkArchiveAccess(const storage::Database &database)
 {
     const auto state = storage::Migrator(database, storage::embeddedMigrations()).state();
     if (state.fit != storage::SchemaFit::Current) {
-        printError(state.fault.isEmpty() ? u"Migrations are missing. Run sb-server migrate first."_s
-                                         : state.fault);
+        printError(state.fault.isEmpty()
+                       ? u"The database has pending migrations. Run sb-server migrate first."_s
+                       : state.fault);
         return exit_codes::failed;
     }
     if (!ownsTables(database)) {
-        printError(u"Only the owner of the tables can delete audit events. Set DATABASE_URL to a "
-                   u"connection as the owner. "
-                   "Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s);
+        printError(
+            u"Only the table owner can delete audit events. Set DATABASE_URL to connect as the "
+            u"owner, or run this as root without DATABASE_URL if PostgreSQL is on this machine."_s);
         return exit_codes::usage;
     }
     return exit_codes::done;
@@ -62,18 +63,18 @@ QString textOfCounts(const domain::ArchiveCounts &counts)
 void printArchived(const CommandLine &line, const services::Archived &archived)
 {
     if (!archived.file) {
-        print(u"Nothing has ended before %1. No file was written."_s.arg(line.before));
+        print(u"Nothing to archive before %1. No file was written."_s.arg(line.before));
         return;
     }
     if (archived.isResumed)
-        print(u"%1 is from an earlier run and stays as it is."_s.arg(line.archiveFile));
-    print(u"%1 has %2."_s.arg(line.archiveFile, textOfCounts(archived.file->counts)));
+        print(u"%1 is from an earlier run and was left unchanged."_s.arg(line.archiveFile));
+    print(u"%1 contains %2."_s.arg(line.archiveFile, textOfCounts(archived.file->counts)));
     print(u"SHA-256: "_s + archived.file->sha256);
     print(u"Deleted %1 from the database."_s.arg(textOfCounts(archived.deleted)));
     if (archived.kept > 0)
-        print(u"%1 of the file's records stay in the database, because they or their requests have "
-              u"changed since. "
-              "A later archive takes them."_s.arg(archived.kept));
+        print(u"Kept %1 of the archived records in the database because they or their requests "
+              u"changed after the file was written. A later archive will include them."_s.arg(
+                  archived.kept));
 }
 
 } // namespace
@@ -82,14 +83,13 @@ int runArchive(const CommandLine &line)
 {
     const QDate before = QDate::fromString(line.before, u"yyyy-MM-dd"_s);
     if (!before.isValid() || before > QDateTime::currentDateTimeUtc().date()) {
-        printError(
-            u"--before must be a date such as 2025-01-31 that is not in the future (UTC), not %1."_s
-                .arg(core::quoted(line.before)));
+        printError(u"Invalid --before date %1. Use a date like 2025-01-31 that is not in the "
+                   u"future (UTC)."_s.arg(core::quoted(line.before)));
         return exit_codes::usage;
     }
     if (line.archiveFile.isEmpty() || line.archiveFile == "-"_L1) {
-        printError(
-            u"--file must name a file, because the command reads it again before it deletes."_s);
+        printError(u"--file must be a regular file, because the command reads it back before "
+                   u"deleting anything."_s);
         return exit_codes::usage;
     }
     // Only the login needs another system user. The file belongs to the one who runs this.
@@ -103,8 +103,8 @@ int runArchive(const CommandLine &line)
         return access;
     const auto lock = storage::AdvisoryLock::tryTake(*database, u"archive"_s);
     if (!lock) {
-        printError(
-            u"Another sb-server archive is running for this database. Try again when it has ended."_s);
+        printError(u"Another sb-server archive command is running on this database. Try again when "
+                   u"it has finished."_s);
         return exit_codes::failed;
     }
     const services::AuditLog auditLog;
@@ -121,7 +121,7 @@ int runArchive(const CommandLine &line)
         return exit_codes::done;
     } catch (const storage::StorageError &fault) {
         printError(
-            u"The database failed: %1\nKeep %2 if it exists, and run the same command again."_s.arg(
+            u"Database error: %1\nKeep %2 if it exists, and run the same command again."_s.arg(
                 fault.text(), line.archiveFile));
         return exit_codes::failed;
     }

@@ -58,7 +58,8 @@ bool namesBackupFile(const CommandLine &line)
 {
     const bool isFile = !line.backupFile.isEmpty() && line.backupFile != "-"_L1;
     if (!isFile)
-        printError(u"--file must name a file, because the command reads it more than once."_s);
+        printError(
+            u"--file must be a regular file, because the command reads it more than once."_s);
     return isFile;
 }
 
@@ -97,11 +98,11 @@ int runRestore(const CommandLine &line)
             return code;
         const int code = migrateDatabase(url, appRole);
         if (code == exit_codes::done)
-            print(
-                u"If this is the right backup, start the server with the key service that it had."_s);
+            print(u"If this is the right backup, start the server with the same key service as "
+                  u"before."_s);
         else
-            printError(
-                u"The backup is restored, but not migrated. Correct the error, then run sb-server migrate --app-role ROLE."_s);
+            printError(u"The backup was restored but not migrated. Fix the error, then run "
+                       u"sb-server migrate --app-role ROLE."_s);
         return code;
     });
 }

@@ -32,7 +32,7 @@ int runCheckConfig(const CommandLine &line)
         return exit_codes::usage;
     }
     if (*service)
-        print(u"Checking the settings of the service, %1."_s.arg(line.envFile));
+        print(u"Checking the service settings in %1."_s.arg(line.envFile));
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;

@@ -139,7 +139,7 @@ QString validateOption(const Syntax &syntax, const QString &name)
     for (const auto &[flag, member] : syntax.flags)
         known.append(flag);
     if (known.isEmpty())
-        return u"The command %1 has no option %2."_s.arg(syntax.words.join(u' '),
+        return u"The %1 command has no option %2."_s.arg(syntax.words.join(u' '),
                                                          core::quoted(name));
     return core::unknownWord(u"option", name, known);
 }
@@ -150,28 +150,28 @@ Result<void> checkCombination(const Syntax &syntax, const CommandLine &line,
 {
     for (const QString &name : syntax.required) {
         if (!seen.contains(name))
-            return failure(ErrorCode::InvalidValue, u"The command %1 needs the option %2."_s.arg(
-                                                        syntax.words.join(u' '), name));
+            return failure(ErrorCode::InvalidValue,
+                           u"The %1 command requires %2."_s.arg(syntax.words.join(u' '), name));
     }
     if (line.command == Command::Serve && seen.contains(u"--env-file"_s) && line.envFile.isEmpty())
-        return failure(ErrorCode::InvalidValue, u"The option --env-file needs a value."_s);
+        return failure(ErrorCode::InvalidValue, u"--env-file requires a value."_s);
     const bool isTrial = seen.contains(u"--trial"_s);
     if (isTrial && (line.trialEmail.isEmpty() || line.trialEmail.startsWith("--"_L1) ||
                     seen.contains(u"--admin-email"_s)))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Name the administrator directly after --trial, such as: --trial ada@example.org."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"--trial must be followed by the administrator's email address, for "
+                       u"example: --trial ada@example.org."_s);
     if (isTrial && line.takesOver)
         return failure(
             ErrorCode::InvalidValue,
-            u"A trial needs a new database, so --take-over does not work with --trial."_s);
+            u"--take-over cannot be used with --trial, because a trial needs a new database."_s);
     if (line.command == Command::Init && line.passwordFromStdin && !isTrial)
         return failure(
             ErrorCode::InvalidValue,
-            u"The option --password-stdin needs --trial. Without it, init prints a password."_s);
+            u"--password-stdin requires --trial. Without --trial, init prints a password."_s);
     if (line.isConfirmed && !line.takesNewKey)
-        return failure(ErrorCode::InvalidValue,
-                       u"The option --yes needs --new-key. Without it, recover asks nothing."_s);
+        return failure(ErrorCode::InvalidValue, u"--yes requires --new-key. Without --new-key, "
+                                                u"recover does not prompt for confirmation."_s);
     return {};
 }
 
@@ -181,7 +181,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
 {
     if (arguments.isEmpty())
         return failure(ErrorCode::InvalidValue,
-                       u"A command is missing. Use %1."_s.arg(core::alternatives(commandNames())));
+                       u"No command specified. Use %1."_s.arg(core::alternatives(commandNames())));
     const Syntax *syntax = syntaxOf(arguments);
     if (!syntax)
         return failure(ErrorCode::InvalidValue,
@@ -207,7 +207,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
         if (option == syntax->options.end())
             return failure(ErrorCode::InvalidValue, validateOption(*syntax, name));
         if (!hasValue && at + 1 == arguments.size())
-            return failure(ErrorCode::InvalidValue, u"The option %1 needs a value."_s.arg(name));
+            return failure(ErrorCode::InvalidValue, u"%1 requires a value."_s.arg(name));
         line.*option->second = hasValue ? arguments[at].section(u'=', 1) : arguments[++at];
         seen.append(name);
     }
@@ -216,107 +216,108 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
     return line;
 }
 
-static const QString wholeHelp = uR"(sb-server - the server of Secret Broker
+static const QString wholeHelp = uR"(sb-server - the Secret Broker server
 
   sb-server dev --data-dir DIR [--listen ADDR:PORT] [--ready-file FILE]
-      Runs a complete server for development, with a private PostgreSQL in DIR, new
-      keys and three users. It listens on 127.0.0.1:8080 by default, and writes FILE
-      when it is ready. Ctrl+C stops it. If DATABASE_URL is set, it uses that database
-      instead.
+      Run a complete development server with a private PostgreSQL instance in DIR, new
+      keys and three users. Listens on 127.0.0.1:8080 by default and writes FILE when
+      ready. Press Ctrl+C to stop. If DATABASE_URL is set, that database is used instead.
 
   sb-server serve [--env-file FILE]
-      Runs the server. Environment variables configure it (docs/configuration.md).
-      With --env-file, the settings come from FILE instead. No file is read by default.
+      Run the server, configured through environment variables (docs/configuration.md).
+      With --env-file, settings are read from FILE instead. No file is read by default.
 
   sb-server migrate [--app-role ROLE] [--env-file FILE] [--service-user USER]
-      Updates the database at DATABASE_URL to the schema of this version. If the
-      server connects as another role than the owner of the tables, name that role
-      with --app-role. Roles that already have access keep it. Root needs no
-      DATABASE_URL if PostgreSQL runs on this machine: the command then uses the
-      service's database as the owner of its tables. Also run it after you have moved
-      the database to another PostgreSQL. It also finishes a restore.
+      Update the database at DATABASE_URL to this version's schema. If the server
+      connects as a role other than the table owner, specify that role with --app-role.
+      Roles that already have access keep it. Root does not need DATABASE_URL if
+      PostgreSQL runs on this machine: the command connects to the service's database as
+      the table owner. Also run it after moving the database to another PostgreSQL
+      instance, or to finish a restore.
 
   sb-server check-config [--env-file FILE] [--service-user USER]
-      Checks the settings, then the database, the key service and the port. The exit
-      code is 0 if `serve` would start. The settings come from the environment or, as
-      with doctor, from the service.
+      Check the settings, then the database, the key service and the port. Exits with 0
+      if `serve` would start. Settings are read from the environment or, as with doctor,
+      from the service.
 
   sb-server user add --email EMAIL [--name NAME] [--role ROLE] [--password-stdin]
                      [--env-file FILE] [--service-user USER]
-      Creates a user in the database at DATABASE_URL or, as with doctor, in that of the
-      service. Without --password-stdin, it prints a new password once, which the user
-      must change at the first login.
+      Create a user in the database at DATABASE_URL or, as with doctor, in the service's
+      database. Without --password-stdin, a new password is printed once, and the user
+      must change it at first login.
 
   sb-server doctor [--env-file FILE] [--service-user USER]
-      Checks the service, settings, certificate, database, clock, schema, overdue work,
+      Check the service, settings, certificate, database, clock, schema, overdue work,
       agents, key service, mail server, port and disks, and who can read FILE. Prints one
-      line for each check. The exit code is 1 if one fails. Root checks with the settings
-      of FILE (/etc/secret-broker/server.env) and the rights of USER (secret-broker),
-      unless the environment has a DATABASE_URL.
+      line per check and exits with 1 if any check fails. When run as root, it uses the
+      settings in FILE (/etc/secret-broker/server.env) and the permissions of USER
+      (secret-broker), unless DATABASE_URL is set in the environment.
 
   sb-server init [--database-url URL] [--admin-email EMAIL] [--env-file FILE]
                  [--database NAME] [--owner-role ROLE] [--app-role ROLE] [--take-over]
                  [--service-user USER]
-      Prepares the first start. Tests the key service of SB_KMS_*, then creates roles,
-      database, schema, secrets, the first administrator and FILE with all settings
-      (mode 0600). Asks at the terminal for missing options. URL is a connection that
-      can create roles and databases, by default PostgreSQL on this machine, where root
-      needs no password. If ROLE of the server exists, --take-over gives it a new
-      password, and other servers can no longer log in with the old one. Root tests the
-      key service as USER (secret-broker), who runs the server.
+      Prepare the server for its first start. Tests the key service configured in
+      SB_KMS_*, then creates the roles, database, schema, secrets, first administrator
+      and FILE with all settings (mode 0600). Prompts for missing options. URL is a
+      connection that can create roles and databases. It defaults to PostgreSQL on this
+      machine, where root does not need a password. If the server's ROLE already exists,
+      --take-over gives it a new password, and other servers can no longer log in with
+      the old one. When run as root, it tests the key service as USER, the account that
+      runs the server (default: secret-broker).
   sb-server init --trial EMAIL [--password-stdin]
-      Sets up a trial on this machine and starts it, with a master key in the settings
-      and plain HTTP on 127.0.0.1:8080. Asks for a password, and creates the
-      administrator EMAIL and an approver with it. If sb-agent is installed, it serves a
-      directory of files. The options above apply, except for --take-over.
+      Set up and start a trial on this machine, with a master key in the settings and
+      plain HTTP on 127.0.0.1:8080. Prompts for a password and uses it for both the
+      administrator EMAIL and an approver. If sb-agent is installed, it serves a
+      directory of files. The options above also apply, except --take-over.
 
   sb-server backup --file FILE [--env-file FILE] [--service-user USER]
-      Writes a backup of the service's database to a new file, and verifies it. Servers
-      keep running. Run it as root, or set DATABASE_URL. It needs pg_dump.
+      Back up the service's database to a new file and verify it. Servers can keep
+      running. Run it as root, or set DATABASE_URL. Requires pg_dump.
 
   sb-server restore --file FILE [--replace] [--keep-open] [--app-role ROLE]
                     [--env-file FILE] [--service-user USER]
-      Restores a backup into the service's database, migrates it, and prints the time of
-      the backup. Ends the requests, timed accesses, logins, invitations and enrolment
-      tokens that were open. Use --keep-open only if no server has run since the backup.
-      The database must be empty. With --replace, the command fills a new database, and
-      keeps the old one under another name. It connects as the owner, like migrate. If
-      you set DATABASE_URL, name the role of the server with --app-role. It needs
-      pg_restore and psql.
+      Restore a backup into the service's database, migrate it and print when the backup
+      was taken. Closes any open requests, timed access, logins, invitations and
+      enrolment tokens. Use --keep-open only if no server has run since the backup. The
+      database must be empty, unless you pass --replace, which restores into a new
+      database and keeps the old one under another name. Connects as the owner, like
+      migrate. If you set DATABASE_URL, specify the server's role with --app-role.
+      Requires pg_restore and psql.
 
   sb-server recover [--new-key [--yes]] [--env-file FILE] [--service-user USER]
-      Ends all that is open, as restore does. Run it after a point-in-time recovery or a
-      return to a snapshot, before a server starts. With --new-key, it gives up a lost
-      key of the key service, and also deletes all second factors and Argo CD servers. It
-      lists them and asks, unless you add --yes. It connects as the owner, like migrate.
+      Close all open items, as restore does. Run it after a point-in-time recovery or a
+      snapshot rollback, before starting a server. With --new-key, it stops using the
+      key service's lost key and also deletes all second factors and Argo CD servers. It
+      lists them and asks for confirmation unless you pass --yes. Connects as the owner,
+      like migrate.
 
   sb-server archive --before DATE --file FILE [--env-file FILE] [--service-user USER]
-      Moves finished requests, jobs and audit events from before DATE (2025-01-31, 0:00
-      UTC) into a new file. Verifies the file before it deletes anything, and leaves an
-      audit event with its checksum. Servers keep running. If it is interrupted, run the
-      same command again. It connects as the owner of the tables, like migrate.
+      Move finished requests, jobs and audit events from before DATE (such as 2025-01-31,
+      at 0:00 UTC) into a new file. Verifies the file before deleting anything and
+      records its checksum in an audit event. Servers can keep running. If interrupted,
+      run the same command again. Connects as the table owner, like migrate.
 
   sb-server openapi [--markdown]
-      Prints the OpenAPI 3.1 document of all routes, or the page docs/api.md. Needs no
-      database and no settings.
+      Print the OpenAPI 3.1 document for all routes, or the docs/api.md page. Does not
+      need a database or any settings.
 
   sb-server webhook-secret --url URL [--env-file FILE] [--service-user USER]
-      Prints the secret with which the receiver at URL verifies webhooks. URL is
-      written as in the workflow, and each receiver has its own secret. It follows from
-      SB_WEBHOOK_SECRET, which comes from the environment or, as with doctor, from the
+      Print the secret that the receiver at URL uses to verify webhooks. Enter URL as it
+      appears in the workflow. Each receiver has its own secret, derived from
+      SB_WEBHOOK_SECRET, which is read from the environment or, as with doctor, from the
       service.
 
   sb-server move-identities --from URL [--env-file FILE] [--service-user USER]
-      Run this after the address of the identity provider has changed. Accounts that
-      are linked to URL, the old SB_OIDC_ISSUER, are then linked to the current one. The
-      settings come from the environment or, as with doctor, from the service.
+      Relink accounts from URL, the old SB_OIDC_ISSUER, to the current one. Run this
+      after the identity provider's URL changes. Settings are read from the environment
+      or, as with doctor, from the service.
 
   sb-server --version | --help
 
-Exit codes: 0 success; 1 failure that may end without a change of the settings, such as a
-missing file or an unreachable database; 2 invalid command line or settings; 78 the
-server rejected a setting when it used it, such as the PIN of an HSM, a key that does not
-match the database, or the first administrator. After 2 and 78, a restart does not help.
+Exit codes: 0 success; 1 failure that may clear up without changing the settings, such as
+a missing file or an unreachable database; 2 invalid command line or settings; 78 a
+setting failed when the server tried to use it, such as an HSM PIN, a key that does not
+match the database, or the first administrator. Restarting does not help after 2 or 78.
 )"_s;
 
 QString helpText(const QString &command)

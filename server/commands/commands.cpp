@@ -62,7 +62,7 @@ std::optional<core::Result<void>> startPatiently(Application &application,
             return started;
         if (lastMessage != started.error().message) {
             lastMessage = started.error().message;
-            printError(u"The start waits for the key service. "_s + lastMessage);
+            printError(u"Waiting for the key service before starting. "_s + lastMessage);
         }
         notifier.extendTimeout(restOfStartTime);
         QTimer::singleShot(std::chrono::seconds(1), &pause, &QEventLoop::quit);
@@ -180,9 +180,8 @@ int runServe(const CommandLine &line)
             return exitCodeBeforeServing(core::failure(ignored));
         }
         if (!ignored->isEmpty())
-            printError(
-                u"warning: Ignoring %1 from the environment, because the settings come from %2."_s
-                    .arg(core::enumeration(*ignored), line.envFile));
+            printError(u"warning: Ignoring %1 from the environment because the settings are read "
+                       u"from %2."_s.arg(core::enumeration(*ignored), line.envFile));
     }
     auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
@@ -192,7 +191,7 @@ int runServe(const CommandLine &line)
     installLog(config->logLevel);
     if (!raiseFileLimit(config->maxConnections))
         printError(
-            u"warning: The limit for open files (ulimit -n) is too low for SB_MAX_CONNECTIONS."_s);
+            u"warning: The open file limit (ulimit -n) is too low for SB_MAX_CONNECTIONS."_s);
     process::ProcessSignals signals_;
     process::ServiceNotifier notifier;
     notifier.setStopTime(config->drainDelay + config->shutdownGrace + lastStepsTime);
@@ -251,8 +250,7 @@ int runUserAdd(const CommandLine &line)
         printError(core::textOf(added.error()));
         return exit_codes::failed;
     }
-    print(u"Created %1 with the ID %2."_s.arg(added->email,
-                                              added->id.toString(QUuid::WithoutBraces)));
+    print(u"Created %1 with ID %2."_s.arg(added->email, added->id.toString(QUuid::WithoutBraces)));
     if (!line.passwordFromStdin)
         print(u"Password, shown once, to be changed at the first login: "_s +
               QString::fromLatin1(user.password.view().data(),

@@ -38,14 +38,12 @@ bool checkSchema(CheckReport &report, const storage::Database &database, Missing
         return true;
     case storage::SchemaFit::Behind:
         if (missing == MissingMigrations::Awaited && migrator.mayMigrate())
-            report.warn(
-                u"schema"_s,
-                u"Migrations are missing. The server runs them when it starts, or run them now: "
-                "sb-server migrate"_s);
+            report.warn(u"schema"_s, u"Migrations are pending. The server will apply them at "
+                                     u"startup, or you can run them now: sb-server migrate"_s);
         else if (!state.fault.isEmpty())
             report.bad(u"schema"_s, state.fault);
         else
-            report.bad(u"schema"_s, u"Migrations are missing. Run: sb-server migrate"_s);
+            report.bad(u"schema"_s, u"Migrations are pending. Run: sb-server migrate"_s);
         return false;
     case storage::SchemaFit::Foreign:
         break;
@@ -82,18 +80,18 @@ void checkReplication(CheckReport &report, const storage::Database &database)
         SELECT EXISTS (SELECT FROM pg_stat_replication) OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical') AS has_replica,
                current_setting('synchronous_standby_names') <> '' AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS waits)"_s;
     if (isCommitStuck(database))
-        report.bad(
-            u"replication"_s,
-            u"Commits wait for a standby, so nobody can log in, request, vote or reveal. Start a standby that synchronous_standby_names allows."_s);
+        report.bad(u"replication"_s, u"Database commits are waiting for a standby server, so no "
+                                     u"one can log in, create requests, vote or reveal values. "
+                                     u"Start a standby that matches synchronous_standby_names."_s);
     Transaction tx(database.connection(), storage::Access::OneSelect);
     const auto row = tx.queryRow(sql).value();
     const bool hasSeveralHosts =
         storage::conninfoValue(database.options().url, u"host"_s).contains(u',');
     if (!row.flag("waits"_L1) && (hasSeveralHosts || row.flag("has_replica"_L1)))
-        report.warn(u"replication"_s,
-                    u"The database does not wait for a replica. After a failover, an old value can "
-                    "overwrite a newer one. Set synchronous_standby_names, with "
-                    "synchronous_commit = on."_s);
+        report.warn(
+            u"replication"_s,
+            u"Replication is not synchronous, so an old value could overwrite a newer one after a "
+            u"failover. Set synchronous_standby_names and synchronous_commit = on."_s);
 }
 
 /// Checks that all servers of this database accept each other's logins.
@@ -107,10 +105,9 @@ void checkSigning(CheckReport &report, const config::ServerConfig &config,
         tx, key.ofSigningSecrets(config.jwtSecret, config.jwtSecretPrevious));
     tx.commit();
     if (isAnother)
-        report.bad(
-            u"logins"_s,
-            u"Another server of this database has a different SB_JWT_SECRET, so the servers reject "
-            "each other’s logins. Set the same value everywhere and restart the servers."_s);
+        report.bad(u"logins"_s, u"Another server using this database has a different "
+                                u"SB_JWT_SECRET, so a login on one server is not valid on the "
+                                u"other. Set the same value on all servers and restart them."_s);
     else
         report.good(u"logins"_s, u"all servers have the same SB_JWT_SECRET"_s);
 }
@@ -132,7 +129,7 @@ bool checkDatabase(CheckReport &report, const storage::Database &database,
         report.bad(u"database"_s, u"is read-only"_s);
     else if (row.text("encoding"_L1) != u"UTF8"_s)
         report.bad(u"database"_s,
-                   u"has the encoding %1. Restore a backup into a database with UTF8."_s.arg(
+                   u"uses the %1 encoding. Restore a backup into a UTF8 database."_s.arg(
                        row.text("encoding"_L1)));
     else
         report.good(u"database"_s, u"PostgreSQL "_s + row.text("version"_L1));
@@ -162,7 +159,7 @@ void checkKeyService(CheckReport &report, const config::ServerConfig &config,
         report.bad(u"kms"_s, error.internal.isEmpty() ? error.message : error.internal);
         return;
     }
-    report.good(u"kms"_s, u"encrypts and decrypts with the key "_s + (*kms)->currentKeyId());
+    report.good(u"kms"_s, u"can encrypt and decrypt with key "_s + (*kms)->currentKeyId());
     if (!database)
         return;
     Transaction tx(database->connection(), storage::Access::ReadOnly);
@@ -207,31 +204,29 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
     }
     if (*refusal == QAbstractSocket::SocketAccessError && address.port < firstFreePort) {
         if (service && service->mayTakeLowPorts)
-            report.good(u"listener"_s, place + u" is below 1024, which the service unit allows"_s);
+            report.good(u"listener"_s,
+                        place + u" uses a port below 1024, which the service unit allows"_s);
         else
-            report.bad(
-                u"listener"_s,
-                place +
-                    u" is not available: the service may not use ports below 1024. Choose another "
-                    "port, such as API_ADDR=:8443, and forward this one to it with a proxy or "
-                    "firewall."_s);
+            report.bad(u"listener"_s,
+                       place + u" is not available: the service is not allowed to use ports below "
+                               u"1024. Choose another port, such as API_ADDR=:8443, and forward "
+                               u"traffic to it with a proxy or firewall."_s);
         return;
     }
     if (*refusal != QAbstractSocket::AddressInUseError) {
-        report.bad(u"listener"_s, place + u" is not an address of this machine"_s);
+        report.bad(u"listener"_s, place + u" is not an address on this machine"_s);
         return;
     }
     const auto holder = holderOf(address.port);
     if (!holder)
-        report.warn(
-            u"listener"_s,
-            place + u" is in use, by this server or another program. Run this as root to see by "
-                    "which."_s);
+        report.warn(u"listener"_s, place + u" is in use by this server or another program. Run "
+                                           u"this as root to find out which."_s);
     else if (service ? holder->pid == service->mainPid : holder->program == "sb-server"_L1)
-        report.good(u"listener"_s, place + u" is used by the server"_s);
+        report.good(u"listener"_s, place + u" is in use by the server"_s);
     else
-        report.bad(u"listener"_s,
-                   u"%1 is used by %2 (process %3)"_s.arg(place, holder->program).arg(holder->pid));
+        report.bad(
+            u"listener"_s,
+            u"%1 is in use by %2 (process %3)"_s.arg(place, holder->program).arg(holder->pid));
 }
 
 } // namespace sb::app

@@ -31,7 +31,7 @@ std::optional<config::ServerConfig> devConfiguration(const CommandLine &line)
         const QString text = line.listen.isEmpty() ? u"127.0.0.1:8080"_s : line.listen;
         const auto address = process::listenAddressFromText(text);
         if (!address) {
-            printError(u"--listen must have the form ADDRESS:PORT, not “%1”."_s.arg(text));
+            printError(u"--listen must be in the form ADDRESS:PORT, not “%1”."_s.arg(text));
             return std::nullopt;
         }
         config->listen = *address;
@@ -53,7 +53,7 @@ void printReady(const QString &url, const std::vector<SeededUser> &users)
                       .arg(user.email, -30)
                       .arg(user.password));
     }
-    print(u"Press Ctrl+C to stop it."_s);
+    print(u"Press Ctrl+C to stop."_s);
 }
 
 Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const QString &readyFile)
@@ -62,8 +62,9 @@ Result<void> prepare(DevInstance &instance, config::ServerConfig &config, const 
         return opened;
     // A process that waits for this file must not read the one of an earlier run.
     if (QFile::exists(readyFile) && !QFile::remove(readyFile))
-        return core::failure(core::ErrorCode::WrongState,
-                             u"%1 is from an earlier run and cannot be deleted."_s.arg(readyFile));
+        return core::failure(
+            core::ErrorCode::WrongState,
+            u"%1 is left over from an earlier run and cannot be deleted."_s.arg(readyFile));
     if (const auto keys = instance.provideKeys(config); !keys)
         return keys;
     if (config.databaseUrl.isEmpty())
@@ -77,7 +78,7 @@ int runDev(const CommandLine &line)
 {
     // With too few files, PostgreSQL would retry for a minute without an error message.
     if (!raiseFileLimit(0)) {
-        printError(u"The limit for open files (ulimit -n) must be at least 256."_s);
+        printError(u"The open file limit (ulimit -n) must be at least 256."_s);
         return exit_codes::failed;
     }
     auto config = devConfiguration(line);

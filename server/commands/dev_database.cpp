@@ -26,7 +26,7 @@ bool askToAddTables()
     sigset_t blocked;
     ::sigemptyset(&none);
     ::pthread_sigmask(SIG_SETMASK, &none, &blocked);
-    std::fputs("Add the tables of Secret Broker to it? [y/N] ", stderr);
+    std::fputs("Add Secret Broker's tables to it? [y/N] ", stderr);
     const QString typedAnswer = QTextStream(stdin).readLine().trimmed().toLower();
     ::pthread_sigmask(SIG_SETMASK, &blocked, nullptr);
     return typedAnswer == "y"_L1 || typedAnswer == "yes"_L1;
@@ -38,16 +38,16 @@ bool confirmDevDatabase(const QString &url)
 {
     const storage::DatabaseSummary found = storage::summaryOf(storage::Database({.url = url}));
     const QString host = storage::conninfoValue(url, u"host"_s);
-    printError(
-        u"Using the database %1%2, because %3 is set. Unset it for a private database."_s.arg(
-            core::quoted(found.name), host.isEmpty() ? QString() : QString(u" at "_s + host),
-            qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? u"DATABASE_URL"_s
-                                                             : u"DATABASE_URL_FILE"_s));
+    printError(u"Using database %1%2 because %3 is set. Unset it to use a private database."_s.arg(
+        core::quoted(found.name), host.isEmpty() ? QString() : QString(u" at "_s + host),
+        qEnvironmentVariableIsEmpty("DATABASE_URL_FILE") ? u"DATABASE_URL"_s
+                                                         : u"DATABASE_URL_FILE"_s));
     if (!found.hasOnlyForeignTables)
         return true;
-    const QString warning = u"warning: This database has tables of another application."_s;
+    const QString warning = u"warning: This database contains another application's tables."_s;
     if (::isatty(STDIN_FILENO) == 0 || ::isatty(STDERR_FILENO) == 0) {
-        printError(warning + u" The server adds its own tables, which stay after it ends."_s);
+        printError(warning +
+                   u" The server will add its own tables, which will remain after it exits."_s);
         return true;
     }
     printError(warning);

@@ -38,7 +38,7 @@ Result<void> DevInstance::open()
         return made;
     if (!m_lock.tryLock())
         return failure(ErrorCode::Conflict,
-                       u"Another sb-server uses the directory %1."_s.arg(m_directory));
+                       u"Another sb-server is using the directory %1."_s.arg(m_directory));
     return core::makePrivateDirectory(m_directory + u"/keys"_s);
 }
 
@@ -47,7 +47,8 @@ Result<SecretBytes> DevInstance::keyFile(const QString &name)
     const QString path = m_directory + u"/keys/"_s + name;
     auto known = core::readPrivateFile(path);
     if (known && known->size() != keyBytes)
-        return failure(ErrorCode::InvalidValue, u"The key file %1 must have 32 bytes."_s.arg(path));
+        return failure(ErrorCode::InvalidValue,
+                       u"The key file %1 must be exactly 32 bytes."_s.arg(path));
     if (known || known.error().code != ErrorCode::NotFound)
         return known;
     SecretBytes made = m_random.bytes(keyBytes);

@@ -82,9 +82,8 @@ void checkIdentityProvider(CheckReport &report, const config::ServerConfig &conf
                             .nonce = "sb-server-doctor",
                             .challenge = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"});
     if (known)
-        report.good(
-            u"login"_s,
-            u"the identity provider answers. Only a login shows whether the client secret is right"_s);
+        report.good(u"login"_s, u"the identity provider is responding. The client secret can only "
+                                u"be verified by logging in"_s);
     else
         report.bad(u"login"_s, known.error().message);
 }
@@ -95,11 +94,10 @@ void checkMailServer(CheckReport &report, const config::ServerConfig &config)
     if (mail.url.isEmpty())
         return;
     if (const auto works = notify::Notifier(notifierSettings(config)).checkMailServer())
-        report.good(u"mail"_s, u"the mail server accepts the sender "_s + mail.from);
+        report.good(u"mail"_s, u"the mail server accepts email from "_s + mail.from);
     else
-        report.bad(u"mail"_s,
-                   u"No mail can be sent through %1. Check SB_SMTP_*. The error: %2"_s.arg(
-                       mail.url.host(), works.error().message));
+        report.bad(u"mail"_s, u"Cannot send email through %1. Check SB_SMTP_*. Error: %2"_s.arg(
+                                  mail.url.host(), works.error().message));
 }
 
 void checkMessages(CheckReport &report, const storage::Database &database)
@@ -108,17 +106,16 @@ void checkMessages(CheckReport &report, const storage::Database &database)
     const auto failed = storage::overdue_work::failedMessages(tx);
     tx.commit();
     if (failed.empty())
-        report.good(u"messages"_s,
-                    u"none waits for another attempt, or was given up in the last day"_s);
+        report.good(u"messages"_s, u"none awaiting a retry, and none abandoned in the last day"_s);
     for (const storage::FailedMessages &messages : failed) {
         const QString receiver =
             messages.receiver == "email"_L1 ? u"the mail server"_s : messages.receiver;
         const QString outcome = messages.areGivenUp
-                                    ? u"failed in the last day, and will not be tried again"_s
-                                    : u"failed, and will be tried again"_s;
+                                    ? u"failed in the last day and will not be retried"_s
+                                    : u"failed and will be retried"_s;
         report.warn(u"messages"_s,
-                    u"%1 for %2 %3. The error: %4"_s.arg(QString::number(messages.count), receiver,
-                                                         outcome, messages.fault));
+                    u"%1 for %2 %3. Error: %4"_s.arg(QString::number(messages.count), receiver,
+                                                     outcome, messages.fault));
     }
 }
 
@@ -127,9 +124,9 @@ void checkVaultToken(CheckReport &report, const config::KmsSettings &keys)
     if (keys.backend == config::KmsBackend::VaultTransit &&
         kms::VaultTransitKms(keys.vault.clone()).hasRootToken())
         report.bad(u"kms token"_s,
-                   u"The token in SB_KMS_VAULT_TOKEN%1 has the policy “root”, so this machine can "
-                   "read all of Vault. Replace it with one that may only use the transit key. See "
-                   "“The key service” in docs/tutorial.md."_s.arg(
+                   u"The token in SB_KMS_VAULT_TOKEN%1 has the “root” policy, so this machine can "
+                   u"read everything in Vault. Replace it with a token that can only use the "
+                   u"transit key. See “The key service” in docs/tutorial.md."_s.arg(
                        keys.vault.login.tokenFile.isEmpty() ? QString() : u"_FILE"_s));
 }
 
@@ -145,20 +142,21 @@ void checkAgents(CheckReport &report, const storage::Database &database)
     tx.commit();
     const int all = agents.active + agents.stale + agents.neverConnected;
     if (agents.stale > 0)
-        report.warn(
-            u"agents"_s,
-            u"%1 of %2 are offline. “sbctl agent list” shows which."_s.arg(agents.stale).arg(all));
-    if (agents.neverConnected > 0)
-        report.warn(u"agents"_s, u"%1 of %2 have never connected. “sbctl agent list” shows which."_s
-                                     .arg(agents.neverConnected)
+        report.warn(u"agents"_s, u"%1 of %2 are offline. Run “sbctl agent list” to see which."_s
+                                     .arg(agents.stale)
                                      .arg(all));
+    if (agents.neverConnected > 0)
+        report.warn(u"agents"_s,
+                    u"%1 of %2 have never connected. Run “sbctl agent list” to see which."_s
+                        .arg(agents.neverConnected)
+                        .arg(all));
     if (agents.active == all)
         report.good(u"agents"_s, all == 0 ? u"none yet"_s : u"%1 online"_s.arg(all));
     if (const qint64 waiting = row.integer("waiting"_L1); waiting > 0)
-        report.warn(
-            u"agents"_s,
-            u"%1 jobs have waited for an agent for more than a minute. Check that an online agent "
-            "serves their store. “sbctl job list --status queued” shows the jobs."_s.arg(waiting));
+        report.warn(u"agents"_s,
+                    u"%1 been waiting for an agent for over a minute. Check that each store has an "
+                    u"agent online. Run “sbctl job list --status queued” for details."_s.arg(
+                        waiting == 1 ? u"1 job has"_s : u"%1 jobs have"_s.arg(waiting)));
 }
 
 void checkStoreNames(CheckReport &report, const storage::Database &database)
@@ -215,8 +213,9 @@ void checkSweepers(CheckReport &report, const config::ServerConfig &config,
     else
         report.bad(
             u"sweepers"_s,
-            u"Overdue for more than %1 minutes: requests %2, values %3, notifications %4. Either "
-            "no server is running, or its log has the cause."_s.arg(seconds.count() / 60)
+            u"Some background tasks are more than %1 minutes overdue (requests: %2, values: %3, "
+            u"notifications: %4). Make sure a server is running, and check its log for the cause."_s
+                .arg(seconds.count() / 60)
                 .arg(overdue.requests)
                 .arg(overdue.wraps)
                 .arg(overdue.notifications));
@@ -231,7 +230,7 @@ void checkHeldEvents(CheckReport &report, const storage::Database &database)
     if (held)
         report.warn(
             u"audit trail"_s,
-            u"Events are held back from exports and live updates for more than 5 minutes. "_s +
+            u"Events have been held back from exports and live updates for more than 5 minutes. "_s +
                 storage::audit_stream::whyHeldBack);
 }
 
@@ -246,18 +245,19 @@ void checkRuleSettings(CheckReport &report, const config::ServerConfig &config,
     for (const api::Workflow &workflow : workflows) {
         if (!config.notifications.mail.url.isEmpty() && workflow.enabled &&
             workflow.minApprovers > 0 && workflow.notificationChannels.isEmpty())
-            report.warn(
-                u"workflows"_s,
-                u"The workflow %1 tells nobody of its requests. For mails, give it the "
-                "channels email:approvers and email:requester."_s.arg(core::quoted(workflow.name)));
+            report.warn(u"workflows"_s,
+                        u"The workflow %1 does not notify anyone about its requests. To send "
+                        u"emails, add the channels email:approvers and email:requester."_s.arg(
+                            core::quoted(workflow.name)));
     }
     const auto isProduction = [](const api::Environment &environment) {
         return environment.type == api::EnvironmentType::Prod;
     };
     if (config.adminFreshLogin.count() == 0 && std::ranges::any_of(environments, isProduction))
-        report.warn(u"fresh login"_s,
-                    u"An administrator's stolen login is enough to change the rules of production. "
-                    "Set SB_ADMIN_FRESH_LOGIN=15m, unless pipelines apply your configuration."_s);
+        report.warn(
+            u"fresh login"_s,
+            u"Anyone who steals an administrator's session could change production rules. Set "
+            u"SB_ADMIN_FRESH_LOGIN=15m, unless you apply your configuration from a pipeline."_s);
 }
 
 /// Returns the data directory of a database on this machine, or an empty string for a remote one.
@@ -284,7 +284,8 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
     if (!QFile::exists(databaseFiles))
         unseen = u". The database’s disk was not checked"_s;
     else if (databaseFiles == usualDatabaseFiles)
-        unseen = u". The database’s disk was checked only if it is that of "_s + databaseFiles;
+        unseen = u". The database’s disk was not checked unless it is the one containing "_s +
+                 databaseFiles;
     QSet<quint64> seen;
     for (const QString &place : places) {
         const QByteArray path = QFile::encodeName(place);
@@ -299,7 +300,7 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
         };
         const double space = part(facts.f_bavail, facts.f_blocks);
         const double files = part(facts.f_favail, facts.f_files);
-        const QString text = u"%1: %2 % of the space and %3 % of the files are free"_s.arg(place)
+        const QString text = u"%1: %2% of space and %3% of inodes free"_s.arg(place)
                                  .arg(space * 100, 0, 'f', 0)
                                  .arg(files * 100, 0, 'f', 0) +
                              std::exchange(unseen, {});
@@ -319,10 +320,11 @@ void checkSettingsFile(CheckReport &report, const QString &path)
         return;
     const int mode = static_cast<int>(facts.st_mode & 07777);
     if ((mode & ~maxSettingsMode) != 0)
-        report.bad(u"settings"_s, u"%1 has secrets, but its mode is %2. Run: chmod 0640 %1"_s.arg(
-                                      path, u'0' + QString::number(mode, 8)));
+        report.bad(u"settings"_s,
+                   u"%1 contains secrets, but its mode is %2. Run: chmod 0640 %1"_s.arg(
+                       path, u'0' + QString::number(mode, 8)));
     else
-        report.good(u"settings"_s, path + u" is closed to other users"_s);
+        report.good(u"settings"_s, path + u" is not accessible to other users"_s);
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return;
@@ -336,21 +338,19 @@ void checkSettingsFile(CheckReport &report, const QString &path)
     for (const QString &name : namesThatAreNone(content)) {
         if (name.startsWith(QChar(QChar::ByteOrderMark))) {
             report.bad(u"settings"_s,
-                       u"%1 begins with a byte order mark, so systemd ignores its first line. Save "
-                       "it as UTF-8 without this mark."_s.arg(path));
+                       u"%1 starts with a byte order mark, so systemd ignores its first line. Save "
+                       u"it as UTF-8 without a byte order mark."_s.arg(path));
             continue;
         }
         report.bad(
             u"settings"_s,
-            u"%1: systemd ignores the line “%2=…” and writes it to its journal with the value. "
-            "Write only NAME=value. If the value is a secret, replace it."_s.arg(path, name));
+            u"%1: systemd ignores the line “%2=…” and logs it to the journal, including the value. "
+            u"Use the form NAME=value. If the value is a secret, replace it."_s.arg(path, name));
     }
     for (const qsizetype number : openComments(content))
-        report.warn(
-            u"settings"_s,
-            u"Line %1 of %2 is a comment that ends with a backslash. systemd before version 254 "
-            "ignores the next line, too."_s.arg(number)
-                .arg(path));
+        report.warn(u"settings"_s, u"Line %1 of %2 is a comment that ends with a backslash. Before "
+                                   u"version 254, systemd also ignores the next line."_s.arg(number)
+                                       .arg(path));
 }
 
 void checkEnvironment(CheckReport &report, const config::ServerConfig &config)
@@ -358,9 +358,10 @@ void checkEnvironment(CheckReport &report, const config::ServerConfig &config)
     if (config.environment == config::Environment::Production)
         return;
     report.warn(u"production"_s,
-                u"SB_ENV=dev accepts unsafe settings. Remove it, unless this is a trial."_s);
+                u"SB_ENV=dev allows unsafe settings. Remove it unless this is a trial."_s);
     for (const QString &refusal : config::refusalsOfProduction(config))
-        report.warn(u"production"_s, u"Production would not start: "_s + refusal);
+        report.warn(u"production"_s,
+                    u"The server would refuse to start in production: "_s + refusal);
 }
 
 /// Returns whether the other checks can run with this configuration.

@@ -40,18 +40,18 @@ constexpr std::size_t jwtSecretBytes = 48;
 constexpr qint64 maxLineSize = 4096;
 
 const QString startOfTrial =
-    u"To start an earlier trial: systemctl enable --now sb-server sb-agent"_s;
+    u"To start an existing trial, run: systemctl enable --now sb-server sb-agent"_s;
 /// What init finds may be in production, and the end of a trial deletes it.
 const QString besideEarlierData =
-    u"If that is a server in use, run the trial on another machine. If it is an earlier trial,\n"
-    "see “Ending the trial” in docs/install.md, which deletes its data."_s;
+    u"If that server is in use, run the trial on another machine. If it is an earlier "
+    u"trial,\nfollow “Ending the trial” in docs/install.md to delete its data."_s;
 
 /// Asks at the terminal. Returns an empty string without one.
 QString askForEmail()
 {
     if (::isatty(STDIN_FILENO) == 0)
         return {};
-    std::fputs("E-mail address of the first administrator: ", stdout);
+    std::fputs("Email address for the first administrator: ", stdout);
     std::fflush(stdout);
     QFile input;
     return input.open(stdin, QIODevice::ReadOnly)
@@ -70,13 +70,13 @@ Result<QByteArray> contentBefore(const CommandLine &line)
         return QByteArray();
     if (!file.open(QIODevice::ReadOnly))
         return failure(ErrorCode::Unavailable,
-                       u"%1 cannot be read: %2. Run this as root."_s.arg(path, file.errorString()));
+                       u"Cannot read %1: %2. Run this as root."_s.arg(path, file.errorString()));
     QByteArray content = viewOf(codec::plainBytes(file.readAll())).toByteArray();
     const auto known = settingsIn(content);
     if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
         return failure(ErrorCode::Conflict,
-                       path + u" already has settings. "_s +
-                           (line.trialEmail.isEmpty() ? u"Move it away first."_s
+                       path + u" already contains settings. "_s +
+                           (line.trialEmail.isEmpty() ? u"Move or rename it first."_s
                                                       : besideEarlierData + u'\n' + startOfTrial));
     if (!content.isEmpty() && !content.endsWith('\n'))
         content += '\n';
@@ -141,7 +141,7 @@ Result<void> checkKeys(const config::ServerConfig &config)
                        u"SB_KMS_BACKEND: "_s + (works.error().internal.isEmpty()
                                                     ? works.error().message
                                                     : works.error().internal));
-    print(u"ok: the key service encrypts and decrypts"_s);
+    print(u"ok: the key service can encrypt and decrypt"_s);
     return {};
 }
 
@@ -155,7 +155,7 @@ bool isFit(const config::ServerConfig &config)
         if (refusal.startsWith("DATABASE_URL"_L1) || refusal.startsWith("SB_JWT_SECRET"_L1))
             continue;
         if (refusal.startsWith("API_ADDR"_L1) || refusal.startsWith("SB_METRICS_ADDR"_L1)) {
-            print(u"To do before the start: "_s + refusal);
+            print(u"Before you start the server: "_s + refusal);
             continue;
         }
         printError(refusal);
@@ -163,10 +163,10 @@ bool isFit(const config::ServerConfig &config)
     }
     if (config.kms.backend == config::KmsBackend::AwsKms &&
         !qEnvironmentVariableIsEmpty("AWS_SESSION_TOKEN")) {
-        printError(
-            u"AWS_SESSION_TOKEN belongs to credentials that expire within hours. Then the server "
-            "cannot use its key service. Unset AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and "
-            "AWS_SESSION_TOKEN, and give the server a role of its machine or permanent keys."_s);
+        printError(u"AWS_SESSION_TOKEN is set, so these credentials are temporary. When they "
+                   u"expire in a few hours, the server will lose access to its key service. Unset "
+                   u"AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, and give the "
+                   u"server an instance role or permanent keys."_s);
         isFit = false;
     }
     return isFit;
@@ -186,8 +186,7 @@ int checkSettings(const QString &serviceUser)
     if (config && keys)
         return exit_codes::done;
     if (service.isAnother())
-        printError(
-            u"The settings were tested as the user %1, who runs the service."_s.arg(serviceUser));
+        printError(u"The settings were tested as the service user, %1."_s.arg(serviceUser));
     return config ? exit_codes::failed : exit_codes::usage;
 }
 
@@ -202,11 +201,11 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
         return failure(ErrorCode::Unavailable, fault);
     if (storage::unfinishedTrialOf(maintenance, line.appRole) == line.databaseName) {
         if (line.trialEmail.isEmpty())
-            return failure(
-                ErrorCode::Conflict,
-                u"The database “%1” is from an interrupted trial, and may have its "
-                "accounts. Nothing was changed.\n%2"_s.arg(line.databaseName, besideEarlierData));
-        print(u"An earlier run was interrupted. This one continues it."_s);
+            return failure(ErrorCode::Conflict,
+                           u"The database “%1” is left over from an interrupted trial and may "
+                           u"still contain its accounts. Nothing was changed.\n%2"_s.arg(
+                               line.databaseName, besideEarlierData));
+        print(u"Resuming an interrupted run."_s);
         return {};
     }
     // The database may be a real one, which must not get the accounts of a trial.
@@ -219,10 +218,10 @@ Result<void> checkCluster(const QString &maintenanceUrl, const CommandLine &line
     if (line.takesOver || !storage::hasRole(maintenance, line.appRole))
         return {};
     return failure(ErrorCode::Conflict, uR"(The role “%1” already exists. Nothing was changed.
-To continue, this command must give the role a new password, which only %2 will
-have. All servers with the old password could then no longer log in. For another server of
-the same database, copy the settings of the first one. After an interrupted init, or to
-replace all settings, add --take-over.)"_s.arg(line.appRole, line.envFile));
+Continuing would give the role a new password, stored only in %2,
+and lock out any server that uses the old one. To add another server to the same database,
+copy the first server's settings. To resume an interrupted init or replace all settings,
+add --take-over.)"_s.arg(line.appRole, line.envFile));
 }
 
 QString retryAdvice(const CommandLine &line)
@@ -259,8 +258,8 @@ Result<QString> findServerLoginUrl(const QString &maintenanceUrl, const CommandL
     }
     return failure(
         ErrorCode::Unavailable,
-        u"The role %1 of the server exists now, but cannot log in:\n%2\nNo settings were written. "
-        "Allow the role to log in with a password (pg_hba.conf), then %3"_s.arg(
+        u"The server role %1 now exists but cannot log in:\n%2\nNo settings were written. Allow "
+        u"the role to log in with a password (pg_hba.conf), then %3"_s.arg(
             line.appRole, faults.join(u'\n'), retryAdvice(line)));
 }
 
@@ -276,7 +275,7 @@ void makeSchema(const QString &maintenanceUrl, const CommandLine &line)
     const storage::Migrator migrator(owned, storage::embeddedMigrations());
     migrator.apply();
     migrator.grant(line.appRole, storage::embeddedGrants());
-    print(u"ok: the schema is current"_s);
+    print(u"ok: the schema is up to date"_s);
 }
 
 /// Creates roles, database, schema and rights. Returns the URL for the server's role.
@@ -309,13 +308,12 @@ Result<void> writeSettings(const CommandLine &line, const QByteArray &before,
     auto written = core::writePrivateFile(path, content);
     core::wipe(content);
     if (!written)
-        return failure(
-            ErrorCode::Unavailable,
-            written.error().message +
-                (line.trialEmail.isEmpty()
-                     ? u"\nThe database is prepared, but there is no administrator yet. "_s
-                     : u"\n"_s) +
-                u"Correct the error, then "_s + retryAdvice(line));
+        return failure(ErrorCode::Unavailable,
+                       written.error().message +
+                           (line.trialEmail.isEmpty()
+                                ? u"\nThe database is ready, but there is no administrator yet. "_s
+                                : u"\n"_s) +
+                           u"Fix the error, then "_s + retryAdvice(line));
     print(u"ok: the settings are in %1"_s.arg(path));
     return {};
 }
@@ -342,10 +340,10 @@ Result<QString> makeAdmin(const QString &databaseUrl, const QString &email)
 void printAdmin(const QString &email, const QString &password)
 {
     if (password.isEmpty())
-        print(u"%1 already exists and keeps the password."_s.arg(email));
+        print(u"%1 already exists. Their password was not changed."_s.arg(email));
     else
         print(u"Created the first administrator, %1.\nPassword, shown once, to be changed at the "
-              "first login: %2"_s.arg(email, password));
+              u"first login: %2"_s.arg(email, password));
 }
 
 void printNext(const CommandLine &line)
@@ -359,23 +357,24 @@ void printNext(const CommandLine &line)
         config::readEnvironment(QProcessEnvironment::systemEnvironment()).config;
     const QString address =
         config.publicUrl.isEmpty()
-            ? u"https://…, with a name of its certificate and the port of API_ADDR."_s
+            ? u"https://…, using a hostname from the certificate and the port from API_ADDR."_s
             : config.publicUrl;
     // The packaged service only reads the default file.
-    const QString start =
-        file.isEmpty() ? u"systemctl enable --now sb-server"_s
-                       : u"sb-server serve%1 (as the service's user, not as root)"_s.arg(file);
+    const QString start = file.isEmpty()
+                              ? u"systemctl enable --now sb-server"_s
+                              : u"sb-server serve%1 (as the service user, not as root)"_s.arg(file);
     QStringList steps;
     if (!config.tls && !config.tlsTerminated)
         steps << u"Set API_ADDR, SB_TLS_CERT_FILE and SB_TLS_KEY_FILE in %1."_s.arg(line.envFile);
-    steps
-        << u"sb-server doctor%1%2"_s.arg(file, user) << start
-        << u"export SB_SERVER=%1\n     Set SB_CA_FILE, too, if the system does not trust the issuer."_s
-               .arg(address)
-        << u"sbctl login %1, sbctl passwd, and sbctl login %1 with the new password"_s.arg(
-               line.email)
-        << u"Add an agent for your secret store (docs/agents.md). Without one, no request is carried out."_s
-        << u"Let your team log in, with an identity provider (docs/sign-in.md) or as local users (docs/access.md)."_s;
+    steps << u"sb-server doctor%1%2"_s.arg(file, user) << start
+          << u"export SB_SERVER=%1\n     Also set SB_CA_FILE if the system does not trust the "
+             u"issuer."_s.arg(address)
+          << u"sbctl login %1, then sbctl passwd, then sbctl login %1 with the new password"_s.arg(
+                 line.email)
+          << u"Add an agent for your secret store (docs/agents.md). Requests cannot run without "
+             u"one."_s
+          << u"Set up login for your team, with an identity provider (docs/sign-in.md) or local "
+             u"users (docs/access.md)."_s;
     print(u"\nNext steps:"_s);
     for (qsizetype at = 0; at < steps.size(); ++at)
         print(u"  %1. %2"_s.arg(QString::number(at + 1), steps[at]));
@@ -393,9 +392,9 @@ Result<void> checkAdminEmail(const QString &email)
     if (email.isEmpty())
         return failure(ErrorCode::InvalidValue, u"--admin-email is required."_s);
     if (!domain::checkEmail(email, QString()))
-        return failure(
-            ErrorCode::InvalidValue,
-            u"%1 is not an e-mail address such as ada@example.org."_s.arg(core::quoted(email)));
+        return failure(ErrorCode::InvalidValue,
+                       u"%1 is not a valid email address. Enter one like ada@example.org."_s.arg(
+                           core::quoted(email)));
     return {};
 }
 

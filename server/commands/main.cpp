@@ -110,7 +110,7 @@ int main(int argc, char *argv[])
         // The output may contain a password that is shown only once, so a failed write is an error.
         if (code != exit_codes::done || (std::fflush(stdout) == 0 && std::ferror(stdout) == 0))
             return code;
-        printError(u"Standard output could not be written, so a part of the output is lost."_s);
+        printError(u"Could not write to standard output, so some output was lost."_s);
         return exit_codes::failed;
     } catch (const sb::storage::StorageError &fault) {
         // Without an SQLSTATE the connection itself failed, so the message names the setting.

@@ -29,28 +29,27 @@ void giveRights(const Migrator &migrator, const QString &named)
     for (const QString &role : roles)
         migrator.grant(role, storage::embeddedGrants());
     if (roles.isEmpty())
-        print(u"Only the owner of the tables has access. If the server connects as another role, "
-              "name it with --app-role."_s);
+        print(u"Only the table owner has access. If the server connects as a different role, "
+              u"specify it with --app-role."_s);
     else
-        print(u"%1 has access."_s.arg(roles.join(u", "_s)));
+        print(u"Access granted to %1."_s.arg(roles.join(u", "_s)));
 }
 
 void printWhoGainsReach(const Database &database)
 {
     const QStringList grants = grantsThatGainReach(database);
     if (!grants.isEmpty())
-        print(
-            u"A role for a project or environment now also covers its secrets in KV mounts. These "
-            "grants cover more secrets than before:\n  "_s +
-            grants.join(u"\n  "_s));
+        print(u"A role granted for a project or environment now also covers its secrets in KV "
+              u"mounts. These grants cover more secrets than before:\n  "_s +
+              grants.join(u"\n  "_s));
     const QStringList rules = rulesThatGainByDefaultMounts(database);
     if (!rules.isEmpty())
-        print(
-            u"Once the agents of a Vault store report their default mount, a request that names it "
-            "and one without a mount count as the same. So a rule for that mount also applies to "
-            "requests without one, and a grant without kv_mount also covers that mount. These may "
-            "gain reach, and “sbctl policy lint” will name those that have:\n  "_s +
-            rules.join(u"\n  "_s));
+        print(u"Once a Vault store's agents report their default mount, requests for that mount "
+              u"and requests without a mount are treated the same. A rule for that mount will then "
+              u"also apply to requests without one, and a grant without kv_mount will also cover "
+              u"that mount. The following may cover more than before (run “sbctl policy lint” to "
+              u"see which ones do):\n  "_s +
+              rules.join(u"\n  "_s));
 }
 
 /// Returns whether the service's role may migrate, or finds nothing to do.
@@ -68,13 +67,14 @@ QString refusalToCreateTables(const Database &database, const Migrator &migrator
 {
     const storage::ConnectedRole role = storage::connectedRole(database);
     if (role.schema != "public"_L1)
-        return u"The tables must be in the schema “public”, but the search_path of the role “%1” "
-               "does not lead there. Set it to public, for this role and for the server's role."_s
-                   .arg(role.name);
+        return u"The tables must be in the “public” schema, but the search_path of role “%1” does "
+               u"not resolve to it. Set search_path to public for both this role and the server's "
+               u"role."_s.arg(role.name);
     if (!migrator.mayMigrate())
-        return u"The role “%1” may not create tables in the schema “public”. Migrate with a role "
-               "that owns the database. ALTER DATABASE … OWNER TO … gives the ownership, "
-               "and GRANT ALL does not. The server's own role must own nothing."_s.arg(role.name);
+        return u"The role “%1” is not allowed to create tables in the “public” schema. Migrate "
+               u"with a role that owns the database. To transfer ownership, use ALTER DATABASE … "
+               u"OWNER TO … (GRANT ALL is not enough). The server's own role must not own "
+               u"anything."_s.arg(role.name);
     return {};
 }
 
@@ -87,8 +87,8 @@ bool lacksSchemaGrant(const Database &database)
     const QString grant =
         role.isOwner ? storage::missingSchemaGrant(database, role.name) : QString();
     if (!grant.isEmpty())
-        printError(u"The owner of the database may not create tables in it. Run this in that "
-                   "database as PostgreSQL’s administrator, then try again:\n  %1;"_s.arg(grant));
+        printError(u"The database owner is not allowed to create tables. Run this in that database "
+                   u"as a PostgreSQL administrator, then try again:\n  %1;"_s.arg(grant));
     return !grant.isEmpty();
 }
 
@@ -97,7 +97,7 @@ int migrateDatabase(const QString &url, const QString &appRole)
     const Database database({.url = url, .applicationName = applicationName});
     // Check this first: the server could not use a migrated schema without rights to it.
     if (!appRole.isEmpty() && !storage::hasRole(database, appRole)) {
-        printError(u"There is no role “%1”. Nothing was changed."_s.arg(appRole));
+        printError(u"The role “%1” does not exist. Nothing was changed."_s.arg(appRole));
         return exit_codes::failed;
     }
     const Migrator migrator(database, storage::embeddedMigrations());
@@ -118,10 +118,10 @@ int migrateDatabase(const QString &url, const QString &appRole)
     printWhoGainsReach(database);
     const bool decidesStores = !hasStoresAsRows(database);
     const int applied = migrator.apply([] {
-        print(
-            u"The database was moved from another PostgreSQL. Its audit trail now continues in order."_s);
+        print(u"The database was moved from another PostgreSQL instance. New audit events will now "
+              u"be recorded in the correct order."_s);
     });
-    print(applied == 0 ? u"The schema is current."_s : u"Applied %1 migrations."_s.arg(applied));
+    print(applied == 0 ? u"The schema is up to date."_s : u"Applied %1 migrations."_s.arg(applied));
     for (const QString &note : decidesStores ? storeDecisions(database) : QStringList())
         print(note);
     for (const QString &note : applied > 0 ? agentsThatLostStores(database) : QStringList())

@@ -19,7 +19,7 @@ int runMoveIdentities(const CommandLine &line)
         return exit_codes::usage;
     const QString &issuer = config->providerLogin.client.issuer;
     if (issuer.isEmpty() || issuer == line.oldIssuer) {
-        printError(u"SB_OIDC_ISSUER must be set to the new address of the identity provider."_s);
+        printError(u"SB_OIDC_ISSUER must be set to the identity provider's new URL."_s);
         return exit_codes::usage;
     }
     const storage::Database database(
@@ -38,8 +38,8 @@ int runMoveIdentities(const CommandLine &line)
     if (done->left.isEmpty())
         return exit_codes::done;
     printError(
-        u"These accounts stay as they are, because the person has logged in at the new address "
-        "and got another account, or the account has a new link: %1. See “sbctl user link”."_s.arg(
+        u"Skipped these accounts because they were already relinked, or because their owners got a "
+        u"new account when they logged in at the new URL: %1. See “sbctl user link”."_s.arg(
             done->left.join(u", "_s)));
     return exit_codes::failed;
 }

@@ -27,10 +27,10 @@ Result<QString> administratorsUrl(const QString &served, const QString &socketDi
     const QString host = storage::conninfoValue(served, u"host"_s);
     const bool isSocket = isLocalSocket(served);
     if (!isSocket && host != "localhost"_L1 && !QHostAddress(host).isLoopback())
-        return failure(ErrorCode::Unavailable,
-                       u"The database is on another machine, and the role of the server may not do "
-                       u"this. Set DATABASE_URL to "
-                       "a connection as the owner of its tables, and run this again."_s);
+        return failure(
+            ErrorCode::Unavailable,
+            u"The database is on another machine, and the server's role is not allowed to do this. "
+            u"Set DATABASE_URL to connect as the table owner, and run this again."_s);
     std::vector<std::pair<QString, QString>> parts{
         {u"dbname"_s, storage::conninfoValue(served, u"dbname"_s)}};
     const QString directory = isSocket && !host.isEmpty() ? host : socketDirectory;

@@ -28,9 +28,8 @@ QString postgresProgram(const QString &name)
     if (newest.isEmpty())
         newest = QStandardPaths::findExecutable(name);
     if (newest.isEmpty())
-        throw ClusterError(
-            u"The PostgreSQL program %1 is not installed. On Debian, install the package "
-            "postgresql."_s.arg(name));
+        throw ClusterError(u"The PostgreSQL program %1 is not installed. On Debian, install the "
+                           u"postgresql package."_s.arg(name));
     return newest;
 }
 
@@ -42,7 +41,7 @@ std::optional<SystemUser> unprivilegedUser()
         if (const passwd *user = ::getpwnam(name))
             return SystemUser{.uid = user->pw_uid, .gid = user->pw_gid};
     }
-    throw ClusterError(u"PostgreSQL cannot run as root, and there is no user “postgres”."_s);
+    throw ClusterError(u"PostgreSQL cannot run as root, and there is no “postgres” user."_s);
 }
 
 } // namespace sb::cluster

@@ -83,13 +83,13 @@ void PrivateCluster::start()
             return;
         std::this_thread::sleep_for(200ms);
     } while (!deadline.hasExpired());
-    throw ClusterError(u"PostgreSQL does not start:\n"_s + logTail());
+    throw ClusterError(u"PostgreSQL failed to start:\n"_s + logTail());
 }
 
 void PrivateCluster::keepRunning()
 {
     QObject::connect(&m_server, &QProcess::finished, &m_server, [this] {
-        qCWarning(clusterLog, "PostgreSQL has ended and is restarted. Its log is %s",
+        qCWarning(clusterLog, "PostgreSQL exited and is being restarted. See its log: %s",
                   qUtf8Printable(m_directory + u"/log"_s));
         QTimer::singleShot(restartPause, &m_server, [this] { launch(); });
     });

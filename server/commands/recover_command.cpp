@@ -48,7 +48,7 @@ bool refusesRunningServer(const Database &database)
             return false;
         std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
-    printError(u"A server uses this database. Stop all servers, and run this again."_s);
+    printError(u"A server is using this database. Stop all servers and run this again."_s);
     return true;
 }
 
@@ -59,10 +59,11 @@ int checkRecoverable(const Database &database)
     QString fault =
         state.fault.isEmpty() ? services::unfinishedRestoreFault(database) : state.fault;
     if (fault.isEmpty() && state.fit != storage::SchemaFit::Current)
-        fault = u"Migrations are missing. Run sb-server migrate first, but start no server."_s;
+        fault = u"The database has pending migrations. Run sb-server migrate first, but do not "
+                u"start a server."_s;
     if (fault.isEmpty() && !mayRecover(database))
-        fault = u"Only the owner of the tables can do this. Set DATABASE_URL to a connection as "
-                "the owner. Root needs no DATABASE_URL if PostgreSQL runs on this machine."_s;
+        fault = u"Only the table owner can do this. Set DATABASE_URL to connect as the owner, or "
+                u"run this as root without DATABASE_URL if PostgreSQL is on this machine."_s;
     if (!fault.isEmpty())
         printError(fault);
     return !fault.isEmpty() || refusesRunningServer(database) ? exit_codes::failed
@@ -71,7 +72,7 @@ int checkRecoverable(const Database &database)
 
 void printEnded(const storage::EndedWork &ended)
 {
-    print(u"Ended all that was open: %1."_s.arg(core::enumeration(
+    print(u"Closed all open items: %1."_s.arg(core::enumeration(
         {countText(std::ssize(ended.requests), u"request"_s),
          countText(std::ssize(ended.values), u"stored value"_s),
          ended.accesses.size() == 1 ? u"1 timed access"_s
@@ -83,15 +84,14 @@ void printEnded(const storage::EndedWork &ended)
 void printRecovered(const services::Recovered &recovered)
 {
     if (!recovered.ended) {
-        print(u"Open requests and logins go on, because of --keep-open."_s);
+        print(u"Kept open requests and logins because --keep-open was specified."_s);
         return;
     }
     printEnded(*recovered.ended);
     if (recovered.lastEventAt)
-        print(
-            u"The database knows nothing after %1. What was revoked since then works again. Follow "
-            "“After a restore” in docs/operations.md."_s.arg(
-                QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
+        print(u"The database has no records after %1. Anything revoked since then is active again. "
+              u"Follow “After a restore” in docs/operations.md."_s.arg(
+                  QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
 
 /// Returns which key the settings lack, and how to do without a new one. The error says why no key
@@ -102,7 +102,7 @@ core::Result<QString> findLostKey(const Database &database, const config::Server
         return core::failure(core::ErrorCode::WrongState, why);
     };
     const auto causeOf = [&](const core::Error &error) {
-        return notLost(u"The key may not be lost, because the key service has failed: "_s +
+        return notLost(u"The key service returned an error, so the key might not be lost: "_s +
                        (error.internal.isEmpty() ? error.message : error.internal));
     };
     crypto::SystemRandom random;
@@ -113,35 +113,34 @@ core::Result<QString> findLostKey(const Database &database, const config::Server
     Transaction tx(database.connection(), storage::Access::OneSelect);
     const auto stored = storage::fingerprint_keys::find(tx);
     if (!stored)
-        return notLost(u"The database has no key. A server starts with the key of its settings."_s);
+        return notLost(
+            u"The database has no key yet. The server will use the configured key when it starts."_s);
     const auto key = services::FingerprintKey::unwrap(**kms, *stored);
     if (key && !lacksKey)
-        return notLost(u"The key in the settings still decrypts this database."_s);
+        return notLost(u"The configured key can still decrypt this database."_s);
     if (key)
-        return u"Some stored values or second factors need a key that the settings lack, as after "
-               "half a rotation. If you still have its file, name it in "
-               "SB_WRAP_MASTER_KEY_PREVIOUS_FILE instead."_s;
+        return u"Some stored values or second factors require a key that is not configured, which "
+               u"can happen after an incomplete rotation. If you still have that key's file, set "
+               u"SB_WRAP_MASTER_KEY_PREVIOUS_FILE to it instead."_s;
     if (key.error().code != core::ErrorCode::InvalidValue)
         return causeOf(key.error());
     // An HSM with a fault may reject any key.
     if (const auto works = crypto::tryKms(**kms); !works)
         return causeOf(works.error());
-    return u"The key in the settings does not decrypt this database. If a setting is only "
-           u"mistyped, "
-           "correct it instead. If you have only replaced a key file, name the old one in "
-           "SB_WRAP_MASTER_KEY_PREVIOUS_FILE."_s;
+    return u"The configured key cannot decrypt this database. If the cause is a typo in a setting, "
+           u"fix that instead. If you replaced a key file, set SB_WRAP_MASTER_KEY_PREVIOUS_FILE to "
+           u"the old one."_s;
 }
 
 void printKeyLosses(const services::KeyLosses &losses)
 {
-    print(
-        u"The losses include what the key in the settings can still decrypt.\n"
-        "With a new key, you lose for good:\n"
-        "  all open requests, stored values, timed accesses, logins, invitations and enrolment tokens"_s);
+    print(u"This also discards data that the configured key can still decrypt.\nWith a new key, "
+          u"you will permanently lose:\n  all open requests, stored values, timed access, logins, "
+          u"invitations and enrolment tokens"_s);
     for (const storage::KeyUser &user : losses.secondFactors)
-        print(u"  the second factor of "_s + user.name);
+        print(u"  the second factor for "_s + user.name);
     for (const storage::KeyUser &server : losses.argocdServers)
-        print(u"  the Argo CD server %1, with its mappings"_s.arg(core::quoted(server.name)));
+        print(u"  the Argo CD server %1 and its mappings"_s.arg(core::quoted(server.name)));
 }
 
 bool isNewKeyConfirmed()
@@ -150,7 +149,7 @@ bool isNewKeyConfirmed()
         printError(u"Nothing was changed. To accept these losses, add --yes."_s);
         return false;
     }
-    std::fputs("To go on, type yes: ", stdout);
+    std::fputs("Type yes to continue: ", stdout);
     std::fflush(stdout);
     const bool isYes = QTextStream(stdin).readLine().trimmed().toLower() == "yes"_L1;
     if (!isYes)
@@ -185,7 +184,7 @@ int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSet
     if (!line.isConfirmed && (!isNewKeyConfirmed() || refusesRunningServer(database)))
         return exit_codes::failed;
     printEnded(recovery.giveUpKey(sweepers::systemCall()));
-    print(u"Start the server. It then takes the key of its settings."_s);
+    print(u"You can now start the server. It will use the configured key."_s);
     return exit_codes::done;
 }
 

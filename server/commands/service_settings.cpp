@@ -46,10 +46,9 @@ Result<std::unique_ptr<ServiceUser>> becomeService(const CommandLine &line, cons
     if (!user)
         return failure(user);
     if (!file.open(QIODevice::ReadOnly))
-        return failure(
-            ErrorCode::Unavailable,
-            u"%1 has the settings of the service and cannot be read: %2. Run this as root."_s.arg(
-                line.envFile, file.errorString()));
+        return failure(ErrorCode::Unavailable,
+                       u"Cannot read the service settings in %1: %2. Run this as root."_s.arg(
+                           line.envFile, file.errorString()));
     replaceSettings(file.readAll());
     return std::make_unique<ServiceUser>(*user);
 }

@@ -51,8 +51,8 @@ std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QStr
                            "cap_net_bind_service"_L1, Qt::CaseInsensitive)};
     const QString active = fields["ActiveState"];
     const QString since = fields["StateChangeTimestamp"];
-    const QString log = lastLogLine.isEmpty() ? u"“journalctl --unit sb-server” shows the cause."_s
-                                              : u"Last line of its log: "_s + lastLogLine;
+    const QString log = lastLogLine.isEmpty() ? u"Run “journalctl --unit sb-server” to see why."_s
+                                              : u"Last log line: "_s + lastLogLine;
     if (active == "active"_L1 || active == "reloading"_L1) {
         state.kind = Kind::Running;
         state.text = u"running since "_s + since;
@@ -62,7 +62,7 @@ std::optional<ServiceState> serviceStateFrom(const QByteArray &shown, const QStr
                                                                   fields["ExecMainStatus"], log);
     } else if (fields["SubState"] == "auto-restart"_L1 || fields["NRestarts"].toInt() > 0) {
         state.kind = Kind::Down;
-        state.text = u"does not start (%1 restarts). %2"_s.arg(fields["NRestarts"], log);
+        state.text = u"failing to start (%1 restarts). %2"_s.arg(fields["NRestarts"], log);
     } else if (active == "inactive"_L1 && fields["UnitFileState"] == "enabled"_L1) {
         // An operator stopped the service. A server that ends on its own has the state `failed`.
         state.text = u"stopped since %1. Run: systemctl start sb-server"_s.arg(since);

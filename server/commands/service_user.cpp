@@ -19,7 +19,7 @@ core::Result<QString> serviceUserFrom(const QString &named)
     if (!::getpwnam(named.toUtf8().constData()))
         return core::failure(
             core::ErrorCode::InvalidValue,
-            u"--service-user must name a user of this machine, not “%1”."_s.arg(named));
+            u"--service-user must be a user on this machine, not “%1”."_s.arg(named));
     return named;
 }
 
@@ -36,7 +36,7 @@ ServiceUser::ServiceUser(const QString &name)
     if (::getgroups(static_cast<int>(m_groups.size()), m_groups.data()) < 0 ||
         ::initgroups(login.constData(), group) != 0 || !becomeEffective(id, group))
         throw std::system_error(errno, std::generic_category(),
-                                "cannot try the settings as " + login.toStdString() +
+                                "cannot test the settings as " + login.toStdString() +
                                     " (see --service-user)");
     m_home = qgetenv("HOME");
     qputenv("HOME", home);

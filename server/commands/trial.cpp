@@ -36,7 +36,7 @@ namespace {
 const QString trialApprover = u"ben@example.org"_s;
 const QString trialAddress = u"127.0.0.1:8080"_s;
 const QString agentKeySetting = u"SB_AGENT_PRIVATE_KEY_FILE"_s;
-const QString endOfTrial = u"To begin again, see “Ending the trial” in docs/install.md."_s;
+const QString endOfTrial = u"To start over, see “Ending the trial” in docs/install.md."_s;
 constexpr std::size_t masterKeyBytes = 32;
 constexpr int passwordQuestions = 3;
 
@@ -85,8 +85,8 @@ Result<void> handOver(const QString &path, const QString &user)
                                                account->pw_gid) == 0))
         return {};
     return failure(ErrorCode::Unavailable,
-                   u"%1 cannot be given to the user %2: %3."_s.arg(
-                       path, user, account ? qt_error_string(errno) : u"there is no such user"_s));
+                   u"Cannot change the owner of %1 to %2: %3."_s.arg(
+                       path, user, account ? qt_error_string(errno) : u"no such user"_s));
 }
 
 /// Creates `state`/secrets and returns its path. The sandbox of the agent's service can write
@@ -137,8 +137,8 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     QFile file(besideSettings(line, u"agent.env"_s));
     const QString identity = besideSettings(line, u"identity.json"_s);
     if (!file.exists() || !QFileInfo::exists(programBeside(u"sb-agent"_s))) {
-        print(
-            u"No agent was created, because the package secret-broker-agent is not installed. Approved\nrequests wait until there is one (docs/agents.md)."_s);
+        print(u"No agent was created because the secret-broker-agent package is not installed. "
+              u"Approved\nrequests will wait until you add one (docs/agents.md)."_s);
         return false;
     }
     if (!file.open(QIODevice::ReadOnly))
@@ -149,8 +149,9 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
     const auto key = known.find(agentKeySetting);
     if (key == known.end() || known.size() > 1 || QFileInfo::exists(identity)) {
         print(
-            u"No agent was created, because the one on this machine has its own settings or identity in %1.\nApproved requests wait until there is one (docs/agents.md)."_s
-                .arg(QFileInfo(identity).path()));
+            u"No agent was created because this machine already has agent settings or an identity "
+            u"in %1.\nApproved requests will wait until you add an agent (docs/agents.md)."_s.arg(
+                QFileInfo(identity).path()));
         return false;
     }
     const auto root = makeFileRoot(QFileInfo(key->second).path(), agentUserOf(line));
@@ -176,11 +177,10 @@ Result<bool> makeTrialAgent(const services::UnitOfWork &unitOfWork, const Comman
 Result<void> startUnit(const QString &unit)
 {
     if (QProcess::execute(u"systemctl"_s, {u"enable"_s, u"--now"_s, u"--quiet"_s, unit}) != 0)
-        return failure(
-            ErrorCode::Unavailable,
-            u"%1 did not start. “journalctl --unit %1” shows the cause.\nCorrect it, then: systemctl enable --now sb-server sb-agent"_s
-                .arg(unit));
-    print(u"ok: %1 runs"_s.arg(unit));
+        return failure(ErrorCode::Unavailable,
+                       u"%1 did not start. Run “journalctl --unit %1” to see why.\nFix the "
+                       u"problem, then run: systemctl enable --now sb-server sb-agent"_s.arg(unit));
+    print(u"ok: %1 is running"_s.arg(unit));
     return {};
 }
 
@@ -200,10 +200,9 @@ QString startCommand(const QString &settings, const QString &user, const QString
 Result<Trial> Trial::prepare(const CommandLine &line)
 {
     if (domain::normalisedEmail(line.email) == trialApprover)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"%1 will be the approver. Choose another address for the administrator."_s.arg(
-                trialApprover));
+        return failure(ErrorCode::InvalidValue,
+                       u"%1 is reserved for the approver. Choose a different email address for the "
+                       u"administrator."_s.arg(trialApprover));
     setUnlessSet("SB_ENV", "dev");
     setUnlessSet("API_ADDR", trialAddress.toLatin1());
     if (qEnvironmentVariableIsEmpty("SB_WRAP_MASTER_KEY_FILE"))
@@ -211,19 +210,19 @@ Result<Trial> Trial::prepare(const CommandLine &line)
                      core::toBase64(viewOf(crypto::SystemRandom().bytes(masterKeyBytes))));
     const auto config = readConfiguration();
     if (!config)
-        return failure(ErrorCode::InvalidValue, u"Correct these settings, or remove them."_s);
+        return failure(ErrorCode::InvalidValue, u"Fix or remove these settings."_s);
     if (config->environment == config::Environment::Production || config->tls ||
         !config->listen.isLoopback() || config->listen.port == 0)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"A trial uses SB_ENV=dev and plain HTTP on a fixed port of 127.0.0.1. Remove SB_ENV, "
-            u"API_ADDR and SB_TLS_CERT_FILE "
-            "from the environment and from %1, or run init without --trial."_s.arg(line.envFile));
+        return failure(ErrorCode::InvalidValue,
+                       u"A trial uses SB_ENV=dev and plain HTTP on a fixed port on 127.0.0.1. "
+                       u"Remove SB_ENV, API_ADDR and SB_TLS_CERT_FILE from the environment and "
+                       u"from %1, or run init without --trial."_s.arg(line.envFile));
     if (refusalToListen(config->listen))
         return failure(
             ErrorCode::Conflict,
-            u"The address %1 is not free. Nothing was changed. Choose another port, such as:\n  API_ADDR=127.0.0.1:8181 sb-server init --trial %2"_s
-                .arg(config->listen.toText(), line.email));
+            u"The address %1 is not available. Nothing was changed. Choose another port, for "
+            u"example:\n  API_ADDR=127.0.0.1:8181 sb-server init --trial %2"_s.arg(
+                config->listen.toText(), line.email));
     const QString url = u"http://"_s + config->listen.toText();
     setUnlessSet("SB_PUBLIC_URL", url.toLatin1());
     return Trial(line, url);
@@ -258,10 +257,9 @@ Result<void> Trial::addAccounts(const QString &databaseUrl) const
         const services::UserService users(unitOfWork);
         const auto known = users.findByPassword(domain::normalisedEmail(email), m_password);
         if (known && !known->isRight)
-            return failure(
-                ErrorCode::Conflict,
-                u"The interrupted run has given %1 another password. Run this again with that one.\n%2"_s
-                    .arg(email, endOfTrial));
+            return failure(ErrorCode::Conflict,
+                           u"A different password was set for %1 during the interrupted run. Run "
+                           u"this again with that password.\n%2"_s.arg(email, endOfTrial));
         if (known)
             continue;
         const auto added =
@@ -270,7 +268,8 @@ Result<void> Trial::addAccounts(const QString &databaseUrl) const
         if (!added)
             return failure(added);
     }
-    print(u"ok: the administrator %1 and %2 have this password"_s.arg(m_line.email, trialApprover));
+    print(
+        u"ok: password set for the administrator %1 and for %2"_s.arg(m_line.email, trialApprover));
     return {};
 }
 
@@ -293,7 +292,7 @@ Result<void> Trial::start(bool hasAgent) const
         const auto server = startUnit(u"sb-server"_s);
         return server && hasAgent ? startUnit(u"sb-agent"_s) : server;
     }
-    print(u"\nNo service of systemd reads these settings. Start the programs yourself:"_s);
+    print(u"\nThese settings are not used by a systemd service. Start the programs manually:"_s);
     print(startCommand(QFileInfo(m_line.envFile).absoluteFilePath(),
                        isPackaged(m_line) ? u"secret-broker"_s : QString(),
                        shellWord(programBeside(u"sb-server"_s)) + u" serve"_s));
@@ -305,16 +304,16 @@ Result<void> Trial::start(bool hasAgent) const
 
 void Trial::printNext(bool hasAgent) const
 {
-    print(
-        u"\nThis is a trial: the master key is in the settings, and only this machine can connect.\nNext:"_s);
+    print(u"\nThis is a trial: the master key is stored in the settings, and only this machine can "
+          u"connect.\nNext:"_s);
     if (m_url != u"http://"_s + trialAddress)
         print(u"  export SB_SERVER="_s + m_url);
     print(u"  sbctl login "_s + m_line.email);
     if (!hasAgent)
         return;
     print(uR"(  sbctl change app/db --key PASSWORD --reason "a first try"
-Requesters cannot approve their own requests, so open %1 in a browser,
-and sign in as %2 with the same password. Or, with the ID of the request:
+Requesters cannot approve their own requests, so open %1 in a browser
+and sign in as %2 with the same password. Or approve it by request ID:
   sbctl login %2
   sbctl approve ID)"_s.arg(m_url, trialApprover));
 }

@@ -50,9 +50,11 @@ core::SecretBytes masterKey(SettingSource &settings, const QString &name)
         if (settings.text(fileVariable))
             settings.addProblem(
                 fileVariable,
-                u"must name a file with exactly %1 bytes encoded as base64"_s.arg(masterKeySize));
+                u"must point to a file containing exactly %1 bytes, base64-encoded"_s.arg(
+                    masterKeySize));
         else
-            settings.addProblem(name, u"must be base64 of exactly %1 bytes"_s.arg(masterKeySize));
+            settings.addProblem(name,
+                                u"must be exactly %1 bytes, base64-encoded"_s.arg(masterKeySize));
         return {};
     }
     return std::move(*key);
@@ -64,7 +66,7 @@ QString databaseUrl(SettingSource &settings)
     const QString url = core::toText(settings.secret(name));
     if (url.startsWith(u'"') || url.startsWith(u'\''))
         settings.addProblem(name,
-                            u"must be a URL or key=value pairs, without quotes around them"_s);
+                            u"must be a URL or key=value pairs, without surrounding quotes"_s);
     return url;
 }
 
@@ -76,9 +78,8 @@ std::vector<std::pair<QHostAddress, int>> networks(SettingSource &settings, cons
     for (const QString &entry : entries) {
         const auto [address, bits] = QHostAddress::parseSubnet(entry.trimmed());
         if (address.isNull())
-            settings.addProblem(name,
-                                u"must be addresses or networks, separated by commas, such as "
-                                "10.0.0.1,10.1.0.0/16"_s);
+            settings.addProblem(name, u"must be a comma-separated list of addresses or networks, "
+                                      u"such as 10.0.0.1,10.1.0.0/16"_s);
         else
             found.emplace_back(address, bits);
     }
@@ -96,11 +97,11 @@ std::optional<TlsSettings> tlsSettings(SettingSource &settings)
         settings.addProblem(u"SB_TLS_CERT_FILE"_s, u"and SB_TLS_KEY_FILE must be set together"_s);
     if (agents != AgentMtls::Off && !certificate)
         settings.addProblem(u"SB_AGENT_MTLS"_s,
-                            u"needs TLS. Set SB_TLS_CERT_FILE and SB_TLS_KEY_FILE"_s);
+                            u"requires TLS. Set SB_TLS_CERT_FILE and SB_TLS_KEY_FILE"_s);
     if ((agents != AgentMtls::Off) != issuers.has_value())
         settings.addProblem(
             u"SB_AGENT_CA_FILE"_s,
-            u"must be set if SB_AGENT_MTLS is optional or required, and only then"_s);
+            u"must be set when SB_AGENT_MTLS is optional or required, and unset otherwise"_s);
     if (!certificate || !key)
         return std::nullopt;
     return TlsSettings{.certificateFile = *certificate,
@@ -219,7 +220,7 @@ void readIdentity(SettingSource &settings, ServerConfig &config)
     if (const auto userId = settings.text(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s)) {
         const QUuid id = QUuid::fromString(*userId);
         if (id.isNull())
-            settings.addProblem(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s, u"must be the UUID of a user"_s);
+            settings.addProblem(u"SB_BOOTSTRAP_ADMIN_USER_ID"_s, u"must be a user's UUID"_s);
         else
             config.bootstrapAdmin.userId = id;
     }
@@ -235,10 +236,10 @@ core::SecretBytes webhookSecret(SettingSource &settings, const QString &name)
         auto decoded = core::bytesFromBase64(text.view().substr(prefix.size()));
         text = decoded ? std::move(*decoded) : core::SecretBytes();
         if (!decoded)
-            settings.addProblem(name, u"must have base64 after “whsec_”"_s);
+            settings.addProblem(name, u"must be valid base64 after “whsec_”"_s);
     }
     if (!text.isEmpty() && text.size() < minWebhookSecret) {
-        settings.addProblem(name, u"must have at least %1 bytes"_s.arg(minWebhookSecret));
+        settings.addProblem(name, u"must be at least %1 bytes"_s.arg(minWebhookSecret));
         return {};
     }
     return text;
@@ -266,13 +267,13 @@ void readMail(SettingSource &settings, MailServer &mail)
     if (mail.url.isEmpty())
         return;
     if (!isMail || mail.url.host().isEmpty() || !mail.url.userInfo().isEmpty()) {
-        settings.addProblem(name, u"must have the form smtp://HOST:PORT or smtps://HOST:PORT"_s);
+        settings.addProblem(name, u"must be in the form smtp://HOST:PORT or smtps://HOST:PORT"_s);
         return;
     }
     if (mail.from.isEmpty())
         settings.addProblem(
             u"SB_SMTP_FROM"_s,
-            u"must be a plain address such as sb@example.org, because SB_SMTP_URL is set"_s);
+            u"must be a plain email address such as sb@example.org when SB_SMTP_URL is set"_s);
     if (mail.username.isEmpty() != mail.password.isEmpty())
         settings.addProblem(u"SB_SMTP_USERNAME"_s, u"and SB_SMTP_PASSWORD must be set together"_s);
 }
@@ -362,13 +363,12 @@ EnvironmentReading readEnvironment(const QProcessEnvironment &environment)
     reading.warnings.append(settings.quoteWarnings());
     reading.warnings.append(slipsIn(environment));
     if (reading.config.tlsTerminated && reading.config.trustedProxies.empty())
-        reading.warnings.append(
-            u"SB_TLS_TERMINATED is true, but SB_TRUSTED_PROXIES is not set. Set it to the address "
-            "of the proxy. Otherwise, a few wrong passwords lock an account for everybody behind "
-            "the proxy."_s);
+        reading.warnings.append(u"SB_TLS_TERMINATED is true, but SB_TRUSTED_PROXIES is not set. "
+                                u"Set it to the proxy's address. Otherwise, a few incorrect "
+                                u"passwords will lock an account for everyone behind the proxy."_s);
     for (const QString &name : environment.keys()) {
         if (name.startsWith("REDIS_"_L1))
-            reading.warnings.append(u"%1 is ignored: this server needs no Redis."_s.arg(name));
+            reading.warnings.append(u"%1 is ignored: this server does not use Redis."_s.arg(name));
     }
     return reading;
 }

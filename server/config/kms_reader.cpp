@@ -19,7 +19,8 @@ QString pathWord(SettingSource &settings, const QString &name, const QString &va
         u"\\A[A-Za-z0-9_-][A-Za-z0-9_.-]*(/[A-Za-z0-9_-][A-Za-z0-9_.-]*)*\\z"_s);
     if (!value.isEmpty() && !form.match(value).hasMatch())
         settings.addProblem(
-            name, u"must have only letters, digits, “_”, “-” and “.”, with “/” between them"_s);
+            name,
+            u"must contain only letters, digits, “_”, “-” and “.”, with “/” as a separator"_s);
     return value;
 }
 
@@ -38,9 +39,10 @@ void readVaultLogin(SettingSource &settings, vault::Credentials &login)
     text(u"SB_KMS_VAULT_KUBERNETES_MOUNT_PATH"_s, login.kubernetesMountPath);
     text(u"SB_KMS_VAULT_KUBERNETES_TOKEN_PATH"_s, login.kubernetesTokenPath);
     if (login.methodCount() > 1)
-        settings.addProblem(u"SB_KMS_VAULT_TOKEN"_s,
-                            u"is one of several logins. Set only one of SB_KMS_VAULT_TOKEN, "
-                            "SB_KMS_VAULT_APPROLE_ROLE_ID and SB_KMS_VAULT_KUBERNETES_ROLE"_s);
+        settings.addProblem(
+            u"SB_KMS_VAULT_TOKEN"_s,
+            u"and the other login methods are mutually exclusive. Set only one of "
+            u"SB_KMS_VAULT_TOKEN, SB_KMS_VAULT_APPROLE_ROLE_ID and SB_KMS_VAULT_KUBERNETES_ROLE"_s);
 }
 
 void readVault(SettingSource &settings, VaultTransitSettings &vault)
@@ -50,7 +52,7 @@ void readVault(SettingSource &settings, VaultTransitSettings &vault)
     vault.key = pathWord(settings, u"SB_KMS_VAULT_KEY"_s,
                          settings.text(u"SB_KMS_VAULT_KEY"_s).value_or(QString()));
     if (vault.key.contains(u'/'))
-        settings.addProblem(u"SB_KMS_VAULT_KEY"_s, u"must not have a “/”"_s);
+        settings.addProblem(u"SB_KMS_VAULT_KEY"_s, u"must not contain “/”"_s);
     vault.mount = pathWord(settings, u"SB_KMS_VAULT_MOUNT"_s,
                            settings.text(u"SB_KMS_VAULT_MOUNT"_s).value_or(vault.mount));
     vault.nameSpace = settings.text(u"SB_KMS_VAULT_NAMESPACE"_s).value_or(QString());
@@ -72,7 +74,7 @@ void readAws(SettingSource &settings, AwsKmsSettings &aws)
         aws.region.startsWith("us-iso"_L1) || aws.region.startsWith("eu-iso"_L1);
     if (isIsolated && aws.endpoint.isEmpty())
         settings.addProblem(u"SB_KMS_AWS_ENDPOINT"_s,
-                            u"must be set for the region %1"_s.arg(aws.region));
+                            u"must be set for region %1"_s.arg(aws.region));
     aws.caPem = settings.certificates(u"SB_KMS_AWS_CA_FILE"_s);
     aws.credentials = aws::readCredentialSettings(settings, u"sb-server"_s);
 }
@@ -84,7 +86,7 @@ void readPkcs11(SettingSource &settings, Pkcs11Settings &pkcs11)
     pkcs11.pin = settings.secret(u"SB_KMS_PKCS11_PIN"_s);
     pkcs11.keyLabel = settings.text(u"SB_KMS_PKCS11_KEY_LABEL"_s).value_or(QString());
     if (!pkcs11.module.isEmpty() && !QFile::exists(pkcs11.module))
-        settings.addProblem(u"SB_KMS_PKCS11_MODULE"_s, u"must name a file that exists"_s);
+        settings.addProblem(u"SB_KMS_PKCS11_MODULE"_s, u"must point to an existing file"_s);
 }
 
 /// Adds one problem for each missing value.
@@ -93,7 +95,7 @@ void need(SettingSource &settings, const QString &backend,
 {
     for (const auto &[name, there] : isThere) {
         if (!there)
-            settings.addProblem(name, u"must be set for SB_KMS_BACKEND="_s + backend);
+            settings.addProblem(name, u"must be set when SB_KMS_BACKEND="_s + backend);
     }
 }
 

@@ -33,7 +33,7 @@ QString scopesIn(SettingSource &settings)
     const QString name = u"SB_OIDC_SCOPES"_s;
     const QString scopes = settings.text(name).value_or(u"openid email profile"_s).simplified();
     if (!scopes.split(u' ').contains(u"openid"_s))
-        settings.addProblem(name, u"must have openid. Separate the scopes by spaces"_s);
+        settings.addProblem(name, u"must include openid. Separate scopes with spaces"_s);
     return scopes;
 }
 
@@ -45,7 +45,7 @@ QString externalIdClaimIn(SettingSource &settings, const QString &usual)
     const QString name = u"SB_OIDC_EXTERNAL_ID_CLAIM"_s;
     const QString claim = settings.text(name).value_or(usual).trimmed();
     if (labels.contains(claim))
-        settings.addProblem(name, u"must name a claim that never changes, such as sub or oid"_s);
+        settings.addProblem(name, u"must be a claim that never changes, such as sub or oid"_s);
     return claim;
 }
 
@@ -85,7 +85,7 @@ ProviderLoginSettings readProviderLoginSettings(SettingSource &settings, bool ha
     if (isOn && !hasPublicUrl)
         settings.addProblem(u"SB_PUBLIC_URL"_s,
                             u"must be set if SB_OIDC_ISSUER is set, because the identity provider "
-                            "sends people back to this address"_s);
+                            u"redirects users back to this URL"_s);
     return login;
 }
 
@@ -101,7 +101,7 @@ std::optional<QStringList> readPasswordLogin(SettingSource &settings, bool hasPr
         if (const auto email = domain::checkExistingEmail(entry, {}))
             users.append(*email);
         else
-            settings.addProblem(usersName, u"must have e-mail addresses, separated by commas"_s);
+            settings.addProblem(usersName, u"must be a comma-separated list of email addresses"_s);
     }
     if (isForAll) {
         if (!users.isEmpty())
@@ -109,12 +109,13 @@ std::optional<QStringList> readPasswordLogin(SettingSource &settings, bool hasPr
         return std::nullopt;
     }
     if (!hasProvider)
-        settings.addProblem(u"SB_PASSWORD_LOGIN"_s,
-                            u"must be true without SB_OIDC_ISSUER, because nobody could log in"_s);
+        settings.addProblem(
+            u"SB_PASSWORD_LOGIN"_s,
+            u"must be true unless SB_OIDC_ISSUER is set. Otherwise, no one can log in"_s);
     if (users.isEmpty())
-        settings.addProblem(usersName,
-                            u"must name at least one account for emergencies, because the identity "
-                            "provider can fail"_s);
+        settings.addProblem(
+            usersName,
+            u"must list at least one emergency account, in case the identity provider fails"_s);
     return users;
 }
 

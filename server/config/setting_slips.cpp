@@ -27,9 +27,10 @@ QStringList shortNetworks(const QString &name, const QString &value)
     for (const QString &entry : entries) {
         const auto [address, bits] = QHostAddress::parseSubnet(entry.trimmed());
         if (!address.isNull() && !entry.contains(u'/') && !entry.contains(u':') && bits < 32)
-            found.append(u"%1 has %2, which means the network %3/%4. Write an address in full."_s
-                             .arg(name, entry.trimmed(), address.toString())
-                             .arg(bits));
+            found.append(
+                u"%1 contains %2, which is interpreted as the network %3/%4. If you meant a single "
+                u"address, write it out in full."_s.arg(name, entry.trimmed(), address.toString())
+                    .arg(bits));
     }
     return found;
 }
@@ -41,7 +42,7 @@ QStringList slipsIn(const QProcessEnvironment &environment)
     QStringList slips;
     for (const QString &name : environment.keys()) {
         if (isLikeDatabaseSetting(name))
-            slips.append(u"%1 is not a setting of this program and is ignored."_s.arg(name));
+            slips.append(u"%1 is not a recognized setting and is ignored."_s.arg(name));
     }
     for (const QString &name : {u"SB_TRUSTED_PROXIES"_s, u"SB_OUTBOUND_ALLOW"_s})
         slips.append(shortNetworks(name, environment.value(name)));

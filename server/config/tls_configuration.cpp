@@ -44,7 +44,7 @@ Result<QList<QSslCertificate>> certificatesOf(const QString &path, const QByteAr
 {
     const auto certificates = QSslCertificate::fromData(content, QSsl::Pem);
     if (certificates.isEmpty())
-        return unusable(path, u"must have a certificate in PEM format"_s);
+        return unusable(path, u"must contain a certificate in PEM format"_s);
     return certificates;
 }
 
@@ -54,8 +54,7 @@ Result<void> checkValidity(const QString &path, const QSslCertificate &leaf, con
         return unusable(path, u"is not valid before "_s +
                                   leaf.effectiveDate().toUTC().toString(Qt::ISODate));
     if (now >= leaf.expiryDate())
-        return unusable(path,
-                        u"has expired at "_s + leaf.expiryDate().toUTC().toString(Qt::ISODate));
+        return unusable(path, u"expired at "_s + leaf.expiryDate().toUTC().toString(Qt::ISODate));
     return {};
 }
 
@@ -72,12 +71,12 @@ Result<QSslKey> keyOf(const TlsSettings &files, const QByteArray &chain)
             continue;
         if (!crypto::isKeyOfCertificate(pem, chain))
             return unusable(files.keyFile,
-                            u"has a key that does not belong to the certificate in "_s +
+                            u"contains a key that does not match the certificate in "_s +
                                 files.certificateFile);
         return key;
     }
     return unusable(files.keyFile,
-                    u"must have an RSA or EC key in PEM format without a passphrase"_s);
+                    u"must contain an RSA or EC key in PEM format without a passphrase"_s);
 }
 
 } // namespace

@@ -132,12 +132,12 @@ void addEventRoutes(Routes &routes, const services::ListenerParts &parts,
     routes.get(paths::events, [&](const Request &request) {
         services::Slot place = places.take(request.call.actor.id);
         if (!place)
-            throw http::Refusal(core::Error{.code = core::ErrorCode::RateLimited,
-                                            .message = u"Too many event streams are open. The "
-                                                       u"limit is %1 for each user and %2 for the "
-                                                       "server."_s.arg(places.each())
-                                                           .arg(places.overall()),
-                                            .retryAfterSeconds = retryAfterSeconds});
+            throw http::Refusal(
+                core::Error{.code = core::ErrorCode::RateLimited,
+                            .message = u"Too many event streams are open. The limit is %1 per user "
+                                       u"and %2 per server."_s.arg(places.each())
+                                           .arg(places.overall()),
+                            .retryAfterSeconds = retryAfterSeconds});
         const QByteArray lastId = request.header("last-event-id").value_or(QByteArray());
         auto after = domain::eventPositionFromText(QString::fromLatin1(lastId));
         if (after && !parts.feed.canResume(*after))

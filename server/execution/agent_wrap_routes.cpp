@@ -43,7 +43,7 @@ crypto::DekEnvelope envelopeFrom(const codec::JsonNode &node)
     if (!ciphertext || ciphertext->size() < crypto::aesGcmTagBytes)
         reader.fault(reader.pointerTo(u"ciphertext"), u"is missing or too short"_s);
     if (!nonce || nonce->size() != crypto::aesGcmNonceBytes)
-        reader.fault(reader.pointerTo(u"nonce"), u"must have 12 bytes"_s);
+        reader.fault(reader.pointerTo(u"nonce"), u"must be 12 bytes"_s);
     if (!dekCiphertext || dekCiphertext->isEmpty())
         reader.fault(reader.pointerTo(u"dek_ciphertext"), u"is required"_s);
     orRefuse(reader.finish());
@@ -65,7 +65,7 @@ services::PostedWrap postedFrom(const Request &request)
     orRefuse(reader.finish());
     if (posted.value.has_value() == envelope.has_value())
         http::refuse(core::ErrorCode::InvalidField,
-                     u"A wrap needs either value or envelope, and not both."_s,
+                     u"A wrap must have either value or envelope, but not both."_s,
                      envelope ? u"/value"_s : u"/envelope"_s);
     if (envelope)
         posted.envelope = envelopeFrom(*envelope);

@@ -91,7 +91,7 @@ services::JobOutcome outcomeFrom(const Request &request)
     constexpr std::size_t maxReceiptBytes = 100;
     if (const auto receipt = reader.base64(u"receipt")) {
         if (receipt->size() > maxReceiptBytes)
-            reader.fault(reader.pointerTo(u"receipt"), u"must have at most 100 bytes"_s);
+            reader.fault(reader.pointerTo(u"receipt"), u"must be at most 100 bytes"_s);
         outcome.receipt = QString::fromLatin1(core::toBase64(viewOf(*receipt)));
     }
     orRefuse(reader.finish());
@@ -158,7 +158,7 @@ void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
              {std::pair(u"version"_s, record.version), std::pair(u"mark"_s, record.mark)}) {
             if (text.size() > maxVersionTextLength || domain::containsControlCharacter(text))
                 reader.fault(reader.pointerTo(member),
-                             u"must have at most 200 characters and no control characters"_s);
+                             u"must be at most 200 characters, with no control characters"_s);
         }
         orRefuse(reader.finish());
         orRefuse(

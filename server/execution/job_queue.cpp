@@ -94,8 +94,9 @@ JobOutcome believedOutcome(const api::Job &job, JobOutcome outcome)
     if ((payload.toDelete && (!seen || seen->exists)) ||
         (payload.toRestore &&
          (!seen || !seen->exists || seen->version != payload.toRestore->version)))
-        return {.error = u"The agent has reported a success, but not that the secret is %1."_s.arg(
-                    payload.toDelete ? u"gone"_s : u"back"_s),
+        return {.error =
+                    u"The agent reported success but did not confirm that the secret is %1."_s.arg(
+                        payload.toDelete ? u"deleted"_s : u"restored"_s),
                 .isUnproven = true};
     if (payload.toDelete && outcome.versionBefore.isEmpty())
         outcome.versionBefore = payload.toDelete->version;
@@ -170,17 +171,18 @@ core::Failure claimLost(const api::Job &job, const QString &action)
 {
     return refused(job, lostClaimAction(job, action),
                    {.code = ErrorCode::ClaimLost,
-                    .message = u"This agent no longer holds the job: its claim has ended."_s});
+                    .message = u"This job is no longer assigned to this agent."_s});
 }
 
 /// Does not say that nothing was written, because an earlier claim may have written.
 QString overtakenText(const api::Job &job)
 {
     if (job.payload.contains("restore"_L1))
-        return u"A later request has deleted the secret again, or may have. Undo that delete instead."_s;
-    return u"The secret was deleted after this request was made, or may have been. A secret that "
-           u"has "
-           "its name now may be another one. Check the secret, and make a new request."_s;
+        return u"A later request has deleted or may have deleted the secret again. Undo that "
+               u"deletion instead."_s;
+    return u"The secret was or may have been deleted after this request was created. If a secret "
+           u"with this name exists now, it might be a different one. Check the secret and create a "
+           u"new request."_s;
 }
 
 } // namespace
@@ -314,8 +316,8 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
             std::vector<AuditEvent> events = takeLoss(tx, *job);
             events.insert(events.begin(), denied(u"secret_missing"_s));
             // With the new keys alone, it would lack all others.
-            return Audited<QString>(u"The secret was deleted, so nothing was written. Request the "
-                                    "change again if the secret is to be created."_s,
+            return Audited<QString>(u"The secret was deleted, so nothing was written. To recreate "
+                                    u"it, request the change again."_s,
                                     std::move(events));
         }
         }

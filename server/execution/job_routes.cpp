@@ -25,11 +25,12 @@ services::DiscoverJob discoverJobFrom(const Request &request)
     if (type != "discover"_L1)
         http::refuse(
             ErrorCode::JobTypeNotSupported,
-            u"Only jobs of the type discover can be created. Requests create the others."_s,
+            u"Only discover jobs can be created directly. Other jobs are created by requests."_s,
             u"/job_type"_s);
     if (requestId)
         http::refuse(ErrorCode::InvalidValue,
-                     u"must be left out: a discover job belongs to no request"_s, u"/request_id"_s);
+                     u"must be omitted: discover jobs do not belong to a request"_s,
+                     u"/request_id"_s);
     return job;
 }
 

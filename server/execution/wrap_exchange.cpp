@@ -53,9 +53,8 @@ core::Failure jobNotHeld(Transaction &tx, const domain::CallContext &call,
         return refused(ErrorCode::NotFound, u"There is no wrap with this ID."_s);
     // The status `expired` means that the request was stopped or has expired.
     if (domain::isLive(job->status) || job->status == api::JobStatus::Expired)
-        return refused(ErrorCode::ClaimLost,
-                       u"This agent no longer holds the job: its claim has ended."_s);
-    return refused(ErrorCode::WrongState, u"The request of this wrap is not approved."_s);
+        return refused(ErrorCode::ClaimLost, u"This job is no longer assigned to this agent."_s);
+    return refused(ErrorCode::WrongState, u"The request for this wrap has not been approved."_s);
 }
 
 } // namespace
@@ -204,7 +203,7 @@ Result<void> WrapExchange::checkKey(Transaction &tx, const domain::AccessRequest
     if (!request.targetKeys.isEmpty()) {
         if (request.targetKeys.contains(keyName))
             return {};
-        return failure(ErrorCode::InvalidField, u"The request does not name this key."_s,
+        return failure(ErrorCode::InvalidField, u"The request does not include this key."_s,
                        u"/key_name"_s);
     }
     const auto wraps = storage::wraps::listByRequest(tx, request.id);
@@ -228,10 +227,10 @@ Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agent
     switch (spending.use) {
     case storage::agents::DekUse::Spent:
         return failure(ErrorCode::DekSpent,
-                       u"This data key was already used. Ask for a new one."_s);
+                       u"This data key has already been used. Request a new one."_s);
     case storage::agents::DekUse::Unknown:
         return failure(ErrorCode::InvalidField,
-                       u"must be a data key that this agent received and that has not expired"_s,
+                       u"must be an unexpired data key that was issued to this agent"_s,
                        u"/envelope/dek_ciphertext"_s);
     case storage::agents::DekUse::Now:
         break;
@@ -243,11 +242,11 @@ Result<SecretBytes> WrapExchange::openPosted(Transaction &tx, const QUuid &agent
                                                                       : spending.kmsKeyId);
     // This server issued the data key, so an error here is a problem of the KMS.
     const auto kmsFault = [](const core::Error &fault) {
-        return failure(
-            core::Error{.code = ErrorCode::Unavailable,
-                        .message = u"The key service cannot decrypt the data key now. Try again."_s,
-                        .internal = fault.message,
-                        .retryAfterSeconds = 30});
+        return failure(core::Error{
+            .code = ErrorCode::Unavailable,
+            .message = u"The key service cannot decrypt the data key right now. Try again."_s,
+            .internal = fault.message,
+            .retryAfterSeconds = 30});
     };
     if (!key)
         return kmsFault(key.error());
@@ -265,8 +264,7 @@ Result<StoredWrap> WrapExchange::store(Transaction &tx, const domain::AccessRequ
                                        const QString &keyName, const SecretBytes &value) const
 {
     if (value.size() > domain::maxValueBytes + domain::sealBytesOf(request))
-        return failure(ErrorCode::InvalidField, u"A value can have at most 1 MiB."_s,
-                       u"/key_name"_s);
+        return failure(ErrorCode::InvalidField, u"A value cannot exceed 1 MiB."_s, u"/key_name"_s);
     domain::SecretWrap wrap{.id = QUuid::createUuid(),
                             .requestId = request.id,
                             .keyName = keyName,

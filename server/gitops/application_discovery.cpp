@@ -52,7 +52,7 @@ Result<std::vector<ArgocdApplication>> ApplicationDiscovery::ask(const Opened &o
     const auto access = openAccess(m_kms, opened.endpoint, opened.token);
     if (!access)
         return failure(ErrorCode::Unavailable,
-                       u"The key service cannot decrypt the token of this Argo CD server."_s);
+                       u"The key service cannot decrypt this Argo CD server's token."_s);
     auto found =
         gitops::ArgocdClient(m_transport, *access).applications(project, m_stop.get_token());
     if (!found)
@@ -71,7 +71,7 @@ ApplicationDiscovery::discover(const domain::CallContext &call, const QUuid &end
     if (!place)
         return failure(
             core::Error{.code = ErrorCode::Unavailable,
-                        .message = u"Too many other calls are waiting for Argo CD. Try again."_s,
+                        .message = u"Too many calls are already waiting for Argo CD. Try again."_s,
                         .retryAfterSeconds = retryAfterSeconds});
     const bool isOff = !opened->endpoint.enabled;
     // No transaction may be open during the call to ArgoCD, because it can be slow.

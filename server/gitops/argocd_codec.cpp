@@ -26,7 +26,7 @@ constexpr qsizetype maxValues = 1'000'000;
 
 core::Failure notUnderstood()
 {
-    return failure(ErrorCode::InvalidJson, u"The response of Argo CD is not valid."_s);
+    return failure(ErrorCode::InvalidJson, u"Argo CD returned an invalid response."_s);
 }
 
 std::optional<JsonNode> nodeAt(const JsonNode &root, std::initializer_list<QStringView> path)

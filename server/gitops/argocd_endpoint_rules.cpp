@@ -27,11 +27,11 @@ core::Result<QString> checkBaseUrl(const QString &url, const QString &pointer)
     };
     const QUrl parsed(url, QUrl::StrictMode);
     if (url.size() > maxUrlLength)
-        return refused(u"must have at most 2,048 characters"_s);
+        return refused(u"must be at most 2,048 characters"_s);
     if (!parsed.isValid() || parsed.scheme() != "https"_L1 || parsed.host().isEmpty())
         return refused(u"must be a URL such as https://argocd.example.org"_s);
     if (!parsed.userInfo().isEmpty() || url.contains(u'@'))
-        return refused(u"must not contain a user or a password"_s);
+        return refused(u"must not contain a username or password"_s);
     if (parsed.hasQuery() || parsed.hasFragment())
         return refused(u"must not have a query (?…) or a fragment (#…)"_s);
     const QStringList segments = parsed.path(QUrl::FullyDecoded).split(u'/');
@@ -59,10 +59,10 @@ core::Result<void> checkBearerToken(std::string_view token, const QString &point
         std::all_of(token.begin(), token.end(), [](char c) { return c > 0x20 && c < 0x7f; });
     if (!token.empty() && token.size() <= maxTokenLength && isVisible)
         return {};
-    return failure(
-        ErrorCode::InvalidValue,
-        u"must be base64 of 1 to 4,096 visible ASCII characters, without a line break at the end"_s,
-        pointer);
+    return failure(ErrorCode::InvalidValue,
+                   u"must be the base64 encoding of 1 to 4,096 visible ASCII characters, with no "
+                   u"trailing newline"_s,
+                   pointer);
 }
 
 } // namespace sb::domain

@@ -20,16 +20,14 @@ void checkApplication(const api::GitopsAppMapping &mapping, std::vector<core::Er
 {
     const auto check = [&](const QString &pointer, const QString &name, qsizetype longest) {
         if (!isKubernetesName(name, longest))
-            faults.push_back(
-                {pointer,
-                 u"must be a Kubernetes name: at most %1 of the characters a-z, 0-9, “-” and “.”"_s
-                     .arg(longest)});
+            faults.push_back({pointer, u"must be a Kubernetes name of up to %1 characters, using "
+                                       u"only a-z, 0-9, “-” and “.”"_s.arg(longest)});
     };
     // ArgoCD's own tools print NAMESPACE/NAME.
     if (mapping.applicationName.contains(u'/'))
         faults.push_back(
             {u"/application_name"_s,
-             u"must not contain a slash. Give the namespace separately, in sbctl with --namespace"_s});
+             u"must not contain a slash. Specify the namespace separately (--namespace in sbctl)"_s});
     else
         check(u"/application_name"_s, mapping.applicationName, 253);
     if (!mapping.applicationNamespace.isEmpty())
@@ -46,7 +44,7 @@ void checkText(const QString &pointer, const std::optional<QString> &rule, qsize
     if (rule->trimmed().isEmpty())
         faults.push_back({pointer, u"must not be empty"_s});
     else if (characterCount(*rule) > longest)
-        faults.push_back({pointer, u"must have at most %1 characters"_s.arg(longest)});
+        faults.push_back({pointer, u"must be at most %1 characters"_s.arg(longest)});
     else if (containsControlCharacter(*rule))
         faults.push_back({pointer, u"must not contain control characters"_s});
 }

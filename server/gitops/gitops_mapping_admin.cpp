@@ -32,7 +32,7 @@ GitopsMappingAdmin::create(const domain::CallContext &call, const GitopsAppMappi
             return failure(ErrorCode::InvalidValue, u"There is no project with this ID."_s,
                            u"/project_id"_s);
         if (!storage::app_mappings::insert(tx, mapping))
-            return failure(ErrorCode::Conflict, u"The same mapping already exists."_s,
+            return failure(ErrorCode::Conflict, u"An identical mapping already exists."_s,
                            u"/application_name"_s);
         return Audited<GitopsAppMapping>(mapping,
                                          mappingEvent(u"gitops_app_mapping.create"_s, mapping));

@@ -173,7 +173,7 @@ void GitopsPolling::prepare(Group &group) const
             group.access = std::move(*access);
             return;
         }
-        error = u"The key service cannot decrypt the token of this Argo CD server."_s;
+        error = u"The key service cannot decrypt this Argo CD server's token."_s;
         group.health = error;
     }
     for (Poll &each : group.polls) {

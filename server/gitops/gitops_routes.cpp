@@ -54,19 +54,18 @@ void addArgocdEndpointRoutes(Routes &routes, const services::ArgocdEndpointAdmin
                   [&](const Request &request) { return removeFrom(endpoints, request); });
 
     // This read uses the credentials of the endpoint, so it needs the permission too.
-    routes.get(
-        paths::argocdEndpointApps,
-        {.permission = permissions::integrationEdit, .query = {names::project}},
-        [&](const Request &request) {
-            const QUuid id = idOf(request);
-            const QString project = request.queryText(names::project).value_or(QString());
-            if (!project.isEmpty() && !domain::isKubernetesName(project))
-                http::refuse(
-                    core::ErrorCode::InvalidQuery,
-                    u"must be the name of an Argo CD project: the characters a-z, 0-9, “-” and “.”"_s,
-                    names::project);
-            return respondWith(orRefuse(discovery.discover(request.call, id, project)));
-        });
+    routes.get(paths::argocdEndpointApps,
+               {.permission = permissions::integrationEdit, .query = {names::project}},
+               [&](const Request &request) {
+                   const QUuid id = idOf(request);
+                   const QString project = request.queryText(names::project).value_or(QString());
+                   if (!project.isEmpty() && !domain::isKubernetesName(project))
+                       http::refuse(
+                           core::ErrorCode::InvalidQuery,
+                           u"must be an Argo CD project name, using only a-z, 0-9, “-” and “.”"_s,
+                           names::project);
+                   return respondWith(orRefuse(discovery.discover(request.call, id, project)));
+               });
 }
 
 void addGitopsRoutes(Routes &routes, const services::GitopsMappingAdmin &mappings,

@@ -25,10 +25,9 @@ Result<std::vector<GitopsObservation>> GitopsStatus::list(const domain::CallCont
         if (domain::maySeeRollout(call.actor, request->requesterId))
             return storage::observations::listByRequest(tx, requestId);
         if (request->requesterId != call.actor.id)
-            return auditedRefusal(
-                {.code = ErrorCode::Forbidden,
-                 .message = u"Only the requester can see the rollout of a request."_s},
-                u"request.gitops"_s, requestResource(requestId), requestId);
+            return auditedRefusal({.code = ErrorCode::Forbidden,
+                                   .message = u"Only the requester can see a request's rollout."_s},
+                                  u"request.gitops"_s, requestResource(requestId), requestId);
         return failure(domain::checkActsAsRequester(call.actor));
     });
 }

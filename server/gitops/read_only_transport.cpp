@@ -19,26 +19,24 @@ core::Failure refusal(int status)
     if (status == 401)
         return failure(
             ErrorCode::Unavailable,
-            u"Argo CD rejects the token (401). Add the Argo CD server again with a valid one."_s);
+            u"Argo CD rejected the token (401). Add the Argo CD server again with a valid token."_s);
     if (status == 403)
-        return failure(
-            ErrorCode::Forbidden,
-            u"Argo CD does not have this application, or the token may not see it (403)."_s);
+        return failure(ErrorCode::Forbidden, u"This application does not exist in Argo CD, or the "
+                                             u"token does not have access to it (403)."_s);
     if (status == 404)
-        return failure(ErrorCode::NotFound, u"Argo CD does not have this application (404)."_s);
+        return failure(ErrorCode::NotFound, u"This application does not exist in Argo CD (404)."_s);
     if (status >= 300 && status < 400)
-        return failure(
-            ErrorCode::Unavailable,
-            u"Argo CD responded with a redirect (%1), which is not followed. Use the final URL."_s
-                .arg(status));
-    return failure(ErrorCode::Unavailable, u"Argo CD responded with the status %1."_s.arg(status));
+        return failure(ErrorCode::Unavailable,
+                       u"Argo CD returned a redirect (%1), but redirects are not followed. Use the "
+                       u"final URL."_s.arg(status));
+    return failure(ErrorCode::Unavailable, u"Argo CD returned status %1."_s.arg(status));
 }
 
 /// Converts a connection error to one line of limited length for users.
 core::Failure connectionFault(const core::Error &error)
 {
     if (error.code == ErrorCode::PayloadTooLarge)
-        return failure(ErrorCode::PayloadTooLarge, u"The response of Argo CD is too large."_s);
+        return failure(ErrorCode::PayloadTooLarge, u"The response from Argo CD is too large."_s);
     QString reason = error.message.left(maxReasonLength);
     for (QChar &character : reason) {
         if (character.category() == QChar::Other_Control)

@@ -38,8 +38,8 @@ QJsonObject resourceJson(const domain::RolloutResource &resource)
 core::Error withNamespaceAdvice(core::Error error)
 {
     if (error.code == core::ErrorCode::NotFound || error.code == core::ErrorCode::Forbidden)
-        error.message +=
-            u" Check the mapping's namespace (--namespace). It is the column NAMESPACE of “sbctl argocd apps”."_s;
+        error.message += u" Check the mapping's namespace (--namespace) against the NAMESPACE "
+                         u"column in “sbctl argocd apps”."_s;
     return error;
 }
 

@@ -53,8 +53,8 @@ bool isProviderConfig(const QString &providerType, const QJsonValue &value)
 QString validateConfig(const QString &providerType)
 {
     const QString names = api::providerOptionNames(providerType, u", "_s);
-    return names.isEmpty() ? u"must be empty: this provider type has no options"_s
-                           : u"must have only these options, none of them empty: "_s + names;
+    return names.isEmpty() ? u"must be empty: this store type has no options"_s
+                           : u"must contain only these options, with non-empty values: "_s + names;
 }
 
 core::Failure misconfigured(const QString &pointer, const QString &detail)
@@ -132,7 +132,7 @@ core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
                 fault(member.key(), u"must be a string of 1 to 1,024 characters"_s);
         } else if (member.key() == "label_selector"_L1) {
             if (!isLabelSelector(member.value()))
-                fault(member.key(), u"must be an object with strings only"_s);
+                fault(member.key(), u"must be an object with string values"_s);
         } else if (member.key() == "target_provider_config"_L1) {
             if (isKnownType && !isProviderConfig(providerType, member.value()))
                 fault(member.key(), validateConfig(providerType));
@@ -171,7 +171,7 @@ core::Result<std::vector<DiscoverTarget>> discoverTargetsFrom(const QJsonArray &
         if (!target)
             return core::failure(target);
         if (names.contains(target->name))
-            return misconfigured(pointer + u"/name"_s, u"Two targets have the name %1."_s.arg(
+            return misconfigured(pointer + u"/name"_s, u"More than one target is named %1."_s.arg(
                                                            core::quoted(target->name)));
         names.append(target->name);
         targets.push_back(std::move(*target));

@@ -35,7 +35,7 @@ bool isName(const QString &text, qsizetype longest)
 
 QString nameRule(qsizetype longest)
 {
-    return u"must have 1 to %1 bytes and no control characters"_s.arg(longest);
+    return u"must be 1 to %1 bytes, with no control characters"_s.arg(longest);
 }
 
 QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)

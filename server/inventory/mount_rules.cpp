@@ -16,21 +16,21 @@ void judgeMounts(api::Store &store, QStringList agentMounts)
     const QString meanwhile =
         isKnown
             ? u"Requests without a mount still go to %1."_s.arg(core::quoted(store.defaultMount))
-            : u"Until then, the agent chooses the mount of a request that names none."_s;
+            : u"In the meantime, the agent chooses the mount for requests that do not specify "
+              u"one."_s;
     if (agentMounts.size() > 1) {
         for (QString &mount : agentMounts)
             mount = core::quoted(mount);
-        store.mountNote =
-            u"Its agents report the default mounts %1. Give all of them the same. %2"_s.arg(
-                core::enumeration(agentMounts), meanwhile);
+        store.mountNote = u"Its agents report different default mounts: %1. Configure them all to "
+                          u"use the same one. %2"_s.arg(core::enumeration(agentMounts), meanwhile);
     } else if (!isKnown && isAnySilent) {
         store.mountNote =
-            u"An agent reports no default mount. Upgrade or revoke that agent. "_s + meanwhile;
+            u"One of its agents does not report a default mount. Upgrade or revoke that agent. "_s +
+            meanwhile;
     } else if (isKnown && !agentMounts.isEmpty() && agentMounts.first() != store.defaultMount) {
         store.reportedMount = agentMounts.first();
-        store.mountNote =
-            u"Its agents now report the default mount %1. An administrator must confirm it. %2"_s
-                .arg(core::quoted(store.reportedMount), meanwhile);
+        store.mountNote = u"Its agents now report %1 as the default mount. An administrator must "
+                          u"confirm this. %2"_s.arg(core::quoted(store.reportedMount), meanwhile);
     }
 }
 

@@ -50,8 +50,8 @@ QString historyNoteFor(const domain::Caller &caller, QDate archivedBefore)
     if (!caller.holdsGlobally(permissions::requestReadAll) &&
         !caller.holdsGlobally(permissions::secretApprove))
         sentences.append(caller.holdsSomewhere(permissions::secretApprove)
-                             ? u"You see only your own requests, and those that you may approve."_s
-                             : u"You see only your own requests."_s);
+                             ? u"You can only see your own requests and those you can approve."_s
+                             : u"You can only see your own requests."_s);
     if (archivedBefore.isValid())
         sentences.append(u"Requests from before %1 (UTC) were archived."_s.arg(
             archivedBefore.toString(Qt::ISODate)));
@@ -155,10 +155,10 @@ Result<SecretDetails> detailsOf(Transaction &tx, const domain::Caller &caller, c
     if (const QString fault =
             api::validateNameToChange(place.location.providerType, place.location.effectiveRef);
         !fault.isEmpty())
-        details.changeApprovalText = u"Another way. "_s + fault;
+        details.changeApprovalText = u"Not applicable. "_s + fault;
     if (const QString rule = ruleAgainstName(place.location); !rule.isEmpty()) {
         details.changeApprovalText = details.readApprovalText =
-            u"Another name. No request can name this secret. "_s + rule;
+            u"Not applicable. This secret's name cannot be used in a request. "_s + rule;
         details.mayRequest = false;
     }
     if (deletion) {
@@ -242,7 +242,7 @@ Result<SecretDetails> SecretPages::setDue(const domain::CallContext &call, const
                                           const api::SecretDueEdit &due) const
 {
     if (due.dueAt && due.neverDue)
-        return failure(ErrorCode::InvalidValue, u"must be left out with “never_due”"_s,
+        return failure(ErrorCode::InvalidValue, u"cannot be combined with “never_due”"_s,
                        u"/due_at"_s);
     AuditEvent event{.action = u"secret.due.set"_s, .metadata = {{u"never_due"_s, due.neverDue}}};
     if (due.dueAt)
@@ -273,9 +273,9 @@ Result<SecretDetails> SecretPages::acknowledge(const domain::CallContext &call, 
     return edit(call, id, event, [&](Transaction &tx, const QUuid &secretId) -> Result<void> {
         if (storage::secret_pages::acknowledge(tx, secretId, noticedAt, call.actor.id))
             return {};
-        return failure(
-            ErrorCode::PreconditionFailed,
-            u"The secret was changed outside again, or its mark has ended meanwhile. Look at its history."_s);
+        return failure(ErrorCode::PreconditionFailed,
+                       u"The secret has since been changed outside Secret Broker again, or is no "
+                       u"longer marked as changed. Check its history."_s);
     });
 }
 

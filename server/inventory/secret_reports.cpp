@@ -70,14 +70,14 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
     if (found != served.end())
         return *found;
     if (!isInScope)
-        return outOfScope(
-            report, u"The scope of this agent does not cover this provider type in this store."_s);
+        return outOfScope(report, u"This store and store type are outside the agent's scope."_s);
     if (name.isEmpty())
         return failure(ErrorCode::InvalidField,
-                       u"must not be empty: this agent has reported no store without a name"_s,
+                       u"must not be empty: this agent has not reported an unnamed store"_s,
                        u"/cluster_name"_s);
-    return outOfScope(report, u"This agent does not serve this store. It has not reported it, or "
-                              "the name is an alias of a store that the agent has never served."_s);
+    return outOfScope(
+        report, u"This agent does not serve this store. Either the agent has not reported the "
+                u"store, or the name is an alias for a store that the agent has never served."_s);
 }
 
 AuditEvent listingEvent(const domain::DiscoveryReport &report)

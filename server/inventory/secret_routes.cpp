@@ -43,7 +43,7 @@ Wanted wantedFrom(const Request &request)
             continue;
         const qsizetype colon = value.indexOf(u':');
         if (colon <= 0)
-            http::refuse(ErrorCode::InvalidQuery, u"must have the form KEY:VALUE"_s, names::label);
+            http::refuse(ErrorCode::InvalidQuery, u"must be in the form KEY:VALUE"_s, names::label);
         const QString key = value.left(colon);
         const QString text = value.mid(colon + 1);
         wanted.isImpossible = wanted.isImpossible || (wanted.filter.labels.contains(key) &&
@@ -65,8 +65,7 @@ storage::SecretPageRequest secretPageOf(const Request &request)
     }
     const auto offset = orRefuse(wholeNumberQuery(request, names::offset));
     if (offset && page.after)
-        http::refuse(ErrorCode::InvalidQuery, u"must be left out when cursor is set"_s,
-                     names::offset);
+        http::refuse(ErrorCode::InvalidQuery, u"cannot be combined with cursor"_s, names::offset);
     wanted.offset = offset.value_or(0);
     return wanted;
 }

@@ -326,7 +326,7 @@ QString notListedText(const QStringList &notListed)
 {
     return notListed.isEmpty()
                ? QString()
-               : u"The agent cannot list %1."_s.arg(countText(notListed.size(), u"place"_s));
+               : u"The agent cannot list %1."_s.arg(countText(notListed.size(), u"location"_s));
 }
 
 } // namespace sb::domain

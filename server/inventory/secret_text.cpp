@@ -44,7 +44,7 @@ std::vector<api::RequestTag> secretTags(const SecretAlarms &alarms, core::Timest
     if (alarms.due.at && *alarms.due.at <= now.plusSeconds(soonSeconds))
         tags.push_back(dueTag(alarms.due, now));
     if (alarms.changeWaits)
-        tags.push_back({.text = u"change waits"_s, .level = u"info"_s});
+        tags.push_back({.text = u"change pending"_s, .level = u"info"_s});
     if (alarms.isChangedOutside)
         tags.push_back({.text = u"changed outside"_s, .level = u"danger"_s});
     return tags;
@@ -55,10 +55,10 @@ QString alarmsText(const api::SecretsSummary &summary)
     const std::int64_t waiting = summary.overdueWithChange;
     QStringList sentences;
     if (summary.overdue > 0) {
-        QString changes = u", %1 of them %2 a change waiting"_s.arg(
+        QString changes = u", %1 of which %2 a pending change"_s.arg(
             QString::number(waiting), waiting == 1 ? u"has"_s : u"have"_s);
         if (summary.overdue == 1)
-            changes = u", with a change waiting"_s;
+            changes = u", with a pending change"_s;
         sentences.append(u"%1 overdue%2."_s.arg(QString::number(summary.overdue),
                                                 waiting > 0 ? changes : QString()));
     }
@@ -71,7 +71,7 @@ QString unsearchedKeysText(std::int64_t secretCount)
 {
     return secretCount == 0
                ? QString()
-               : u"The keys of %1 are not known."_s.arg(countText(secretCount, u"secret"_s));
+               : u"Keys are unknown for %1."_s.arg(countText(secretCount, u"secret"_s));
 }
 
 bool isFresh(core::Timestamp knownAt, core::Timestamp now)
@@ -81,8 +81,9 @@ bool isFresh(core::Timestamp knownAt, core::Timestamp now)
 
 QString unknownKeysText(const SecretFacts &facts)
 {
-    return facts.isRefreshing ? u"The keys of the secret are not known yet. An agent is asked."_s
-                              : u"The keys of the secret are not known."_s;
+    return facts.isRefreshing
+               ? u"The secret's keys are not known yet. Waiting for an agent to look them up."_s
+               : u"The secret's keys are unknown."_s;
 }
 
 QString keysText(const SecretFacts &facts, core::Timestamp now)
@@ -95,13 +96,13 @@ QString keysText(const SecretFacts &facts, core::Timestamp now)
     if (facts.isAbsent)
         return u"The secret does not exist%1."_s.arg(time);
     if (!facts.jsonError.isEmpty())
-        return u"The secret is malformed JSON (%1)%2. The key “value” is the entire document."_s
-            .arg(withDoubledBraces(facts.jsonError), time);
+        return u"The secret contains malformed JSON (%1)%2. The key “value” represents the entire "
+               u"document."_s.arg(withDoubledBraces(facts.jsonError), time);
     if (facts.isOneValue)
-        return u"The secret is one value%1. Requests call it “value”."_s.arg(time);
+        return u"The secret holds a single value%1. In requests, use the key “value”."_s.arg(time);
     const qsizetype hidden = facts.keyCount - facts.keys.size();
     return u"%1%2."_s.arg(countText(facts.keyCount, u"key"_s), time) +
-           (hidden > 0 ? u" No request can name %1 of them."_s.arg(hidden) : QString());
+           (hidden > 0 ? u" %1 of them cannot be used in requests."_s.arg(hidden) : QString());
 }
 
 QString deletionText(const SecretDeletion &deletion, bool mayRequest)
@@ -109,10 +110,10 @@ QString deletionText(const SecretDeletion &deletion, bool mayRequest)
     const QString action = u"%1 it on %2."_s.arg(
         deletion.isCertain ? u"deleted"_s : u"may have deleted"_s, timePlaceholder(deletion.at));
     if (!mayRequest)
-        return u"A request %1 Whoever may request a delete of this secret can ask for an undo."_s
-            .arg(action);
+        return u"A request %1 Anyone allowed to request this secret's deletion can also request an "
+               u"undo."_s.arg(action);
     // The whole ID, because sbctl completes only the IDs of requests that the reader may see.
-    return u"A request by %1 %2 To ask for an undo, run: sbctl request undo %3"_s.arg(
+    return u"A request by %1 %2 To request an undo, run: sbctl request undo %3"_s.arg(
         withDoubledBraces(core::personText(deletion.requesterName, deletion.requesterEmail)),
         action, core::toText(deletion.requestId));
 }
@@ -136,12 +137,12 @@ QString dueText(const Due &due, std::int64_t maxAgeSeconds, core::Timestamp now)
                          timePlaceholder(*due.at) +
                          (due.mayBeEarlier ? u" or earlier"_s : QString());
     if (due.source == DueSource::OwnDate)
-        return when + u", by its own date."_s;
+        return when + u" (date set for this secret)."_s;
     if (due.source == DueSource::Store)
-        return when + u", by the date in its store."_s;
+        return when + u" (date set in its store)."_s;
     if (maxAgeSeconds % secondsOfDay != 0)
-        return when + u", by the rule of its environment."_s;
-    return when + u": its environment allows an age of %1."_s.arg(
+        return when + u" (based on its environment's maximum age)."_s;
+    return when + u" (its environment's maximum age is %1)."_s.arg(
                       countText(maxAgeSeconds / secondsOfDay, u"day"_s));
 }
 
@@ -154,7 +155,7 @@ QString approvalText(const Resolution &resolution)
 {
     const auto rules = snapshotOf(resolution);
     if (!rules)
-        return u"No workflow applies, so nobody can approve."_s;
+        return u"No workflow applies, so no one can approve."_s;
     const int needed = api::approvalsNeeded(*rules);
     QString who = needed == 0 ? u"No approval"_s : countText(needed, u"approval"_s);
     if (!rules->furtherGroups.empty())

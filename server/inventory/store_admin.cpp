@@ -52,11 +52,11 @@ Result<void> checkNoRuleUses(Transaction &tx, const api::Store &store, const QSt
         named.append(u"%1 more"_s.arg(rules.size() - maxNamed));
     return failure(
         ErrorCode::Conflict,
-        u"The store's name is still in %1. Change or remove that first. %2"_s.arg(
+        u"The store's name is still used in %1. Change or remove that reference first. %2"_s.arg(
             core::enumeration(named),
-            names.contains(store.name)
-                ? u"If the store has only got another name, use “sbctl store rename”, which keeps its rules."_s
-                : u"For a protected folder, run “sbctl protect” again."_s));
+            names.contains(store.name) ? u"If the store was only renamed, use “sbctl store "
+                                         u"rename”, which keeps its rules."_s
+                                       : u"For a protected folder, run “sbctl protect” again."_s));
 }
 
 /// An order names its store as the lock file does.
@@ -65,9 +65,9 @@ Result<void> checkHasNoLock(const storage::StoreRow &store)
     const domain::StoreLocks locks = storage::storeLocksFrom(store.locks);
     if (std::ranges::all_of(locks, [](const auto &one) { return one.places.empty(); }))
         return {};
-    return failure(
-        ErrorCode::Conflict,
-        u"A lock file covers the store %1, so it cannot be renamed."_s.arg(nameInWords(store)));
+    return failure(ErrorCode::Conflict,
+                   u"The store %1 is covered by a lock file, so it cannot be renamed."_s.arg(
+                       nameInWords(store)));
 }
 
 Result<void> checkMayMerge(const storage::StoreRow &store, const storage::StoreRow &other,
@@ -76,12 +76,13 @@ Result<void> checkMayMerge(const storage::StoreRow &store, const storage::StoreR
     if (store.agentCount > 0 && other.agentCount > 0)
         return failure(
             ErrorCode::Conflict,
-            u"The name %1 belongs to another store, and both have agents. If they are "
-            "one store, give all agents the same name first."_s.arg(core::quoted(edit.name)));
+            u"The name %1 belongs to another store, and both stores have agents. If they are the "
+            u"same store, first configure all of the agents with the same store name."_s.arg(
+                core::quoted(edit.name)));
     if (!edit.merge)
         return failure(ErrorCode::Conflict,
-                       u"The name %1 belongs to another store%2. If the two are one store, merge "
-                       "them with “sbctl store rename --merge”."_s.arg(
+                       u"The name %1 belongs to another store%2. If they are the same store, merge "
+                       u"them with “sbctl store rename --merge”."_s.arg(
                            core::quoted(edit.name),
                            other.isForgotten ? u", which was forgotten"_s : QString()));
     return checkHasNoLock(other);
@@ -97,8 +98,8 @@ Result<void> checkMayMoveRules(Transaction &tx, const domain::Caller &caller,
         return {};
     return failure(core::Error{
         .code = ErrorCode::MissingPermission,
-        .message = u"A policy, target or grant uses this name, and would then apply to other "
-                   "secrets. So you also need the permissions policy.edit and user_role.edit."_s,
+        .message = u"A policy, target or grant uses this name and would then apply to different "
+                   u"secrets, so you also need the policy.edit and user_role.edit permissions."_s,
         .auditAction = u"store.rename"_s,
         .auditResource = u"store:"_s + core::toText(store.id)});
 }
@@ -114,7 +115,7 @@ Result<std::optional<storage::StoreRow>> checkRename(Transaction &tx, const doma
     if (store.isForgotten && (!other || other->isForgotten))
         return failure(
             ErrorCode::Conflict,
-            u"This store is forgotten. It can only be merged into a store that is not."_s);
+            u"This store has been forgotten, so it can only be merged into one that hasn't been."_s);
     QStringList gained;
     if (other)
         gained = namesOf(store) + namesOf(*other);
@@ -145,7 +146,7 @@ api::Store StoreAdmin::withNotes(const storage::StoreRow &row) const
                               .trimmed();
     if (store.autoDiscover && store.agentCount > 0 && !row.canBeDiscovered)
         store.discoveryNote =
-            u"Its agents cannot list a store without a name. Upgrade them, or name the store."_s;
+            u"Its agents cannot list an unnamed store. Upgrade them, or give the store a name."_s;
     if (store.autoDiscover) {
         const auto interval = domain::discoveryInterval(row.discoverIntervalSeconds,
                                                         m_discoverInterval, row.lastFound);
@@ -192,10 +193,11 @@ Result<api::Store> StoreAdmin::setDiscovery(const domain::CallContext &call, con
 {
     const int given = edit.discoverIntervalSeconds.value_or(0);
     if (given != 0 && (given < api::minDiscoverSeconds || given > api::maxDiscoverSeconds))
-        return failure(ErrorCode::InvalidValue,
-                       u"must be 0, or from %1 to %2 seconds (1 day)"_s.arg(api::minDiscoverSeconds)
-                           .arg(api::maxDiscoverSeconds),
-                       u"/discover_interval_seconds"_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"must be 0, or between %1 and %2 seconds (1 day)"_s.arg(api::minDiscoverSeconds)
+                .arg(api::maxDiscoverSeconds),
+            u"/discover_interval_seconds"_s);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<api::Store>> {
         const auto store = lockStore(tx, id);
         if (!store)
@@ -225,15 +227,13 @@ Result<ChangedStore> StoreAdmin::confirmMount(const domain::CallContext &call, c
             if (!mount.isEmpty() && mount == store->defaultMount)
                 return MaybeAudited<ChangedStore>{.value = ChangedStore{*store}};
             if (store->reportedMount.isEmpty())
-                return failure(
-                    ErrorCode::Conflict,
-                    u"The agents of this store agree on no other default mount, so there "
-                    "is nothing to confirm."_s);
+                return failure(ErrorCode::Conflict,
+                               u"There is nothing to confirm because this store's agents do not "
+                               u"all report the same new default mount."_s);
             if (mount != store->reportedMount)
-                return failure(
-                    ErrorCode::Conflict,
-                    u"The agents of this store report the default mount %1, not %2."_s.arg(
-                        core::quoted(store->reportedMount), core::quoted(mount)));
+                return failure(ErrorCode::Conflict,
+                               u"This store's agents report %1 as the default mount, not %2."_s.arg(
+                                   core::quoted(store->reportedMount), core::quoted(mount)));
             storage::stores::setDefaultMount(tx, id, mount);
             return MaybeAudited<ChangedStore>{
                 .value = ChangedStore{findStore(tx, id).value()},
@@ -276,9 +276,10 @@ Result<ChangedStore> StoreAdmin::rename(const domain::CallContext &call, const Q
             storage::store_links::rename(tx, kept, edit.name);
             storage::secret_identity::moveInto(tx, kept, std::nullopt, edit.name);
             if (storage::store_merges::hasRivalTargets(tx, kept))
-                return failure(ErrorCode::Conflict,
-                               u"Two environments would then claim the same secrets, each under "
-                               "another name of the store. Remove one of the two targets first."_s);
+                return failure(
+                    ErrorCode::Conflict,
+                    u"This would put the same secrets in two environments, whose targets use "
+                    u"different store names. Remove one of the targets first."_s);
             api::Store renamed = findStore(tx, kept).value();
             AuditEvent event = storeEvent(u"store.rename"_s, renamed, metadata);
             return MaybeAudited<ChangedStore>{.value = ChangedStore{std::move(renamed)},
@@ -296,13 +297,14 @@ Result<api::Store> StoreAdmin::dropAlias(const domain::CallContext &call, const 
             return failure(store);
         if (!store->aliases.contains(alias))
             return failure(ErrorCode::Conflict,
-                           u"This store has no alias %1."_s.arg(core::quoted(alias)));
+                           u"%1 is not an alias for this store."_s.arg(core::quoted(alias)));
         if (const auto free = checkNoRuleUses(tx, *store, {alias}); !free)
             return failure(free);
         if (const auto agent = storage::store_links::findAgentUsing(tx, id, alias)) {
             const QString advice =
                 agent->mustBeReplaced
-                    ? u"Agent %1 was created for this alias, and that cannot be changed. Replace it with an agent created with --store %2, then revoke %1."_s
+                    ? u"Agent %1 was created for this alias and cannot be reassigned. Create a "
+                      u"replacement agent with --store %2, then revoke %1."_s
                     : u"Agent %1 still reports this alias. Change the name to %2 in its SB_CLUSTER_NAME or stores file, then restart it."_s;
             return failure(ErrorCode::Conflict,
                            advice.arg(core::quoted(agent->agentName), core::quoted(store->name)));
@@ -324,8 +326,8 @@ Result<bool> StoreAdmin::forget(const domain::CallContext &call, const QUuid &id
         if (store->agentCount > 0)
             return failure(
                 ErrorCode::Conflict,
-                u"The agent %1 still serves this store. Revoke the agent, or take the "
-                "store out of its settings."_s.arg(core::quoted(store->agents.front().name)));
+                u"Agent %1 still serves this store. Revoke the agent, or remove the store from its "
+                u"settings."_s.arg(core::quoted(store->agents.front().name)));
         if (const auto free = checkNoRuleUses(tx, *store, namesOf(*store)); !free)
             return failure(free);
         storage::secret_states::forget(tx, *store);

@@ -49,7 +49,7 @@ AwsKms::AwsKms(config::AwsKmsSettings settings, CallTimes times, aws::JsonClient
              .credentials = std::move(settings.credentials)},
             std::move(now)),
       m_channel(times, [](const HttpsResponse &response) -> QString {
-          return u"AWS KMS has failed: "_s + aws::errorTextOf(response);
+          return u"AWS KMS error: "_s + aws::errorTextOf(response);
       })
 {}
 
@@ -75,18 +75,19 @@ Result<DataKey> AwsKms::generateDataKey()
     if (!response)
         return failure(response);
     if (response->status != 200)
-        return unavailable(u"AWS KMS did not create a data key: "_s + aws::errorTextOf(*response));
+        return unavailable(u"AWS KMS could not generate a data key: "_s +
+                           aws::errorTextOf(*response));
     const auto json = codec::JsonDocument::parseObject(response->body);
     core::wipe(response->body);
     if (!json)
-        return unavailable(u"The response of AWS KMS is not valid"_s);
+        return unavailable(u"AWS KMS returned an invalid response"_s);
     codec::ObjectReader reader(json->root(), codec::Strictness::Lenient);
     auto plaintext = reader.base64(u"Plaintext");
     const auto wrapped = reader.base64(u"CiphertextBlob");
     const QString keyId = awsIdPrefix + m_region + u':' + reader.text(u"KeyId").value_or(QString());
     if (!plaintext || plaintext->size() != crypto::dataKeyBytes || !wrapped || wrapped->isEmpty() ||
         !awsKeyOf(keyId))
-        return unavailable(u"The data key in the response of AWS KMS is not valid"_s);
+        return unavailable(u"AWS KMS returned an invalid data key"_s);
     return DataKey{.plaintext = std::move(*plaintext),
                    .wrapped =
                        QByteArray(wrapped->view().data(), static_cast<qsizetype>(wrapped->size())),
@@ -112,16 +113,16 @@ Result<SecretBytes> AwsKms::decryptDataKey(const QByteArray &wrapped, const QStr
         if (fault == "InvalidCiphertextException"_L1 || fault == "IncorrectKeyException"_L1 ||
             fault == "NotFoundException"_L1)
             return notOurs();
-        return unavailable(u"AWS KMS did not decrypt the data key: "_s + fault);
+        return unavailable(u"AWS KMS could not decrypt the data key: "_s + fault);
     }
     const auto json = codec::JsonDocument::parseObject(response->body);
     core::wipe(response->body);
     if (!json)
-        return unavailable(u"The response of AWS KMS is not valid"_s);
+        return unavailable(u"AWS KMS returned an invalid response"_s);
     codec::ObjectReader reader(json->root(), codec::Strictness::Lenient);
     auto plaintext = reader.base64(u"Plaintext");
     if (!plaintext || plaintext->size() != crypto::dataKeyBytes)
-        return unavailable(u"The data key in the response of AWS KMS is not valid"_s);
+        return unavailable(u"AWS KMS returned an invalid data key"_s);
     return std::move(*plaintext);
 }
 

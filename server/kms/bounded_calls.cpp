@@ -66,7 +66,7 @@ Result<void> BoundedCalls::mayBegin()
     const auto now = Clock::now();
     if (m_state->isHung && now < m_state->nextTry)
         return failure(ErrorCode::Unavailable,
-                       u"the PKCS#11 library has not returned from an earlier call"_s);
+                       u"an earlier call to the PKCS#11 library has not returned yet"_s);
     m_state->nextTry = now + m_times.deadline;
     return {};
 }
@@ -114,8 +114,7 @@ Result<void> BoundedCalls::perform(std::function<void()> work, const CallTerms &
     lock.unlock();
     if (terms.whenGivenUp)
         terms.whenGivenUp();
-    return failure(ErrorCode::Unavailable,
-                   u"the PKCS#11 library did not return from a call in time"_s);
+    return failure(ErrorCode::Unavailable, u"a call to the PKCS#11 library timed out"_s);
 }
 
 } // namespace sb::kms

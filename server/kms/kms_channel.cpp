@@ -41,13 +41,13 @@ core::Failure unavailable(const QString &reason)
 core::Failure notOurs()
 {
     return core::failure(ErrorCode::InvalidValue,
-                         u"This data key belongs to another key service."_s);
+                         u"This data key was encrypted by a different key service."_s);
 }
 
 Result<HttpsResponse> KmsChannel::call(const Attempt &attempt)
 {
     if (Clock::now().time_since_epoch().count() < m_restUntil.load())
-        return unavailable(u"the key service failed a moment ago"_s);
+        return unavailable(u"the key service failed recently"_s);
     const auto until = Clock::now() + m_times.deadline;
     milliseconds pause = m_times.firstPause;
     QString reason;

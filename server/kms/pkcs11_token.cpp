@@ -139,8 +139,9 @@ Result<unsigned long> Pkcs11Token::takeSession()
         return session;
     }
     if (m_module->isPinRefused)
-        return failure(ErrorCode::Forbidden,
-                       u"the token rejected the PIN, which is not tried again until a restart"_s);
+        return failure(
+            ErrorCode::Forbidden,
+            u"the token rejected the PIN, so it will not be retried until the server restarts"_s);
     CK_FUNCTION_LIST &call = m_module->call();
     CK_SESSION_HANDLE session = 0;
     CK_RV code = call.C_OpenSession(m_slot, CKF_SERIAL_SESSION, nullptr, nullptr, &session);
@@ -213,7 +214,7 @@ Result<unsigned long> Pkcs11Token::findKey(unsigned long session, const QString 
     CK_ULONG size = 0;
     CK_ATTRIBUTE length = {CKA_VALUE_LEN, &size, sizeof size};
     if (call.C_GetAttributeValue(session, keys[0], &length, 1) == CKR_OK && size != aesKeyBytes)
-        return failure(ErrorCode::Unavailable, u"the key %1 must have 256 bits"_s.arg(label));
+        return failure(ErrorCode::Unavailable, u"the key %1 must be 256 bits"_s.arg(label));
     return keys[0];
 }
 
@@ -250,7 +251,7 @@ Result<QByteArray> Pkcs11Token::encrypt(const QString &keyLabel, const QByteArra
             // If the IV stayed zero, it would be the same for all data keys. A repeated IV breaks
             // AES-GCM.
             if (sealing.code == CKR_OK && used.count('\0') == used.size())
-                return failure(ErrorCode::Unavailable, u"the token did not create an IV"_s);
+                return failure(ErrorCode::Unavailable, u"the token did not generate an IV"_s);
         }
         if (sealing.code != CKR_OK)
             return fault(sealing.step, sealing.code);
@@ -280,7 +281,7 @@ Result<SecretBytes> Pkcs11Token::decrypt(const QString &keyLabel, const QByteArr
             code != CKR_OK)
             return fault("C_Decrypt", code);
         if (size > room.size())
-            return failure(ErrorCode::Unavailable, u"the module returned an impossible size"_s);
+            return failure(ErrorCode::Unavailable, u"the module returned an invalid size"_s);
         return SecretBytes::copyOf(std::as_const(room).span().first(size));
     });
 }

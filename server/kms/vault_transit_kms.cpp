@@ -60,7 +60,7 @@ auto dataOf(HttpsResponse &response, Take &&take)
     core::wipe(response.body);
     const auto data = body ? body->root().member(u"data") : std::nullopt;
     if (!data)
-        return unavailable(u"The response of Vault is not valid"_s);
+        return unavailable(u"Vault returned an invalid response"_s);
     codec::ObjectReader reader(*data, codec::Strictness::Lenient);
     return take(reader);
 }
@@ -172,10 +172,9 @@ Result<HttpsResponse> VaultTransitKms::put(const QString &path, const QByteArray
     }
     const auto lives = m_session.check(*another, {}, send, {});
     return unavailable(
-        lives
-            ? u"The policy in Vault does not let the server use %1 (403). It needs the capability "
-              "update there.%2"_s.arg(path, m_session.namespaceHint())
-            : lives.error().message);
+        lives ? u"The Vault policy does not allow the server to use %1 (403). It needs the update "
+                u"capability on that path.%2"_s.arg(path, m_session.namespaceHint())
+              : lives.error().message);
 }
 
 Result<DataKey> VaultTransitKms::generateDataKey()
@@ -191,7 +190,7 @@ Result<DataKey> VaultTransitKms::generateDataKey()
         const QByteArray wrapped = data.text(u"ciphertext").value_or(QString()).toLatin1();
         if (!plaintext || plaintext->size() != crypto::dataKeyBytes ||
             !wrapped.startsWith(wrappedPrefix) || wrapped.size() < minWrappedLength)
-            return unavailable(u"The data key in the response of Vault is not valid"_s);
+            return unavailable(u"Vault returned an invalid data key"_s);
         return DataKey{
             .plaintext = std::move(*plaintext), .wrapped = wrapped, .keyId = currentKeyId()};
     });
@@ -210,10 +209,11 @@ Result<SecretBytes> VaultTransitKms::decryptDataKey(const QByteArray &wrapped, c
     // The key exists, but its settings prevent decryption.
     if (response->status == 400 && response->body.contains("too old"))
         return unavailable(
-            u"The key %1 in Vault no longer decrypts this version: lower its "
-            "min_decryption_version, run “sbctl kms rewrap”, and raise it again"_s.arg(place->key));
+            u"The Vault key %1 can no longer decrypt this version. Lower its "
+            u"min_decryption_version, run “sbctl kms rewrap”, then raise it again"_s.arg(
+                place->key));
     if (response->status == 400 && response->body.contains("soft-deleted"))
-        return unavailable(u"The key %1 in Vault is soft-deleted. Restore it"_s.arg(place->key));
+        return unavailable(u"The Vault key %1 is soft-deleted. Restore it"_s.arg(place->key));
     // The bytes were not wrapped by this key.
     if (response->status == 400)
         return notOurs();
@@ -222,7 +222,7 @@ Result<SecretBytes> VaultTransitKms::decryptDataKey(const QByteArray &wrapped, c
     return dataOf(*response, [&](codec::ObjectReader &data) -> Result<SecretBytes> {
         auto plaintext = data.base64(u"plaintext");
         if (!plaintext || plaintext->size() != crypto::dataKeyBytes)
-            return unavailable(u"The data key in the response of Vault is not valid"_s);
+            return unavailable(u"Vault returned an invalid data key"_s);
         return std::move(*plaintext);
     });
 }

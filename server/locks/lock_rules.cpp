@@ -22,10 +22,10 @@ QStringList peopleWithOtherKeys(const lock::LockFile &file, const lock::LockFile
 
 core::Error signatureRequired(bool hasValues)
 {
-    QString message =
-        u"This secret is locked. Use sbctl or the console, with the lock file from its operator."_s;
+    QString message = u"This secret is locked. Get the lock file from the agent's operator, then "
+                      u"use sbctl or the console."_s;
     if (hasValues)
-        message += u" A value that you have sent has reached the server: choose another."_s;
+        message += u" The server has already seen a value you sent, so choose a new one."_s;
     return {.code = core::ErrorCode::SignatureRequired, .message = message};
 }
 
@@ -33,11 +33,10 @@ core::Result<void> checkEnoughApprovals(int ofWorkflow, int ofLock)
 {
     if (ofWorkflow >= ofLock)
         return {};
-    return core::failure(
-        core::ErrorCode::Conflict,
-        u"The workflow needs fewer approvals (%1) than the lock file (%2). Ask an administrator to change one of them."_s
-            .arg(ofWorkflow)
-            .arg(ofLock));
+    return core::failure(core::ErrorCode::Conflict,
+                         u"The workflow requires fewer approvals (%1) than the lock file (%2). Ask "
+                         u"an administrator to change one of them."_s.arg(ofWorkflow)
+                             .arg(ofLock));
 }
 
 qint64 secondsWithinOrder(const api::AccessRequest &request, qint64 seconds, core::Timestamp now)

@@ -52,18 +52,19 @@ Result<OrderTarget> checkSignature(Transaction &tx, const domain::Caller &caller
 {
     const auto reported = storage::locks::findByKey(tx, order.agent, order.secret);
     if (!reported)
-        return lock::notInLock(
-            u"No agent of this store has reported a lock file with the agent's key of this order. Check that the agent runs with --lock, and that you have its current file."_s);
+        return lock::notInLock(u"None of this store's agents has reported a lock file that "
+                               u"contains the agent key in this order. Check that the agent is "
+                               u"running with --lock and that you have its current lock file."_s);
     const auto signer = lock::signerOf(reported->file, order, signature);
     if (!signer)
         return failure(signer);
     if (signer->name != caller.email.toLower())
         return lock::notInLock(
-            u"The lock file has this key for %1, but you are logged in as %2."_s.arg(
+            u"The lock file lists this key for %1, but you are logged in as %2."_s.arg(
                 core::quoted(signer->name), core::quoted(caller.email)));
     if (signer->role != role)
         return lock::notInLock(
-            u"The signature must have the namespace %1."_s.arg(lock::nameSpaceOf(role)));
+            u"The signature must use the namespace %1."_s.arg(lock::nameSpaceOf(role)));
     return OrderTarget{.agentId = reported->agentId,
                        .approvals = lock::lockedPlaceOf(reported->file, order).value().approvals};
 }

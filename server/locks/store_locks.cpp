@@ -71,9 +71,9 @@ core::Result<void> checkIsInLocks(const StoreLocks &locks, const api::Location &
     if (locks.empty() || std::ranges::any_of(locks, mayTakeIt))
         return {};
     return lock::notInLock(
-        u"The agent's lock file allows no %1 of %2. Check the name, or ask the agent's operator to "
-        "allow it there."_s.arg(type == api::RequestType::Read ? u"read"_s : u"change"_s,
-                                lock::placeText(secret)));
+        u"The agent's lock file does not allow you to %1 %2. Check the name, or ask the agent's "
+        u"operator to allow it in the lock file."_s.arg(
+            type == api::RequestType::Read ? u"read"_s : u"change"_s, lock::placeText(secret)));
 }
 
 QString lockText(const StoreLocks &locks)
@@ -87,7 +87,7 @@ QString lockText(const StoreLocks &locks)
         }
         if (!locked.isEmpty())
             sentences.append(
-                u"The agent %1 locks %2."_s.arg(core::quoted(one.agentName), someOfNames(locked)));
+                u"Agent %1 locks %2."_s.arg(core::quoted(one.agentName), someOfNames(locked)));
     }
     return sentences.join(u' ');
 }
@@ -102,8 +102,8 @@ QString lockNote(const StoreLocks &locks)
     }
     if (names.isEmpty())
         return {};
-    return u"The server can bypass the lock, because %1 would serve the locked secrets without an "
-           "order. Stop and revoke %2, or take away %3 rights to these secrets."_s.arg(
+    return u"The server can bypass the lock because %1 would serve the locked secrets without a "
+           u"signed order. Stop and revoke %2, or remove %3 access to these secrets."_s.arg(
                someOfNames(names), names.size() == 1 ? u"that agent"_s : u"these agents"_s,
                names.size() == 1 ? u"its"_s : u"their"_s);
 }

@@ -92,7 +92,7 @@ core::Failure ArchiveWriter::fault() const
     const QString reason =
         m_file.error() == QFile::RenameError ? m_file.errorString() : qt_error_string(errno);
     return failure(ErrorCode::Unavailable,
-                   u"%1 cannot be written: %2. Nothing was deleted."_s.arg(m_path, reason));
+                   u"Cannot write %1: %2. Nothing was deleted."_s.arg(m_path, reason));
 }
 
 Result<void> ArchiveWriter::begin(QDate before)
@@ -129,8 +129,7 @@ Result<void> ArchiveWriter::finish()
 
 core::Failure ArchiveReader::fault(const QString &reason) const
 {
-    return failure(ErrorCode::Unavailable,
-                   u"%1 cannot be read: %2."_s.arg(m_file.fileName(), reason));
+    return failure(ErrorCode::Unavailable, u"Cannot read %1: %2."_s.arg(m_file.fileName(), reason));
 }
 
 Result<void> ArchiveReader::open()
@@ -169,9 +168,10 @@ Result<ArchiveFacts> ArchiveReader::verify()
         return fault(m_file.errorString());
     if (!isArchive || line != lastArchiveLine(content.result()) || !m_file.atEnd())
         return failure(ErrorCode::InvalidValue,
-                       u"%1 %2. Nothing was deleted. Name a new file."_s.arg(
-                           m_file.fileName(),
-                           isArchive ? u"is damaged"_s : u"exists and is not an archive"_s));
+                       u"%1 %2. Nothing was deleted. Specify a new file."_s.arg(
+                           m_file.fileName(), isArchive
+                                                  ? u"is corrupted"_s
+                                                  : u"already exists and is not an archive"_s));
     whole.addData(line);
     facts.sha256 = QString::fromLatin1(whole.result().toHex());
     return facts;

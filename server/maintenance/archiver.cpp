@@ -53,7 +53,7 @@ Result<Archived> Archiver::moveTo(const domain::CallContext &call, const QString
     if (facts->before != m_before)
         return failure(
             ErrorCode::InvalidValue,
-            u"%1 is the archive for --before %2. Nothing was deleted. Name a new file."_s.arg(
+            u"%1 was created with --before %2. Nothing was deleted. Specify a new file."_s.arg(
                 path, facts->before.toString(Qt::ISODate)));
     archived.file = *facts;
     const AuditEvent event = eventOfArchive(

@@ -43,9 +43,9 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
     if (opened.error().code != core::ErrorCode::InvalidValue)
         return failure(opened);
     return failure(core::ErrorCode::WrongState,
-                   u"The key service cannot decrypt the stored values, because its key was "
-                   "replaced by another of the same name. Bring the old key back. If that key is "
-                   "lost for good, follow “A lost key” in docs/operations.md."_s);
+                   u"The key service cannot decrypt the stored values because its key was replaced "
+                   u"by another with the same name. Restore the old key. If it is permanently "
+                   u"lost, follow “A lost key” in docs/operations.md."_s);
 }
 
 api::KmsStatus KmsRewrap::lookedUp(Transaction &tx, const storage::CurrentKey &key) const

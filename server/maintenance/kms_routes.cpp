@@ -30,7 +30,7 @@ void addKmsRoutes(Routes &routes, const services::KmsRewrap &rewrap)
             limit = body.integer(u"limit").value_or(usualBatch);
             if (limit < 1 || limit > largestBatch)
                 body.fault(body.pointerTo(u"limit"),
-                           u"must be a whole number from 1 to %1"_s.arg(largestBatch));
+                           u"must be a whole number between 1 and %1"_s.arg(largestBatch));
         });
         return respondWith(orRefuse(rewrap.rewrap(request.call, after, static_cast<int>(limit))));
     });

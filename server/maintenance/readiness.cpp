@@ -23,7 +23,7 @@ QString reasonOf(const storage::StorageError &error)
 {
     if (error.sqlState() == "25006"_L1)
         return u"is read-only"_s;
-    return error.sqlState() == "53100"_L1 ? u"has no room on its disk"_s : u"is unreachable"_s;
+    return error.sqlState() == "53100"_L1 ? u"is out of disk space"_s : u"is unreachable"_s;
 }
 
 QString schemaFault(const storage::SchemaState &state)
@@ -32,11 +32,11 @@ QString schemaFault(const storage::SchemaState &state)
     case storage::SchemaFit::Current:
         return {};
     case storage::SchemaFit::Behind:
-        return u"lacks migrations"_s;
+        return u"has pending migrations"_s;
     case storage::SchemaFit::Foreign:
         break;
     }
-    return u"was made by another version of the server"_s;
+    return u"was created by a different server version"_s;
 }
 
 } // namespace
@@ -56,7 +56,7 @@ Readiness::Failures Readiness::checked(Probe &probe)
                                [&] { return probe.checkedAt || !probe.runningSince; });
         const auto now = Clock::now();
         if (probe.runningSince && now - *probe.runningSince >= maxProbeTime)
-            return {{probe.currentCheck, u"does not answer"_s}};
+            return {{probe.currentCheck, u"is not responding"_s}};
         if (probe.runningSince || (probe.checkedAt && now - *probe.checkedAt < probeCacheLifetime))
             return probe.last;
         probe.runningSince = now;

@@ -18,7 +18,7 @@ using storage::Transaction;
 namespace {
 
 const QString restoredReason = QStringLiteral("The database was restored to an earlier state.");
-const QString lostKeyReason = QStringLiteral("The key of the key service was lost.");
+const QString lostKeyReason = QStringLiteral("The encryption key in the key service was lost.");
 
 /// Returns `summary` with the counts, followed by the events of the requests.
 std::vector<AuditEvent> eventsOfEnded(AuditEvent summary, const EndedWork &ended,
@@ -65,7 +65,7 @@ QString unfinishedRestoreFault(const storage::Database &database)
 {
     Transaction tx(database.connection(), storage::Access::OneSelect);
     return storage::recovery::hasMark(tx)
-               ? u"The restore of this database is not finished. Run: sb-server migrate"_s
+               ? u"This database has not been fully restored. Run: sb-server migrate"_s
                : QString();
 }
 

@@ -42,14 +42,13 @@ Result<void> checkKind(const http::Request &request)
     const domain::Caller &actor = request.call.actor;
     if (request.route->auth == http::AuthClass::Session && !actor.sessionId)
         return failure(ErrorCode::Forbidden,
-                       u"Only a person who is logged in can do this, not an API token."_s);
+                       u"This action requires an interactive login. API tokens are not allowed."_s);
     if (actor.mustChangePassword && !request.route->duringPasswordChange)
         return failure(ErrorCode::PasswordChangeRequired,
-                       u"This account must change its password first."_s);
+                       u"You must change your password first."_s);
     if (actor.mustSetUpSecondFactor && !request.route->duringSecondFactorSetup)
         return failure(ErrorCode::SecondFactorSetupRequired,
-                       u"This server requires a second factor. This account must set one up "
-                       "first."_s);
+                       u"This server requires a second factor. Set one up first."_s);
     return {};
 }
 
@@ -71,7 +70,7 @@ Result<void> checkPermission(const http::Request &request)
 
 QString validateParameter(const QStringList &known, const QString &name)
 {
-    return known.isEmpty() ? u"This route has no query parameters."_s
+    return known.isEmpty() ? u"This route does not accept query parameters."_s
                            : core::unknownWord(u"query parameter", name, known);
 }
 
@@ -133,20 +132,20 @@ void Admission::warnOfUnknownProxy(const http::Request &request) const
     const char *header =
         m_rules.proxies.header == ProxyHeader::Forwarded ? "Forwarded" : "X-Forwarded-For";
     if (isProxiedLoginWithout(header, request, m_rules.proxies) && !m_hasWarned.test_and_set())
-        qCWarning(admissionLog,
-                  "A login from %s, which is in SB_TRUSTED_PROXIES, lacks the header %s. If it "
-                  "came through your proxy, let that add the client's address. Otherwise, a few "
-                  "wrong passwords lock an account for everybody behind the proxy.",
-                  qUtf8Printable(request.call.peerAddress), header);
+        qCWarning(
+            admissionLog,
+            "A login from %s, which is in SB_TRUSTED_PROXIES, is missing the %s header. If it came "
+            "through your proxy, configure the proxy to add the client's address. Otherwise, a few "
+            "wrong passwords will lock an account for everyone behind the proxy.",
+            qUtf8Printable(request.call.peerAddress), header);
     if (!m_rules.proxies.networks.empty() || !request.header("x-forwarded-for") ||
         m_hasWarned.test_and_set())
         return;
-    qCWarning(
-        admissionLog,
-        "A call from %s has the header X-Forwarded-For, but SB_TRUSTED_PROXIES is not set. If "
-        "this is your proxy, set SB_TRUSTED_PROXIES to its address. Otherwise, a few wrong "
-        "passwords lock an account for everybody behind the proxy.",
-        qUtf8Printable(request.call.peerAddress));
+    qCWarning(admissionLog,
+              "A call from %s has an X-Forwarded-For header, but SB_TRUSTED_PROXIES is not set. If "
+              "this is your proxy, set SB_TRUSTED_PROXIES to its address. Otherwise, a few wrong "
+              "passwords will lock an account for everyone behind the proxy.",
+              qUtf8Printable(request.call.peerAddress));
 }
 
 Result<void> Admission::checkFreshLogin(const http::Request &request) const
@@ -188,10 +187,10 @@ Result<domain::Caller> Admission::identifyAgent(const http::Request &request) co
 {
     const auto agentId = core::uuidFromText(request.pathText(contract::path_names::id));
     if (!agentId)
-        return failure(ErrorCode::InvalidId, u"The ID of the agent in the path must be a UUID."_s);
+        return failure(ErrorCode::InvalidId, u"The agent ID in the path must be a UUID."_s);
     const auto secret = request.header("x-agent-secret");
     if (!secret || secret->isEmpty())
-        return failure(ErrorCode::Unauthenticated, u"The header X-Agent-Secret is required."_s);
+        return failure(ErrorCode::Unauthenticated, u"The X-Agent-Secret header is required."_s);
     if (!request.clientCertificate && m_rules.agentCertificates == AgentCertificates::Required)
         return failure(ErrorCode::Unauthenticated,
                        u"This server requires a client certificate from agents."_s);
@@ -223,13 +222,14 @@ Result<domain::Caller> Admission::identifyUser(const http::Request &request) con
         if (token)
             return failure(
                 ErrorCode::Unauthenticated,
-                u"This call has a login in a cookie and a bearer token. Send only one."_s);
+                u"This call includes both a login cookie and a bearer token. Send only one."_s);
         if (!m_rules.cookie.isFromOwnPage(request))
             return failure(ErrorCode::Unauthenticated, http::ownPageRule());
         return m_authentication.bearer(request.call, *cookie);
     }
     if (!token)
-        return failure(ErrorCode::Unauthenticated, u"This call needs a login or an API token."_s);
+        return failure(ErrorCode::Unauthenticated,
+                       u"Authentication required. Log in or use an API token."_s);
     return m_authentication.bearer(request.call, *token);
 }
 

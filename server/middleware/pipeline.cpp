@@ -150,9 +150,8 @@ Result<Response> Pipeline::run(http::Request &request) const
         return result ? http::unlessKnown(std::move(*result), request) : std::move(result);
     }
     if (!isKey(*key))
-        return failure(
-            ErrorCode::InvalidHeader,
-            u"The header Idempotency-Key must have 1 to 255 visible ASCII characters."_s);
+        return failure(ErrorCode::InvalidHeader,
+                       u"The Idempotency-Key header must be 1 to 255 visible ASCII characters."_s);
     return request.route->idempotency == http::Idempotency::Handler ? callHandler(request)
                                                                     : runOnce(request, *key);
 }

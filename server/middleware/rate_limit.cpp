@@ -42,7 +42,7 @@ Result<std::optional<http::Response>> RateLimit::count(http::Request &request)
         return std::optional<http::Response>();
     return core::failure(core::Error{
         .code = core::ErrorCode::RateLimited,
-        .message = u"Too many calls. The limit is %1 a minute."_s.arg(m_calls->perMinute()),
+        .message = u"Too many calls. The limit is %1 per minute."_s.arg(m_calls->perMinute()),
         .retryAfterSeconds = taken.secondsToNext});
 }
 

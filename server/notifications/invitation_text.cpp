@@ -10,15 +10,15 @@ using namespace Qt::StringLiterals;
 Mail invitationMailOf(const domain::Notification &notification, const OwnAddresses &own)
 {
     const domain::InvitationMail &invitation = notification.invitation.value();
-    const QString headline = u"%1 invites you to Secret Broker"_s.arg(
+    const QString headline = u"%1 invited you to Secret Broker"_s.arg(
         core::personText(notification.actorName, notification.actorEmail));
-    QString next = u"There, you request and approve changes and reads of secrets. "_s;
+    QString next = u"Secret Broker lets you request and approve secret reads and changes. "_s;
     Line action{u"Set password"_s, invitation.link};
     if (!invitation.link.isEmpty()) {
-        next += u"The link works once, until %1. Do not pass it on: it opens your account."_s.arg(
-            utcText(invitation.expiresAt));
+        next += u"This link can be used once and is valid until %1. Don't share it: it gives "
+                u"access to your account."_s.arg(utcText(invitation.expiresAt));
     } else {
-        next += u"Sign in with the account of your company."_s;
+        next += u"Sign in with your company account."_s;
         action = {u"Sign in"_s, own.pages.isEmpty()
                                     ? u"sbctl login --sso --server %1"_s.arg(own.server)
                                     : u"%1/"_s.arg(own.pages)};

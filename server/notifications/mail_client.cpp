@@ -158,8 +158,8 @@ core::Failure errorTextOf(CURLcode code, const char *detail, const QByteArray &v
         reason += u" ("_s + safeReply + u')';
     if (code == CURLE_USE_SSL_FAILED)
         reason =
-            u"%1. Use a port with TLS in SB_SMTP_URL, or allow unencrypted mail with "
-            "SB_SMTP_REQUIRE_TLS=false."_s.arg(reason.endsWith(u'.') ? reason.chopped(1) : reason);
+            u"%1. Use a TLS port in SB_SMTP_URL, or allow unencrypted email with "
+            u"SB_SMTP_REQUIRE_TLS=false."_s.arg(reason.endsWith(u'.') ? reason.chopped(1) : reason);
     std::replace_if(
         reason.begin(), reason.end(),
         [](QChar character) { return character.category() == QChar::Other_Control; }, u' ');
@@ -214,7 +214,7 @@ MailClient::MailClient(MailSettings settings) : m_settings(std::move(settings))
 Result<void> MailClient::send(const Mail &mail, const std::stop_token &stop) const
 {
     if (!isAddress(mail.to))
-        return failure(ErrorCode::InvalidValue, u"no mail address"_s);
+        return failure(ErrorCode::InvalidValue, u"not a valid email address"_s);
     return talk(&mail, stop);
 }
 
@@ -232,8 +232,8 @@ Result<void> MailClient::talk(const Mail *mail, const std::stop_token &stop) con
     if (!sent)
         sent =
             talkWith("AUTH=PLAIN;AUTH=LOGIN;AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM", mail, stop);
-    return sent.value_or(
-        failure(ErrorCode::Unavailable, u"the mail server offers no login with a password"_s));
+    return sent.value_or(failure(ErrorCode::Unavailable,
+                                 u"the mail server does not support password authentication"_s));
 }
 
 std::optional<Result<void>> MailClient::talkWith(const char *methods, const Mail *mail,

@@ -25,7 +25,7 @@ using domain::NotifiedRequest;
 
 namespace {
 
-/// Returns the words between `asks to` and the secret.
+/// Returns the words between `wants to` and the secret.
 QString verbOf(const NotifiedRequest &request)
 {
     if (request.deletesOrRestores())
@@ -33,7 +33,7 @@ QString verbOf(const NotifiedRequest &request)
     const bool isPlain = !request.targetKeys.isEmpty() && request.removedKeys.isEmpty() &&
                          !request.undoesId && !api::isWholeValue(request.targetProviderConfig);
     if (!isPlain)
-        return domain::actionText(request) + u" of"_s;
+        return domain::actionText(request) + u" in"_s;
     return request.isPatch() ? u"change"_s : u"read"_s;
 }
 
@@ -131,7 +131,7 @@ private:
                (isShared ? u" in "_s + m_quote(environment) : QString());
     }
 
-    /// Returns the text that follows `asks to`.
+    /// Returns the text that follows `wants to`.
     [[nodiscard]] QString requestedAction() const
     {
         if (isOne())
@@ -153,21 +153,22 @@ private:
     [[nodiscard]] MessageContent forSupplier() const
     {
         if (m_notification.event == NotificationEvent::ValueAsked)
-            return {.headline = u"%1 asks you for a value for %2"_s.arg(requester(), secrets()),
-                    .next = u"Enter it in Secret Broker, or decline. Do not send it by mail."_s};
+            return {.headline = u"%1 needs a value from you for %2"_s.arg(requester(), secrets()),
+                    .next = u"Enter it in Secret Broker, or decline. Don't send it by email."_s};
         if (m_notification.event == NotificationEvent::Answered)
-            return {.headline = u"%1 has answered you about %2"_s.arg(requester(), secrets())};
-        return {.headline = u"%1 no longer needs your value for %2"_s.arg(requester(), secrets()),
-                .next = u"You need not do anything."_s};
+            return {.headline = u"%1 replied to you about %2"_s.arg(requester(), secrets())};
+        return {.headline =
+                    u"%1 no longer needs a value from you for %2"_s.arg(requester(), secrets()),
+                .next = u"No action is needed."_s};
     }
 
     [[nodiscard]] MessageContent question() const
     {
         if (m_notification.event == NotificationEvent::EmergencyCalled)
             return {.headline = u"Urgent: %1 needs to %2"_s.arg(requester(), requestedAction()),
-                    .next = u"You can approve this in an emergency, without votes."_s};
+                    .next = u"You can give emergency approval without waiting for votes."_s};
         if (m_notification.event == NotificationEvent::Waiting && !isOne())
-            return {.headline = u"%1 requests wait for your decision"_s.arg(count())};
+            return {.headline = u"%1 requests are waiting for your decision"_s.arg(count())};
         // The workflow names the address of a team. The server finds those of approvers.
         const bool isPersonal =
             m_isMail && !m_first.snapshot.notificationChannels.contains(m_notification.channel);
@@ -175,12 +176,12 @@ private:
         const QString total =
             api::totalText({m_notification.requests.begin(), m_notification.requests.end()});
         return {
-            .headline = u"%1%2 asks to %3"_s.arg(
+            .headline = u"%1%2 wants to %3"_s.arg(
                 m_notification.event == NotificationEvent::Submitted ? QString() : u"Reminder: "_s,
                 requester(), requestedAction()),
-            .next = isOne() ? u"The request waits for %1."_s.arg(approval)
-                            : u"%1 requests wait for %2. %3"_s.arg(QString::number(count()),
-                                                                   approval, total)};
+            .next = isOne() ? u"The request is waiting for %1."_s.arg(approval)
+                            : u"%1 requests are waiting for %2. %3"_s.arg(QString::number(count()),
+                                                                          approval, total)};
     }
 
     [[nodiscard]] MessageContent emergency() const
@@ -189,11 +190,11 @@ private:
         const QString whose = m_notification.actorId == m_first.requesterId
                                   ? u"their own"_s
                                   : QString(requester() + u"’s"_s);
-        return {.headline = u"%1%2 approved %3 %4 in an emergency"_s.arg(
+        return {.headline = u"%1%2 used emergency approval for %3 %4"_s.arg(
                     isOpen ? u"Review needed: "_s : QString(), actor(), whose, requestsText()),
-                .next = isOpen
-                            ? u"It did not have all its approvals, so an approver must review it."_s
-                            : u"An approver has already looked into it."_s};
+                .next = isOpen ? u"The request did not have all required approvals, so an approver "
+                                 u"must review it."_s
+                               : u"An approver has already reviewed it."_s};
     }
 
     [[nodiscard]] MessageContent report() const
@@ -211,28 +212,31 @@ private:
         };
         switch (m_notification.event) {
         case Approved:
-            return ended(u"was approved"_s, u"were approved"_s, u"An agent does the rest."_s);
+            return ended(u"was approved"_s, u"were approved"_s,
+                         u"An agent will take it from here."_s);
         case Rejected:
             return ended(u"was rejected"_s, u"were rejected"_s,
-                         u"The reason is in Secret Broker."_s);
+                         u"See the reason in Secret Broker."_s);
         case Executed:
             return allAre(&NotifiedRequest::isReadyToReveal)
                        ? values(u"are ready"_s)
-                       : ended(u"is done"_s, u"are done"_s, {});
+                       : ended(u"is complete"_s, u"are complete"_s, {});
         case Failed:
-            return ended(u"failed"_s, u"failed"_s, u"The cause is in Secret Broker."_s);
+            return ended(u"failed"_s, u"failed"_s, u"See Secret Broker for details."_s);
         case Cancelled:
-            return ended(u"was withdrawn"_s, u"were withdrawn"_s, u"That needs no decision now."_s);
+            return ended(u"was withdrawn"_s, u"were withdrawn"_s,
+                         u"A decision is no longer needed."_s);
         case Expiring:
-            return values(u"will soon be deleted"_s);
+            return values(u"will be deleted soon"_s);
         case Commented:
             return {.headline = u"%1 commented on %2 %3"_s.arg(
                         actor(), isForRequester() ? u"your"_s : u"the"_s, requestsText()),
-                    .next = u"The comment is in Secret Broker."_s};
+                    .next = u"Read the comment in Secret Broker."_s};
         case Emergency:
             return emergency();
         default:
-            return ended(u"expired"_s, u"expired"_s, u"A new request needs new approvals."_s);
+            return ended(u"expired"_s, u"expired"_s,
+                         u"Approvals do not carry over to a new request."_s);
         }
     }
 
@@ -271,11 +275,11 @@ private:
                 lines.push_back({u"Rejected by"_s, person(vote.approverName, vote.approverEmail)});
         }
         if (request.emergency)
-            lines.push_back({u"Approved without votes by"_s,
+            lines.push_back({u"Emergency approval by"_s,
                              person(request.emergency->userName, request.emergency->userEmail)});
         if (request.isPending() || request.status == api::RequestStatus::Approved)
             lines.push_back({u"Not before"_s, utcText(request.notBefore)});
-        lines.push_back({u"Reveal until"_s, utcText(request.valuesExpireAt)});
+        lines.push_back({u"Available until"_s, utcText(request.valuesExpireAt)});
         // It can name keys.
         if (m_isMail && m_notification.event == NotificationEvent::Executed && request.isPatch())
             lines.push_back({u"Note"_s, request.note});
@@ -313,7 +317,7 @@ private:
         if (!domain::asksForDecision(m_notification.event))
             return lines;
         if (m_first.accessSeconds)
-            lines.push_back({u"Access"_s, u"any number of reveals"_s + durationOf(m_first)});
+            lines.push_back({u"Access"_s, u"unlimited reveals"_s + durationOf(m_first)});
         if (m_first.correctsId)
             lines.push_back({u"Corrects"_s, u"an earlier request"_s});
         if (m_first.quorum && m_isMail) {

@@ -139,7 +139,7 @@ bool NotificationDelivery::record(const DeliveryAttempt &attempt, const core::Re
                 Clock::now() + std::chrono::seconds(fault.retryAfterSeconds);
         const auto pause = m_outbox.markFailed(system, attempt.claimId, notification, fault);
         const QByteArray next =
-            pause ? "again in " + QByteArray::number(pause->count()) + " s" : "given up";
+            pause ? "again in " + QByteArray::number(pause->count()) + " s" : "giving up";
         qCWarning(notificationsLog, "%s: %s; %s", text.constData(), qUtf8Printable(fault.message),
                   next.constData());
         return true;

@@ -198,7 +198,7 @@ void NotificationOutbox::release(const domain::CallContext &system, const QUuid 
         return Unaudited<bool>{
             AuditExemption::Outbox,
             storage::deliveries::postpone(tx, notification.id, claimId, std::chrono::seconds(0),
-                                          QStringLiteral("the server stopped meanwhile"))};
+                                          QStringLiteral("the server stopped during delivery"))};
     });
 }
 

@@ -16,7 +16,7 @@ struct OwnAddresses
     QString pages = {};
 };
 
-/// Returns one line, such as `Marta asks to change app/db`. For production, it begins with
+/// Returns one line, such as `Marta wants to change app/db`. For production, it begins with
 /// `[Production]`. The middle of a long secret name is left out.
 [[nodiscard]] QString subjectOf(const domain::Notification &notification);
 

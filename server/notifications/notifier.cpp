@@ -64,10 +64,10 @@ Result<void> judged(const Result<outbound::HttpsResponse> &response)
     }
     if (response->status >= 200 && response->status < 300)
         return {};
-    core::Error error{
-        .code = response->status == gone ? ErrorCode::NotFound : ErrorCode::Unavailable,
-        .message = u"the receiver responded with the status %1"_s.arg(response->status),
-        .retryAfterSeconds = retryAfterOf(*response)};
+    core::Error error{.code =
+                          response->status == gone ? ErrorCode::NotFound : ErrorCode::Unavailable,
+                      .message = u"the receiver returned status %1"_s.arg(response->status),
+                      .retryAfterSeconds = retryAfterOf(*response)};
     if (const QString reason = slacksReasonIn(response->body); !reason.isEmpty()) {
         error.message += u" (%1)"_s.arg(reason);
         if (response->status == notFound)

@@ -48,7 +48,7 @@ QString dueSummary(const WatchReport &report)
     add(report.soonCount, u"secret"_s, u"due within 7 days"_s);
     add(report.secretCount - report.overdueCount - report.soonCount, u"secret"_s,
         u"due within 30 days"_s);
-    add(report.gapCount, u"place"_s, u"not watched"_s);
+    add(report.gapCount, u"location"_s, u"not monitored"_s);
     return core::enumeration(parts);
 }
 
@@ -73,9 +73,9 @@ QString secretStateText(const Notification &notification, const WatchedSecret &s
         {u"overdue"_s, u"Overdue since %1."_s},
         {u"within_7_days"_s, u"Due within 7 days, on %1."_s},
         {u"within_30_days"_s, u"Due within 30 days, on %1."_s},
-        {u"changed"_s, u"It has a new version. Noticed on %1."_s},
-        {u"appeared"_s, u"It is new. Noticed on %1."_s},
-        {u"gone"_s, u"It is gone. Noticed on %1."_s}};
+        {u"changed"_s, u"New version detected on %1."_s},
+        {u"appeared"_s, u"New secret detected on %1."_s},
+        {u"gone"_s, u"Removal detected on %1."_s}};
     const QString sentence = sentences.value(secret.state);
     if (!isDueList(notification) || !secret.leastAgeSince)
         return sentence.arg(utcText(secret.at));
@@ -109,7 +109,7 @@ std::vector<WatchEntry> watchEntries(const Notification &notification, const Own
     for (const domain::WatchGap &gap : report.gaps)
         entries.push_back(
             {.place = gap.placeText.isEmpty() ? environmentNameOf(notification) : gap.placeText,
-             .details = u"Not watched. "_s + domain::gapCauseText(gap)});
+             .details = u"Not monitored. "_s + domain::gapCauseText(gap)});
     return entries;
 }
 
@@ -120,15 +120,15 @@ std::vector<Line> watchEnd(const Notification &notification, const OwnAddresses 
     if (const qint64 count = report.secretCount - std::ssize(report.secrets); count > 0)
         more.append(domain::countText(count, u"more secret"_s));
     if (const qint64 count = report.gapCount - std::ssize(report.gaps); count > 0)
-        more.append(domain::countText(count, u"more place"_s));
+        more.append(domain::countText(count, u"more location"_s));
     const bool isDue = isDueList(notification);
     const QString listAll = u"sbctl secret list %1%2"_s.arg(
         isDue ? u"--due-within 30d"_s : u"--changed-outside"_s,
         own.server.isEmpty() ? QString() : u" --server "_s + own.server);
     return withValues(
         {{u"Not listed here"_s, core::enumeration(more)},
-         {u"Note"_s,
-          isDue ? QString() : u"Only the log of the store tells who changed a secret, and when."_s},
+         {u"Note"_s, isDue ? QString()
+                           : u"To see who changed a secret and when, check the store's own log."_s},
          {u"List all"_s, report.secretCount > 0 ? listAll : QString()}});
 }
 

@@ -106,9 +106,11 @@ QJsonValue resolved(const QJsonValue &value)
         return QJsonObject{
             {u"$providerTypes"_s, QJsonArray::fromStringList(api::providerTypeNames())},
             {u"$providerOptions"_s,
-             QString(
-                 options.join(u", "_s) +
-                 u". A patch for aws-sm can also have `wholeValue`: if true, the value of its only key `value` replaces the whole secret, also a JSON object with all its members. In azure-kv and gcp-sm, that key always means the whole secret."_s)}};
+             QString(options.join(u", "_s) +
+                     u". A patch for aws-sm can also set `wholeValue`: if true, the value of its "
+                     u"only key, `value`, replaces the whole secret, even if the secret is a JSON "
+                     u"object with other members. In azure-kv and gcp-sm, that key always means "
+                     u"the whole secret."_s)}};
     }();
     return named.contains(value.toString()) ? named.value(value.toString()) : value;
 }

@@ -117,22 +117,19 @@ QJsonObject rateHeaders(const Route &route)
     if (!isCounted || route.overRate != http::OverRate::Refuse)
         return {};
     return {
-        {u"RateLimit"_s,
-         headerObject(
-             u"`\"default\";r=…;t=…`: the remaining calls, and the seconds until the full quota is "
-             "available."_s)},
+        {u"RateLimit"_s, headerObject(u"`\"default\";r=…;t=…`: the number of calls remaining, and "
+                                      u"the seconds until the quota fully resets."_s)},
         {u"RateLimit-Policy"_s,
-         headerObject(
-             u"`\"default\";q=…;w=60`: the number of calls that are allowed in 60 seconds."_s)}};
+         headerObject(u"`\"default\";q=…;w=60`: the number of calls allowed per 60 seconds."_s)}};
 }
 
 QJsonObject successOf(int status, const QString &schema, const Route &route,
                       const Operation &operation)
 {
     QJsonObject response{
-        {u"description"_s, schema.isEmpty() ? u"Success without content."_s : schema}};
+        {u"description"_s, schema.isEmpty() ? u"Success, with no response body."_s : schema}};
     if (status == 304)
-        response.insert(u"description"_s, u"The caller already has this version."_s);
+        response.insert(u"description"_s, u"The client already has this version."_s);
     QJsonObject content;
     if (!schema.isEmpty())
         content = contentOf(u"application/json"_s, schemaOf(schema));
@@ -152,7 +149,7 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
     if (route.idempotency == Idempotency::Replay)
         headers.insert(
             u"Idempotency-Replayed"_s,
-            headerObject(u"`true` if this is the stored response of an earlier call."_s));
+            headerObject(u"`true` if this is the stored response from an earlier call."_s));
     if (operation.hasEntityTag)
         headers.insert(u"ETag"_s, headerObject(u"The version of the object."_s));
     if (status == 201 && !route.itemsAt.isEmpty())
@@ -174,7 +171,7 @@ QJsonObject failureOf(int status, const QStringList &codes, const Route &route)
         {u"x-errors"_s, QJsonArray::fromStringList(codes)}};
     QJsonObject headers = status == 429 ? rateHeaders(route) : QJsonObject();
     if (status == 429 || status == 503)
-        headers.insert(u"Retry-After"_s, headerObject(u"Seconds until the next attempt."_s));
+        headers.insert(u"Retry-After"_s, headerObject(u"Seconds to wait before retrying."_s));
     if (status == 401)
         headers.insert(u"WWW-Authenticate"_s, headerObject(u"RFC 9110."_s));
     if (!headers.isEmpty())
@@ -234,12 +231,12 @@ QJsonObject securitySchemes()
             {u"type"_s, u"http"_s}, {u"scheme"_s, u"bearer"_s}, {u"description"_s, about}};
     };
     return {{u"session"_s, bearer(u"The token from POST /api/v1/auth/login."_s)},
-            {u"apiToken"_s, bearer(u"An API token (`sbt_…`) of a person or service account."_s)},
-            {u"scimToken"_s, bearer(u"A SCIM token (`sbs_…`) of an identity provider."_s)},
+            {u"apiToken"_s, bearer(u"An API token (`sbt_…`) for a person or service account."_s)},
+            {u"scimToken"_s, bearer(u"A SCIM token (`sbs_…`) for an identity provider."_s)},
             {u"agent"_s, QJsonObject{{u"type"_s, u"apiKey"_s},
                                      {u"in"_s, u"header"_s},
                                      {u"name"_s, u"X-Agent-Secret"_s},
-                                     {u"description"_s, u"The secret of an agent."_s}}}};
+                                     {u"description"_s, u"An agent's secret."_s}}}};
 }
 
 QJsonObject infoObject()

@@ -14,7 +14,7 @@ namespace {
 QString quorumText(int wanted, int possible)
 {
     const QString needed = wanted == 1 ? u"1 approval"_s : u"%1 approvals"_s.arg(wanted);
-    const QString voters = possible == 0   ? u"nobody can approve"_s
+    const QString voters = possible == 0   ? u"no one can approve"_s
                            : possible == 1 ? u"only 1 person can approve"_s
                                            : u"only %1 people can approve"_s.arg(possible);
     return u"This rule needs %1, but %2."_s.arg(needed, voters);
@@ -33,8 +33,8 @@ QStringList lonelyApprovers(const api::ApproverGroups &groups,
                                  ? QString()
                                  : u" for the role "_s + core::quoted(groups[at].roleName);
         texts.append(
-            u"Only %1 can approve%2, so requests wait when this person is away. Make a "
-            "second person an approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
+            u"Only %1 can approve%2, so requests will be delayed when that person is away. Add a "
+            u"second approver."_s.arg(std::ranges::find_if(people, isIn)->name, role));
     }
     return texts;
 }
@@ -111,19 +111,19 @@ QStringList localShortagesOf(const RuleSet &rules, PolicyVoters voters)
     const QString name = core::quoted(voters.policy().name);
     QStringList texts;
     if (!tooFew.isEmpty())
-        texts.append(u"Too few people can approve %1. There, the rule %2 needs %3."_s.arg(
+        texts.append(u"Too few people can approve %1, where the rule %2 requires %3."_s.arg(
             tooFew, name, api::needsText(workflow)));
     if (!unheld.isEmpty())
         texts.append(
-            u"Nobody can approve in an emergency %1. There, the rule %2 needs the role %3."_s.arg(
+            u"No one can give emergency approval %1, where the rule %2 requires the role %3."_s.arg(
                 unheld, name, core::quoted(workflow.emergencyRoleName)));
     return texts;
 }
 
 QString noEmergencyRoleText(const api::Workflow &workflow)
 {
-    return u"Nobody can approve in an emergency, because nobody has the role %1 for these "
-           "requests. Grant it to a person, or remove it from the workflow %2."_s.arg(
+    return u"No one can give emergency approval because no one has the role %1 for these requests. "
+           u"Grant the role to someone, or remove it from the workflow %2."_s.arg(
                core::quoted(workflow.emergencyRoleName), core::quoted(workflow.name));
 }
 

@@ -42,7 +42,7 @@ QString shortageText(const api::ApproverGroups &groups, const QStringList &peopl
     return u"%1, but %2 can %3 for %4"_s.arg(
         api::groupsText(groups), peopleText(people),
         hasApprovals ? u"still approve"_s : u"approve"_s,
-        groups.size() > 1 ? u"these roles. A person counts once."_s : u"this role."_s);
+        groups.size() > 1 ? u"these roles. Each person counts only once."_s : u"this role."_s);
 }
 
 /// Says `and` only if each of the groups needs an approval. One from a person in two groups can
@@ -71,8 +71,9 @@ QString warningOf(const QuorumCount &count)
         hasApprovals = hasApprovals || one.approvals > 0;
     }
     people.removeDuplicates();
-    return u"Too few people can approve. The request needs %1 Ask an administrator to give more people the role and the permission secret.approve."_s
-        .arg(shortageText(groups, people, hasApprovals));
+    return u"Too few people can approve. The request needs %1 Ask an administrator to grant more "
+           u"people the role and the secret.approve permission."_s.arg(
+               shortageText(groups, people, hasApprovals));
 }
 
 } // namespace
@@ -150,9 +151,9 @@ QString shortageOf(const api::ApproverGroups &groups, const std::vector<GroupMem
         if (missing <= largest)
             continue;
         largest = missing;
-        shortage =
-            u"Too few people can approve. This rule needs %1 Give more people the role and the permission secret.approve, or edit its workflow."_s
-                .arg(shortageText(some, names, false));
+        shortage = u"Too few people can approve. This rule needs %1 Grant more people the role and "
+                   u"the secret.approve permission, or edit the rule's workflow."_s.arg(
+                       shortageText(some, names, false));
     }
     return shortage;
 }

@@ -87,7 +87,8 @@ public:
             checkPrefix(rule);
             const QString dead = validateReach(rule);
             if (!dead.isEmpty()) {
-                report(LintCode::NeverMatches, rule, u"This rule matches no request. "_s + dead);
+                report(LintCode::NeverMatches, rule,
+                       u"This rule does not match any requests. "_s + dead);
                 continue;
             }
             if (checkShadow(rule))
@@ -238,8 +239,8 @@ private:
         for (const Area &area : m_places.areasOf(anywhere)) {
             if (area.kind == Area::Kind::Claimed &&
                 m_places.any(area, {}, std::bind_front(matchesPlace, anywhere)))
-                return u"The environment %1 claims all locations that the selector matches."_s.arg(
-                    core::quoted(area.bounds.environment));
+                return u"Every location that the selector matches belongs to the environment %1."_s
+                    .arg(core::quoted(area.bounds.environment));
         }
         return {};
     }
@@ -250,10 +251,10 @@ private:
         if (!shadow)
             return false;
         report(LintCode::Shadowed, rule,
-               u"Rules that rank higher, such as %1, already match all requests of this rule. "
-               "Raise its priority or delete it."_s.arg(core::quoted(shadow->name)),
+               u"Earlier rules, such as %1, already match all of this rule's requests. Raise its "
+               u"priority or delete it."_s.arg(core::quoted(shadow->name)),
                shadow)
-            .summary = u"It never decides."_s;
+            .summary = u"This rule never applies."_s;
         return true;
     }
 
@@ -292,13 +293,13 @@ private:
                 }));
             if (listed.isEmpty())
                 continue;
-            LintFinding &finding = report(
-                LintCode::Shadowed, m_rules[at],
-                u"In %1, the less strict rule %2 comes first and decides instead. Raise the "
-                "priority of this rule above %3."_s.arg(listed, core::quoted(lax.policy->name),
-                                                        QString::number(lax.policy->priority)),
-                lax.policy);
-            finding.summary = u"It does not decide in %1."_s.arg(listed);
+            LintFinding &finding =
+                report(LintCode::Shadowed, m_rules[at],
+                       u"In %1, the less strict rule %2 takes precedence. Raise this rule's "
+                       u"priority above %3."_s.arg(listed, core::quoted(lax.policy->name),
+                                                   QString::number(lax.policy->priority)),
+                       lax.policy);
+            finding.summary = u"This rule does not apply in %1."_s.arg(listed);
             finding.isOtherWeaker = true;
             // `protect` would no longer accept its own policy with another condition.
             if (lax.policy->priority > strict.priority && matchesOnlyProduction(lax) &&
@@ -320,16 +321,16 @@ private:
             !usual.workflow->justificationPattern.isEmpty())
             lacking.append(u"a ticket"_s);
         if (oldestLogin(*rule.workflow) > oldestLogin(*usual.workflow))
-            lacking.append(rule.workflow->freshLoginSeconds == 0 ? u"a fresh login"_s
-                                                                 : u"a fresher login"_s);
+            lacking.append(rule.workflow->freshLoginSeconds == 0 ? u"a recent login"_s
+                                                                 : u"a more recent login"_s);
         const QString listed =
             lacking.isEmpty() ? QString() : environmentNames(m_input, productionDecidedBy(rule));
         if (!listed.isEmpty())
-            report(
-                LintCode::LaxByEnvironment, rule,
-                u"The default rule needs %1, but production in %2 does not. Edit the workflow %3, too."_s
-                    .arg(core::enumeration(lacking), listed, core::quoted(rule.workflow->name)),
-                usual.policy);
+            report(LintCode::LaxByEnvironment, rule,
+                   u"The default rule requires %1, but the rule for production in %2 does not. "
+                   u"Update the workflow %3 to match."_s.arg(core::enumeration(lacking), listed,
+                                                             core::quoted(rule.workflow->name)),
+                   usual.policy);
     }
 
     /// Returns whether a requester can avoid the strict rule by naming another environment or
@@ -356,13 +357,13 @@ private:
                 continue;
             report(
                 LintCode::LaxByEnvironment, rule,
-                u"Requesters choose project and environment themselves, so they can use this "
-                "rule instead of the stricter %1. Add secret_ref_prefix to its selector, or "
-                "let environments claim their locations."_s.arg(core::quoted(other.policy->name)),
+                u"Requesters choose the project and environment themselves, so they can use this "
+                u"rule instead of the stricter rule %1. Add secret_ref_prefix to its selector, or "
+                u"add targets to the environments."_s.arg(core::quoted(other.policy->name)),
                 other.policy)
-                .summary =
-                u"Requesters can choose it instead of the stricter rule %1. Limit it to a folder, or give each environment its paths."_s
-                    .arg(core::quoted(other.policy->name));
+                .summary = u"Requesters can choose this rule instead of the stricter rule %1. "
+                           u"Limit it to a folder, or assign paths to each environment."_s.arg(
+                               core::quoted(other.policy->name));
             return;
         }
     }
@@ -413,13 +414,14 @@ private:
             return place;
         };
         if (const auto softer = softerWithout(at, rule.areas, withoutMount))
-            report(LintCode::LaxWhenLeftOut, rule,
-                   u"Requests that leave out kv_mount get the less strict %1. Let an environment "
-                   "claim these locations, or add a rule without kv_mount."_s.arg(core::quoted(
-                       softer->policy ? softer->policy->name : softer->workflow->name)),
-                   softer->policy)
-                .summary =
-                u"Requests that leave out the mount get a less strict rule. Give these paths to an environment, or add a rule for any mount."_s;
+            report(
+                LintCode::LaxWhenLeftOut, rule,
+                u"Requests that omit kv_mount fall under %1, which is less strict. Add these "
+                u"locations to an environment's targets, or add a rule without kv_mount."_s.arg(
+                    core::quoted(softer->policy ? softer->policy->name : softer->workflow->name)),
+                softer->policy)
+                .summary = u"Requests that omit the mount fall under a less strict rule. Assign "
+                           u"these paths to an environment, or add a rule for any mount."_s;
     }
 
     /// Whether the rule only passes all requests on to the default workflow, as that of a new
@@ -461,8 +463,8 @@ private:
         if (listed.isEmpty())
             return;
         report(LintCode::LaxWhenLeftOut, rule,
-               u"Requests for secrets of %1 get the less strict %2 if they leave out the "
-               "environment. Let each environment claim its locations."_s.arg(
+               u"Requests for secrets in %1 that omit the environment fall under %2, which is less "
+               u"strict. Add each environment's locations to its targets."_s.arg(
                    listed,
                    core::quoted(softer->policy ? softer->policy->name : softer->workflow->name)),
                softer->policy);
@@ -486,14 +488,12 @@ private:
         if (listed.isEmpty())
             return;
         // Clients know a closed list of codes. This is the nearest one.
-        LintFinding finding{
-            .code = LintCode::LaxByEnvironment,
-            .detail =
-                u"No rule is for production in %1, so only the default workflow applies. Add a "
-                "rule with environment_type=prod."_s.arg(listed),
-            .summary =
-                u"No rule is for production in %1. Add a rule for the environment type Production."_s
-                    .arg(listed)};
+        LintFinding finding{.code = LintCode::LaxByEnvironment,
+                            .detail =
+                                u"No rule covers production in %1, so only the default workflow "
+                                u"applies. Add a rule with environment_type=prod."_s.arg(listed),
+                            .summary = u"No rule covers production in %1. Add a rule for the "
+                                       u"Production environment type."_s.arg(listed)};
         if (fallback != m_rules.cend()) {
             finding.policyId = fallback->policy->id;
             finding.policyName = fallback->policy->name;
@@ -514,7 +514,9 @@ private:
                 if (!name.isEmpty())
                     m_findings.push_back(
                         {.code = LintCode::NeverMatches,
-                         .detail = u"A target of %1 matches no secret. %2"_s.arg(name, dead)});
+                         .detail =
+                             u"One of the targets for %1 does not match any secrets. %2"_s.arg(
+                                 name, dead)});
             }
         }
     }
@@ -525,7 +527,7 @@ private:
             if (const QString dead = api::validateNamePrefix(granted.prefix); !dead.isEmpty())
                 m_findings.push_back(
                     {.code = LintCode::NeverMatches,
-                     .detail = u"A grant of the role %1 covers no secret. %2"_s.arg(
+                     .detail = u"A grant of the role %1 does not cover any secrets. %2"_s.arg(
                          core::quoted(granted.roleName), dead)});
         }
     }

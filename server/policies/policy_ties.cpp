@@ -139,15 +139,15 @@ std::vector<api::LintFinding> findTieNotes(const RuleSet &rules, int budget)
                  .policyName = policy->name,
                  .otherPolicyId = winner->id,
                  .detail =
-                     u"Rules %1 and %2 overlap and both have priority %3. %1 currently wins "
-                     "the tie. Give them different priorities to make the order explicit."_s.arg(
-                         core::quoted(winner->name), core::quoted(policy->name),
-                         QString::number(policy->priority))});
+                     u"Rules %1 and %2 overlap and both have priority %3. %1 currently takes "
+                     u"precedence. Give them different priorities to make the order explicit."_s
+                         .arg(core::quoted(winner->name), core::quoted(policy->name),
+                              QString::number(policy->priority))});
         if (finder.isOutOfBudget()) {
             notes.push_back(
                 {.code = api::LintCode::Shadowed,
-                 .detail = u"Too many rules share a priority to check them all for overlaps. "
-                           "The check stopped at %1 (priority %2)."_s.arg(
+                 .detail = u"Could not check all rules for overlaps because too many have the same "
+                           u"priority. The check stopped at %1 (priority %2)."_s.arg(
                                core::quoted(policy->name), QString::number(policy->priority))});
             break;
         }

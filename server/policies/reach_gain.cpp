@@ -34,12 +34,11 @@ QString reachGainText(const ReachGain &gain)
 
 QString reachGainSentence(const ReachGain &gain)
 {
-    const QString sentence =
-        gain.scope.contains(mountKey)
-            ? u"The %1 now also applies to requests without a mount, because they get the default "
-              "mount %2."_s
-            : u"The %1 now also applies to requests that name their store’s default mount, and to "
-              "the secrets listed there: %2."_s;
+    const QString sentence = gain.scope.contains(mountKey)
+                                 ? u"The %1 now also applies to requests without a mount, because "
+                                   u"they use the default mount %2."_s
+                                 : u"The %1 now also applies to requests that specify their "
+                                   u"store’s default mount, and to the secrets listed there: %2."_s;
     return sentence.arg(reachGainText(gain), enumerationInQuotes(gain.mounts));
 }
 

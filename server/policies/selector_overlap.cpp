@@ -106,10 +106,10 @@ QString validateProjectEnvironment(const Selector &selector, const std::vector<P
         });
     if (exists)
         return {};
-    return u"%1 environment%2%3."_s.arg(
-        type && rules.nameProject() ? u"This project has no"_s : u"No active project has an"_s,
-        environment ? u' ' + core::quoted(*environment) : QString(),
-        type ? u" of the type "_s + core::quoted(*type) : QString());
+    return u"%1 environment%2%3."_s.arg(type && rules.nameProject() ? u"This project has no"_s
+                                                                    : u"No active project has an"_s,
+                                        environment ? u' ' + core::quoted(*environment) : QString(),
+                                        type ? u" of type "_s + core::quoted(*type) : QString());
 }
 
 } // namespace
@@ -159,12 +159,12 @@ QString validateSelector(const Selector &selector, const std::vector<Project> &p
 {
     for (const auto &[key, value] : selector) {
         if (!selectorKeys().contains(key))
-            return core::unknownWord(u"key of the selector", key, selectorKeys());
+            return core::unknownWord(u"selector key", key, selectorKeys());
         if (value.isEmpty())
-            return u"The %1 of the selector is empty."_s.arg(key);
+            return u"The selector's %1 is empty."_s.arg(key);
     }
     if (selector.contains(mountKey) && !api::hasMounts(*providerOf(selector)))
-        return u"Only the provider type vault has a kv_mount."_s;
+        return u"Only the vault provider type supports kv_mount."_s;
     if (const QString *prefix = ruleOf(selector, refPrefixKey)) {
         const QString *provider = providerOf(selector);
         const QString fault = validateRefPrefix(*prefix, provider ? *provider : QString());

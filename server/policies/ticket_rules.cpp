@@ -33,7 +33,7 @@ QString validateTicketPattern(const QString &pattern)
     // The first keeps the pattern from closing the group that the second puts around it.
     for (const QRegularExpression &search : {QRegularExpression(pattern), boundedSearch(pattern)}) {
         if (!search.isValid())
-            return u"must be a regular expression: "_s + search.errorString();
+            return u"must be a valid regular expression: "_s + search.errorString();
     }
     return {};
 }
@@ -45,10 +45,9 @@ core::Result<QString> ticketIn(const QString &justification, const Snapshot &rul
     const auto match = boundedSearch(rules.justificationPattern).match(justification);
     if (match.hasMatch())
         return match.captured();
-    const QString fault =
-        match.isValid()
-            ? u"The reason has no ticket number. "_s
-            : u"The search for a ticket number took too long. Put it first in the reason. "_s;
+    const QString fault = match.isValid() ? u"The reason must include a ticket number. "_s
+                                          : u"The search for a ticket number timed out. Put the "
+                                            u"ticket number at the start of the reason. "_s;
     return core::failure(core::ErrorCode::InvalidValue, fault + ticketAdvice(rules),
                          u"/justification"_s);
 }

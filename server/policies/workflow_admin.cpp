@@ -81,13 +81,14 @@ QStringList validateMails(const Workflow &workflow, const domain::ChannelCapabil
     QStringList faults;
     if (workflow.remindAfterSeconds >=
         std::min(workflow.requestTtlSeconds, workflow.wrapTtlCreatedSeconds))
-        faults.append(u"Requests can expire before the reminder is due. Remind earlier."_s);
+        faults.append(
+            u"Requests may expire before the reminder is sent. Set an earlier reminder."_s);
     if (workflow.remindAfterSeconds > 0 && !means.hasMailServer)
         faults.append(
-            u"Approvers receive no reminders: the server needs the setting SB_SMTP_URL."_s);
+            u"Approvers won't receive reminders because SB_SMTP_URL is not set on the server."_s);
     if (workflow.emergencyRoleId && !means.hasMailServer)
-        faults.append(
-            u"Approvers receive no mail about an emergency: the server needs the setting SB_SMTP_URL."_s);
+        faults.append(u"Approvers won't receive emails about emergency approvals because "
+                      u"SB_SMTP_URL is not set on the server."_s);
     return faults;
 }
 
@@ -239,7 +240,7 @@ Result<WrittenWorkflow> WorkflowAdmin::update(const domain::CallContext &call, c
                 const auto users =
                     storage::policies::namesUsing(tx, id, PoliciesCounted::EnabledOnly);
                 if (!users.isEmpty())
-                    return stillUsed(u"Enabled policies use this workflow: "_s, users);
+                    return stillUsed(u"This workflow is used by these enabled policies: "_s, users);
             }
             storage::workflows::update(tx, *workflow);
             return MaybeAudited<WrittenWorkflow>{.value = written(tx, id),
@@ -262,7 +263,7 @@ Result<api::EffectResponse> WorkflowAdmin::remove(const domain::CallContext &cal
                            u"A system workflow cannot be deleted. Edit it instead."_s);
         const auto users = storage::policies::namesUsing(tx, id, PoliciesCounted::All);
         if (!users.isEmpty())
-            return stillUsed(u"Policies use this workflow: "_s, users);
+            return stillUsed(u"This workflow is used by these policies: "_s, users);
         storage::workflows::remove(tx, id);
         return Removed(
             {}, changeEvent(u"workflow.delete"_s, workflowResource(id), recordOf(*current), {}));

@@ -30,23 +30,27 @@ std::vector<core::ErrorDetail> validateGroups(const Workflow &workflow)
 {
     const api::ApproverGroups &groups = workflow.furtherGroups;
     if (groups.size() > api::maxFurtherGroups)
-        return {{u"/further_groups"_s, u"must have at most %1 roles"_s.arg(api::maxFurtherGroups)}};
+        return {
+            {u"/further_groups"_s, u"must contain at most %1 roles"_s.arg(api::maxFurtherGroups)}};
     std::vector<core::ErrorDetail> faults;
     if (workflow.minApprovers == 0 && !groups.empty())
         faults.push_back(
             {u"/min_approvers"_s,
-             u"A workflow with further roles needs at least 1 approval from its first approvers. Remove the further roles to approve requests at once."_s});
+             u"A workflow with additional roles needs at least 1 approval from its first group of "
+             u"approvers. To approve requests immediately, remove the additional roles."_s});
     QList<QUuid> roles{workflow.approverRoleId.value_or(QUuid())};
     for (std::size_t at = 0; at < groups.size(); ++at) {
         const QString pointer = u"/further_groups/%1/"_s.arg(at);
         if (groups[at].minApprovers < 1 || groups[at].minApprovers > maxApprovers)
             faults.push_back(
-                {pointer + u"min_approvers"_s, u"must be from 1 to %1"_s.arg(maxApprovers)});
+                {pointer + u"min_approvers"_s, u"must be between 1 and %1"_s.arg(maxApprovers)});
         if (groups[at].roleId.isNull())
-            faults.push_back({pointer + u"role_id"_s, u"Further approvers need a role."_s});
+            faults.push_back(
+                {pointer + u"role_id"_s, u"Specify a role for the additional approvers."_s});
         else if (roles.contains(groups[at].roleId))
-            faults.push_back({pointer + u"role_id"_s,
-                              u"This role is named twice. Name it once, with more approvals."_s});
+            faults.push_back(
+                {pointer + u"role_id"_s,
+                 u"This role is listed twice. List it once and increase its number of approvals."_s});
         roles.append(groups[at].roleId);
     }
     return faults;
@@ -59,8 +63,8 @@ std::vector<core::ErrorDetail> validateTicketRule(const Workflow &workflow)
          {std::pair(u"/justification_pattern"_s, workflow.justificationPattern),
           std::pair(u"/justification_hint"_s, workflow.justificationHint)}) {
         if (characterCount(text) > maxTicketRuleText || containsControlCharacter(text))
-            faults.push_back(
-                {pointer, u"must be one line of at most %1 characters"_s.arg(maxTicketRuleText)});
+            faults.push_back({pointer, u"must be a single line of at most %1 characters"_s.arg(
+                                           maxTicketRuleText)});
     }
     if (const QString fault = validateTicketPattern(workflow.justificationPattern);
         !fault.isEmpty())
@@ -90,9 +94,9 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
          [&](const QString &name) { checked.name = name; });
     checked.description = workflow.description.trimmed();
     judge(u"/description"_s, characterCount(workflow.description) <= maxWorkflowDescription,
-          u"must have at most %1 characters"_s.arg(maxWorkflowDescription));
+          u"must be at most %1 characters"_s.arg(maxWorkflowDescription));
     judge(u"/min_approvers"_s, workflow.minApprovers >= 0 && workflow.minApprovers <= maxApprovers,
-          u"must be from 0 to %1"_s.arg(maxApprovers));
+          u"must be between 0 and %1"_s.arg(maxApprovers));
     for (core::ErrorDetail &fault : validateGroups(workflow))
         error.details.push_back(std::move(fault));
     checked.justificationPattern = workflow.justificationPattern.trimmed();
@@ -106,19 +110,19 @@ core::Result<Workflow> checkWorkflow(const Workflow &workflow, const QString &ke
           std::pair(u"/reveal_ttl_seconds"_s, workflow.revealTtlSeconds.value_or(1)),
           std::pair(u"/request_ttl_seconds"_s, workflow.requestTtlSeconds)})
         judge(pointer, seconds >= 1 && seconds <= api::maxTtlSeconds,
-              u"must be from 1 to %1 seconds (100 years)"_s.arg(api::maxTtlSeconds));
+              u"must be between 1 and %1 seconds (100 years)"_s.arg(api::maxTtlSeconds));
     judge(u"/fresh_login_seconds"_s, isFreshLoginTime(workflow.freshLoginSeconds),
-          u"must be 0, or from %1 to %2 seconds (31 days)"_s.arg(minFreshLoginSeconds)
+          u"must be 0, or between %1 and %2 seconds (31 days)"_s.arg(minFreshLoginSeconds)
               .arg(api::maxFreshLoginSeconds));
     const std::int64_t access = workflow.maxAccessSeconds;
     judge(u"/max_access_seconds"_s,
           access == 0 || (access >= api::minAccessSeconds && access <= api::maxAccessSecondsLimit),
-          u"must be 0, or from %1 to %2 seconds (7 days)"_s.arg(api::minAccessSeconds)
+          u"must be 0, or between %1 and %2 seconds (7 days)"_s.arg(api::minAccessSeconds)
               .arg(api::maxAccessSecondsLimit));
     judge(u"/remind_after_seconds"_s,
           workflow.remindAfterSeconds == 0 || (workflow.remindAfterSeconds >= minRemindSeconds &&
                                                workflow.remindAfterSeconds <= api::maxTtlSeconds),
-          u"must be 0, or from %1 to %2 seconds (100 years)"_s.arg(minRemindSeconds)
+          u"must be 0, or between %1 and %2 seconds (100 years)"_s.arg(minRemindSeconds)
               .arg(api::maxTtlSeconds));
     if (workflow.emergencyRoleId == QUuid())
         checked.emergencyRoleId.reset();

@@ -124,7 +124,7 @@ Result<ChangedEnvironment> EnvironmentAdmin::create(const domain::CallContext &c
         if (!domain::maySeeProject(scopes, draft.projectId) ||
             !storage::projects::holdForUse(tx, draft.projectId))
             return failure(ErrorCode::InvalidValue,
-                           u"There is no project with this ID, or you may not see it."_s,
+                           u"This project does not exist, or you don't have access to it."_s,
                            u"/project_id"_s);
         const auto may =
             domain::checkMayEditEnvironment(call.actor, draft.projectId, environment.name);
@@ -213,7 +213,7 @@ Result<void> EnvironmentAdmin::checkClaims(Transaction &tx, const domain::CallCo
             return seen;
         if (isClaimed)
             return failure(ErrorCode::Conflict,
-                           u"Another environment already claims this location."_s, pointer);
+                           u"This location already belongs to another environment."_s, pointer);
         const auto may = domain::checkMayClaim(
             call.actor,
             {.projectId = environment.projectId, .environment = environment.name, .target = target},

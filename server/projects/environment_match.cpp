@@ -54,7 +54,7 @@ core::Failure notNamed(const std::vector<const EnvironmentClaim *> &open, const 
             return (claim->target.*member).has_value();
         });
     };
-    const QString why = u"is required here: it decides to which environment the secret belongs"_s;
+    const QString why = u"is required to determine which environment the secret belongs to"_s;
     core::Error error{.code = core::ErrorCode::ClusterAmbiguous};
     if (isOpen(&EnvironmentTarget::clusterName, location.clusterName))
         error.details.push_back({u"/cluster_name"_s, why});
@@ -115,15 +115,14 @@ completeProjectEnvironment(const ProjectEnvironment &sent, const Location &locat
         return sent;
     core::Error error{.code = core::ErrorCode::EnvironmentMismatch};
     if (sent.projectId && *sent.projectId != claim->projectId)
-        error.details.push_back(
-            {projectPointer,
-             u"This secret belongs to another project. Leave the project out to use that one."_s});
+        error.details.push_back({projectPointer,
+                                 u"This secret belongs to a different project. Omit the project to "
+                                 u"select it automatically."_s});
     if (sent.environment &&
         spelledAsStored(*sent.environment, {claim->environment}) != claim->environment)
-        error.details.push_back(
-            {environmentPointer,
-             u"This secret belongs to another environment. Leave the environment out to use that "
-             "one."_s});
+        error.details.push_back({environmentPointer,
+                                 u"This secret belongs to a different environment. Omit the "
+                                 u"environment to select it automatically."_s});
     if (!error.details.empty())
         return core::failure(std::move(error));
     return ProjectEnvironment{.projectId = claim->projectId, .environment = claim->environment};
@@ -176,7 +175,7 @@ core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
         return core::failure(core::ErrorCode::InvalidValue, why, pointer);
     };
     if (belonging.environment && !belonging.projectId)
-        return refuse(u"An environment needs its project. Name the project, too."_s,
+        return refuse(u"If you specify an environment, you must also specify its project."_s,
                       environmentPointer);
     if (!belonging.projectId)
         return {};
@@ -185,9 +184,9 @@ core::Result<void> checkProjectEnvironment(const ProjectEnvironment &belonging,
     if (!project->isActive())
         return refuse(u"This project is archived. Choose an active one."_s, projectPointer);
     if (belonging.environment && !environments.contains(*belonging.environment))
-        return refuse(
-            u"This project has no environment %1."_s.arg(core::quoted(*belonging.environment)),
-            environmentPointer);
+        return refuse(u"This project has no environment named %1."_s.arg(
+                          core::quoted(*belonging.environment)),
+                      environmentPointer);
     return {};
 }
 

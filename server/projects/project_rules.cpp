@@ -93,7 +93,7 @@ bool drawsFrom(const EnvironmentTarget &wanted, const EnvironmentTarget &claimed
 QString validateMount(const EnvironmentTarget &target)
 {
     if (!api::hasMounts(target.providerType))
-        return u"must be left out: only the provider type vault has mounts"_s;
+        return u"must be omitted: only vault stores have mounts"_s;
     return validateMountPath(*target.kvMount);
 }
 
@@ -108,7 +108,7 @@ QString validatePrefix(const EnvironmentTarget &target)
     // Two environments could otherwise claim the same secrets by two spellings.
     if (const QString folded = api::foldedName(target.providerType, target.secretRefPrefix);
         folded != target.secretRefPrefix)
-        return u"must be in lower case, because this store ignores case. Use %1"_s.arg(
+        return u"must be lowercase because this store is case-insensitive. Use %1"_s.arg(
             core::quoted(folded));
     return validateRefPrefix(target.secretRefPrefix, target.providerType);
 }
@@ -173,8 +173,8 @@ core::Result<void> checkMayChangeType(const Caller &identity, api::EnvironmentTy
         return {};
     return core::failure(
         core::ErrorCode::MissingPermission,
-        u"The policies for production would no longer apply to this environment. "
-        "For that, you need the permission policy.edit, granted without a scope."_s);
+        u"Production policies would no longer apply to this environment. To make this change, you "
+        u"need the permission policy.edit, granted without a scope."_s);
 }
 
 core::Result<void> checkTargets(const std::vector<EnvironmentTarget> &targets,

@@ -8,8 +8,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QStringView howToWatch = u"To switch that on, edit the environment's watch: “sbctl "
-                                   u"environment set-watch NAME --outside-changes”.";
+constexpr QStringView howToWatch =
+    u"To turn on monitoring, run “sbctl environment set-watch NAME --outside-changes”.";
 
 } // namespace
 
@@ -29,17 +29,16 @@ QString gapPlaceText(const WatchGap &gap, const api::SecretNames &names)
 QString gapCauseText(const WatchGap &gap)
 {
     if (gap.kind == "no_targets"_L1)
-        return u"The environment has no targets, so no secret belongs to it. Give it targets."_s;
+        return u"The environment has no targets, so it contains no secrets. Add a target."_s;
     if (gap.kind == "not_listed"_L1)
-        return u"The agent cannot list everything there. The note of its last discovery job says why."_s;
+        return u"The agent cannot list everything in this location. For details, see the note on "
+               u"its last discovery job."_s;
     const QString cause =
-        u"No discovery has finished there in the last two days. “sbctl store list” shows the "
-        "agents and the discovery of each store."_s;
-    return gap.kvMount.isEmpty()
-               ? cause
-               : QString(
-                     cause +
-                     u" Automatic discovery covers the default mount and any mount that a target names."_s);
+        u"Discovery has not completed for this location in the last two days. Run “sbctl store "
+        u"list” to see each store's agents and discovery status."_s;
+    return gap.kvMount.isEmpty() ? cause
+                                 : QString(cause + u" Automatic discovery covers the default mount "
+                                                   u"and any mount specified in a target."_s);
 }
 
 QString unwatchedText(const UnwatchedEnvironments &unwatched)
@@ -51,16 +50,17 @@ QString unwatchedText(const UnwatchedEnvironments &unwatched)
         names.append(core::quoted(name));
     if (unwatched.count > names.size())
         names.append(u"%1 more"_s.arg(unwatched.count - names.size()));
-    return u"Changes outside are not noticed in %1, nor for secrets without an environment. %2"_s
-        .arg(core::enumeration(names), howToWatch);
+    return u"Changes made outside Secret Broker are not detected in %1 or in secrets that have no "
+           u"environment. %2"_s.arg(core::enumeration(names), howToWatch);
 }
 
 QString unwatchedText(const QString &environment)
 {
     if (environment.isEmpty())
-        return u"Changes outside are not noticed for secrets without an environment. To switch that on, protect their folder."_s;
-    return u"Changes outside are not noticed in %1. %2"_s.arg(core::quoted(environment),
-                                                              howToWatch);
+        return u"Outside changes are not detected for secrets without an environment. To turn on "
+               u"monitoring, protect their folder."_s;
+    return u"Outside changes are not detected in %1. %2"_s.arg(core::quoted(environment),
+                                                               howToWatch);
 }
 
 } // namespace sb::domain

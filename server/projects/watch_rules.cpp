@@ -26,8 +26,8 @@ core::Result<QStringList> checkChannels(const QStringList &texts)
     for (const NotificationChannel &channel : *channels) {
         if (channel.address == "requester"_L1 || channel.address == "approvers"_L1)
             return failure(ErrorCode::InvalidValue,
-                           u"A watch has no requester and no approvers. Name an address, such as "
-                           "“email:team@example.org”."_s,
+                           u"Monitoring notifications cannot go to a requester or approvers. "
+                           u"Specify an address, such as “email:team@example.org”."_s,
                            u"%1/%2"_s.arg(pointer).arg(checked.size()));
         checked.append(textOf(channel));
     }
@@ -44,7 +44,7 @@ core::Result<std::optional<WatchRule>> editedWatch(const std::optional<WatchRule
     if (const auto age = edit.maxAgeSeconds) {
         if (*age != 0 && (*age < minAgeSeconds || *age > api::maxTtlSeconds))
             return failure(ErrorCode::InvalidValue,
-                           u"must be 0, or from %1 seconds (1 day) to %2 seconds (100 years)"_s
+                           u"must be 0, or between %1 seconds (1 day) and %2 seconds (100 years)"_s
                                .arg(minAgeSeconds)
                                .arg(api::maxTtlSeconds),
                            u"/max_age_seconds"_s);

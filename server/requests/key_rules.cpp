@@ -33,9 +33,9 @@ bool isLayout(QChar character)
 core::Result<void> checkKeyName(const QString &name, const QString &pointer)
 {
     if (name.trimmed().isEmpty())
-        return refuse(u"A key must not be blank."_s, pointer);
+        return refuse(u"Key names cannot be blank."_s, pointer);
     if (characterCount(name) > maxKeyCharacters)
-        return refuse(u"The key %1 must have at most 253 characters."_s.arg(core::quoted(name)),
+        return refuse(u"The key %1 must be at most 253 characters."_s.arg(core::quoted(name)),
                       pointer);
     if (containsControlCharacter(name))
         return refuse(u"The key %1 must not contain control characters."_s.arg(core::quoted(name)),
@@ -47,11 +47,11 @@ core::Result<void> checkPostedKeyName(const QString &name)
 {
     const QString pointer = u"/key_name"_s;
     if (name.isEmpty())
-        return refuse(u"A key must not be empty."_s, pointer);
+        return refuse(u"Key names cannot be empty."_s, pointer);
     if (name.toUtf8().size() > maxPostedKeyBytes)
-        return refuse(u"A key must have at most 1,024 bytes."_s, pointer);
+        return refuse(u"Key names must be at most 1,024 bytes."_s, pointer);
     if (name.contains(QChar(0)))
-        return refuse(u"A key must not contain U+0000."_s, pointer);
+        return refuse(u"Key names cannot contain U+0000."_s, pointer);
     return {};
 }
 
@@ -83,7 +83,7 @@ core::Result<api::GeneratedValue> checkGenerated(const api::GeneratedValue &want
 core::Result<void> checkValueSize(std::size_t bytes, const QString &pointer)
 {
     if (bytes > maxValueBytes)
-        return refuse(u"must have at most 1 MiB"_s, pointer);
+        return refuse(u"must be at most 1 MiB"_s, pointer);
     return {};
 }
 
@@ -95,7 +95,7 @@ core::Result<void> checkJustification(const QString &text, bool required, const 
     if (!isBlank && !isVisible(text))
         return refuse(u"must contain visible characters"_s, pointer);
     if (characterCount(text) > maxJustificationCharacters)
-        return refuse(u"must have at most 4,000 characters"_s, pointer);
+        return refuse(u"must be at most 4,000 characters"_s, pointer);
     // Direction marks are allowed: some scripts need them.
     if (std::any_of(text.begin(), text.end(), [](QChar character) {
             return character.category() == QChar::Other_Control && !isLayout(character);

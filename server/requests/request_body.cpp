@@ -75,7 +75,7 @@ std::optional<api::ValueAsk> askFrom(ObjectReader &outer, const JsonNode &node)
     api::readValue(members, u"note"_s, ask.note);
     // An address that a script has left empty must not become a link.
     if (isLink != ask.email.isEmpty())
-        members.fault(node.pointer(), u"must ask with either “email” or “link”"_s);
+        members.fault(node.pointer(), u"must specify either “email” or “link”"_s);
     for (const core::Result<void> &read : {reader.finish(), members.finish()}) {
         if (!read)
             api::passOn(outer, read);
@@ -129,7 +129,7 @@ void readValues(ObjectReader &reader, Submission &submission)
     each(reader.object(u"key_values"),
          u"must be a string, or an object with “generate” or “remove”"_s,
          [](const JsonNode &node) { return std::optional(node.toSecret()); });
-    each(reader.object(u"key_values_b64"), u"must be a string in base64"_s,
+    each(reader.object(u"key_values_b64"), u"must be a base64-encoded string"_s,
          [](const JsonNode &node) { return core::bytesFromBase64(node.utf8()); });
 }
 
@@ -182,7 +182,7 @@ Submission signedSubmissionFrom(const http::Request &request)
                 sent.values.push_back(
                     {.keyName = name, .value = std::move(*value), .pointer = node.pointer()});
             else
-                reader.fault(node.pointer(), u"must be a string in base64"_s);
+                reader.fault(node.pointer(), u"must be a base64-encoded string"_s);
         }
     }
     sent.correctsId = reader.uuid(u"corrects_id");

@@ -58,7 +58,7 @@ core::Result<void> checkActsAsRequester(const Caller &user)
 {
     if (!user.mayUse(model::permissions::secretRequest))
         return core::failure(core::ErrorCode::MissingPermission,
-                             u"This API token does not have the permission secret.request."_s);
+                             u"This API token does not have the secret.request permission."_s);
     return {};
 }
 

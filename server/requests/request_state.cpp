@@ -11,12 +11,12 @@ namespace {
 QString whyDeleteIsTooLate(const AccessRequest &request)
 {
     const bool isDone = request.status == RequestStatus::Executed;
-    const QString text = u"It is too late: an agent %1 %2."_s.arg(
+    const QString text = u"Too late: an agent %1 %2."_s.arg(
         isDone ? u"has"_s : u"may have"_s, api::changeText(request, api::Tense::Perfect));
     if (!request.deletesSecret)
         return text;
-    return text + (isDone ? u" Undo the delete instead."_s
-                          : u" Wait for the result, and then undo the delete."_s);
+    return text + (isDone ? u" Undo the deletion instead."_s
+                          : u" Wait for the result, then undo the deletion."_s);
 }
 
 /// Returns why the request can no longer be stopped.
@@ -32,14 +32,15 @@ QString whyTooLate(const AccessRequest &request, const ValueTraces &values)
         break;
     case RequestStatus::Executed:
         if (patch)
-            return u"It is too late: the request was executed and its values are written."_s;
+            return u"Too late: the request has been executed and its values have been written."_s;
         if (request.accessIsRunning.value_or(false))
-            return u"It is too late: a value of this request was revealed. You can still end the access."_s;
-        return values.areUsed ? u"It is too late: a value of this request was revealed."_s
-                              : u"The values of this request are already deleted."_s;
+            return u"Too late: a value from this request has already been revealed. You can still "
+                   u"end access."_s;
+        return values.areUsed ? u"Too late: a value from this request has already been revealed."_s
+                              : u"This request's values have already been deleted."_s;
     case RequestStatus::Failed:
         return patch && values.areUsed
-                   ? u"This request has failed. Some of its values may have been written."_s
+                   ? u"This request failed. Some of its values may have been written."_s
                    : u"This request has already failed."_s;
     case RequestStatus::Rejected:
         return u"This request was already rejected."_s;
@@ -48,8 +49,8 @@ QString whyTooLate(const AccessRequest &request, const ValueTraces &values)
     case RequestStatus::Expired:
         return u"This request has expired."_s;
     }
-    return u"It is too late: an agent has fetched a value of this request and may have written "
-           "it."_s;
+    return u"Too late: an agent has already fetched a value from this request and may have written "
+           u"it."_s;
 }
 
 } // namespace

@@ -36,7 +36,7 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
         .failureReason = to == RequestStatus::Failed ? std::optional(reason) : std::nullopt};
     if (!storage::requests::transition(tx, request.id, request.status, to, fields))
         return failure(core::ErrorCode::NotPending,
-                       u"Somebody else has just changed this request. Look at it again."_s);
+                       u"Someone else just changed this request. Review it again."_s);
     QJsonObject metadata{{u"shredded_wraps"_s, storage::wraps::shredByRequest(tx, request.id)}};
     if (request.status != RequestStatus::Pending)
         metadata.insert(u"from"_s, domain::toName(request.status));
@@ -60,7 +60,7 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
     int shredded = 0;
     for (const QUuid &id : storage::timed_access::lockOpenRepeatReveals(tx, first.id)) {
         auto metadata =
-            end(tx, storage::requests::find(tx, id).value(), to, u"The access was ended."_s);
+            end(tx, storage::requests::find(tx, id).value(), to, u"Access was ended."_s);
         // A request with a revealed value stays executed.
         if (!metadata) {
             shredded += storage::wraps::shredByRequest(tx, id);
@@ -98,7 +98,7 @@ EndedRequests endRequestsOfDisabled(Transaction &tx, const QUuid &userId)
         if (!request || request->status == RequestStatus::Pending)
             continue;
         auto metadata = RequestStop().end(tx, *request, RequestStatus::Rejected,
-                                          u"The account of the requester was disabled."_s);
+                                          u"The requester's account was disabled."_s);
         if (!metadata) {
             ++ended.tooLate;
             continue;

@@ -38,14 +38,14 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
         return {};
     const QString what = request.accessSeconds
                              ? u"Access for "_s + accessLengthText(*request.accessSeconds)
-                             : u"Repeat reveal within an access"_s;
+                             : u"Repeat reveal during timed access"_s;
     if (hasRunningAccess(request, now))
-        return u"%1. It ends in %2."_s.arg(what, accessLeftText(request, now));
+        return u"%1. Ends in %2."_s.arg(what, accessLeftText(request, now));
     if (request.accessEndsAt || request.accessRequestId)
-        return what + u". It has ended."_s;
+        return what + u". Ended."_s;
     const bool canStart = request.isPending() || request.status == RequestStatus::Approved ||
                           request.isReadyToReveal();
-    return what + (canStart ? u", from the first reveal."_s : u". It never started."_s);
+    return what + (canStart ? u", starting at the first reveal."_s : u". Never started."_s);
 }
 
 } // namespace sb::api

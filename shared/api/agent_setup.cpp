@@ -53,7 +53,8 @@ QStringList storeLines(const AgentSetup &setup)
             continue;
         if (example.isEmpty())
             lines.append(
-                u"# The type %1 needs a custom agent. Add its settings here."_s.arg(type.name));
+                u"# The store type %1 requires a custom agent. Add its settings here."_s.arg(
+                    type.name));
         else if (type.needsOwnStoreName && setup.providers.size() > 1)
             lines.append(u"# %1 needs its own store name, so put %2 in SB_STORES_FILE."_s.arg(
                 type.label, names.back()));
@@ -102,13 +103,13 @@ QStringList preparationsFor(const AgentSetup &setup)
 {
     QStringList steps;
     if (setup.providers.isEmpty())
-        steps.append(u"You must first add its store to agent.env."_s);
+        steps.append(u"First, add the agent's store to agent.env."_s);
     if (setup.hasOwnAuthority)
         steps.append(u"The agent needs the server's CA certificate in %1."_s.arg(authorityFile));
     if (setup.providers.contains(u"vault"_s))
         steps.append(u"The agent needs a Vault token in %1."_s.arg(setup.vaultTokenFile));
     if (!machineIdentityLines(setup).isEmpty())
-        steps.append(u"In the cloud, the agent uses the identity of its machine."_s);
+        steps.append(u"In the cloud, the agent uses the identity of the machine it runs on."_s);
     return steps;
 }
 

@@ -24,7 +24,7 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
     if (request.isPatch())
         return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
     const QString keys = request.targetKeys.isEmpty() ? u" of all keys"_s : QString();
-    return {u"read"_s, request.accessSeconds ? keys + u" with access for some time"_s : keys};
+    return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
 }
 
 } // namespace
@@ -32,23 +32,23 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
 QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
 {
     if (!request.isPending() || !request.mayDecide)
-        return u"The request does not wait for your vote."_s;
+        return u"This request is not waiting for your vote."_s;
     if (request.isSigned())
-        return u"Several votes at once are not possible for locked secrets."_s;
+        return u"Requests for locked secrets must be reviewed individually."_s;
     if (request.deletesSecret)
-        return u"Requests to delete a secret are decided one by one."_s;
+        return u"Delete requests must be reviewed individually."_s;
     if (request.isProduction())
-        return u"Requests for production are decided one by one."_s;
+        return u"Production requests must be reviewed individually."_s;
     if (request.projectId.value_or(QUuid()).isNull() ||
         request.environment.value_or(QString()).isEmpty())
-        return u"Requests without an environment are decided one by one."_s;
+        return u"Requests without an environment must be reviewed individually."_s;
     if (!request.environmentType)
-        return u"Requests from before version 0.3.0 of the server are decided one by one, because "
-               "they may be for production."_s;
+        return u"Requests created before server version 0.3.0 must be reviewed individually "
+               u"because they may be for production."_s;
     if (request.requesterId != first.requesterId)
-        return u"Only requests of one requester are decided together."_s;
+        return u"Only requests from the same requester can be reviewed together."_s;
     if (request.projectId != first.projectId || request.environment != first.environment)
-        return u"Only requests for one environment are decided together."_s;
+        return u"Only requests for the same environment can be reviewed together."_s;
     return {};
 }
 
@@ -56,7 +56,7 @@ QString whyNotProposed(const AccessRequest &first, const AccessRequest &request)
 {
     QString reason = whyNotTogether(first, request);
     if (reason.isEmpty() && request.colleagueComment)
-        reason = u"Requests with a colleague's comment are decided one by one."_s;
+        reason = u"Requests with a colleague's comment must be reviewed individually."_s;
     return reason;
 }
 
@@ -98,7 +98,7 @@ QString totalText(const std::vector<AccessRequest> &requests)
                                        count == 1 ? QString() : u"s"_s, kind.second));
     }
     sums.removeDuplicates();
-    return u"In total: %1."_s.arg(sums.join(u", "_s));
+    return u"Total: %1."_s.arg(sums.join(u", "_s));
 }
 
 } // namespace sb::api

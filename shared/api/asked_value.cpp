@@ -11,7 +11,7 @@ namespace {
 
 QString supplierOf(const AskedValue &value)
 {
-    return value.isByLink() ? u"somebody with a link"_s : core::personText(value.name, value.email);
+    return value.isByLink() ? u"someone with a link"_s : core::personText(value.name, value.email);
 }
 
 } // namespace
@@ -20,7 +20,7 @@ QStringList askedValueLines(const AskedValues &values, bool isPending)
 {
     QStringList lines;
     for (const AskedValue &value : values) {
-        const QString missing = isPending ? u"waits for"_s : u"not entered by"_s;
+        const QString missing = isPending ? u"waiting for"_s : u"not entered by"_s;
         lines.append(u"%1: %2 %3"_s.arg(value.keyName, value.enteredAt ? u"entered by"_s : missing,
                                         supplierOf(value)));
     }

@@ -30,20 +30,20 @@ QStringList keysNotFound(const AccessRequest &request)
 
 QString changeText(const AccessRequest &request, Tense tense)
 {
-    const auto part = [tense](const std::array<QStringView, 3> &verb, qsizetype count,
+    const auto part = [tense](const std::array<QStringView, 2> &verb, qsizetype count,
                               QStringView what) {
         return u"%1 %2 %3%4"_s.arg(verb.at(static_cast<std::size_t>(tense)), QString::number(count),
                                    what, count == 1 ? u""_s : u"s"_s);
     };
     if (request.deletesOrRestores()) {
-        constexpr std::array<QStringView, 3> deletes{u"Delete", u"deletes", u"deleted"};
-        constexpr std::array<QStringView, 3> restores{u"Restore", u"restores", u"restored"};
+        constexpr std::array<QStringView, 2> deletes{u"Delete", u"deleted"};
+        constexpr std::array<QStringView, 2> restores{u"Restore", u"restored"};
         return u"%1 the secret"_s.arg(
             (request.deletesSecret ? deletes : restores).at(static_cast<std::size_t>(tense)));
     }
     if (request.isPatch() && isOfWholeSecret(request) && !request.undoesId) {
-        constexpr std::array<QStringView, 3> replace{u"Replace", u"replaces", u"replaced"};
-        return u"%1 the whole content"_s.arg(replace.at(static_cast<std::size_t>(tense)));
+        constexpr std::array<QStringView, 2> replace{u"Replace", u"replaced"};
+        return u"%1 all content"_s.arg(replace.at(static_cast<std::size_t>(tense)));
     }
     const qsizetype removed = request.removedKeys.size();
     const qsizetype written = request.targetKeys.size() - removed;
@@ -52,12 +52,11 @@ QString changeText(const AccessRequest &request, Tense tense)
     const qsizetype found =
         tense == Tense::Perfect ? removed - keysNotFound(request).size() : removed;
     QString text = request.undoesId
-                       ? part({u"undo a change of", u"undoes a change of", u"undone a change of"},
-                              written, u"key")
-                   : found == 0 ? u"removed nothing"_s
-                                : part({u"remove", u"removes", u"removed"}, found, u"key");
+                       ? part({u"undo a change to", u"undid a change to"}, written, u"key")
+                   : found == 0 ? u"removed no keys"_s
+                                : part({u"remove", u"removed"}, found, u"key");
     if (!request.undoesId && written > 0)
-        text.prepend(part({u"change", u"writes", u"written"}, written, u"value") + u" and "_s);
+        text.prepend(part({u"change", u"wrote"}, written, u"value") + u" and "_s);
     if (tense == Tense::Order)
         text[0] = text[0].toUpper();
     return text;
@@ -85,15 +84,16 @@ QStringList markedKeys(const AccessRequest &request)
 QString undoEffect(const QString &versionBefore)
 {
     if (versionBefore.isEmpty() || versionBefore == "0"_L1)
-        return u"The change has created the secret, so its keys are removed. The secret stays."_s;
-    return u"The keys get their values of version %1 back. Keys that the change has added are "
-           "removed. Nobody sees the values."_s.arg(versionBefore);
+        return u"The change created the secret, so undoing it removes its keys. The secret itself "
+               u"is kept."_s;
+    return u"Undoing reverts the keys to their values in version %1 and removes any keys that the "
+           u"change added. No one sees the values."_s.arg(versionBefore);
 }
 
 QString undoText(const AccessRequest &request)
 {
     if (request.restoresSecret)
-        return u"The deleted secret comes back with its values. Nobody sees the values."_s;
+        return u"Restoring brings back the deleted secret and its values. No one sees the values."_s;
     return request.undoesId ? undoEffect(request.undone.value("version_before"_L1).toString())
                             : QString();
 }

@@ -9,9 +9,7 @@ namespace sb::api {
 enum class Tense {
     /// `Write 1 value and remove 2 keys`
     Order,
-    /// `writes 1 value and removes 2 keys`
-    Present,
-    /// `written 1 value and removed 2 keys`
+    /// `wrote 1 value and removed 2 keys`. Only a delete or restore can also follow `has`.
     Perfect,
 };
 

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 QString emergencyText(const Emergency &emergency)
 {
-    return u"%1 approved without votes: “%2”"_s.arg(
+    return u"%1 gave emergency approval without a vote: “%2”"_s.arg(
         core::personText(emergency.userName, emergency.userEmail), emergency.reason);
 }
 
@@ -20,9 +20,9 @@ QString reviewText(const Emergency &emergency)
             core::personText(emergency.reviewerName, emergency.reviewerEmail),
             emergency.reviewComment);
     if (emergency.reviewers.isEmpty())
-        return u"Open, but nobody can close it. Ask an administrator to make another person an "
-               "approver of this request."_s;
-    return u"Open. Can close it: %1"_s.arg(emergency.reviewers.join(u", "_s));
+        return u"Open, but no one can close it. Ask an administrator to make someone else an "
+               u"approver for this request."_s;
+    return u"Open. Can be closed by: %1"_s.arg(emergency.reviewers.join(u", "_s));
 }
 
 QString emergencyRoleText(const QString &roleName, const QStringList &holders)
@@ -30,7 +30,7 @@ QString emergencyRoleText(const QString &roleName, const QStringList &holders)
     if (roleName.isEmpty())
         return {};
     if (holders.isEmpty())
-        return u"Nobody has the role %1 for this request. Ask an administrator to grant it."_s.arg(
+        return u"No one has the %1 role for this request. Ask an administrator to grant it."_s.arg(
             core::quoted(roleName));
     return u"%1 (role %2)"_s.arg(holders.join(u", "_s), core::quoted(roleName));
 }

@@ -24,7 +24,7 @@ QString generatedKindText(const QJsonObject &value)
     const QString length = QString::number(value.value("length"_L1).toInt());
     const QString alphabet = value.value("alphabet"_L1).toString();
     return isLettersAndDigits(alphabet) ? u"%1 letters and digits"_s.arg(length)
-                                        : u"%1 characters of %2"_s.arg(length, alphabet);
+                                        : u"%1 characters from %2"_s.arg(length, alphabet);
 }
 
 QString generatedText(const QJsonObject &values)

@@ -18,17 +18,17 @@ std::optional<GeneratedFault> validateGenerated(int length, const QString &alpha
 {
     constexpr qsizetype minCharacters = 10;
     if (length < minGeneratedLength || length > maxGeneratedLength)
-        return GeneratedFault{u"length"_s, u"must be from 8 to 1,024"_s};
+        return GeneratedFault{u"length"_s, u"must be between 8 and 1,024"_s};
     if (std::any_of(alphabet.begin(), alphabet.end(),
                     [](QChar character) { return character <= u' ' || character > u'~'; }))
         return GeneratedFault{
             u"alphabet"_s,
-            u"must have only ASCII characters, and no spaces or control characters"_s};
+            u"must contain only ASCII characters, with no spaces or control characters"_s};
     // A character that is listed twice would appear twice as often.
     if (QSet<QChar>(alphabet.begin(), alphabet.end()).size() != alphabet.size())
-        return GeneratedFault{u"alphabet"_s, u"must not have the same character twice"_s};
+        return GeneratedFault{u"alphabet"_s, u"must not contain duplicate characters"_s};
     if (alphabet.size() < minCharacters)
-        return GeneratedFault{u"alphabet"_s, u"must have at least 10 characters"_s};
+        return GeneratedFault{u"alphabet"_s, u"must contain at least 10 characters"_s};
     return std::nullopt;
 }
 

@@ -34,8 +34,8 @@ core::Result<core::Timestamp> grantEndFromText(const QString &text, const QDateT
         return *time;
     return core::failure(
         core::ErrorCode::InvalidValue,
-        u"Enter the last day, such as “%1”, a time such as “%1 18:00”, or a "
-        "duration such as “14d”."_s.arg(now.date().addDays(14).toString(Qt::ISODate)));
+        u"Enter an end date such as “%1”, a time such as “%1 18:00”, or a duration such as “14d”."_s
+            .arg(now.date().addDays(14).toString(Qt::ISODate)));
 }
 
 QString grantEndText(core::Timestamp end)

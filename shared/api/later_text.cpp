@@ -104,9 +104,9 @@ core::Result<Timestamp> laterFromText(const QString &text, const QDateTime &now)
             "22:00” or “in 2h”."_s.arg(now.date().addDays(2).toString(Qt::ISODate)));
     const QDateTime time(day, clock, now.timeZone());
     if (!time.isValid() || time.toUTC().toTimeZone(now.timeZone()).time() != clock)
-        return core::failure(
-            ErrorCode::InvalidValue,
-            u"The clocks skip this time when summer time begins. Enter another one."_s);
+        return core::failure(ErrorCode::InvalidValue,
+                             u"This time does not exist because the clocks go forward for daylight "
+                             u"saving time. Enter a different time."_s);
     return Timestamp::fromSeconds(time.toSecsSinceEpoch());
 }
 
@@ -135,8 +135,10 @@ QString notBeforeText(const AccessRequest &request, Timestamp now)
     if (!request.notBefore)
         return {};
     const bool isLate = request.isPending() && !waitsUntil(request, now);
-    return laterText(*request.notBefore) +
-           (isLate ? u". This time has passed, so the last approval writes at once."_s : QString());
+    return laterText(*request.notBefore) + (isLate
+                                                ? u". This time has passed, so the change will be "
+                                                  u"written immediately after the last approval."_s
+                                                : QString());
 }
 
 } // namespace sb::api

@@ -22,11 +22,10 @@ struct NameErasure
 [[nodiscard]] inline QString nameErasureLimits()
 {
     return QStringLiteral(
-        "The name can remain in the audit trail, archives, backups, logs, lock files, signed "
-        "orders, notification channels and free text such as comments. "
-        "Records of recent sign-ins and emails expire on their own. "
-        "If you use an identity provider, its IDs for the user are kept, and it can send the name "
-        "again.");
+        "The name may still appear in the audit trail, archives, backups, logs, lock files, signed "
+        "orders, notification channels and free text such as comments. Records of recent sign-ins "
+        "and emails expire automatically. If you use an identity provider, its IDs for the user "
+        "are kept, and it may send the name again.");
 }
 
 } // namespace sb::api

@@ -40,7 +40,7 @@ QString validateNamePrefix(const NamePrefix &prefix)
     if (canBeginName(prefix.providerType, prefix.text))
         return {};
     const QString slash = validateLeadingSlash(prefix);
-    return u"No name in a store of the type %1 can begin with %2. %3"_s.arg(
+    return u"Names in %1 stores cannot start with %2. %3"_s.arg(
         prefix.providerType, core::quoted(prefix.text),
         slash.isEmpty() ? validateStoreName(prefix.providerType, prefix.text)
                         : u"The prefix %1."_s.arg(slash));
@@ -79,8 +79,8 @@ QString slashCaveat(const NamePrefix &prefix)
     });
     if (!prefix.providerType.isEmpty() || excluded.isEmpty())
         return {};
-    return u"But that slash excludes all secrets in %1. For those, keep the prefix and name the "
-           "provider type."_s.arg(core::enumeration(excluded));
+    return u"However, adding the slash excludes all secrets in %1. To include them, keep the "
+           u"prefix and specify the store type."_s.arg(core::enumeration(excluded));
 }
 
 } // namespace sb::api

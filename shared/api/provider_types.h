@@ -114,11 +114,11 @@ inline constexpr std::array vaultOptions{
     ProviderOption{.name = u"kvMount",
                    .form = OptionForm::Mount,
                    .label = u"KV &mount",
-                   .help = u"Mount of the KV engine"},
+                   .help = u"Mount path of the KV engine"},
     ProviderOption{.name = u"kvPrefix",
                    .form = OptionForm::Prefix,
                    .label = u"KV prefi&x",
-                   .help = u"Path before the name of the secret"}};
+                   .help = u"Path prepended to the secret name"}};
 
 inline constexpr std::array awsOptions{
     ProviderOption{.name = u"tagFilter", .form = OptionForm::Texts}};
@@ -128,60 +128,64 @@ inline constexpr std::array providerTypes{
                  .label = u"Vault",
                  .agentSetting = u"SB_VAULT_ADDR=https://vault.example.org:8200",
                  .settingField = {.label = u"Vault &address",
-                                  .tip = u"As the agent reaches Vault or OpenBao",
+                                  .tip = u"The address the agent uses to reach Vault or OpenBao",
                                   .beginning = u"https://"},
                  .options = vaultOptions,
                  .keepsVersions = true,
                  .canDelete = true,
-                 .afterDelete = u"Earlier versions stay readable in Vault."},
-    ProviderType{.name = u"aws-sm",
-                 .label = u"AWS Secrets Manager",
-                 .agentSetting = u"SB_AWS_REGION=eu-central-1",
-                 .settingField = {.label = u"AWS &region",
-                                  .tip = u"The agent finds its credentials as the AWS tools do"},
-                 .options = awsOptions,
-                 .leadingSlash = LeadingSlash::Optional,
-                 .hasArns = true,
-                 .allowsBinarySecrets = true,
-                 .listsSecretsWithoutValue = true,
-                 .keepsVersions = true,
-                 .hasUniqueVersions = true,
-                 .maxBytes = std::size_t{64} * 1024,
-                 // AWS documents five minutes for ListSecrets.
-                 .listingLagSeconds = 300,
-                 // Secrets that a service of AWS makes begin with its name, as in `rds!db-1`.
-                 .namePattern = u"(?=.{1,512}\\z)(?:[a-z0-9-]+!)?[A-Za-z0-9/_+=.@-]+",
-                 .nameRule = u"AWS does not accept this name. Use up to 512 letters without "
-                             "accents, digits and /_+=.@-",
-                 .canDelete = true,
-                 .deletesAllVersions = true,
-                 .afterDelete = u"After 30 days, AWS destroys all versions for good."},
+                 .afterDelete = u"Earlier versions remain readable in Vault."},
+    ProviderType{
+        .name = u"aws-sm",
+        .label = u"AWS Secrets Manager",
+        .agentSetting = u"SB_AWS_REGION=eu-central-1",
+        .settingField = {.label = u"AWS &region",
+                         .tip = u"The agent finds credentials the same way as the AWS CLI"},
+        .options = awsOptions,
+        .leadingSlash = LeadingSlash::Optional,
+        .hasArns = true,
+        .allowsBinarySecrets = true,
+        .listsSecretsWithoutValue = true,
+        .keepsVersions = true,
+        .hasUniqueVersions = true,
+        .maxBytes = std::size_t{64} * 1024,
+        // AWS documents five minutes for ListSecrets.
+        .listingLagSeconds = 300,
+        // Secrets that a service of AWS makes begin with its name, as in `rds!db-1`.
+        .namePattern = u"(?=.{1,512}\\z)(?:[a-z0-9-]+!)?[A-Za-z0-9/_+=.@-]+",
+        .nameRule = u"AWS does not accept this name. Use up to 512 characters: unaccented letters, "
+                    u"digits and /_+=.@-",
+        .canDelete = true,
+        .deletesAllVersions = true,
+        .afterDelete = u"AWS permanently deletes all versions after 30 days."},
     ProviderType{
         .name = u"kubernetes",
         .label = u"Kubernetes",
         .agentSetting = u"SB_KUBERNETES_CONFIG=in-cluster",
-        .settingField = {.label = u"&Kubeconfig",
-                         .tip = u"Its path, or in-cluster for the account of the agent's pod"},
+        .settingField =
+            {.label = u"&Kubeconfig",
+             .tip = u"Path to the kubeconfig, or in-cluster to use the agent pod's account"},
         .maxBytes = std::size_t{1024} * 1024,
         .namePattern = u"[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?/(?=.{1,253}\\z)"
                        "[a-z0-9](?:[a-z0-9-]*[a-z0-9])?"
                        "(?:\\.[a-z0-9](?:[a-z0-9-]*[a-z0-9])?)*",
-        .nameRule = u"The name of the secret must be NAMESPACE/NAME, as in Kubernetes: "
-                    "lower-case letters, digits and “-”."},
-    ProviderType{.name = u"file",
-                 .label = u"Files",
-                 .agentSetting = u"SB_FILE_ROOT=/srv/secrets",
-                 .settingField = {.label = u"&Directory",
-                                  .tip = u"Has one .json file per secret, on the agent's machine",
-                                  .beginning = u"/"},
-                 .hasReadableVersions = false,
-                 .canDelete = true,
-                 .afterDelete = u"The renamed file keeps its readers."},
+        .nameRule = u"Kubernetes secret names must be in the form NAMESPACE/NAME, using lowercase "
+                    u"letters, digits and “-”."},
+    ProviderType{
+        .name = u"file",
+        .label = u"Files",
+        .agentSetting = u"SB_FILE_ROOT=/srv/secrets",
+        .settingField = {.label = u"&Directory",
+                         .tip =
+                             u"A directory on the agent's machine with one .json file per secret",
+                         .beginning = u"/"},
+        .hasReadableVersions = false,
+        .canDelete = true,
+        .afterDelete = u"The file is only renamed, so the same users can still read it."},
     ProviderType{.name = u"azure-kv",
                  .label = u"Azure Key Vault",
                  .agentSetting = u"SB_AZURE_VAULT_URL=https://shop.vault.azure.net",
                  .settingField = {.label = u"Key Va&ult",
-                                  .tip = u"Its address, as the Azure portal shows it",
+                                  .tip = u"The vault's address, as shown in the Azure portal",
                                   .beginning = u"https://"},
                  .machineIdentitySetting = u"SB_AZURE_MANAGED_IDENTITY=true",
                  .hasFolders = false,
@@ -190,16 +194,17 @@ inline constexpr std::array providerTypes{
                  .keepsVersions = true,
                  .maxBytes = std::size_t{25} * 1024,
                  .namePattern = u"[A-Za-z0-9-]{1,127}",
-                 .nameRule = u"Azure does not accept this name. Use up to 127 letters without "
-                             "accents, digits and “-”.",
+                 .nameRule = u"Azure does not accept this name. Use up to 127 characters: "
+                             u"unaccented letters, digits and “-”.",
                  .canDelete = true,
                  .deletesAllVersions = true,
-                 .afterDelete = u"After as few as 7 days, Azure destroys all versions for good."},
+                 .afterDelete =
+                     u"Azure may permanently delete all versions in as little as 7 days."},
     ProviderType{.name = u"gcp-sm",
                  .label = u"Google Secret Manager",
                  .agentSetting = u"SB_GCP_PROJECT=shop-prod",
                  .settingField = {.label = u"&Google project",
-                                  .tip = u"The ID of the project that has the secrets"},
+                                  .tip = u"ID of the project that holds the secrets"},
                  .machineIdentitySetting = u"SB_GCP_METADATA=true",
                  .hasFolders = false,
                  .hasValueKey = true,
@@ -213,8 +218,8 @@ inline constexpr std::array providerTypes{
                  // Google documents minutes as usual, and a few hours as possible.
                  .listingLagSeconds = std::int64_t{3} * 3600,
                  .namePattern = u"[A-Za-z0-9_-]{1,255}",
-                 .nameRule = u"Google does not accept this name. Use up to 255 letters without "
-                             "accents, digits, “-” and “_”."},
+                 .nameRule = u"Google does not accept this name. Use up to 255 characters: "
+                             u"unaccented letters, digits, “-” and “_”."},
     ProviderType{
         .name = u"aws-params",
         .label = u"AWS Parameter Store",

@@ -22,10 +22,10 @@ QString stateOf(const GroupVotes &group, bool isPending)
     if (!group.isOpen)
         return u"complete"_s;
     if (!isPending)
-        return u"not complete"_s;
+        return u"incomplete"_s;
     if (group.approvers.isEmpty())
-        return u"open. Nobody can approve"_s;
-    return u"open. Can approve: "_s + group.approvers.join(u", "_s) +
+        return u"pending. No one can approve"_s;
+    return u"pending. Eligible approvers: "_s + group.approvers.join(u", "_s) +
            (group.hasMoreApprovers ? u" and others"_s : QString());
 }
 
@@ -39,8 +39,14 @@ QString groupName(const QString &roleName)
 QString groupsText(const ApproverGroups &groups)
 {
     QStringList shares;
-    for (const ApproverGroup &group : groups)
-        shares.append(shareText(group.minApprovers, group.roleName));
+    for (const ApproverGroup &group : groups) {
+        if (group.roleName.isEmpty())
+            shares.append(shareText(group.minApprovers, group.roleName));
+        else
+            shares.append(
+                (group.minApprovers == 1 ? u"%1 approval from %2"_s : u"%1 approvals from %2"_s)
+                    .arg(QString::number(group.minApprovers), core::quoted(group.roleName)));
+    }
     return core::enumeration(shares);
 }
 

@@ -149,7 +149,7 @@ struct PossibleApprovers
 [[nodiscard]] QString groupName(const QString &roleName);
 /// Returns `1 of “team” and 2 of “security”`.
 [[nodiscard]] QString groupsText(const ApproverGroups &groups);
-/// Returns a line for each group: `1 of “security”: open. Can approve: Ana, Ben`.
+/// Returns a line for each group: `1 of “security”: pending. Eligible approvers: Ana, Ben`.
 [[nodiscard]] QStringList groupLines(const Quorum &quorum, bool isPending);
 /// Returns ` from “security”`, to follow `1 more approval is needed`. Empty with only one group.
 [[nodiscard]] QString fromOpenGroups(const std::optional<Quorum> &quorum);

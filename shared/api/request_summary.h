@@ -32,7 +32,7 @@ struct RequestSummary
     QString action = {};
     /// The name of the secret.
     QString place = {};
-    /// Such as `Marta asks to change 2 keys of shop/prod/database.`
+    /// Such as `Marta wants to change 2 keys in shop/prod/database.`
     QString sentence = {};
     std::vector<RequestTag> tags = {};
     /// An inbox shows higher numbers first, and the oldest request first among equal ones.

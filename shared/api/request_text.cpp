@@ -61,9 +61,10 @@ QString historyText(const AccessRequest &request,
     const RequestHistory &history = *request.history;
     QStringList sentences;
     if (history.isFirstForProject)
-        sentences.append(u"First request of %1 for this project."_s.arg(request.requesterName));
+        sentences.append(
+            u"This is %1's first request in this project."_s.arg(request.requesterName));
     if (history.lastChangeAt)
-        sentences.append(u"Last changed through Secret Broker %1 by %2."_s.arg(
+        sentences.append(u"Secret last updated through Secret Broker %1 by %2."_s.arg(
             ago(*history.lastChangeAt), history.lastChangeBy));
     return sentences.join(u' ');
 }

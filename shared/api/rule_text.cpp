@@ -39,7 +39,7 @@ QStringList locationWords(Selector &selector, const SecretNames *names)
                                               .effectiveRef = path})};
     QStringList words;
     if (!path.isEmpty())
-        words.append((isFolder ? u"folder %1"_s : u"paths that begin with %1"_s).arg(path));
+        words.append((isFolder ? u"folder %1"_s : u"paths starting with %1"_s).arg(path));
     if (!mount.isEmpty())
         words.append(u"mount "_s + mount);
     if (!store.isEmpty())
@@ -73,7 +73,7 @@ QString ownerWords(Selector &selector, const QString &projectName)
     if (type.isEmpty())
         return hasProject ? u"project %1"_s.arg(project) : QString();
     return u"every %1%2"_s.arg(environmentKindText(type),
-                               hasProject ? u" of project %1"_s.arg(project) : QString());
+                               hasProject ? u" in project %1"_s.arg(project) : QString());
 }
 
 } // namespace
@@ -105,7 +105,9 @@ QString needsText(const Workflow &workflow)
         const QString number = QString::number(group.minApprovers);
         if (group.minApprovers == 0)
             continue;
-        parts.append(!group.roleId.isNull()    ? u"%1 of %2"_s.arg(number, group.roleName)
+        parts.append(!group.roleId.isNull() ? (group.minApprovers == 1 ? u"%1 approval from %2"_s
+                                                                       : u"%1 approvals from %2"_s)
+                                                  .arg(number, group.roleName)
                      : group.minApprovers == 1 ? u"1 approver"_s
                                                : u"%1 approvers"_s.arg(number));
     }

@@ -72,8 +72,8 @@ bool fitsLimits(const NameParts &parts)
 core::Failure nameTooLong()
 {
     return failure(ErrorCode::InvalidTarget,
-                   u"This is too long for the name of a secret. A path has at most 1,024 bytes, a "
-                   "mount 512, and a store 253."_s);
+                   u"This secret name is too long. The limits are 1,024 bytes for the path, 512 "
+                   u"for the mount and 253 for the store."_s);
 }
 
 /// Suggests `/shop/db` for `/shop/db:3` or for its ARN. Starts with a space, or is empty.
@@ -113,7 +113,7 @@ core::Result<NameParts> readSecretName(const QString &text)
     QString rest = text.trimmed();
     if (std::ranges::any_of(decodedPart(rest), isUnfitForNames))
         return failure(ErrorCode::InvalidTarget,
-                       u"The name of a secret must be UTF-8 text without control characters."_s);
+                       u"A secret name must be UTF-8 text without control characters."_s);
     NameParts parts;
     bool lacksPart = false;
     if (const qsizetype colon = rest.indexOf(u':'); colon >= 0) {
@@ -130,10 +130,11 @@ core::Result<NameParts> readSecretName(const QString &text)
         rest = rest.sliced(slashes + 2);
     }
     if (lacksPart)
-        return failure(ErrorCode::InvalidTarget,
-                       u"%1 is not the name of a secret. Write PATH, STORE:PATH or "
-                       "STORE:MOUNT//PATH."_s.arg(core::quoted(text.trimmed())) +
-                           parameterSuggestion(text.trimmed()));
+        return failure(
+            ErrorCode::InvalidTarget,
+            u"%1 is not a valid secret name. Use PATH, STORE:PATH or STORE:MOUNT//PATH."_s.arg(
+                core::quoted(text.trimmed())) +
+                parameterSuggestion(text.trimmed()));
     parts.path = decodedPart(rest);
     // The time of a look-up grows with the square of the path's length.
     if (!fitsLimits(parts) && std::ranges::none_of(readTypedPath(parts).withMount, fitsLimits))
@@ -257,17 +258,17 @@ core::Result<std::vector<NamedStore>> SecretNames::storesOf(const NameParts &par
                 storeLabelOf({.providerType = store->providerType, .store = store->name})));
         labels.sort();
         return failure(ErrorCode::ClusterAmbiguous,
-                       u"%1 can mean several stores. Begin the name with %2."_s.arg(
+                       u"%1 matches more than one store. Start the name with %2."_s.arg(
                            core::quoted(*parts.store), core::alternatives(labels)));
     }
     if (found.empty() && parts.store == u"arn"_s && parts.path.startsWith("aws"_L1))
         return failure(
             ErrorCode::InvalidTarget,
-            u"This is an ARN. Give the name of the secret, as AWS shows it under “Secret name”."_s +
+            u"This is an ARN. Use the name that AWS shows under “Secret name” instead."_s +
                 parameterSuggestion(u"arn:"_s + parts.path));
     if (parts.store && (found.empty() || found.front()->isForgotten))
         return failure(ErrorCode::InvalidTarget,
-                       u"There is no store "_s + core::quoted(storeLabelOf(parts).chopped(1)) +
+                       u"Unknown store "_s + core::quoted(storeLabelOf(parts).chopped(1)) +
                            u". If the colon is part of the path, write it as %3A."_s);
     std::vector<NamedStore> stores;
     stores.reserve(found.size());

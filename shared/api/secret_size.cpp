@@ -47,9 +47,9 @@ QString validateStoreSize(QStringView providerType, const std::vector<NewValue> 
     }
     if (bytes <= *most)
         return {};
-    return u"The new values have %1 bytes%2. The store accepts %3 for a secret with all its "
-           "keys."_s.arg(core::withCommas(bytes))
-               .arg(isJson ? u" as JSON, with their keys, quotes and escapes"_s : QString())
+    return u"The new values total %1 bytes%2. The store's limit is %3 bytes per secret, including "
+           u"all its keys."_s.arg(core::withCommas(bytes))
+               .arg(isJson ? u" as JSON, including keys, quotes and escapes"_s : QString())
                .arg(core::withCommas(*most));
 }
 

@@ -47,13 +47,13 @@ QStringList storeNameWarnings(const std::vector<Agent> &agents)
         QStringList stores;
         for (const auto &[name, ofStore] : agentNames[type])
             stores.append(
-                u"%1 (%2)"_s.arg(name.isEmpty() ? u"one without a name"_s : core::quoted(name),
+                u"%1 (%2)"_s.arg(name.isEmpty() ? u"an unnamed store"_s : core::quoted(name),
                                  ofStore.join(u", "_s)));
         if (stores.size() > 1)
             warnings.append(
-                u"The agents for %1 report %2 stores: %3. Give the agents of one store the same "
-                "SB_CLUSTER_NAME. If the stores differ, create each agent with --store."_s.arg(
-                    type, QString::number(stores.size()), core::enumeration(stores)));
+                u"The %1 agents report %2 stores: %3. Use the same SB_CLUSTER_NAME for all agents "
+                u"that serve the same store. If these are different stores, create each agent with "
+                u"--store."_s.arg(type, QString::number(stores.size()), core::enumeration(stores)));
     }
     return warnings;
 }

@@ -80,13 +80,13 @@ QString validateStoreName(QStringView providerType, const QString &name)
     // a name would then lead out of the place that rules and lock files see.
     static const QRegularExpression ambiguous(uR"(%[0-9A-Fa-f]{2}|(\A|[/\\])\.\.?(\z|[/\\]))"_s);
     if (providerType == u"vault" && name.contains(ambiguous))
-        return u"A name in Vault must not have “%” before two hexadecimal digits, or “.” or “..” "
-               "between slashes or backslashes. A proxy could turn it into another name."_s;
+        return u"A Vault name must not contain percent-encoded characters, and no segment between "
+               u"slashes or backslashes can be “.” or “..”. A proxy could rewrite it to a "
+               u"different name."_s;
     if (providerType == u"file") {
         const QStringList parts = name.split(u'/');
         if (std::any_of(parts.begin(), parts.end() - 1, isKeptForFiles))
-            return u"A directory in the name of the secret must not begin with a dot or end with "
-                   ".json."_s;
+            return u"Directories in a secret name must not start with a dot or end with .json."_s;
     }
     return {};
 }
@@ -95,8 +95,8 @@ QString validateNameToChange(QStringView providerType, const QString &name)
 {
     if (providerType != u"aws-sm" || !name.contains(u'!'))
         return {};
-    return u"A name with “!” belongs to a service of AWS, so a request can only read this secret. "
-           "Change it through that service."_s;
+    return u"Secrets with “!” in their name are managed by an AWS service, so requests can only "
+           u"read them. Change this secret through that service."_s;
 }
 
 QString validateStoreKey(QStringView providerType, const QString &key)
@@ -116,8 +116,8 @@ QString validateJsonValue(const QString &key, const core::SecretBytes &value)
     const bool isText = !decoder.hasError() && !text.contains(QChar(0));
     core::wipe(text);
     return isText ? QString()
-                  : u"The value of the key %1 must be UTF-8 text, because the secret is stored as "
-                    "JSON. Encode a binary file in base64."_s.arg(core::quoted(key));
+                  : u"The value for %1 must be UTF-8 text because the secret is stored as JSON. "
+                    u"Encode binary files as base64."_s.arg(core::quoted(key));
 }
 
 QString validateStoreValue(QStringView providerType, const QString &key,

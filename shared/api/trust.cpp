@@ -45,7 +45,7 @@ core::Result<QJsonObject> claimsFrom(const QStringList &pairs)
         if (at < 0 || name.isEmpty())
             return core::failure(
                 core::ErrorCode::InvalidValue,
-                u"%1 is no claim. Write NAME=VALUE, such as repository_id=456789."_s.arg(
+                u"%1 is not a valid claim. Use NAME=VALUE, such as repository_id=456789."_s.arg(
                     core::quoted(pair)));
         QJsonArray values = claims.value(name).toArray();
         values.append(pair.sliced(at + 1).trimmed());
@@ -70,8 +70,9 @@ core::Result<QJsonObject> keySetFrom(const QByteArray &json)
         return core::failure(text);
     QJsonObject set = QJsonDocument::fromJson(viewOf(text->utf8).toByteArray()).object();
     if (set.value("keys"_L1).toArray().isEmpty())
-        return core::failure(core::ErrorCode::InvalidValue,
-                             u"This is no key set. A key set is JSON with a list “keys”."_s);
+        return core::failure(
+            core::ErrorCode::InvalidValue,
+            u"This is not a valid key set. It must be JSON with a “keys” array."_s);
     return set;
 }
 

@@ -63,8 +63,8 @@ QString validateTypedKey(const QString &key, const QStringList &known)
 {
     return !key.contains(u'=') || known.contains(key)
                ? QString()
-               : u"A name with “=” is not a known key. It may contain a value, and names of keys "
-                 "are not secret."_s;
+               : u"A key name contains “=” and does not match a known key. Make sure it doesn't "
+                 u"include a value, because key names are not kept secret."_s;
 }
 
 QString validateTypedAddress(const QString &text)
@@ -73,11 +73,11 @@ QString validateTypedAddress(const QString &text)
     constexpr qsizetype maxLength = 254;
     const QString address = text.trimmed();
     if (address.size() > maxLength)
-        return u"must be one e-mail address of at most %1 characters"_s.arg(maxLength);
+        return u"must be a single email address of at most %1 characters"_s.arg(maxLength);
     // An address literal has colons: ada@[IPv6:2001:db8::1] (RFC 5321, section 4.1.3).
     static const QRegularExpression marks(uR"([,;<>]|:(?![^\[@]*\]\z))"_s);
-    return address.contains(marks) ? u"must be one bare e-mail address such as ada@example.org, "
-                                     "without “,”, “;”, “:”, “<” or “>”"_s
+    return address.contains(marks) ? u"must be a single plain email address such as "
+                                     u"ada@example.org, without “,”, “;”, “:”, “<” or “>”"_s
                                    : QString();
 }
 

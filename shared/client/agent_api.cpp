@@ -40,7 +40,7 @@ QByteArray bytesOf(const std::optional<core::SecretBytes> &bytes)
 tl::unexpected<ApiError> malformedWithDetails(const HttpResponse &response, const core::Error &why)
 {
     ApiError error = ApiError::malformed(
-        u"The response of the server is not valid: "_s + core::textOf(why), response.status);
+        u"The server's response is not valid: "_s + core::textOf(why), response.status);
     return apiFailure(std::move(error));
 }
 
@@ -141,7 +141,7 @@ ApiResult<IssuedDek> issuedDek(const HttpResponse &response)
     const auto ciphertext = reader.base64(u"ciphertext");
     const auto keyId = reader.text(u"kms_key_id");
     if (algorithm != crypto::dekAlgorithm || !plaintext || plaintext->size() != 32 || !ciphertext)
-        reader.fault(u"/plaintext"_s, u"must be a key of 32 bytes, with its encrypted form"_s);
+        reader.fault(u"/plaintext"_s, u"must be a 32-byte key, along with its encrypted form"_s);
     if (const auto read = reader.finish(); !read)
         return malformedWithDetails(response, read.error());
     return IssuedDek{.plaintext = std::move(*plaintext),
@@ -158,7 +158,7 @@ std::optional<crypto::SealedEnvelope> sealedFrom(const codec::JsonNode &node, Ob
     const auto ephemeral = reader.base64(u"ephemeral_public_key");
     if (!reader.finish() || algorithm != crypto::sealedAlgorithm || !ciphertext || !nonce ||
         !ephemeral) {
-        outer.fault(u"/sealed"_s, u"must be an envelope of x25519-hkdf-aes-gcm"_s);
+        outer.fault(u"/sealed"_s, u"must be an x25519-hkdf-aes-gcm envelope"_s);
         return std::nullopt;
     }
     return crypto::SealedEnvelope{.ciphertext = bytesOf(ciphertext),

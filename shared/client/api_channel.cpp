@@ -28,8 +28,8 @@ bool isChangingCall(const ApiCall &call)
 void nameUnknownPath(ApiError &error, const QUrl &url)
 {
     if (error.status == 404 && error.error.message.startsWith("There is no such path."_L1))
-        error.error.message +=
-            u" The call went to %1."_s.arg(url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
+        error.error.message += u" The call was sent to %1."_s.arg(
+            url.toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery));
 }
 
 std::optional<ApiError> errorInResponse(const QByteArray &method, const QString &path,

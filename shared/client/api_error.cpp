@@ -103,17 +103,17 @@ QString adviceOnForeign(const HttpResponse &response)
         const QString target = QUrl(QString::fromUtf8(*location))
                                    .toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery |
                                              QUrl::RemoveFragment | QUrl::FullyEncoded);
-        return u"It redirects to %1. Check the server's address and the rules of the proxy."_s.arg(
+        return u"It redirects to %1. Check the server address and the proxy rules."_s.arg(
             core::quoted(target.left(maxQuotedTextLength)));
     }
     if (status == 413)
-        return u"It refuses calls of this size. Raise its limit to 32 MiB. In nginx, that is "
-               "client_max_body_size."_s;
+        return u"The call exceeds the proxy's size limit. Raise the limit to 32 MiB "
+               u"(client_max_body_size in nginx)."_s;
     if (status == 504)
-        return u"Check the server and the time limit of the proxy."_s;
+        return u"Check the server and the proxy's timeout."_s;
     if (status / 100 == 4 && status != 404)
-        return u"Check the rules of the proxy or firewall."_s;
-    return u"Check that the server runs, and that its address is right."_s;
+        return u"Check the proxy or firewall rules."_s;
+    return u"Check that the server is running and that the address is correct."_s;
 }
 
 /// Returns the status of an answer that says no, whoever has sent it. Otherwise returns 0.
@@ -216,10 +216,11 @@ ApiError foreignError(const HttpResponse &response)
 {
     ApiError foreign{
         .kind = ApiError::Kind::Foreign,
-        .error = {.code = ErrorCode::Unavailable,
-                  .message = u"A proxy or another service has answered in place of the server, "
-                             "with the status %1. %2"_s.arg(QString::number(response.status),
-                                                            adviceOnForeign(response))},
+        .error =
+            {.code = ErrorCode::Unavailable,
+             .message =
+                 u"A proxy or another service responded instead of the server, with status %1. %2"_s
+                     .arg(QString::number(response.status), adviceOnForeign(response))},
         .foreignStatus = response.status};
     foreign.error.retryAfterSeconds = response.retryAfterSeconds();
     return foreign;
@@ -231,7 +232,7 @@ ApiError refusalOf(const HttpResponse &response)
         .kind = ApiError::Kind::Refused,
         .status = response.status,
         .error = {.code = codeOfStatus(response.status),
-                  .message = u"The server responded with the status %1."_s.arg(response.status)},
+                  .message = u"The server responded with status %1."_s.arg(response.status)},
         .correlationId = QString::fromLatin1(response.header("x-request-id").value_or(""_ba)),
     };
     readProblem(response, refusal);
@@ -252,10 +253,9 @@ std::optional<ApiError> errorIn(const HttpResponse &response, QByteArrayView acc
         return refusalOf(response);
     // Released servers mark their redirect only by this text.
     if (status == 308 && response.text().startsWith("Behind a proxy, a path must not"))
-        return ApiError::malformed(
-            u"The server has got a path with // or escaped letters. Check its address, and how "
-            "the proxy rewrites paths."_s,
-            status);
+        return ApiError::malformed(u"The server received a path containing // or escaped letters. "
+                                   u"Check the server address and how the proxy rewrites paths."_s,
+                                   status);
     return foreignError(response);
 }
 

@@ -33,7 +33,7 @@ constexpr std::chrono::seconds passwordTimeout(60);
 tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Error &why)
 {
     return apiFailure(ApiError::malformed(
-        u"The response of the server is not valid: "_s + core::textOf(why), response.status));
+        u"The server's response is not valid: "_s + core::textOf(why), response.status));
 }
 
 /// Reads the cursor from `Link: </path?limit=2&cursor=…>; rel="next"`.
@@ -84,7 +84,7 @@ ApiResult<LoginSession> loginSession(const HttpResponse &response)
     const auto expiresAt = reader.time(u"expires_at");
     const auto user = reader.object(u"user");
     if (!token || !expiresAt || !user)
-        reader.fault(u"/token"_s, u"must come with expires_at and user"_s);
+        reader.fault(u"/token"_s, u"must be accompanied by expires_at and user"_s);
     if (const auto read = reader.finish(); !read)
         return malformed(response, read.error());
     ObjectReader userReader(*user, Strictness::Lenient);

@@ -59,7 +59,7 @@ core::Result<void> BrowserLogin::listen()
         return {};
     return core::failure(
         core::ErrorCode::Unavailable,
-        u"This program cannot wait for the browser: %1"_s.arg(m_listener.errorString()));
+        u"Cannot listen for the browser's response: %1"_s.arg(m_listener.errorString()));
 }
 
 QUrl BrowserLogin::address() const
@@ -127,7 +127,7 @@ BrowserLogin::Arrival BrowserLogin::arrivalIn(const QByteArray &head) const
     if (arrival.code.isEmpty())
         arrival.reason = valueIn(query, u"error_description"_s);
     if (arrival.code.isEmpty() && arrival.reason.isEmpty())
-        arrival.reason = u"The browser came back without a code. Start the login again."_s;
+        arrival.reason = u"The browser did not return a code. Try logging in again."_s;
     return arrival;
 }
 

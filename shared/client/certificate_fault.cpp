@@ -48,11 +48,11 @@ QString validateTime(const QSslCertificate &shown, const QSslError &error)
         return {};
     const bool isIssuers = !error.certificate().isNull() && error.certificate() != shown;
     const QSslCertificate &faulty = isIssuers ? error.certificate() : shown;
-    const QString whose = isIssuers ? u"depends on that of %1, which "_s.arg(
+    const QString whose = isIssuers ? u"depends on the certificate for %1, which "_s.arg(
                                           core::quoted(shortened(faulty.subjectDisplayName())))
                                     : QString();
     return whose + (isOver ? u"expired at "_s + faulty.expiryDate().toUTC().toString(Qt::ISODate)
-                           : u"is not valid before %1. Check the clock of this machine"_s.arg(
+                           : u"is not valid until %1. Check this machine's clock"_s.arg(
                                  faulty.effectiveDate().toUTC().toString(Qt::ISODate)));
 }
 
@@ -79,12 +79,12 @@ QString certificateFault(const QSslCertificate &shown, const QList<QSslError> &e
                             : u"was issued by %1, which is not trusted"_s.arg(
                                   core::quoted(shortened(shown.issuerDisplayName())));
         if (!settings.authorities.isEmpty())
-            fault += u". Provide the certificate of its issuer with "_s + settings.authorities;
+            fault += u". Provide the issuer's certificate with "_s + settings.authorities;
         faults.append(fault);
     }
     if (isForAnother) {
         QString fault =
-            u"is for %1. Use that name in the address of the server"_s.arg(namesOf(shown));
+            u"was issued for %1. Use that name in the server address"_s.arg(namesOf(shown));
         if (!settings.serverName.isEmpty())
             fault += u", or set "_s + settings.serverName;
         faults.append(fault);

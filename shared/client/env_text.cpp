@@ -127,10 +127,10 @@ private:
         line = withoutExport(line);
         const auto equals = line.find('=');
         if (equals == std::string_view::npos)
-            return addProblem(u"The = is missing."_s);
+            return addProblem(u"Missing “=”."_s);
         const std::string_view name = trimmed(line.substr(0, equals));
         if (name.empty() || !std::all_of(name.begin(), name.end(), isKeyCharacter))
-            return addProblem(u"The name of the key is not valid."_s);
+            return addProblem(u"The key name is not valid."_s);
         const QString key = QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
         const auto valueAt = static_cast<std::size_t>(line.data() - m_text.data()) + equals + 1;
         const std::string_view rest = m_text.substr(valueAt, end - valueAt);
@@ -154,7 +154,7 @@ private:
         const auto hash = rest.find('#');
         if (hash == 0 || (hash != std::string_view::npos &&
                           blanks.find(rest[hash - 1]) == std::string_view::npos))
-            return refuse(key, u"The # may start a comment or belong to the value."_s,
+            return refuse(key, u"The # could start a comment or be part of the value."_s,
                           u"Put the value in quotes."_s);
         const std::string_view value = trimmed(rest.substr(0, hash));
         // The key would be part of a secret, so it must not be listed among the refused keys.
@@ -163,7 +163,8 @@ private:
             return addProblem(
                 u"This looks like the end of a wrapped base64 value. Join it to the previous line, or quote the value if it really is “=”."_s);
         if (value.starts_with('`'))
-            return refuse(key, u"Programs read backquotes differently."_s, u"Use other quotes."_s);
+            return refuse(key, u"Programs interpret backticks inconsistently."_s,
+                          u"Use single or double quotes."_s);
         if (value.empty() && hash == std::string_view::npos && isQuoteNext())
             return refuse(key, u"The value seems to be on the next line."_s);
         if (codec::hasBlankEdge(value))
@@ -190,8 +191,8 @@ private:
             return refuse(key, u"There is text after the closing quote."_s);
         auto value = unescaped(m_text.substr(open + 1, close - open - 1), quote);
         if (!value)
-            return refuse(key, u"Programs read the backslash in these quotes differently. Type the "
-                               "value."_s);
+            return refuse(key, u"Programs interpret backslashes inside these quotes "
+                               u"inconsistently. Enter the value manually."_s);
         add(key, std::move(*value));
     }
 
@@ -200,7 +201,8 @@ private:
         const auto reference = value.view().find("${");
         if (reference != std::string_view::npos &&
             value.view().find('}', reference) != std::string_view::npos)
-            return refuse(key, u"The value refers to another one with ${…}. Type the value."_s);
+            return refuse(
+                key, u"The value references another value with ${…}. Enter the value manually."_s);
         std::erase_if(m_result.refused, [&](const RefusedKey &each) { return each.key == key; });
         const auto same = std::find_if(m_result.values.begin(), m_result.values.end(),
                                        [&](const auto &each) { return each.keyName == key; });

@@ -58,8 +58,8 @@ QString adviceFor(const QNetworkReply &reply)
     // Qt has no common error code for a proxy that refuses a tunnel either.
     if (reply.property(placeProperty).isValid() &&
         reply.errorString().contains("proxy"_L1, Qt::CaseInsensitive))
-        return u". Check the address, the password and the rules of the proxy. Only Basic "
-               "authentication works, not NTLM or Kerberos"_s;
+        return u". Check the proxy's address, password and rules. Only Basic authentication is "
+               u"supported, not NTLM or Kerberos"_s;
     return schemeAdvice(reply);
 }
 
@@ -94,7 +94,7 @@ std::optional<ApiError> certificateErrorOf(const QNetworkReply &reply)
                     ? u"expired at "_s + end.toString(Qt::ISODate)
                     : u"is not trusted"_s;
     ApiError error =
-        ApiError::unreachable(u"The certificate of %1 %2."_s.arg(placeOfReply(reply), fault));
+        ApiError::unreachable(u"The certificate for %1 %2."_s.arg(placeOfReply(reply), fault));
     error.refusedCertificate = refused;
     return error;
 }
@@ -199,7 +199,7 @@ ApiError HttpCall::failure() const
         return std::move(*refused);
     if (m_isTooLong)
         return ApiError::malformed(
-            u"The response of %1 is longer than %2 bytes."_s.arg(place).arg(m_maxResponseSize), 0);
+            u"The response from %1 exceeds %2 bytes."_s.arg(place).arg(m_maxResponseSize), 0);
     if (m_isLate)
         return ApiError::unreachable(u"%1 did not respond in time."_s.arg(place));
     const QString fault =

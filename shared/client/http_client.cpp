@@ -97,7 +97,7 @@ core::Result<QList<QSslCertificate>> caCertificatesFrom(const QString &path)
         viewOf(codec::plainBytes(file.readAll())).toByteArray(), QSsl::Pem);
     if (certificates.isEmpty())
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"must have a certificate in PEM format"_s);
+                             u"must contain a certificate in PEM format"_s);
     return certificates;
 }
 
@@ -113,7 +113,7 @@ core::Result<QSslKey> privateKeyFrom(const QString &path)
     core::wipe(pem);
     if (key.isNull())
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"must have an RSA or EC key in PEM format without a passphrase"_s);
+                             u"must contain an RSA or EC key in PEM format without a passphrase"_s);
     return key;
 }
 
@@ -239,8 +239,8 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
         body->setParent(reply);
     }
     if (isTunnel)
-        reply->setProperty(placeProperty, u"%1 through the proxy of %2"_s.arg(placeOf(request.url),
-                                                                              route->setting));
+        reply->setProperty(placeProperty, u"%1 through the proxy set in %2"_s.arg(
+                                              placeOf(request.url), route->setting));
     watchCertificate(*reply);
     auto *call = new HttpCall(reply, request, context, std::move(callback));
     call->setParent(this);

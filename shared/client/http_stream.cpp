@@ -88,7 +88,7 @@ void HttpStream::finish()
 
 void HttpStream::fallSilent()
 {
-    fail(ApiError::unreachable(u"The server stopped sending."_s));
+    fail(ApiError::unreachable(u"The server stopped sending data."_s));
 }
 
 void HttpStream::fail(const ApiError &error)

@@ -13,7 +13,7 @@ namespace sb::client {
 [[nodiscard]] inline ApiError brokenContract(const core::Error &why, int status)
 {
     return ApiError::malformed(
-        QStringLiteral("The response of the server is not valid: ") + core::textOf(why), status);
+        QStringLiteral("The server's response is not valid: ") + core::textOf(why), status);
 }
 
 template <typename T> using ReadObject = core::Result<T> (*)(const codec::JsonNode &);
@@ -26,7 +26,7 @@ ApiResult<T> objectIn(const ApiResult<DocumentResponse> &response, ReadObject<T>
         return apiFailure(response);
     if (!response->document || !response->document->root().isObject())
         return apiFailure(ApiError::malformed(
-            QStringLiteral("The response of the server must be a JSON object."), response->status));
+            QStringLiteral("The server's response must be a JSON object."), response->status));
     auto value = read(response->document->root());
     if (!value)
         return apiFailure(brokenContract(value.error(), response->status));
@@ -69,8 +69,7 @@ template <typename T> struct Conversion<Page<T>>
             return apiFailure(response);
         if (!response->document || !response->document->root().isArray())
             return apiFailure(ApiError::malformed(
-                QStringLiteral("The response of the server must be a JSON list."),
-                response->status));
+                QStringLiteral("The server's response must be a JSON array."), response->status));
         Page<T> page{.nextCursor = response->nextCursor};
         for (const codec::JsonNode &element : response->document->root().elements()) {
             auto value = api::objectFrom<T>(element);

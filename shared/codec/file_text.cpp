@@ -83,10 +83,10 @@ QString causeOf(std::string_view text, std::size_t at)
     const bool hasOther = std::any_of(text.begin(), text.begin() + static_cast<qsizetype>(at),
                                       [](char byte) { return isHigh(byte); });
     if (hasOther)
-        return u"A character is damaged, or the text has two encodings."_s;
+        return u"A character is corrupted, or the text mixes two encodings."_s;
     const bool isAlone = at + 1 >= text.size() || !isHigh(text[at + 1]);
-    return isAlone ? u"It may be saved as Windows-1252."_s
-                   : u"It may be saved in another encoding."_s;
+    return isAlone ? u"It may have been saved as Windows-1252."_s
+                   : u"It may have been saved in a different encoding."_s;
 }
 
 /// Returns an error with the position of the first NUL byte or invalid character.
@@ -114,8 +114,9 @@ Result<void> checkUtf8(std::string_view text)
             ++column;
         }
         if (!isGood)
-            return failure(ErrorCode::InvalidValue,
-                           u"line %1, column %2: The text has a NUL byte."_s.arg(line).arg(column));
+            return failure(
+                ErrorCode::InvalidValue,
+                u"line %1, column %2: The text contains a NUL byte."_s.arg(line).arg(column));
         begin = end + 1;
     }
     return {};
@@ -124,7 +125,8 @@ Result<void> checkUtf8(std::string_view text)
 Result<SecretBytes> utf8FromWide(std::string_view bytes, Encoding encoding)
 {
     if (bytes.size() % 2 != 0)
-        return failure(ErrorCode::InvalidValue, u"The UTF-16 text ends within a character."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"The UTF-16 text ends in the middle of a character."_s);
     QStringDecoder decoder(converterOf(encoding), QStringConverter::Flag::ConvertInitialBom);
     QString wide = decoder(QByteArrayView(bytes.data(), static_cast<qsizetype>(bytes.size())));
     const bool isGood = !decoder.hasError() && wide.isValidUtf16() && !wide.contains(QChar(0));
@@ -132,7 +134,7 @@ Result<SecretBytes> utf8FromWide(std::string_view bytes, Encoding encoding)
     core::wipe(wide);
     if (!isGood)
         return failure(ErrorCode::InvalidValue,
-                       u"The text begins as UTF-16, but the rest is not UTF-16."_s);
+                       u"The text starts as UTF-16, but the rest is not valid UTF-16."_s);
     return SecretBytes::takeFrom(utf8);
 }
 

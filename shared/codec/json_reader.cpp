@@ -102,7 +102,7 @@ const char *faultIn(std::string_view text)
     for (std::size_t at = text.find('\xED'); at != std::string_view::npos;
          at = text.find('\xED', at + 1)) {
         if (at + 1 < text.size() && static_cast<unsigned char>(text[at + 1]) >= 0xA0)
-            return "A string contains half of a surrogate pair.";
+            return "A string contains an unpaired surrogate.";
     }
     return nullptr;
 }
@@ -125,7 +125,7 @@ const char *faultIn(const Value &value)
                 return fault;
             const QByteArray key(name.data(), static_cast<qsizetype>(name.size()));
             if (names.contains(key))
-                return "A member appears twice.";
+                return "An object contains a duplicate key.";
             names.insert(key);
             if (const char *fault = faultIn(member.value))
                 return fault;
@@ -159,7 +159,7 @@ Result<JsonDocument> JsonDocument::parse(QByteArrayView utf8, qsizetype maxValue
             ErrorCode::InvalidJson,
             u"Invalid JSON at byte %1: %2"_s.arg(
                 QString::number(parsed.Offset()),
-                QLatin1StringView(isEncoding ? "This text is not in UTF-8."
+                QLatin1StringView(isEncoding ? "The text is not valid UTF-8."
                                              : rapidjson::GetParseError_En(parsed.Code()))));
     }
     if (const char *fault = faultIn(*tree))

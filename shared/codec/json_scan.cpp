@@ -6,7 +6,7 @@ const char *validateShape(QByteArrayView utf8, qsizetype maxValues)
 {
     // rapidjson skips a byte order mark, and even parts of one.
     if (!utf8.isEmpty() && static_cast<unsigned char>(utf8.front()) >= 0x80)
-        return "It must not begin with a byte order mark or any other byte above 127.";
+        return "It must not start with a byte order mark or any other byte above 127.";
     bool inText = false;
     bool isEscaped = false;
     int depth = 0;

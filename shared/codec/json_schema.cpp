@@ -107,7 +107,7 @@ core::Result<void> JsonSchema::check(const JsonNode &node) const
         const QString pointer = node.pointer() + pointerOf(fault.context);
         if (!reported.contains(pointer))
             error.details.push_back(
-                {pointer, u"does not match its description in /api/v1/openapi.json"_s});
+                {pointer, u"does not match the schema in /api/v1/openapi.json"_s});
         reported.insert(pointer);
     }
     return core::failure(std::move(error));

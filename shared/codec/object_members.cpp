@@ -139,17 +139,17 @@ core::Result<std::vector<ObjectMember>> membersOf(QByteArrayView utf8)
     const rapidjson::ParseResult parsed = reader.Parse<flags>(bytes, splitter);
     const bool isStopped = parsed.Code() == rapidjson::kParseErrorTermination;
     if (isStopped && !splitter.isInObject())
-        return refused(u"no JSON object"_s);
+        return refused(u"not a JSON object"_s);
     if (!parsed)
         return refused(placeIn({utf8.data(), size}, parsed.Offset()) + u": "_s +
-                       QLatin1StringView(isStopped ? "half a character in a text"
+                       QLatin1StringView(isStopped ? "incomplete character in a string"
                                                    : rapidjson::GetParseError_En(parsed.Code())));
     // It would be unclear which of two members with the same name counts.
     QSet<QString> names;
     for (const ObjectMember &member : splitter.members)
         names.insert(member.name);
     if (names.size() != static_cast<qsizetype>(splitter.members.size()))
-        return refused(u"a key is there twice"_s);
+        return refused(u"duplicate key"_s);
     return std::move(splitter.members);
 }
 

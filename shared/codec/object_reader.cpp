@@ -142,12 +142,12 @@ std::optional<QStringList> ObjectReader::textList(QStringView name)
 std::optional<core::Timestamp> ObjectReader::time(QStringView name)
 {
     const auto node =
-        takeIf(name, &JsonNode::isString, u"must be a time such as 2026-01-31T08:00:00Z"_s);
+        takeIf(name, &JsonNode::isString, u"must be a timestamp such as 2026-01-31T08:00:00Z"_s);
     if (!node)
         return std::nullopt;
     const auto time = core::timestampFromText(node->toText());
     if (!time)
-        fault(pointerTo(name), u"must be a time such as 2026-01-31T08:00:00Z"_s);
+        fault(pointerTo(name), u"must be a timestamp such as 2026-01-31T08:00:00Z"_s);
     return time;
 }
 

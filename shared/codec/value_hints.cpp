@@ -89,7 +89,7 @@ QStringList valueHints(const core::SecretBytes &value)
     if (text.empty())
         return {tr("empty")};
     if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff"))
-        return {tr("UTF-16, as PowerShell writes it")};
+        return {tr("UTF-16, as written by PowerShell")};
     if (!isPlainText(text))
         return {tr("binary")};
     QStringList hints;
@@ -99,16 +99,16 @@ QStringList valueHints(const core::SecretBytes &value)
         hints.append(tr("ends with a line break"));
     const std::string_view withoutMark = text.starts_with(mark) ? text.substr(mark.size()) : text;
     if (hasBlankEdge(withoutMark))
-        hints.append(tr("begins or ends with a space"));
+        hints.append(tr("starts or ends with a space"));
     if (hasInvisibleCharacters(withoutMark))
         hints.append(tr("contains invisible characters"));
     if (text.size() > 1 && (text.front() == '"' || text.front() == '\'') &&
         text.back() == text.front())
-        hints.append(tr("has quotes around it"));
+        hints.append(tr("is wrapped in quotes"));
     if (text.starts_with(mark))
-        hints.append(tr("begins with a byte order mark"));
+        hints.append(tr("starts with a byte order mark"));
     if (text.find("\r\n") != std::string_view::npos)
-        hints.append(tr("has Windows line ends"));
+        hints.append(tr("has Windows line endings"));
     if (isPlaceholder(text))
         hints.append(tr("looks like a placeholder"));
     return hints;

@@ -22,7 +22,7 @@ using core::Result;
 namespace {
 
 const std::string standardTag = "tag:yaml.org,2002:";
-const QString strayComma = u"There is a comma outside all brackets. Remove it."_s;
+const QString strayComma = u"Unexpected comma outside brackets. Remove it."_s;
 
 /// Converts an unquoted scalar. Numbers in other notations, such as 007, stay text, because names
 /// can look like that.
@@ -72,12 +72,11 @@ public:
         if (rest.starts_with(','))
             throw YamlMisfit(mark.line + 1, strayComma);
         if (m_tree.hasContent())
-            m_surplus.emplace(mark.line + 1,
-                              rest.starts_with("---")
-                                  ? u"A second document (---) begins here. A file can have only "
-                                    "one."_s
-                                  : u"This does not continue the lines above it. Check its "
-                                    "indentation."_s);
+            m_surplus.emplace(
+                mark.line + 1,
+                rest.starts_with("---")
+                    ? u"A second document (---) starts here. A file can contain only one."_s
+                    : u"This line does not line up with the ones above it. Check its indentation."_s);
     }
 
     void OnDocumentEnd() override {}
@@ -102,7 +101,7 @@ public:
         const YamlTree::Start start = startAt(mark, tag, anchor);
         if (beginsOpenQuote(textAt(mark)))
             m_tree.passOver({start.line, u"The closing quote is missing."_s},
-                            u"The rest of the file counts as this value."_s);
+                            u"The rest of the file is treated as part of this value."_s);
         const QString text = textFromUtf8(value);
         const bool isText = tag == "!" || tag == standardTag + "str";
         m_tree.addScalar(
@@ -169,9 +168,10 @@ private:
             throw YamlMisfit(*m_surplus);
         // What looks like a tag may be a password, so the message does not quote it.
         if (!accepts(tag))
-            m_tree.passOver({mark.line + 1, u"A word that begins with “!” is a tag. Remove it, or "
-                                            "put the value in quotes."_s},
-                            u"The word is ignored."_s);
+            m_tree.passOver(
+                {mark.line + 1,
+                 u"A word that starts with “!” is a tag. Remove it, or put the value in quotes."_s},
+                u"The word is ignored."_s);
         return {.line = mark.line + 1, .anchor = anchor};
     }
 
@@ -267,11 +267,11 @@ QString yamlCauseIn(std::string_view utf8, const YAML::Exception &error)
     const QByteArray text(utf8.data(), std::ssize(utf8));
     const QByteArray start = text.trimmed();
     if (start.startsWith("```"))
-        return u"Remove the ``` of Markdown."_s;
+        return u"Remove the Markdown code fence (```)."_s;
     if (start.startsWith("//") || start.startsWith("/*"))
         return u"Comments start with #."_s;
     if (error.msg == YAML::ErrorMsg::EOF_IN_SCALAR)
-        return u"A closing quote is missing before this place."_s;
+        return u"A closing quote is missing before this point."_s;
     if (error.mark.column == 0 && text.mid(error.mark.pos).startsWith(',') &&
         error.msg.starts_with("plain value"))
         return strayComma;
@@ -280,9 +280,9 @@ QString yamlCauseIn(std::string_view utf8, const YAML::Exception &error)
     for (const QByteArray &each : text.split('\n').mid(std::max(line - 1, 0), line > 0 ? 2 : 1)) {
         const qsizetype indent = each.size() - QByteArray(each + '.').trimmed().size() + 1;
         if (each.first(indent).contains('\t'))
-            return u"A line of YAML must not start with a tab."_s;
+            return u"YAML lines must not start with a tab."_s;
         if (each.contains("\xc2\xa0"))
-            return u"This line or the one before it has a no-break space."_s;
+            return u"This line or the previous one contains a non-breaking space."_s;
     }
     // After a colon, the parser quotes the file, which may have secrets.
     return u"This is not valid YAML: %1."_s.arg(

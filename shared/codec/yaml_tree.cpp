@@ -52,7 +52,7 @@ void YamlTree::addAlias(int line, std::size_t anchor)
     // The parser refuses unknown anchors, so a missing one is still open.
     const auto found = m_anchors.find(anchor);
     if (found == m_anchors.end())
-        throw YamlMisfit(line, u"An anchor must not contain itself."_s);
+        throw YamlMisfit(line, u"An anchor cannot refer to itself."_s);
     begin(line, found->second);
     end({.line = line}, found->second);
 }
@@ -90,15 +90,16 @@ std::optional<QString> YamlTree::begin(int line, const Node &node)
     m_values += expectsKey() ? 0 : node.values;
     m_bytes += node.bytes;
     if (m_values > maxYamlValues)
-        throw YamlMisfit(line, u"The file has more than 100,000 values. Each use of an alias "
-                               "counts."_s);
+        throw YamlMisfit(
+            line, u"The file has more than 100,000 values, counting each use of an alias."_s);
     if (m_bytes > m_maxBytes)
-        throw YamlMisfit(line, u"The file has more than %1 KiB of text. Each use of an alias "
-                               "counts."_s.arg(core::withCommas(m_maxBytes / 1024)));
+        throw YamlMisfit(
+            line, u"The file has more than %1 KiB of text, counting each use of an alias."_s.arg(
+                      core::withCommas(m_maxBytes / 1024)));
     if (std::ssize(m_open) + node.levels > maxJsonDepth)
-        throw YamlMisfit(line, u"There are more than 32 levels."_s);
+        throw YamlMisfit(line, u"The file is nested more than 32 levels deep."_s);
     if (expectsKey() && !node.text)
-        passOver({line, u"A key is missing or is no text. Check the brackets."_s},
+        passOver({line, u"A key is missing or is not a string. Check the brackets."_s},
                  u"This key and its value are ignored."_s);
     return expectsKey() ? std::nullopt : recordLine(line);
 }
@@ -147,8 +148,8 @@ void YamlTree::takeKey(int line, Node key)
 {
     // Web pages indent with it. YAML takes it for a letter, and the key for one of another level.
     if (key.text && key.text->startsWith(QChar::Nbsp))
-        passOver({line, u"A key begins with a no-break space. Indent with spaces."_s},
-                 u"The key counts as an unknown one."_s);
+        passOver({line, u"A key starts with a non-breaking space. Indent with regular spaces."_s},
+                 u"The key is treated as unknown."_s);
     m_open.back().key = std::move(key);
     m_open.back().keyLine = line;
 }
@@ -159,8 +160,8 @@ void YamlTree::addMember(const QString &name, const QJsonValue &value)
     if (parent.members.contains(name)) {
         const int before = parent.memberLines.value(name);
         const bool keepsFirst = keepsFirstKey();
-        passOver({parent.keyLine, u"%1 is here twice."_s.arg(core::quoted(name))},
-                 u"The one in line %1 is ignored."_s.arg(keepsFirst ? parent.keyLine : before),
+        passOver({parent.keyLine, u"%1 appears twice."_s.arg(core::quoted(name))},
+                 u"The one on line %1 is ignored."_s.arg(keepsFirst ? parent.keyLine : before),
                  {.key = name, .ignored = keepsFirst ? value : parent.members.value(name)});
         if (keepsFirst)
             return;
@@ -174,8 +175,7 @@ void YamlTree::merge(int line, const QJsonValue &value)
 {
     for (const QJsonValue &base : value.isArray() ? value.toArray() : QJsonArray{value}) {
         if (!base.isObject())
-            passOver({line, u"<< needs an alias of an object with keys."_s},
-                     u"This value is ignored."_s);
+            passOver({line, u"<< requires an alias of a mapping."_s}, u"This value is ignored."_s);
         addMissing(m_open.back().merged, base.toObject());
     }
 }

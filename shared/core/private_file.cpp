@@ -24,7 +24,7 @@ Failure systemFailure(const QString &what, const QString &path)
 {
     return failure(
         ErrorCode::Unavailable,
-        u"%1 cannot be %2: %3."_s.arg(path, what, QString::fromUtf8(std::strerror(errno))));
+        u"%1 could not be %2: %3."_s.arg(path, what, QString::fromUtf8(std::strerror(errno))));
 }
 
 Failure tooOpen(const QString &path)
@@ -32,8 +32,8 @@ Failure tooOpen(const QString &path)
     QString why = u"%1 can be read or changed by other users. Run “chmod 600” on it."_s.arg(path);
     // In a pod, the files of a ConfigMap or Secret are read-only.
     if (!qEnvironmentVariableIsEmpty("KUBERNETES_SERVICE_HOST"))
-        why +=
-            u" If it is from a ConfigMap or Secret, set “defaultMode: 0440” for its volume, and an “fsGroup” for the pod."_s;
+        why += u" If it comes from a ConfigMap or Secret, set “defaultMode: 0440” on its volume "
+               u"and an “fsGroup” on the pod."_s;
     return failure(ErrorCode::Forbidden, why);
 }
 
@@ -82,7 +82,7 @@ Result<void> checkReplaceable(const QString &path)
         return failure(ErrorCode::Unavailable, u"%1 is not a regular file."_s.arg(path));
     const uid_t user = ::geteuid();
     if (facts.st_uid != user && user != 0)
-        return failure(ErrorCode::Unavailable, u"%1 belongs to another user."_s.arg(path));
+        return failure(ErrorCode::Unavailable, u"%1 is owned by another user."_s.arg(path));
     return {};
 }
 
@@ -119,7 +119,7 @@ Result<SecretBytes> readPipe(int descriptor, const QString &path)
         else if (errno != EINTR)
             return systemFailure(u"read"_s, path);
     }
-    return failure(ErrorCode::Unavailable, u"%1 has more than 1 MiB."_s.arg(path));
+    return failure(ErrorCode::Unavailable, u"%1 is larger than 1 MiB."_s.arg(path));
 }
 
 } // namespace
@@ -165,7 +165,7 @@ Result<void> writePrivateFile(const QString &path, QByteArrayView content)
     const QByteArray directory = QFile::encodeName(QFileInfo(path).absolutePath());
     const Descriptor parent(::open(directory.constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
     if (parent.number() < 0 || ::fsync(parent.number()) != 0)
-        return systemFailure(u"synced to the disk"_s, path);
+        return systemFailure(u"synced to disk"_s, path);
     return {};
 }
 
@@ -175,7 +175,7 @@ Result<SecretBytes> readPrivateFile(const QString &path)
     const Descriptor file(
         ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK));
     if (file.number() < 0 && errno == ENOENT)
-        return failure(ErrorCode::NotFound, u"There is no file %1."_s.arg(path));
+        return failure(ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(path));
     struct stat facts = {};
     if (file.number() < 0 || ::fstat(file.number(), &facts) != 0)
         return systemFailure(u"read"_s, path);

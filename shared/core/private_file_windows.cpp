@@ -98,8 +98,8 @@ Result<void> checkRights(HANDLE file, const QString &path)
     }
     if (isOpen)
         return failure(ErrorCode::Forbidden,
-                       u"%1 can be read or changed by other users. Remove their rights under "
-                       "Properties, Security."_s.arg(shown(path)));
+                       u"%1 can be read or changed by other users. Remove their permissions under "
+                       u"Properties > Security."_s.arg(shown(path)));
     return {};
 }
 
@@ -200,7 +200,7 @@ Result<SecretBytes> readPrivateFile(const QString &path)
     if (!file) {
         const DWORD error = ::GetLastError();
         if (error == ERROR_FILE_NOT_FOUND || error == ERROR_PATH_NOT_FOUND)
-            return failure(ErrorCode::NotFound, u"There is no file %1."_s.arg(shown(path)));
+            return failure(ErrorCode::NotFound, u"The file %1 does not exist."_s.arg(shown(path)));
         return systemFailure(u"read"_s, path, error);
     }
     if (::GetFileType(file.get()) != FILE_TYPE_DISK || QFileInfo(path).isDir())
@@ -211,7 +211,7 @@ Result<SecretBytes> readPrivateFile(const QString &path)
     if (!::GetFileSizeEx(file.get(), &size))
         return systemFailure(u"read"_s, path);
     if (size.QuadPart > 1024 * 1024)
-        return failure(ErrorCode::Unavailable, u"%1 has more than 1 MiB."_s.arg(shown(path)));
+        return failure(ErrorCode::Unavailable, u"%1 is larger than 1 MiB."_s.arg(shown(path)));
     SecretBytes content(size.LowPart);
     DWORD got = 0;
     if (!content.isEmpty() && !::ReadFile(file.get(), content.data(), size.LowPart, &got, nullptr))

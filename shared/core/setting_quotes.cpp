@@ -10,7 +10,7 @@ QString validateQuotes(const QString &name, const QString &value)
     const bool isQuoted = text.size() > 1 && text.front() == text.back() &&
                           (text.front() == u'"' || text.front() == u'\'');
     return isQuoted ? name + u" has quotes around its value, which “docker --env-file” does not "
-                             "remove. Remove them unless they belong to it."_s
+                             u"strip. Remove them unless they are part of the value."_s
                     : QString();
 }
 

@@ -85,7 +85,7 @@ QString sentencesOf(const std::vector<ErrorDetail> &details)
         (details.size() < maxValidationErrors ? u"%1"_s : u"At least %1"_s).arg(left);
     if (left > 1)
         sentences = sentences.first(qsizetype(maxSentences))
-                    << u"%1 more members are invalid."_s.arg(count);
+                    << u"%1 more fields are invalid."_s.arg(count);
     return sentences.join(u' ');
 }
 

@@ -51,7 +51,7 @@ bool haveRightSizes(std::span<const unsigned char> key, QByteArrayView nonce,
 
 core::Failure unreadable()
 {
-    return core::failure(core::ErrorCode::InvalidValue, u"the ciphertext cannot be opened"_s);
+    return core::failure(core::ErrorCode::InvalidValue, u"the ciphertext cannot be decrypted"_s);
 }
 
 } // namespace
@@ -69,7 +69,7 @@ core::Result<QByteArray> aesGcmSeal(std::span<const unsigned char> key, QByteArr
 {
     if (!haveRightSizes(key, nonce, associatedData) || plaintext.size() > maxTextLength)
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"key, nonce or value has a size that AES-256-GCM does not take"_s);
+                             u"the key, nonce or value has an invalid size for AES-256-GCM"_s);
     const Cipher cipher(EVP_CIPHER_CTX_new());
     const int size = static_cast<int>(plaintext.size());
     QByteArray sealed(size + aesGcmTagBytes, Qt::Uninitialized);

@@ -17,7 +17,7 @@ core::Failure invalidKey()
 {
     // Otherwise the next TLS call in this thread would report this error as its own.
     ERR_clear_error();
-    return core::failure(core::ErrorCode::InvalidValue, u"this is no usable x25519 key"_s);
+    return core::failure(core::ErrorCode::InvalidValue, u"this is not a usable x25519 key"_s);
 }
 
 Key privateKeyOf(const core::SecretBytes &bytes)

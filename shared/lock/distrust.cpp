@@ -20,8 +20,8 @@ Result<void> checkNeedsNoOrder(const OwnLocks &locks, const AccessRequest &unver
         return {};
     return failure(
         ErrorCode::SignatureRequired,
-        u"This secret is locked, and this machine has no order for the request. %1 it where you have made it, or make a new one."_s
-            .arg(verb));
+        u"This secret is locked, and this machine does not have the request's signed order. %1 it "
+        u"on the machine where you created it, or create a new request."_s.arg(verb));
 }
 
 AccessRequest withFieldsOf(const Order &order, const AccessRequest &unverified)
@@ -50,7 +50,7 @@ Result<void> checkNewId(const std::optional<KeptOrder> &kept, const std::optiona
     if (kept && kept->order != sent)
         return failure(
             ErrorCode::Conflict,
-            u"The server has given this request the ID of an earlier one. Do not trust it."_s);
+            u"The server gave this request the same ID as an earlier one. Do not trust it."_s);
     return {};
 }
 
@@ -60,11 +60,11 @@ Result<void> checkMayReveal(const OwnLocks &locks, const std::optional<KeptOrder
     if (!kept)
         return checkNeedsNoOrder(locks, unverified, u"Reveal"_s);
     if (!kept->order.isRead())
-        return failure(ErrorCode::NotFound,
-                       u"This request changes values. Name one that reads them."_s);
+        return failure(ErrorCode::NotFound, u"This is a change request. Specify a read request."_s);
     if (kept->down.isEmpty())
-        return failure(ErrorCode::WrapConsumed,
-                       u"These values were revealed already. Request them again to see them."_s);
+        return failure(
+            ErrorCode::WrapConsumed,
+            u"These values have already been revealed. To see them again, create a new request."_s);
     return {};
 }
 

@@ -7,15 +7,15 @@
 
 namespace sb::lock {
 
-inline constexpr QStringView confirmedText = u"Executed. The agent has confirmed it.";
+inline constexpr QStringView confirmedText = u"Executed and confirmed by the agent.";
 inline constexpr QStringView unconfirmedText =
-    u"The server says executed, but the agent has not confirmed it. Check the secret.";
+    u"The server reports this as executed, but the agent has not confirmed it. Check the secret.";
 inline constexpr QStringView withoutOrderText =
-    u"The server says executed, but this locked secret had no order for it. Unless the request is "
-    u"older than the lock, check the secret.";
+    u"The server reports this as executed, but the secret is locked and the request had no signed "
+    u"order. Unless the request predates the lock, check the secret.";
 /// For a machine that has not made the order.
 inline constexpr QStringView uncheckedText =
-    u"The server says executed. Only the requester's machine can check that.";
+    u"The server reports this as executed. Only the requester's machine can verify that.";
 
 enum class Execution { Confirmed, Unchecked, WithoutOrder, Unconfirmed };
 

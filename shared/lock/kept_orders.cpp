@@ -41,10 +41,9 @@ Result<void> prepareToKeep(core::Timestamp now)
             continue;
         // Another program of the user may delete it at the same time.
         if (QFile file(pathOfOrder(id)); !file.remove() && file.exists())
-            return failure(
-                ErrorCode::InvalidValue,
-                u"The old order %1 cannot be deleted: %2. Delete it, because it may hold a key."_s
-                    .arg(file.fileName(), file.errorString()));
+            return failure(ErrorCode::InvalidValue,
+                           u"Could not delete the old order %1: %2. Delete it manually, because it "
+                           u"may contain a key."_s.arg(file.fileName(), file.errorString()));
     }
     return core::probePrivateFile(pathOfOrder(QUuid()), maxOrderBytes);
 }
@@ -81,7 +80,7 @@ Result<std::optional<KeptOrder>> findKeptOrder(const QUuid &requestId)
         if (order && down)
             return std::optional(KeptOrder{.order = *order, .down = std::move(*down)});
     }
-    return failure(ErrorCode::InvalidValue, u"The order in %1 is damaged."_s.arg(path));
+    return failure(ErrorCode::InvalidValue, u"The order in %1 is corrupted."_s.arg(path));
 }
 
 QList<QUuid> keptRequestIds()
@@ -99,10 +98,10 @@ Result<core::SecretBytes> openRevealed(const KeptOrder &kept, const QString &key
 {
     if (kept.down.isEmpty())
         return failure(ErrorCode::WrapConsumed,
-                       u"The values of this request were revealed already."_s);
+                       u"This request's values have already been revealed."_s);
     if (!kept.order.readsAll && !kept.order.read.contains(keyName))
         return failure(ErrorCode::InvalidValue,
-                       u"The server has sent a value for %1, which the order does not read."_s.arg(
+                       u"The server sent a value for %1, which the order did not request."_s.arg(
                            core::quoted(keyName)));
     return openValue(kept.down, keyName, viewOf(sealed));
 }

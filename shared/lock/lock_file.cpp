@@ -44,7 +44,7 @@ public:
         readPeople(source.value("people"_L1));
         const QJsonArray places = source.value("places"_L1).toArray();
         if (places.isEmpty() || places.size() > maxPlaces)
-            fault(u"places"_s, u"must be a list of 1 to 1,000 places"_s);
+            fault(u"places"_s, u"must be a list of 1 to 1,000 locations"_s);
         for (qsizetype i = 0; i < places.size() && m_fault.isEmpty(); ++i)
             addPlace(places[i].toObject(), u"places[%1]."_s.arg(i));
         readAgent(source);
@@ -67,7 +67,7 @@ private:
         for (const QString &name : object.keys()) {
             if (!names.contains(name))
                 fault(at + core::quoted(name),
-                      u"is unknown here. Use "_s + core::alternatives(names));
+                      u"is not recognized here. Use "_s + core::alternatives(names));
         }
     }
 
@@ -75,7 +75,9 @@ private:
     {
         QString text = value.toString();
         if (!validateOrderText(text).isEmpty())
-            fault(member, u"must be a text, without invisible characters or spaces around it"_s);
+            fault(
+                member,
+                u"must be a string with no invisible characters and no leading or trailing spaces"_s);
         return text;
     }
 
@@ -105,13 +107,14 @@ private:
         if (key && key->size() == crypto::x25519KeyBytes)
             m_file.agent = viewOf(*key).toByteArray();
         else
-            fault(u"agent"_s, u"must be the key that “sb-agent --print-key” prints"_s);
+            fault(u"agent"_s, u"must be the key printed by “sb-agent --print-key”"_s);
     }
 
     void readPeople(const QJsonValue &value)
     {
         if (!value.isObject() && !value.isUndefined() && !value.isNull())
-            fault(u"people"_s, u"must have lines such as “ana@example.org: [ssh-ed25519 AAAA…]”"_s);
+            fault(u"people"_s,
+                  u"must contain entries such as “ana@example.org: [ssh-ed25519 AAAA…]”"_s);
         const QJsonObject people = value.toObject();
         // Under two names, one person could request and approve.
         QMap<QByteArray, QString> owners;
@@ -119,14 +122,14 @@ private:
             const QString member = u"people."_s + core::quoted(typed);
             const QString name = textIn(typed, member).toLower();
             if (m_file.people.contains(name))
-                fault(member, u"stands twice"_s);
+                fault(member, u"is listed twice"_s);
             std::vector<SshKey> &keys = m_file.people[name];
             for (const QString &line : listIn(people.value(typed), member)) {
                 const auto key = sshKeyFrom(line);
                 if (!key)
                     return fault(member, key.error().message);
                 if (const QString owner = owners.value(key->point, name); owner != name)
-                    fault(member, u"has a key of "_s + core::quoted(owner));
+                    fault(member, u"has a key that belongs to "_s + core::quoted(owner));
                 owners.insert(key->point, name);
                 keys.push_back(*key);
             }
@@ -138,7 +141,8 @@ private:
         QStringList names;
         for (const QString &name : listIn(object.value(list), at + list)) {
             if (!m_file.people.contains(name.toLower()))
-                fault(at + list, u"has %1, who is not in “people”"_s.arg(core::quoted(name)));
+                fault(at + list,
+                      u"includes %1, who is not listed in “people”"_s.arg(core::quoted(name)));
             names.append(name.toLower());
         }
         names.removeDuplicates();
@@ -154,11 +158,11 @@ private:
         // The agent's default mount may change, and people's programs do not know it.
         const bool hasMounts = api::hasMounts(type);
         if (hasMounts != object.contains("kv_mount"_L1))
-            fault(at + u"kv_mount"_s, hasMounts ? u"is required for this provider type"_s
-                                                : u"is not possible for this provider type"_s);
+            fault(at + u"kv_mount"_s, hasMounts ? u"is required for this store type"_s
+                                                : u"is not supported for this store type"_s);
         const QString prefix = textAt(object, at, u"secret_ref_prefix"_s).value_or(QString());
         if (prefix.contains(u'*'))
-            fault(at + u"secret_ref_prefix"_s, u"must be the beginning of names, without “*”"_s);
+            fault(at + u"secret_ref_prefix"_s, u"must be a name prefix, without “*”"_s);
         if (const QString slash = api::validateLeadingSlash({.providerType = type, .text = prefix});
             !slash.isEmpty())
             fault(at + u"secret_ref_prefix"_s, slash);
@@ -176,8 +180,7 @@ private:
         bool isNumber = false;
         place.approvals = object.value("approvals"_L1).toVariant().toString().toInt(&isNumber);
         if (!isNumber || place.approvals < 0 || place.approvals > place.approve.size())
-            fault(at + u"approvals"_s,
-                  u"must be a number from 0 to that of the names in “approve”"_s);
+            fault(at + u"approvals"_s, u"must be between 0 and the number of names in “approve”"_s);
     }
 
     void addPlace(const QJsonObject &object, const QString &at)
@@ -196,11 +199,12 @@ private:
         if (!isUnsigned)
             readSigners(object, at, place);
         else if (place.unsignedJobs.isEmpty() || !std::ranges::all_of(place.unsignedJobs, isKind))
-            fault(at + unsignedName, u"must have patch, read or both"_s);
+            fault(at + unsignedName, u"must contain patch, read or both"_s);
         const QString folded = foldedPlace(place);
         for (qsizetype other = 0; other < m_folded.size(); ++other) {
             if (beginAlike(folded, m_folded.at(other)))
-                fault(at + u"secret_ref_prefix"_s, u"overlaps that of places[%1]"_s.arg(other));
+                fault(at + u"secret_ref_prefix"_s,
+                      u"overlaps with the prefix in places[%1]"_s.arg(other));
         }
         m_folded.append(folded);
         m_file.places.push_back(std::move(place));

@@ -31,7 +31,7 @@ Result<LockFile> lockFileAt(const QString &path)
         return failure(yaml);
     if (!yaml->value.isObject())
         return failure(ErrorCode::InvalidValue,
-                       u"It must be one YAML document with “agent”, “people” and “places”."_s);
+                       u"It must be a single YAML document with “agent”, “people” and “places”."_s);
     return lockFileFrom(yaml->value.toObject());
 }
 

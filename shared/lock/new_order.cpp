@@ -60,7 +60,7 @@ Result<void> addChanges(Order &order, const std::vector<client::PatchValue> &val
 {
     for (const client::PatchValue &each : values) {
         if (each.ask)
-            return notPossible(u"Asking somebody for a value"_s);
+            return notPossible(u"Asking someone for a value"_s);
         if (each.isKept)
             return notPossible(u"Keeping the value of %1"_s.arg(core::quoted(each.keyName)));
         const QString fault = each.generate || each.isRemoved
@@ -88,12 +88,13 @@ Result<void> applyOptions(Order &order, const client::RequestDraft &draft,
                           const OrderOptions &options)
 {
     if (draft.accessSeconds)
-        return notPossible(u"Access for some hours"_s);
+        return notPossible(u"Timed access"_s);
     if (api::isWholeValue(draft.targetProviderConfig))
         return notPossible(u"Replacing the whole secret"_s);
     if (options.values && showsAnyValue(draft.justification, *options.values))
-        return failure(ErrorCode::InvalidValue,
-                       u"The reason contains a value, and the server would see it."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The reason contains one of the values, which would expose it to the server."_s);
     if (options.values)
         return addChanges(order, *options.values);
     order.undo = options.undo;
@@ -110,9 +111,9 @@ Result<QString> ownNameIn(const LockFile &file, const SshKey &ownKey)
 {
     const QString name = file.nameOf(ownKey);
     if (name.isEmpty())
-        return notInLock(
-            u"Your key is not in the lock file. Ask its operator to add it, and add the new file here: "_s +
-            toText(ownKey));
+        return notInLock(u"Your key is not in the lock file. Ask the operator to add it, then add "
+                         u"the updated file here. Your key: "_s +
+                         toText(ownKey));
     return name;
 }
 
@@ -154,7 +155,8 @@ Result<NewOrder> makeOrder(const LockedSecret &locked, const SshKey &ownKey,
     if (!again)
         return failure(again);
     if (*again != order)
-        return failure(ErrorCode::InvalidValue, u"A name has a character that cannot be signed."_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"A name contains a character that cannot be signed."_s);
     auto keys = keysOf(order, once.privateKey, order.agent);
     if (!keys)
         return failure(keys);

@@ -82,7 +82,7 @@ QString validateKeys(const Order &order)
     if (keys.size() > maxKeys)
         return u"It has more than 100 keys."_s;
     if (keys.removeDuplicates() > 0)
-        return u"A key stands twice."_s;
+        return u"A key is listed twice."_s;
     for (const QStringList &list : {order.set, generated, order.remove, order.read}) {
         if (!std::is_sorted(list.begin(), list.end(), isKeyBefore))
             return u"Its keys are not sorted."_s;
@@ -91,7 +91,8 @@ QString validateKeys(const Order &order)
     const bool isWhole =
         api::isValueKey(order.secret.providerType, api::valueKey) && keys.contains(api::valueKey);
     if (isWhole && (keys.size() > 1 || !order.remove.isEmpty()))
-        return u"In this store, the key “value” is the whole secret. It stands alone, and cannot be removed."_s;
+        return u"In this store, the key “value” represents the whole secret. It must be the only "
+               u"key and cannot be removed."_s;
     return {};
 }
 
@@ -99,13 +100,13 @@ QString validateOrder(const Order &order)
 {
     static const QRegularExpression idForm(u"\\A([0-9a-f]{64})?\\z"_s);
     if (order.agent.size() != crypto::x25519KeyBytes || order.once.size() != crypto::x25519KeyBytes)
-        return u"“agent” and “once” must be keys of 32 bytes."_s;
+        return u"“agent” and “once” must be 32-byte keys."_s;
     if (order.made > order.from || order.from >= order.until ||
         order.until > order.from.plusSeconds(maxOrderSeconds))
-        return u"It must begin after it is made, and end within 72 hours of that."_s;
+        return u"It must start after it is created and end within 72 hours of that."_s;
     const api::Location &secret = order.secret;
     if (secret.effectiveRef != api::foldedName(secret.providerType, secret.effectiveRef))
-        return u"In this store, the name of the secret must be in lower case."_s;
+        return u"In this store, the secret name must be lowercase."_s;
     const bool isChange =
         !order.set.isEmpty() || !order.generate.empty() || !order.remove.isEmpty();
     const QList<bool> kinds{isChange, !order.read.isEmpty(), order.readsAll, !order.undo.isEmpty()};
@@ -148,7 +149,8 @@ Result<Order> orderFrom(const QByteArray &text)
     }
     Order order = orderIn(lines);
     if (toText(order) != text)
-        return invalidOrder(u"A line is unknown, missing, repeated or not in its usual form."_s);
+        return invalidOrder(
+            u"A line is unrecognized, missing, repeated or not in canonical form."_s);
     if (const QString fault = validateOrder(order); !fault.isEmpty())
         return invalidOrder(fault);
     return order;
@@ -202,11 +204,11 @@ QString validateOrderText(const QString &text)
     for (const char32_t character : text.toUcs4()) {
         if (QChar::category(character) == QChar::Other_Control || core::isInvisible(character) ||
             character == lineSeparator || character == paragraphSeparator)
-            return u"The character U+%1 cannot be seen, so it cannot be signed."_s.arg(
+            return u"Cannot sign text that contains an invisible character (U+%1)."_s.arg(
                 QString::number(character, 16).toUpper().rightJustified(4, u'0'));
     }
     if (text.isEmpty() || text.trimmed() != text)
-        return u"A text must not be empty, or begin or end with a space."_s;
+        return u"Text must not be empty, or start or end with a space."_s;
     return {};
 }
 

@@ -47,7 +47,8 @@ Result<OrderKeys> keysOf(const Order &order, const SecretBytes &privateKey,
     const auto shared = crypto::x25519(privateKey, publicKey);
     if (!shared)
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"The keys of the order would give a secret that everybody knows."_s);
+                             u"The order's keys are unsafe because they would produce a publicly "
+                             u"known shared secret."_s);
     const SecretBytes both = crypto::hkdfSha256(shared->span(), crypto::sha256(toText(order)),
                                                 "secret-broker order 1", 2 * keyBytes);
     return OrderKeys{.up = SecretBytes::copyOf(both.span().first(keyBytes)),
@@ -66,7 +67,7 @@ Result<SecretBytes> openValue(const SecretBytes &key, const QString &keyName, QB
     if (!value)
         return core::failure(
             core::ErrorCode::InvalidValue,
-            u"The server has sent a value for %1 that was not sealed for this order and key."_s.arg(
+            u"The server sent a value for %1 that was not sealed for this order and key."_s.arg(
                 core::quoted(keyName)));
     return std::move(*value);
 }

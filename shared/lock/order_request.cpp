@@ -97,8 +97,8 @@ core::Result<void> checkMatchesOrder(const api::AccessRequest &unverified, const
         if (!isSame)
             return core::failure(
                 core::ErrorCode::InvalidValue,
-                u"The request differs from its signed order in its %1. Do not trust this server, and tell your security team."_s
-                    .arg(name));
+                u"The request does not match its signed order (mismatched %1). Do not trust this "
+                u"server, and notify your security team."_s.arg(name));
     }
     return {};
 }

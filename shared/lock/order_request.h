@@ -6,7 +6,7 @@
 
 namespace sb::lock {
 
-inline constexpr QStringView notPossibleText = u"%1 is not possible for locked secrets.";
+inline constexpr QStringView notPossibleText = u"%1 is not supported for locked secrets.";
 
 /// Sets the fields that follow from the order. An undo gets no keys: they are those of the undone
 /// order.

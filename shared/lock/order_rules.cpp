@@ -47,11 +47,11 @@ core::Failure notInLock(const QString &why)
 Result<Place> lockedPlaceOf(const LockFile &file, const Order &order)
 {
     if (order.agent != file.agent)
-        return notInLock(u"The order is for an agent with another key."_s);
+        return notInLock(u"The order is for an agent with a different key."_s);
     const Place *place = file.placeOf(order.secret);
     if (!place || !place->isLocked())
         return notInLock(
-            u"The lock file has no locked place for %1."_s.arg(placeText(order.secret)));
+            u"The lock file has no locked location for %1."_s.arg(placeText(order.secret)));
     return *place;
 }
 
@@ -61,10 +61,10 @@ Result<void> checkMaySign(const Place &place, const Order &order, const QString 
         return notInLock(u"The lock file does not list %1 under “%2” for %3."_s.arg(
             core::quoted(name), listNameOf(role), placeText(place.where)));
     if (role == Role::Request && name != order.by)
-        return notInLock(
-            u"The order is by %1, not by %2."_s.arg(core::quoted(order.by), core::quoted(name)));
+        return notInLock(u"The order was created by %1, not %2."_s.arg(core::quoted(order.by),
+                                                                       core::quoted(name)));
     if (role == Role::Approve && name == order.by)
-        return notInLock(u"Nobody can approve their own order for a locked secret."_s);
+        return notInLock(u"Requesters cannot approve their own orders for locked secrets."_s);
     return {};
 }
 
@@ -78,7 +78,7 @@ Result<Signer> signerOf(const LockFile &file, const Order &order, const QString 
         return notInLock(signer.error().message);
     const QString name = file.nameOf(signer->key);
     if (name.isEmpty())
-        return notInLock(u"The lock file for %1 does not have the key %2."_s.arg(
+        return notInLock(u"The lock file for %1 does not contain the key %2."_s.arg(
             placeText(place->where), toText(signer->key)));
     for (const Role role : {Role::Request, Role::Approve, Role::Emergency}) {
         if (signer->nameSpace != nameSpaceOf(role))
@@ -87,8 +87,8 @@ Result<Signer> signerOf(const LockFile &file, const Order &order, const QString 
             return failure(may);
         return Signer{.name = name, .role = role, .signature = signature};
     }
-    return notInLock(
-        u"The signature is for another purpose: %1."_s.arg(core::quoted(signer->nameSpace)));
+    return notInLock(u"The signature was created for a different purpose: %1."_s.arg(
+        core::quoted(signer->nameSpace)));
 }
 
 Result<std::vector<Signer>> signersOf(const LockFile &file, const Order &order,
@@ -113,9 +113,9 @@ Result<std::vector<Signer>> signersOf(const LockFile &file, const Order &order,
             signers.push_back(*signer);
     }
     if (countIn(signers, Role::Request) == 0)
-        return notInLock(
-            u"The order has no valid signature of its requester %1."_s.arg(core::quoted(order.by)) +
-            firstFault);
+        return notInLock(u"The order has no valid signature from its requester, %1."_s.arg(
+                             core::quoted(order.by)) +
+                         firstFault);
     return signers;
 }
 
@@ -129,8 +129,8 @@ Result<std::vector<Signer>> checkApproved(const LockFile &file, const Order &ord
     const auto given = countIn(*signers, Role::Approve);
     if (given < needed)
         return notInLock(
-            u"The order has %1 of %2 valid approvals that the lock file asks for."_s.arg(given).arg(
-                needed));
+            u"The order has %1 of the %2 valid approvals required by the lock file."_s.arg(given)
+                .arg(needed));
     return signers;
 }
 

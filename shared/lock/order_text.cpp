@@ -72,19 +72,20 @@ QString actionOf(const Order &order, const QString &place,
                  const std::function<QString(const QStringList &)> &nameKeys)
 {
     if (!order.undo.isEmpty())
-        return u"Undo a change of "_s + place;
+        return u"Undo a change to "_s + place;
     const QStringList keys = order.keys();
     if (keys.size() == 1 && api::isValueKey(order.secret.providerType, keys.front()))
-        return order.isRead() ? QString(u"Read the whole secret "_s + place)
-                              : u"Replace the whole secret %1, with all its keys,"_s.arg(place);
+        return order.isRead()
+                   ? QString(u"Read the whole secret "_s + place)
+                   : u"Replace the whole secret %1, including all its keys,"_s.arg(place);
     if (order.isRead())
-        return u"Read %1 of %2"_s.arg(order.readsAll ? u"all keys"_s : nameKeys(keys), place);
+        return u"Read %1 in %2"_s.arg(order.readsAll ? u"all keys"_s : nameKeys(keys), place);
     if (keys == order.remove)
-        return u"Remove %1 of %2"_s.arg(nameKeys(keys), place);
+        return u"Remove %1 from %2"_s.arg(nameKeys(keys), place);
     if (order.remove.isEmpty())
-        return u"Change %1 of %2"_s.arg(nameKeys(keys), place);
+        return u"Change %1 in %2"_s.arg(nameKeys(keys), place);
     // Order::keys() has the removed keys last.
-    return u"Change %1, and remove %2 of %3"_s.arg(
+    return u"Change %1, and remove %2 from %3"_s.arg(
         nameKeys(keys.first(keys.size() - order.remove.size())), nameKeys(order.remove), place);
 }
 
@@ -93,15 +94,15 @@ QString actionOf(const Order &order, const QString &place,
 QStringList linesOf(const Order &order)
 {
     QStringList lines{
-        u"%1 for %2, until %3."_s.arg(actionOf(order, placeText(order.secret), keysText),
-                                      nameText(order.by), orderTimeText(order.until))};
+        u"%1 for %2, valid until %3."_s.arg(actionOf(order, placeText(order.secret), keysText),
+                                            nameText(order.by), orderTimeText(order.until))};
     if (order.from > order.made)
         lines.append(u"Not before %1."_s.arg(orderTimeText(order.from)));
     for (const GeneratedKey &each : order.generate)
-        lines.append(u"%1 gets %2 random characters from %3"_s.arg(
+        lines.append(u"Set %1 to %2 random characters from %3"_s.arg(
             nameText(each.key), QString::number(each.length), each.alphabet));
     for (const QString &line : order.why)
-        lines.append(u"Why: "_s + line);
+        lines.append(u"Reason: "_s + line);
     return lines;
 }
 
@@ -114,7 +115,7 @@ QString summaryOf(const Order &order)
 
 QString summaryOfUndone(const Order &undone)
 {
-    return u"The change to undo: "_s + summaryOf(undone);
+    return u"Change to undo: "_s + summaryOf(undone);
 }
 
 QString exactPlaceText(const api::Location &secret)

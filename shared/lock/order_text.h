@@ -5,12 +5,12 @@
 
 namespace sb::lock {
 
-/// Returns lines of plain text. The first is like `Change PASSWORD of vault eu kv/prod/db for
-/// carl@example.org, until Mon 2027-01-11 09:00.` Times are local. Those of `why` come last.
+/// Returns lines of plain text. The first is like `Change PASSWORD in vault eu kv/prod/db for
+/// carl@example.org, valid until Mon 2027-01-11 09:00.` Times are local. Those of `why` come last.
 [[nodiscard]] QStringList linesOf(const Order &order);
 
 /// Returns the sentence that stands at the question or button, after everything that the requester
-/// has written: `Change PASSWORD of vault eu kv/prod/db for carl@example.org.` It has only ASCII in
+/// has written: `Change PASSWORD in vault eu kv/prod/db for carl@example.org.` It has only ASCII in
 /// its names, and fits on a screen whatever the order has.
 [[nodiscard]] QString summaryOf(const Order &order);
 /// The same for the order that an undo names.

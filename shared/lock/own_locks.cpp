@@ -92,8 +92,8 @@ bool isNameOf(const QString &name, const api::Location &secret)
 core::Failure outdatedFile(const QString &why)
 {
     return notInLock(
-        why +
-        u" Get the current lock file from its operator, never from the server. Add it with “sbctl lock add FILE”, or under “Locks…” in the console."_s);
+        why + u" Get the current lock file from the agent's operator, never from the server. Add "
+              u"it with “sbctl lock add FILE”, or under “Locks…” in the console."_s);
 }
 
 Result<void> checkRequester(const LockFile &file, const Order &order, const QStringList &signatures)
@@ -105,8 +105,9 @@ Result<void> checkRequester(const LockFile &file, const Order &order, const QStr
     if (!verifySshSignature(signatures.value(0), toText(order)))
         return failure(signers);
     return outdatedFile(
-        u"Your lock file does not let %1 request %2 with the key that has signed this order. The person, the key or the place may be new."_s
-            .arg(nameText(order.by), placeText(order.secret)));
+        u"Your lock file does not allow %1 to request %2 with the key that signed this order. The "
+        u"person, key or location may have been added recently."_s.arg(nameText(order.by),
+                                                                       placeText(order.secret)));
 }
 
 } // namespace
@@ -164,7 +165,7 @@ Result<QString> makeOwnFolder(const QString &name)
 {
     if (!QDir().mkpath(ownFolder()))
         return failure(ErrorCode::Unavailable,
-                       u"The folder %1 cannot be created."_s.arg(ownFolder()));
+                       u"Could not create the folder %1."_s.arg(ownFolder()));
     const QString path = ownFolder() + u'/' + name;
     if (const auto made = core::makePrivateDirectory(path); !made)
         return failure(made);
@@ -176,7 +177,7 @@ Result<OwnLocks> readOwnLocks()
     const QDir folder(ownFolder() + u'/' + locksFolder);
     if (folder.exists() && !folder.isReadable())
         return failure(ErrorCode::Unavailable,
-                       u"The lock files in %1 cannot be read."_s.arg(folder.path()));
+                       u"Could not read the lock files in %1."_s.arg(folder.path()));
     OwnLocks locks;
     for (const QString &name :
          folder.entryList({u"*.json"_s}, QDir::Files | QDir::System, QDir::Name)) {
@@ -192,7 +193,7 @@ Result<void> addOwnLock(const LockFile &file)
 {
     if (!file.hasLockedPlace())
         return failure(ErrorCode::InvalidValue,
-                       u"This file has no locked place, so only the agent needs it."_s);
+                       u"This file has no locked locations, so only the agent needs it."_s);
     const auto known = readOwnLocks();
     if (!known)
         return failure(known);
@@ -217,7 +218,7 @@ Result<void> removeOwnLock(const LockFile &file)
     QFile stored(pathOfLock(file));
     if (!stored.remove())
         return failure(ErrorCode::Unavailable,
-                       u"%1 cannot be removed: %2."_s.arg(stored.fileName(), stored.errorString()));
+                       u"Could not remove %1: %2."_s.arg(stored.fileName(), stored.errorString()));
     return {};
 }
 
@@ -229,9 +230,9 @@ QStringList lossesOf(const OwnLocks &known, const LockFile &file)
             continue;
         if (old.agent != file.agent)
             losses.append(
-                u"The agent's key changes from %1 to %2. Whoever has the new key can read the values that you send."_s
-                    .arg(QString::fromLatin1(old.agent.toBase64()),
-                         QString::fromLatin1(file.agent.toBase64())));
+                u"The agent's key will change from %1 to %2. Anyone with the new key can read the "
+                u"values you send."_s.arg(QString::fromLatin1(old.agent.toBase64()),
+                                          QString::fromLatin1(file.agent.toBase64())));
         for (auto person = file.people.begin(); person != file.people.end(); ++person) {
             const auto isNew = [&](const SshKey &key) { return old.nameOf(key) != person.key(); };
             if (old.people.contains(person.key()) && std::ranges::any_of(*person, isNew))
@@ -240,9 +241,8 @@ QStringList lossesOf(const OwnLocks &known, const LockFile &file)
         for (const Place &place : old.places) {
             const Place *next = file.placeOf(place.where);
             if (place.isLocked() && (!next || !next->isLocked()))
-                losses.append(
-                    u"Secrets in %1 are no longer locked: the server can see their values."_s.arg(
-                        placeText(place.where)));
+                losses.append(u"Secrets in %1 will no longer be locked: the server will be able to "
+                              u"see their values."_s.arg(placeText(place.where)));
         }
     }
     return losses;
@@ -270,8 +270,8 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
         mayNameLockedSecret(locks, typed.effectiveRef))
         return failure(
             ErrorCode::InvalidTarget,
-            u"The path %1 may be the name of a locked secret, so nothing was sent. Give its path, store and mount separately."_s
-                .arg(core::quoted(typed.effectiveRef)));
+            u"The path %1 may refer to a locked secret, so nothing was sent. Specify its path, "
+            u"store and mount separately."_s.arg(core::quoted(typed.effectiveRef)));
     if (names.isEmpty())
         return std::optional<LockedSecret>();
     const auto hasStore = [](const LockedSecret &each) {
@@ -282,8 +282,9 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
         std::ranges::all_of(found, hasStore))
         return failure(
             ErrorCode::InvalidTarget,
-            u"This request is for the store without a name, but its path is locked in %1. If you mean that store, name it. Otherwise an administrator must give your store a name with “sbctl store rename”."_s
-                .arg(core::alternatives(names)));
+            u"This request is for the unnamed store, but its path is locked in %1. If that is the "
+            u"store you mean, specify it. Otherwise, an administrator must name your store with "
+            u"“sbctl store rename”."_s.arg(core::alternatives(names)));
     // Only the store without a name can be left out, so it wins against others.
     if (!std::ranges::all_of(found, hasStore))
         std::erase_if(found, hasStore);
@@ -292,9 +293,9 @@ Result<std::optional<LockedSecret>> findLock(const OwnLocks &locks,
     return failure(
         ErrorCode::InvalidTarget,
         found.empty()
-            ? u"This name is close to the locked place %1, so nothing was sent. Write it as the lock file does, without the mount in front."_s
-                  .arg(names.front())
-            : u"This secret may be in the locked place %1. Name its store and mount."_s.arg(
+            ? u"This name is similar to the locked location %1, so nothing was sent. Enter it as "
+              u"it appears in the lock file, without the leading mount."_s.arg(names.front())
+            : u"This secret may be in the locked location %1. Specify its store and mount."_s.arg(
                   core::alternatives(names)));
 }
 
@@ -328,9 +329,9 @@ Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
 {
     if (unverified.order.isEmpty()) {
         if (mayBeLocked(locks, unverified))
-            return failure(
-                ErrorCode::SignatureRequired,
-                u"This secret is locked, but the request has no signed order. It must be made again with sbctl or the console."_s);
+            return failure(ErrorCode::SignatureRequired,
+                           u"This secret is locked, but the request has no signed order. It must "
+                           u"be recreated with sbctl or the console."_s);
         return std::optional<KnownOrder>();
     }
     const auto order = orderFrom(unverified.order.toUtf8());
@@ -338,7 +339,7 @@ Result<std::optional<KnownOrder>> knownOrderOf(const OwnLocks &locks,
         return failure(order);
     const auto file = std::ranges::find(locks, order->agent, &LockFile::agent);
     if (file == locks.end())
-        return outdatedFile(u"You have no lock file for the agent of this order."_s);
+        return outdatedFile(u"You don't have a lock file for this order's agent."_s);
     if (const auto known = checkRequester(*file, *order, unverified.signatures); !known)
         return failure(known);
     if (const auto same = checkMatchesOrder(unverified, *order); !same)
@@ -355,7 +356,7 @@ Result<Order> undoneOrderOf(const Order &undo, const api::AccessRequest &unverif
     if (!order || idOf(*order) != undo.undo || order->secret != undo.secret)
         return failure(
             ErrorCode::InvalidValue,
-            u"The server does not show the order that is to be undone, so this undo cannot be signed."_s);
+            u"The server did not return the order being undone, so this undo cannot be signed."_s);
     return order;
 }
 

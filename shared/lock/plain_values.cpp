@@ -90,7 +90,8 @@ core::Result<Secrets> secretsToConfirm(const OwnLocks &locks, const Secrets &sec
     if (!open.empty() && open.size() < secrets.size())
         return core::failure(
             core::ErrorCode::InvalidTarget,
-            u"Only some of these secrets are locked, so the server would see the values. Request the others by themselves, with other values."_s);
+            u"Only some of these secrets are locked, so the values would be exposed to the server. "
+            u"Request the unlocked ones separately, with different values."_s);
     std::erase_if(open, [&](const api::Location &secret) {
         return std::ranges::any_of(
             intended, [&](const api::Location &named) { return standsFor(locks, named, secret); });
@@ -108,10 +109,9 @@ core::Result<Secrets> typedSecretsOf(const OwnLocks &locks, const QString &name,
         return readingsOfName(name);
     if (*locked && lockedSecretsNamed(locks, name) == Secrets{(*locked)->secret})
         return Secrets{(*locked)->secret};
-    return core::failure(
-        core::ErrorCode::InvalidTarget,
-        u"%1 may be a locked secret, so the server must not choose its place. Name its store and mount."_s
-            .arg(core::quoted(name)));
+    return core::failure(core::ErrorCode::InvalidTarget,
+                         u"%1 may be a locked secret, so you must specify its store and mount "
+                         u"rather than let the server choose."_s.arg(core::quoted(name)));
 }
 
 QString notLockedText(const api::Location &secret)

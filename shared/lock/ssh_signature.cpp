@@ -156,7 +156,7 @@ Result<SshKey> sshKeyFrom(const QString &line)
     if (!key || words.front().toUtf8() != typeOf(*key))
         return failure(
             ErrorCode::InvalidValue,
-            u"must be a whole public key of the type ssh-ed25519 or sk-ssh-ed25519@openssh.com"_s);
+            u"must be a complete public key of type ssh-ed25519 or sk-ssh-ed25519@openssh.com"_s);
     return *key;
 }
 
@@ -183,10 +183,11 @@ Result<SshSigner> verifySshSignature(const QString &armoured, QByteArrayView mes
     if (!outer.isDone() || !inner.isDone() || head != sshPreamble + sshVersion || !key ||
         !reserved.isEmpty() || hashName != sshHashName || type != typeOf(*key) ||
         signature.size() != crypto_sign_BYTES)
-        return failure(ErrorCode::InvalidValue,
-                       u"The signature is no SSH signature with an Ed25519 key and sha512."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The signature is not an SSH signature that uses an Ed25519 key and sha512."_s);
     if (isHardware && (flagsAndCounter.front() & touchFlag) == 0)
-        return failure(ErrorCode::InvalidValue, u"The hardware key was not touched."_s);
+        return failure(ErrorCode::InvalidValue, u"The security key was not touched."_s);
     QByteArray data = signedDataOf(nameSpace, message);
     if (isHardware)
         data = crypto::sha256(key->application) + flagsAndCounter + crypto::sha256(data);
@@ -194,7 +195,7 @@ Result<SshSigner> verifySshSignature(const QString &armoured, QByteArrayView mes
     if (crypto_sign_verify_detached(unsignedOf(signature), unsignedOf(data),
                                     static_cast<std::size_t>(data.size()),
                                     unsignedOf(key->point)) != 0)
-        return failure(ErrorCode::InvalidValue, u"The signature is not one of this order."_s);
+        return failure(ErrorCode::InvalidValue, u"The signature does not match this order."_s);
     return SshSigner{.key = *key, .nameSpace = QString::fromLatin1(nameSpace)};
 }
 

@@ -18,104 +18,111 @@ struct KnownWarning
 };
 
 inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
-    {u"no_live_agent", u"info", u"No online agent can carry this out."},
+    {u"no_live_agent", u"info", u"No online agent can handle this request."},
     {u"no_agent_for_store", u"danger",
-     u"No agent may carry this out. Its store is misspelt, is missing, or has no agent yet."},
+     u"No agent is allowed to handle this request. Either the store name is misspelt or missing, "
+     u"or the store has no agent yet."},
     {u"store_has_no_name", u"danger",
-     u"No store has the name in this request. It goes to the store without a name."},
+     u"This request will go to the unnamed store because its store name does not match any store."},
     {u"earlier_change_waits", u"info",
-     u"An earlier change of this secret is not written yet. "
-     u"This request comes after it."},
+     u"An earlier change to this secret has not been written yet. This request will run after it."},
     {u"read_before_change", u"warning",
-     u"An earlier change of this secret was not written yet, because no "
-     u"agent could take it. These values may be from before that change."},
+     u"These values may be outdated. An earlier change to this secret had not been written yet "
+     u"because no agent could pick it up."},
     {u"changed_after_read", u"warning",
      u"The secret was changed or deleted after this read, so these values may be outdated."},
     {u"deleted_since", u"danger",
-     u"Another request has deleted the secret meanwhile, or may have. This "
-     u"request will fail, even if the name has a secret again."},
+     u"Another request has deleted or may have deleted the secret since this one was created. This "
+     u"request will fail, even if a secret with the same name exists again."},
     {u"no_generating_agent", u"info",
-     u"No online agent that serves this secret can create random values."},
+     u"None of the online agents for this secret can generate random values."},
     {u"no_removing_agent", u"info",
-     u"No online agent that serves this secret can remove keys. Upgrade the agent."},
+     u"None of the online agents for this secret can remove keys. Upgrade the agent."},
     {u"no_agent_for_name", u"info",
-     u"No online agent that serves this secret can take the characters in "
-     u"its name. Upgrade the agent."},
+     u"None of the online agents for this secret support the characters in its name. Upgrade the "
+     u"agent."},
     {u"no_undoing_agent", u"info",
-     u"No online agent that serves this secret can undo a change. Upgrade the agent."},
+     u"None of the online agents for this secret can undo changes. Upgrade the agent."},
     {u"no_deleting_agent", u"info",
-     u"No online agent that serves this secret can delete or restore it. "
-     u"That needs version 0.6.0 or later, without a lock file."},
+     u"None of the online agents for this secret can delete or restore it. This requires agent "
+     u"version 0.6.0 or later, without a lock file."},
     {u"changed_since", u"danger",
-     u"Somebody has changed the secret since. The undo may overwrite newer "
-     u"values of its keys."},
+     u"Someone has changed the secret since then. The undo may overwrite newer values for these "
+     u"keys."},
     {u"undo_may_fail", u"danger",
-     u"Somebody has changed the secret since. This undo overwrites no newer "
-     u"value, so it fails if one of its keys has one."},
+     u"Someone has changed the secret since then. This undo never overwrites newer values, so it "
+     u"will fail if any of its keys has a newer value."},
     {u"requester_disabled", u"danger",
-     u"The account of the requester is disabled. This request waits "
-     u"until it is enabled again."},
-    {u"requester_lost_permission", u"danger", u"The requester may no longer request this secret."},
-    {u"project_archived", u"danger", u"The project was archived after this request."},
-    {u"environment_gone", u"danger", u"The project no longer has this environment."},
+     u"The requester's account is disabled. This request is on hold until the account is "
+     u"re-enabled."},
+    {u"requester_lost_permission", u"danger",
+     u"The requester no longer has permission to request this secret."},
+    {u"project_archived", u"danger", u"The project was archived after this request was created."},
+    {u"environment_gone", u"danger", u"This environment no longer exists in the project."},
     {u"newer_change", u"danger",
-     u"Another request has changed the same key meanwhile. This one would overwrite it."},
-    {u"other_request_waits", u"danger", u"Another open request changes the same key."},
+     u"Another request has since changed the same key. This request would overwrite that change."},
+    {u"other_request_waits", u"danger", u"Another open request also changes the same key."},
     {u"asked_twice", u"warning", u"The requester has another request to read the same keys."},
     {u"allows_repeated_reveals", u"warning",
-     u"The requester can reveal the values again and again, until the access ends."},
+     u"The requester can reveal the values any number of times until access ends."},
     {u"removes_keys", u"warning", u"This request removes keys from the secret."},
-    {u"undoes_a_change", u"warning", u"This request brings back earlier values of its keys."},
+    {u"undoes_a_change", u"warning", u"This request reverts the keys to their earlier values."},
     {u"deletes_secret", u"warning",
-     u"This request deletes the secret with all its keys. Applications can "
-     u"no longer read the secret. A delete revokes no value."},
+     u"This request deletes the secret and all its keys. Applications will no longer be able to "
+     u"read it. Deleting a secret does not revoke its values."},
     {u"restores_secret", u"warning",
-     u"This request restores a deleted secret. Applications can then read "
-     u"its values again."},
-    {u"weaker_rule", u"warning", u"The delete had a stricter workflow than this restore has."},
+     u"This request restores a deleted secret. Applications will be able to read its values "
+     u"again."},
+    {u"weaker_rule", u"warning",
+     u"The workflow for this restore is less strict than the one used for the deletion."},
     {u"other_version_deleted", u"danger",
-     u"The store has deleted another version than the one that was approved. Somebody has "
-     u"written the secret at the last moment."},
+     u"The secret was updated just before it was deleted, so the deleted version is not the one "
+     u"that was approved."},
     {u"ends_undo", u"warning",
-     u"A request has deleted a secret of this name. If this change creates the "
-     u"secret again, nobody can undo that delete. The secret's page and "
-     u"“sbctl show” say how to ask for an undo."},
+     u"An earlier request deleted a secret with this name. If this change recreates it, the "
+     u"deletion can no longer be undone. To find out how to request an undo, see the secret's page "
+     u"or run “sbctl show”."},
     {u"deleted_secret", u"danger",
-     u"A request has deleted this secret, so this read fails unless it is back. "
-     u"The secret's page and “sbctl show” say how to ask for an undo."},
+     u"An earlier request deleted this secret, so this read will fail unless the secret is "
+     u"restored or recreated. To find out how to request an undo, see the secret's page or run "
+     u"“sbctl show”."},
     {u"cannot_delete", u"danger", u"This secret cannot be deleted through Secret Broker."},
     {u"replaces_whole_secret", u"warning",
-     u"This request replaces the whole secret. None of its keys stays."},
-    {u"access_not_allowed", u"danger", u"The workflow does not allow access for this time."},
+     u"This request replaces the whole secret. None of its existing keys will be kept."},
+    {u"access_not_allowed", u"danger",
+     u"The requested duration is longer than the workflow allows."},
     {u"unseen_secret", u"danger",
-     u"No agent has seen this secret. Check its name, unless it is new."},
-    {u"similar_key", u"danger",
-     u"A new key looks like one that the secret has. Check its spelling."},
-    {u"absent_key", u"danger", u"The secret does not have one of the keys. Check its spelling."},
+     u"No agent has reported this secret. Unless it is new, check the name."},
+    {u"similar_key", u"danger", u"A new key looks similar to an existing one. Check the spelling."},
+    {u"absent_key", u"danger",
+     u"One of the keys does not exist in the secret. Check the spelling."},
     {u"malformed_json", u"danger",
      u"The secret looks like JSON but cannot be parsed, so its keys are unavailable. Fix it in the "
      u"store, or use the key “value” to read and replace the entire JSON document."},
     {u"binary_for_text", u"danger",
-     u"The new value is binary, and the secret is text. An agent will not "
-     u"write it. Check the file."},
+     u"The new value is binary but the secret is text, so the agent will not write it. Check the "
+     u"file."},
     {u"changed_outside", u"danger", u"This secret was changed outside Secret Broker."},
-    {u"values_missing", u"warning", u"Nobody can approve before all values are entered."},
+    {u"values_missing", u"warning",
+     u"This request cannot be approved until all values have been entered."},
     {u"value_from_link", u"warning",
-     u"A value came through a link. Anybody who had the link could have "
-     u"entered it, also the requester."},
+     u"A value was entered through a link. Anyone with the link could have entered it, including "
+     u"the requester."},
     {u"colleague_disabled", u"danger",
-     u"The account of a colleague who was asked for a value, or has entered one, is disabled. "
-     u"The requester can correct the request and ask somebody else."},
+     u"The account of a colleague who entered or was asked for a value has been disabled. The "
+     u"requester can correct the request and ask someone else."},
     {u"requester_has_access", u"warning",
-     u"The requester has an approved access to this secret, and can see "
-     u"the new values without another approval."},
+     u"The requester has been granted timed access to this secret and can see the new values "
+     u"without another approval."},
     {u"value_in_justification", u"danger",
      u"The reason contains one of the new values, so others can read it. Withdraw the "
      u"request, choose another value, and ask an administrator to redact the text."},
     {u"rules_changed", u"warning",
-     u"The policies have changed since this request. A new one would get other rules."},
-    {u"quorum_unreachable", u"danger", u"More approvals are missing than people can give."},
-    {u"no_workflow", u"danger", u"No policy matches, so nobody can approve this request."},
+     u"Policies have changed since this request was created. Different rules would apply to a new "
+     u"request."},
+    {u"quorum_unreachable", u"danger",
+     u"There are not enough eligible approvers left to approve this request."},
+    {u"no_workflow", u"danger", u"No policy matches, so no one can approve this request."},
     {u"not_in_lock", u"danger", u"The agent's lock file does not allow this request."},
     {u"justification_required", u"danger", u"A reason is required."},
 });

@@ -166,7 +166,7 @@ Result<CurlList> headerLines(const Headers &headers)
     append(lines, "Expect:");
     for (const auto &[name, value] : headers) {
         if (!isClean(name) || !isClean(value))
-            return failure(ErrorCode::InvalidValue, u"A header has a line break."_s);
+            return failure(ErrorCode::InvalidValue, u"A header contains a line break."_s);
         append(lines, name + ": " + value);
     }
     return lines;
@@ -176,7 +176,7 @@ core::Failure notPublic()
 {
     return failure(
         ErrorCode::InvalidValue,
-        u"The address of this host is not public. Add its network to SB_OUTBOUND_ALLOW."_s);
+        u"This host does not have a public address. Add its network to SB_OUTBOUND_ALLOW."_s);
 }
 
 bool hasUnknownIssuer(CURL *curl)
@@ -194,16 +194,16 @@ QString tunnelFault(CURL *curl, const QString &host, const ProxyRoute &route, co
     long status = 0;
     curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
     if (status == 401 || status == 407)
-        return u"The proxy rejects the login. Check the user and password in SB_OUTBOUND_PROXY. "
-               "Only Basic authentication works, not NTLM or Kerberos"_s;
+        return u"The proxy rejected the login. Check the username and password in "
+               u"SB_OUTBOUND_PROXY. Only Basic authentication is supported, not NTLM or Kerberos"_s;
     if (status < 300)
-        return u"Through the proxy of SB_OUTBOUND_PROXY: "_s + reason;
+        return u"Via the proxy in SB_OUTBOUND_PROXY: "_s + reason;
     const QString advice =
         route.hidesName
             ? u"If the proxy allows hosts by name, add %1 to SB_OUTBOUND_PROXY_NAMES. Otherwise, "
-              "allow the address there, or add the host to SB_OUTBOUND_NO_PROXY"_s.arg(host)
-            : u"Allow the host there, or add it to SB_OUTBOUND_NO_PROXY"_s;
-    return u"The proxy of SB_OUTBOUND_PROXY opens no tunnel to %1 (status %2). %3"_s.arg(
+              u"allow the address on the proxy, or add the host to SB_OUTBOUND_NO_PROXY"_s.arg(host)
+            : u"Allow the host on the proxy, or add it to SB_OUTBOUND_NO_PROXY"_s;
+    return u"The proxy in SB_OUTBOUND_PROXY did not open a tunnel to %1 (status %2). %3"_s.arg(
         route.target, QString::number(status), advice);
 }
 
@@ -216,8 +216,9 @@ core::Failure errorTextOf(CURL *curl, const Exchange &exchange, const ProxyRoute
         return failure(ErrorCode::PayloadTooLarge, u"The response is too large."_s);
     const HttpsRequest &request = exchange.request;
     if (!request.caSetting.isEmpty() && hasUnknownIssuer(curl))
-        reason = u"The certificate of %1 is not trusted. Provide the certificate of its issuer "
-                 "with %2"_s.arg(request.url.host(), request.caSetting);
+        reason =
+            u"The certificate for %1 is not trusted. Provide its issuer's certificate in %2"_s.arg(
+                request.url.host(), request.caSetting);
     return failure(ErrorCode::Unavailable,
                    exchange.isTunnel ? tunnelFault(curl, request.url.host(), route, reason)
                                      : reason);
@@ -239,7 +240,7 @@ Result<void> checkHttpsUrl(const QUrl &url)
     if (!url.isValid() || url.scheme() != "https"_L1 || url.host().isEmpty())
         return failure(ErrorCode::InvalidValue, u"must be an https URL"_s);
     if (!url.userInfo().isEmpty())
-        return failure(ErrorCode::InvalidValue, u"must not contain a user or a password"_s);
+        return failure(ErrorCode::InvalidValue, u"must not contain a username or password"_s);
     return {};
 }
 

@@ -62,8 +62,8 @@ HostList exceptionsFrom(process::SettingSource &settings)
     HostList list;
     for (const QString &entry : hostsOfSetting(settings, name)) {
         if (!addHost(list, entry))
-            settings.addProblem(name, u"must be names, addresses or networks without a port, such "
-                                      "as example.org,10.0.0.0/8, not "_s +
+            settings.addProblem(name, u"must be a list of host names, addresses or networks "
+                                      u"without ports, such as example.org,10.0.0.0/8, not "_s +
                                           core::quoted(entry));
     }
     return list;
@@ -80,8 +80,8 @@ HostList proxyNamesFrom(process::SettingSource &settings)
         if (addHost(one, entry) && one.networks.empty() && !one.names.contains("*"_L1))
             list.names += one.names;
         else
-            settings.addProblem(name, u"must be names of hosts or domains without a port, such as "
-                                      "hooks.slack.com,example.org, not "_s +
+            settings.addProblem(name, u"must be a list of host or domain names without ports, such "
+                                      u"as hooks.slack.com,example.org, not "_s +
                                           core::quoted(entry));
     }
     return list;
@@ -138,10 +138,9 @@ std::shared_ptr<const Proxy> readProxy(process::SettingSource &settings)
     const QUrl url(text.contains("://"_L1) ? text : u"http://"_s + text, QUrl::StrictMode);
     if (!url.isValid() || url.scheme() != "http"_L1 || url.host().isEmpty() ||
         url.path().size() > 1 || url.hasQuery() || url.hasFragment()) {
-        settings.addProblem(name,
-                            u"must have the form http://HOST:PORT or "
-                            "http://USER:PASSWORD@HOST:PORT. Percent-encode user and password, "
-                            "such as %40 for @"_s);
+        settings.addProblem(
+            name, u"must be in the form http://HOST:PORT or http://USER:PASSWORD@HOST:PORT. "
+                  u"Percent-encode the username and password (for example, %40 for @)"_s);
         return nullptr;
     }
     proxy->host = url.host(QUrl::FullyEncoded);

@@ -53,7 +53,7 @@ QByteArray lineOf(LogLevel level, QStringView category, QStringView message,
 QByteArray gapLine(std::uint64_t missing)
 {
     const QString text =
-        u"%1 log lines are missing here, because they could not be written to standard error."_s
+        u"%1 log lines were dropped here because they could not be written to standard error."_s
             .arg(missing);
     return lineOf(LogLevel::Warning, u"sb.log", text, {});
 }

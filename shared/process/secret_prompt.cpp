@@ -53,15 +53,14 @@ Result<SecretBytes> readLine(int terminal, const QString &otherWay)
     if (!line)
         return line;
     if (line->size() > maxLineLength)
-        return failure(
-            ErrorCode::PayloadTooLarge,
-            u"The line is too long: a terminal passes on %1 bytes. Use %2."_s.arg(maxLineLength)
-                .arg(otherWay));
+        return failure(ErrorCode::PayloadTooLarge,
+                       u"The line is too long: terminal input is limited to %1 bytes. Use %2."_s
+                           .arg(maxLineLength)
+                           .arg(otherWay));
     if (hasMoreLines(terminal))
         return failure(
             ErrorCode::PayloadTooLarge,
-            u"More than one line was entered. Use %1 for a value with several lines."_s.arg(
-                otherWay));
+            u"More than one line was entered. Use %1 for multiline values."_s.arg(otherWay));
     return line;
 }
 
@@ -72,13 +71,13 @@ Result<SecretBytes> promptSecret(const QString &question, const QString &otherWa
     const int terminal = openTerminal();
     if (terminal < 0)
         return failure(ErrorCode::Unavailable,
-                       u"There is no terminal to ask at. Use %1."_s.arg(otherWay));
+                       u"Cannot prompt without a terminal. Use %1."_s.arg(otherWay));
     auto typedAnswer = [&]() -> Result<SecretBytes> {
         const TerminalModes quiet(terminal, TerminalModes::Input::HiddenLines);
         if (!quiet.isSet())
-            return terminalFailure(u"Cannot hide what is typed at the terminal"_s);
+            return terminalFailure(u"Cannot hide terminal input"_s);
         if (!writeToTerminal(terminal, question.toUtf8() + ": "))
-            return terminalFailure(u"Cannot ask at the terminal"_s);
+            return terminalFailure(u"Cannot write the prompt to the terminal"_s);
         return readLine(terminal, otherWay);
     }();
     (void)writeToTerminal(terminal, "\n");
@@ -90,7 +89,7 @@ Result<SecretBytes> promptTwice(const QString &question, const QString &otherWay
 {
     constexpr int maxAttempts = 3;
     for (int attempt = 0; attempt < maxAttempts; ++attempt) {
-        const QString slip = attempt > 0 ? u"The two entries differ. Try again.\n"_s : QString();
+        const QString slip = attempt > 0 ? u"The entries do not match. Try again.\n"_s : QString();
         auto first = promptSecret(slip + question, otherWay);
         if (!first || first->isEmpty())
             return first;
@@ -100,7 +99,7 @@ Result<SecretBytes> promptTwice(const QString &question, const QString &otherWay
         if (again->equals(*first))
             return first;
     }
-    return failure(ErrorCode::InvalidValue, u"The two entries differ."_s);
+    return failure(ErrorCode::InvalidValue, u"The entries do not match."_s);
 }
 
 } // namespace sb::process

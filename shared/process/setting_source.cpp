@@ -87,7 +87,7 @@ int SettingSource::number(const QString &name, int fallback, int least, int most
     bool isNumber = false;
     const int number = value->toInt(&isNumber);
     if (!isNumber || number < least || number > most) {
-        addProblem(name, u"must be a whole number from %1 to %2"_s.arg(least).arg(most));
+        addProblem(name, u"must be a whole number between %1 and %2"_s.arg(least).arg(most));
         return fallback;
     }
     return number;
@@ -103,7 +103,7 @@ std::chrono::milliseconds SettingSource::duration(const QString &name,
         return fallback;
     const auto duration = core::durationFromText(*value);
     if (!duration || *duration < least || *duration > most) {
-        addProblem(name, u"must be a duration such as 1h30m, 15s or 500ms, from %1 to %2"_s.arg(
+        addProblem(name, u"must be a duration between %1 and %2, such as 1h30m, 15s or 500ms"_s.arg(
                              durationWords(least), durationWords(most)));
         return fallback;
     }
@@ -145,12 +145,12 @@ QByteArray SettingSource::certificates(const QString &name)
         return {};
     QFile file(*path);
     if (!file.open(QIODevice::ReadOnly)) {
-        addProblem(name, u"names a file that cannot be read: "_s + file.errorString());
+        addProblem(name, u"points to a file that cannot be read: "_s + file.errorString());
         return {};
     }
     QByteArray pem = viewOf(codec::plainBytes(file.readAll())).toByteArray();
     if (!pem.contains("-----BEGIN CERTIFICATE-----"))
-        addProblem(name, u"must name a file with a PEM certificate"_s);
+        addProblem(name, u"must point to a file containing a PEM certificate"_s);
     return pem;
 }
 
@@ -189,7 +189,7 @@ core::SecretBytes SettingSource::secretFromFile(const QString &name, const QStri
         return {};
     }
     if (content->size() > largestSecretFile) {
-        addProblem(fileVariable, u"must name a file of at most 64 KiB"_s);
+        addProblem(fileVariable, u"must point to a file no larger than 64 KiB"_s);
         return {};
     }
     std::string_view earlier = content->view();
@@ -197,7 +197,7 @@ core::SecretBytes SettingSource::secretFromFile(const QString &name, const QStri
         earlier.remove_suffix(1);
     core::SecretBytes secret = plainSecret(name, *content, earlier);
     if (secret.isEmpty())
-        addProblem(fileVariable, u"must not name an empty file"_s);
+        addProblem(fileVariable, u"must not point to an empty file"_s);
     return secret;
 }
 
@@ -244,7 +244,7 @@ QStringList SettingSource::unknownNameWarnings() const
     QStringList warnings;
     for (const QString &name : m_environment.keys()) {
         if (name.startsWith("SB_"_L1) && !m_known.contains(name) && !ofSbctl.contains(name))
-            warnings.append(name + u" is not a setting of this program and is ignored."_s);
+            warnings.append(name + u" is not a recognized setting and will be ignored."_s);
     }
     return warnings;
 }

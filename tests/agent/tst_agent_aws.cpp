@@ -30,7 +30,7 @@ private:
 
     static bool advisesWholeValue(const QString &text)
     {
-        return text.contains("--whole-value"_L1) && text.contains("removes the other keys"_L1);
+        return text.contains("--whole-value"_L1) && text.contains("remove its other keys"_L1);
     }
 
     JobEnd undoWhole(const QString &name, const JobEnd &change)
@@ -77,11 +77,13 @@ private Q_SLOTS:
         const QUuid job =
             fixture.plane.addPatch(u"aws-sm"_s, u"waits"_s, {{.key = u"K"_s, .value = "new"}});
         fixture.start();
-        QTRY_VERIFY(fixture.agent->output().contains("no AWS credentials: the profile shop"));
+        QTRY_VERIFY(
+            fixture.agent->output().contains("No AWS credentials available: the profile shop"));
         QVERIFY(QFile::remove(file) &&
                 sb::core::writePrivateFile(file, QByteArray("[shop]\n" + keys)));
         QCOMPARE(fixture.endOf(job).status, u"succeeded"_s);
-        QTRY_VERIFY(fixture.agent->output().contains("credentials come from the profile shop"));
+        QTRY_VERIFY(
+            fixture.agent->output().contains("Using AWS credentials from the profile shop"));
     }
 
     void aFileIsNotPutBesideTheOldOne_data()

@@ -249,7 +249,7 @@ private Q_SLOTS:
         QCOMPARE(end.status, u"succeeded"_s);
         QCOMPARE(end.versionAfter, versions[own]);
         QCOMPARE(end.versionBefore, versions[own - 1]);
-        QCOMPARE(end.note.contains("Its value is lost"_L1), own > 1);
+        QCOMPARE(end.note.contains("That value was overwritten"_L1), own > 1);
         QCOMPARE(m_vault->count("set"), 0);
     }
 
@@ -337,7 +337,8 @@ private Q_SLOTS:
                     .error.contains("cannot be removed"_L1));
 
         const JobEnd change = patch(u"db"_s, u"value"_s, "new");
-        QCOMPARE(change.error + change.note, u"The replaced version is disabled, and stays so."_s);
+        QCOMPARE(change.error + change.note,
+                 u"The replaced version is disabled and will remain disabled."_s);
         QCOMPARE(change.versionBefore, leaked);
         QCOMPARE(change.secretBefore, (QJsonObject{{u"exists"_s, true}, {u"version"_s, leaked}}));
         QCOMPARE(m_vault->content(u"db"_s), "new"_ba);

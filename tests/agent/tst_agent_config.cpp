@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(reading.problems, QStringList());
         QCOMPARE(
             reading.warnings,
-            QStringList{u"SB_VAULT_KV_PREFX is not a setting of this program and is ignored."_s});
+            QStringList{u"SB_VAULT_KV_PREFX is not a recognized setting and will be ignored."_s});
     }
 
     void explicitSettingsAreUsed()
@@ -199,8 +199,9 @@ private Q_SLOTS:
         };
         row("tab", "\t- cluster_name: us\n", u"tab"_s);
         row("no value", "    SB_VAULT_NAMESPACE:\n",
-            u"line 6: “SB_VAULT_NAMESPACE” needs a text"_s);
-        row("no name", "  - SB_FILE_ROOT: /srv\n", u"line 6: This store needs a cluster_name"_s);
+            u"line 6: “SB_VAULT_NAMESPACE” must be a string"_s);
+        row("no name", "  - SB_FILE_ROOT: /srv\n",
+            u"line 6: This store is missing a cluster_name"_s);
         QTest::newRow("Markdown") << QByteArray("```yaml\n" + firstStore + "```\n")
                                   << u"Markdown"_s;
     }
@@ -225,15 +226,15 @@ private Q_SLOTS:
         };
         const QByteArray other = "stores:\n  - {cluster_name: us, SB_FILE_ROOT: /}\n";
         row("forgotten dash", "    cluster_name: us\n", u"us"_s,
-            u"line 6: “cluster_name” is here twice. The one in line 3 is ignored. The store “eu” "
-            "is not served. Begin each store with a dash."_s);
+            u"line 6: “cluster_name” appears twice. The one on line 3 is ignored. The store “eu” "
+            u"will not be served. Start each store entry with a dash."_s);
         row("two lists", other, u"eu"_s,
-            u"line 6: “stores” is here twice. The one in line 6 is ignored. The store “us” is not "
-            "served."_s);
+            u"line 6: “stores” appears twice. The one on line 6 is ignored. The store “us” will "
+            u"not be served."_s);
         row("two documents", "---\n" + other, u"eu"_s, u"line 6: A second document"_s);
-        row("tag", "    SB_VAULT_NAMESPACE: !Ref a\n", u"eu"_s, u"line 6: A word that begins"_s);
+        row("tag", "    SB_VAULT_NAMESPACE: !Ref a\n", u"eu"_s, u"line 6: A word that starts"_s);
         row("no-break space", "\u00a0\u00a0- cluster_name: us\n", u"eu"_s,
-            u"line 6: A key begins with a no-break space"_s);
+            u"line 6: A key starts with a non-breaking space"_s);
     }
 
     void aFileThatOlderAgentsTookGivesAWarning()
@@ -264,8 +265,8 @@ private Q_SLOTS:
                                .toUtf8());
         QCOMPARE(reading.problems, QStringList());
         QCOMPARE(reading.warnings,
-                 QStringList{u"The kubeconfig %1, line 5: “current-context” is here twice. The one "
-                             "in line 5 is ignored."_s.arg(file.fileName())});
+                 QStringList{u"The kubeconfig %1, line 5: “current-context” appears twice. The one "
+                             u"on line 5 is ignored."_s.arg(file.fileName())});
     }
 
     void storesShareSettingsByAMerge()
@@ -276,10 +277,9 @@ private Q_SLOTS:
         QCOMPARE(reading.config.more.size(), 2U);
         QCOMPARE(reading.config.more.back().clusterName, u"007"_s);
         QCOMPARE(reading.config.more.back().vault.address, QUrl(u"https://vault.example"_s));
-        QCOMPARE(
-            reading.warnings,
-            QStringList{
-                u"SB_STORES_FILE, line 8: “SB_VAULT_KV_MOUNT” is outside the list “stores”, so it belongs to no store."_s});
+        QCOMPARE(reading.warnings,
+                 QStringList{u"SB_STORES_FILE, line 8: “SB_VAULT_KV_MOUNT” is outside the “stores” "
+                             u"list, so it does not apply to any store."_s});
     }
 
     void filesMayBeSavedAnywhere_data()

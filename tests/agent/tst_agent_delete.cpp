@@ -368,7 +368,7 @@ private Q_SLOTS:
         VERIFY_SUCCESS(scene.endOf(scene.addDelete()));
         scene.createAgain(second);
         const JobEnd taken = scene.endOf(scene.addRestore());
-        QVERIFY(failsWith(taken, u"Another secret has this name"_s) && taken.wroteNothing);
+        QVERIFY(failsWith(taken, u"A different secret now has this name"_s) && taken.wroteNothing);
         QCOMPARE(scene.live(), second);
 
         // A file's own renamed copy is still there.
@@ -377,7 +377,7 @@ private Q_SLOTS:
             QVERIFY(failsWith(scene.endOf(scene.addRestore()), u"is not the one"_s));
         scene.destroy();
         const JobEnd lost = scene.endOf(scene.addRestore());
-        QVERIFY(failsWith(lost, u"no longer keeps"_s) && lost.wroteNothing);
+        QVERIFY(failsWith(lost, u"is no longer available"_s) && lost.wroteNothing);
         QCOMPARE(scene.live(), "");
     }
 
@@ -389,7 +389,7 @@ private Q_SLOTS:
         Scene scene(type);
         const JobEnd end = scene.endOf(scene.addRestore());
         VERIFY_SUCCESS(end);
-        QVERIFY(end.note.contains(u"changed nothing"));
+        QVERIFY(end.note.contains(u"made no changes"));
         QCOMPARE(end.secretBefore, end.secret);
         QCOMPARE(scene.fixture.plane.count("/write"), 0);
     }
@@ -399,11 +399,12 @@ private Q_SLOTS:
         QTest::addColumn<QString>("type");
         QTest::addColumn<QString>("toDelete");
         QTest::addColumn<QString>("toRestore");
-        QTest::newRow("vault") << u"vault"_s << u"“update” on the path “kv/delete/old”"_s
-                               << u"“update” on the path “kv/undelete/old”"_s;
+        QTest::newRow("vault") << u"vault"_s << u"“update” capability on path “kv/delete/old”"_s
+                               << u"“update” capability on path “kv/undelete/old”"_s;
         QTest::newRow("aws-sm") << u"aws-sm"_s << u"secretsmanager:DeleteSecret"_s
                                 << u"secretsmanager:RestoreSecret"_s;
-        QTest::newRow("azure-kv") << u"azure-kv"_s << u"right to delete"_s << u"right to recover"_s;
+        QTest::newRow("azure-kv") << u"azure-kv"_s << u"permission to delete"_s
+                                  << u"permission to recover"_s;
     }
 
     void aMissingRightIsNamed()
@@ -454,7 +455,7 @@ private Q_SLOTS:
         Scene scene(type);
         scene.once([&] { return scene.put(second).isEmpty() ? Fault::None : Fault::CutBefore; });
         const JobEnd end = scene.endOf(scene.addDelete());
-        QVERIFY(failsWith(end, u"left that secret alone"_s) && !end.wroteNothing);
+        QVERIFY(failsWith(end, u"left that secret untouched"_s) && !end.wroteNothing);
         QCOMPARE(scene.live(), second);
     }
 
@@ -516,8 +517,8 @@ private Q_SLOTS:
         const QUuid restore = scene.addRestore();
         scene.fixture.plane.setRecord(restore, {{u"version"_s, scene.version}});
         const JobEnd end = scene.endOf(job);
-        QVERIFY(failsWith(end, u"left that secret alone"_s) && !end.wroteNothing);
-        QVERIFY(failsWith(scene.endOf(restore), u"Another secret has this name"_s));
+        QVERIFY(failsWith(end, u"left that secret untouched"_s) && !end.wroteNothing);
+        QVERIFY(failsWith(scene.endOf(restore), u"A different secret now has this name"_s));
         QCOMPARE(scene.live(), second);
     }
 
@@ -532,7 +533,7 @@ private Q_SLOTS:
         scene.put(second);
         scene.removeOutside();
         const JobEnd end = scene.endOf(job);
-        QVERIFY(failsWith(end, u"Somebody else may have deleted"_s) && !end.wroteNothing);
+        QVERIFY(failsWith(end, u"Someone else may have deleted"_s) && !end.wroteNothing);
     }
 
     void nothingIsDeletedWithoutTheServersConsent_data() { addTypes(); }
@@ -559,10 +560,13 @@ private Q_SLOTS:
                                 {u"request_id"_s, scene.deleteRequest}};
         scene.destroy();
         QCOMPARE(scene.put(second), u"1"_s);
-        QVERIFY(failsWith(scene.endOf(scene.add(u"delete"_s, named)), u"from another time"_s));
-        QVERIFY(failsWith(scene.endOf(scene.add(u"restore"_s, named)), u"from another time"_s));
+        QVERIFY(failsWith(scene.endOf(scene.add(u"delete"_s, named)),
+                          u"written at a different time"_s));
+        QVERIFY(failsWith(scene.endOf(scene.add(u"restore"_s, named)),
+                          u"written at a different time"_s));
         scene.removeOutside();
-        QVERIFY(failsWith(scene.endOf(scene.add(u"restore"_s, named)), u"from another time"_s));
+        QVERIFY(failsWith(scene.endOf(scene.add(u"restore"_s, named)),
+                          u"written at a different time"_s));
         QCOMPARE(scene.changes.load(), 0);
     }
 
@@ -627,7 +631,8 @@ private Q_SLOTS:
             fixture.plane.addJob(u"patch"_s, {{u"target_provider_type"_s, u"gcp-sm"_s},
                                               {u"target_secret_ref"_s, name},
                                               {u"delete"_s, QJsonObject{{u"version"_s, u"1"_s}}}}));
-        QVERIFY(failsWith(end, u"cannot bring a deleted secret back"_s) && end.wroteNothing);
+        QVERIFY(failsWith(end, u"this type of store because they cannot be restored"_s) &&
+                end.wroteNothing);
         QCOMPARE(google.content(name), first);
     }
 

@@ -281,7 +281,7 @@ private Q_SLOTS:
         QTest::newRow("no type") << QJsonObject{} << u"target_provider_type"_s;
         QTest::newRow("a type it does not serve")
             << QJsonObject{{u"target_provider_type"_s, u"aws-sm"_s}}
-            << u"does not serve the provider type aws-sm"_s;
+            << u"does not serve stores of type aws-sm"_s;
         QTest::newRow("scope is an object")
             << QJsonObject{{u"target_provider_type"_s, u"file"_s}, {u"scope"_s, QJsonObject{}}}
             << u"scope must be a string"_s;
@@ -292,11 +292,11 @@ private Q_SLOTS:
         QTest::newRow("configuration that it does not know")
             << QJsonObject{{u"target_provider_type"_s, u"vault"_s},
                            {u"target_provider_config"_s, QJsonObject{{u"address"_s, u"x"_s}}}}
-            << u"has only kvMount and kvPrefix"_s;
+            << u"only supports kvMount and kvPrefix"_s;
         QTest::newRow("mount that leaves its place")
             << QJsonObject{{u"target_provider_type"_s, u"vault"_s},
                            {u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, u"../sys"_s}}}}
-            << u"must not have “.”"_s;
+            << u"must not contain “.”"_s;
     }
 
     void whatCannotBeDoneFails()

@@ -321,7 +321,7 @@ private Q_SLOTS:
         QVERIFY(read(u"value"_s).contains("is disabled"_L1));
         const JobEnd end = patch(m_db, u"value"_s, "new");
         QCOMPARE(outcomeOf(end), u"succeeded 1>2"_s);
-        QCOMPARE(end.note, u"The replaced version is disabled, and stays so."_s);
+        QCOMPARE(end.note, u"The replaced version is disabled and will remain disabled."_s);
         QCOMPARE(m_google->content(m_db), "new"_ba);
     }
 
@@ -373,7 +373,7 @@ private Q_SLOTS:
         });
         const JobEnd end = patchDb();
         QCOMPARE(outcomeOf(end), u"succeeded 1>2"_s);
-        QVERIFY2(end.note.endsWith("replaced version. Google limits the rate of calls."_L1),
+        QVERIFY2(end.note.endsWith("replaced version. Google rate limit exceeded."_L1),
                  qPrintable(end.note));
     }
 
@@ -401,7 +401,7 @@ private Q_SLOTS:
         QVERIFY(undo(change).error.contains("no longer"_L1));
         m_google->put(m_db, m_new);
         m_google->setCreated(m_db, 2, QDateTime::currentDateTimeUtc().addSecs(3600));
-        QVERIFY(undo(change).error.contains("created again"_L1));
+        QVERIFY(undo(change).error.contains("was recreated"_L1));
         QCOMPARE(m_google->count("versions.add"), 1);
     }
 
@@ -424,7 +424,8 @@ private Q_SLOTS:
         const JobEnd change = patchDb();
         QCOMPARE(timesOf(change.secretBefore), first);
         QCOMPARE(timesOf(change.secret), timesOf(listed()));
-        QVERIFY2(change.note.contains(u"Google deletes this secret"_s) && change.note.contains(end),
+        QVERIFY2(change.note.contains(u"Google will delete this secret"_s) &&
+                     change.note.contains(end),
                  qPrintable(change.note));
 
         before("versions.get",

@@ -63,10 +63,10 @@ private Q_SLOTS:
         QCOMPARE(claim.header("prefer"), "wait=12"_ba);
         const ScriptedRequest complete = requestTo(*m_fixture, "/complete");
         QVERIFY(!complete.header("x-claim-id").isEmpty());
-        QVERIFY2(complete.body.startsWith(
-                     R"({"status":"succeeded","note":"Added, because the secret had )"
-                     R"(no such key: “B”.","version_before":")"),
-                 complete.body.constData());
+        QVERIFY2(
+            complete.body.startsWith(
+                R"({"status":"succeeded","note":"Added as new keys: “B”.","version_before":")"),
+            complete.body.constData());
         QTRY_VERIFY(
             m_fixture->agent->probe(u"/metrics"_s)
                 .second.contains(R"(sb_agent_jobs_total{outcome="succeeded",type="patch"} 1)"));
@@ -84,7 +84,7 @@ private Q_SLOTS:
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"succeeded"_s);
-        QCOMPARE(end.note, u"Skipped because of their names: “” (a key must not be empty)"_s);
+        QCOMPARE(end.note, u"Skipped keys with unsupported names: “” (a key must not be empty)"_s);
         const std::map<QString, QByteArray> expected{{u"A"_s, "1"}, {u"B"_s, "2"}};
         QCOMPARE(m_fixture->plane.postedFor(job), expected);
     }
@@ -98,11 +98,11 @@ private Q_SLOTS:
         const QUuid named = m_fixture->plane.addRead(u"file"_s, u"app"_s, {u"A"_s, u"BIG"_s});
         const QUuid only = m_fixture->plane.addRead(u"file"_s, u"only"_s, {});
         m_fixture->start();
-        QCOMPARE(m_fixture->endOf(all).note, u"Skipped because they have more than 1 MiB: “BIG”"_s);
+        QCOMPARE(m_fixture->endOf(all).note, u"Skipped values larger than 1 MiB: “BIG”"_s);
         QCOMPARE(m_fixture->plane.postedFor(all).size(), std::size_t(1));
         for (const QUuid &job : {named, only}) {
             QCOMPARE(m_fixture->endOf(job).error,
-                     u"A request cannot read a value of more than 1 MiB: “BIG”"_s);
+                     u"Requests cannot read values larger than 1 MiB: “BIG”"_s);
             QVERIFY(m_fixture->plane.postedFor(job).empty());
         }
     }
@@ -202,12 +202,12 @@ private Q_SLOTS:
                                                          .nonce = QByteArray(12, 'n'),
                                                          .ephemeralPublicKey = QByteArray(32, 'e')};
             }),
-            u"cannot be decrypted"_s);
+            u"Could not decrypt the value"_s);
         row("bytes that are no text", bundle, u"app"_s,
             with([](ScriptedWrap &wrap) { wrap.value = "canary-4f1d\xff"; }), u"“K”"_s);
         row("a target that is a list", "[1]", u"app"_s, good, u"not a JSON object"_s);
         row("a target that is no JSON", "K=canary-4f1d", u"app"_s, good, u"not a JSON object"_s);
-        row("a target outside", bundle, u"../app"_s, good, u"must not have “.”"_s);
+        row("a target outside", bundle, u"../app"_s, good, u"must not contain “.”"_s);
     }
 
     void aPatchIsRefused()
@@ -285,10 +285,10 @@ private Q_SLOTS:
         const QJsonObject file{{u"target_provider_type"_s, u"file"_s},
                                {u"target_secret_ref"_s, u"app"_s}};
         QTest::newRow("a discovery of a provider it has not")
-            << u"discover"_s << vault << u"does not serve the provider type vault"_s;
-        QTest::newRow("a type of later") << u"rotate"_s << file << u"of the type rotate"_s;
+            << u"discover"_s << vault << u"does not serve stores of type vault"_s;
+        QTest::newRow("a type of later") << u"rotate"_s << file << u"jobs of type rotate"_s;
         QTest::newRow("a provider it has not")
-            << u"read"_s << vault << u"does not serve the provider type vault"_s;
+            << u"read"_s << vault << u"does not serve stores of type vault"_s;
         QTest::newRow("a patch of nothing") << u"patch"_s << file << u"it has no values"_s;
         QTest::newRow("an empty payload")
             << u"patch"_s << QJsonObject() << u"The job is not valid"_s;

@@ -76,7 +76,7 @@ private Q_SLOTS:
         m_cluster->put(app, {{u"other"_s, bytes}});
         const JobEnd end = endOfPatch(bytes);
         QCOMPARE(end.status, u"succeeded"_s);
-        QCOMPARE(end.note, u"Added, because the secret had no such key: “K”."_s);
+        QCOMPARE(end.note, u"Added as new keys: “K”."_s);
         QCOMPARE(m_cluster->values(app),
                  (QMap<QString, QByteArray>{{u"K"_s, bytes}, {u"other"_s, bytes}}));
         const QUuid read = m_fixture->plane.addRead(u"kubernetes"_s, app, {u"K"_s});

@@ -109,7 +109,8 @@ private Q_SLOTS:
     {
         AgentProcess agent({}, {u"--insecure-transport"_s, u"--log-level"_s, u"info"_s});
         QCOMPARE(agent.exitCode(), 2);
-        QVERIFY(agent.output().contains("--insecure-transport needs a value. A switch takes true"));
+        QVERIFY(agent.output().contains(
+            "The --insecure-transport flag requires a value. Boolean flags take true"));
     }
 
     void aFlagWinsOverItsVariable()

@@ -219,7 +219,7 @@ private Q_SLOTS:
         const JobEnd added = m_stores->patch(type, u"C"_s);
         QCOMPARE(added.secretBefore, first);
         QCOMPARE(added.secret, m_stores->writtenState(type, {u"A"_s, u"B"_s, u"C"_s}));
-        QCOMPARE(added.note, u"Added, because the secret had no such key: “C”."_s);
+        QCOMPARE(added.note, u"Added as new keys: “C”."_s);
         const QJsonObject second = m_stores->listedState(type, {u"A"_s, u"B"_s, u"C"_s});
         const JobEnd repeated = m_stores->patch(type, u"C"_s);
         QCOMPARE(repeated.secretBefore, second);
@@ -395,11 +395,11 @@ private Q_SLOTS:
         QTest::newRow("forbidden")
             << 403 << R"({"errors":["permission denied"]})"_ba << u"capability"_s;
         QTest::newRow("mount gone")
-            << 404 << R"({"errors":["no handler for route"]})"_ba << u"does not have this mount"_s;
+            << 404 << R"({"errors":["no handler for route"]})"_ba << u"This mount does not exist"_s;
         QTest::newRow("namespace gone")
             << 404 << R"({"errors":["namespace not found"]})"_ba << u"404"_s;
         QTest::newRow("only its proxy is left")
-            << 404 << "default backend - 404"_ba << u"does not answer like Vault"_s;
+            << 404 << "default backend - 404"_ba << u"does not appear to come from Vault"_s;
     }
 
     void anInconclusiveVaultResponseFailsTheInspection()

@@ -90,7 +90,7 @@ private Q_SLOTS:
         m_vault.put("kv/data/noted", R"({"K":"v"})");
         const JobEnd end = remove(u"vault"_s, u"noted"_s, {u"k"_s});
         QCOMPARE(end.status, u"succeeded"_s);
-        QCOMPARE(end.note, u"Not removed, because the secret has no such key: “k”."_s);
+        QCOMPARE(end.note, u"Not removed (not found in the secret): “k”."_s);
         QCOMPARE(m_vault.version("kv/data/noted"), 1);
     }
 
@@ -131,7 +131,7 @@ private Q_SLOTS:
 
         m_vault.put(path, R"({"N":"newer","other":"2"})");
         const JobEnd second = undo(u"vault"_s, u"back"_s, u"1"_s, u"2"_s);
-        QVERIFY2(second.note.contains("it had version 4, not 2"_L1), qPrintable(second.note));
+        QVERIFY2(second.note.contains("it was at version 4, not 2"_L1), qPrintable(second.note));
         QCOMPARE(m_vault.content(path), R"({"N":1.50,"other":"2","GONE":{"a":null}})"_ba);
 
         QCOMPARE(undo(u"vault"_s, u"back"_s, u"0"_s, u"1"_s).status, u"succeeded"_s);
@@ -148,7 +148,7 @@ private Q_SLOTS:
         m_vault.put(path, R"({"N":"new","ADDED":"x"})");
         m_vault.put(path, R"({"N":"by hand","ADDED":"x"})");
         const JobEnd refused = back();
-        expectRefusal(refused, "“N”. Nobody was warned");
+        expectRefusal(refused, "“N”. The request did not warn");
         QVERIFY(refused.error.startsWith("The undo would overwrite newer values"_L1));
         QCOMPARE(m_vault.version(path), 3);
         // Neither another key counts, nor one that is already set back.
@@ -162,7 +162,7 @@ private Q_SLOTS:
         m_vault.put("kv/data/again", R"({"N":"first"})");
         m_vault.put("kv/data/again", R"({"N":"second"})");
         const JobEnd end = undo(u"vault"_s, u"again"_s, u"1"_s, u"2"_s, u"2026-05-30T10:11:02Z"_s);
-        QVERIFY2(end.note.contains("was created again"_L1), qPrintable(end.note + end.error));
+        QVERIFY2(end.note.contains("was recreated"_L1), qPrintable(end.note + end.error));
     }
 
     void anUndoInAwsReadsTheVersionById()
@@ -172,8 +172,8 @@ private Q_SLOTS:
         const QString before = m_aws.versionWith(name, u"AWSCURRENT"_s);
         m_aws.put(name, R"({"N":"new","ADDED":"x"})");
         const QString after = m_aws.versionWith(name, u"AWSCURRENT"_s);
-        expectRefusal(undo(u"aws-sm"_s, name, QString(32, u'0'), after), "no longer keeps");
-        expectRefusal(undo(u"aws-sm"_s, name, {}, QString(32, u'0')), "no longer keeps");
+        expectRefusal(undo(u"aws-sm"_s, name, QString(32, u'0'), after), "is no longer available");
+        expectRefusal(undo(u"aws-sm"_s, name, {}, QString(32, u'0')), "is no longer available");
         const JobEnd end = undo(u"aws-sm"_s, name, before, after);
         QCOMPARE(end.status + end.error + end.note, u"succeeded"_s);
         QCOMPARE(m_aws.content(name), R"({"N":"old"})"_ba);
@@ -193,7 +193,7 @@ private Q_SLOTS:
         m_fixture.plane.setRecord(job, {{u"version"_s, u"1"_s}});
         m_fixture.start();
         const JobEnd end = m_fixture.endOf(job);
-        QVERIFY2(end.error.contains(u"may have written the undo already"_s), qPrintable(end.error));
+        QVERIFY2(end.error.contains(u"may already have applied the undo"_s), qPrintable(end.error));
         QVERIFY(!end.wroteNothing);
         QCOMPARE(m_vault.version("kv/data/pushed"), 2);
     }
@@ -205,17 +205,17 @@ private Q_SLOTS:
         const auto back = [&](const QString &version) {
             return undo(u"vault"_s, u"lost"_s, version, u"2"_s);
         };
-        expectRefusal(back(u"7"_s), "no longer keeps version 7");
-        expectRefusal(back(u"1&x"_s), "not one of Vault");
-        expectRefusal(back({}), "not one of Vault");
+        expectRefusal(back(u"7"_s), "Version 7 is no longer available");
+        expectRefusal(back(u"1&x"_s), "not a valid Vault version");
+        expectRefusal(back({}), "not a valid Vault version");
         for (const QString &time : {u"2026-05-01T00:00:00Z"_s, u"2026-06-01T00:00:00Z"_s})
-            expectRefusal(undo(u"vault"_s, u"lost"_s, u"0"_s, u"1"_s, time), "created again");
+            expectRefusal(undo(u"vault"_s, u"lost"_s, u"0"_s, u"1"_s, time), "was recreated");
         expectRefusal(run(u"vault"_s, u"lost"_s,
                           {{u"target_keys"_s, QJsonArray{u"N"_s}}, {u"undo"_s, QJsonObject()}}),
                       "not valid");
         for (const auto &[facts, why] :
              {std::pair(R"("destroyed":true)", "was destroyed"),
-              std::pair(R"("deletion_time":"2026-05-30T10:11:13Z")", "is deleted")}) {
+              std::pair(R"("deletion_time":"2026-05-30T10:11:13Z")", "has been deleted")}) {
             const QByteArray body = R"({"data":{"data":null,"metadata":{)"_ba + facts + "}}}";
             m_vault.intercept([body](const ScriptedRequest &request) {
                 return request.target.contains("?version=")
@@ -227,7 +227,7 @@ private Q_SLOTS:
         m_vault.intercept({});
         QCOMPARE(m_vault.version("kv/data/lost"), 2);
         m_fixture.writeSecret(u"app"_s, R"({"N":"new"})");
-        expectRefusal(undo(u"file"_s, u"app"_s, {}, u"2"_s), "keeps no earlier versions");
+        expectRefusal(undo(u"file"_s, u"app"_s, {}, u"2"_s), "does not keep earlier versions");
     }
 };
 

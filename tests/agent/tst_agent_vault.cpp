@@ -94,7 +94,7 @@ private Q_SLOTS:
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
-        QVERIFY2(end.error.contains("nothing was written"_L1), qPrintable(end.error));
+        QVERIFY2(end.error.contains("Nothing was written"_L1), qPrintable(end.error));
         QVERIFY(!m_vault->content(path).contains("\"K\""));
     }
 
@@ -210,7 +210,7 @@ private Q_SLOTS:
         QTRY_VERIFY(m_fixture->agent->probe(u"/metrics"_s)
                         .second.contains(R"(sb_agent_jobs_total{outcome="lost",type="patch"} 1)"));
         QCOMPARE(m_fixture->plane.count("/complete"), 0);
-        QVERIFY(m_fixture->agent->output().contains("The secret store does not respond"));
+        QVERIFY(m_fixture->agent->output().contains("The secret store is not responding"));
     }
 
     void aDenialFailsTheJobAtOnce()
@@ -224,7 +224,7 @@ private Q_SLOTS:
         m_fixture->start();
         const JobEnd end = m_fixture->endOf(job);
         QCOMPARE(end.status, u"failed"_s);
-        QVERIFY2(end.error.contains(u"capability “read”"), qPrintable(end.error));
+        QVERIFY2(end.error.contains(u"“read” capability"), qPrintable(end.error));
         // The agent retries once after it has confirmed that the token is valid.
         QCOMPARE(m_vault->requests("/data/").size(), 2U);
         QVERIFY(!m_fixture->agent->output().contains("hvs."));

@@ -335,7 +335,7 @@ private Q_SLOTS:
     {
         const StoredSecret before = stored(m_app);
         QVERIFY(!before.exists);
-        QCOMPARE(before.place, u"in the region eu-central-1"_s);
+        QCOMPARE(before.place, u"in region eu-central-1"_s);
         m_aws->intercept([this](const QByteArray &operation) {
             return operation == "CreateSecret" && m_aws->count(operation) == 1
                        ? std::optional(AwsFault{.kind = AwsFault::Kind::CutAfter})

@@ -48,7 +48,7 @@ private Q_SLOTS:
         row("AccessDeniedException", "because no VPC endpoint policy allows the action",
             ErrorCode::Forbidden, u"A VPC endpoint policy"_s);
         row("AccessDeniedException", "with an explicit deny in a resource-based policy",
-            ErrorCode::Forbidden, u"Exempt the agent from that Deny"_s);
+            ErrorCode::Forbidden, u"Exempt the agent from the Deny"_s);
         row("DecryptionFailure", "", ErrorCode::InvalidValue, u"KMS key"_s);
         row("LimitExceededException", "", ErrorCode::InvalidValue, u"limit"_s);
         row("InvalidParameterException", "", ErrorCode::InvalidValue, u"GetSecretValue"_s);

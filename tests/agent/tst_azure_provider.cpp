@@ -47,8 +47,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("code");
         QTest::addColumn<QString>("expectedError");
         QTest::addColumn<bool>("waits");
-        QTest::newRow("role") << 403 << u"ForbiddenByRbac"_s << u"right to set"_s << false;
-        QTest::newRow("access policy") << 403 << u"AccessDenied"_s << u"right to set"_s << false;
+        QTest::newRow("role") << 403 << u"ForbiddenByRbac"_s << u"permission to set"_s << false;
+        QTest::newRow("access policy")
+            << 403 << u"AccessDenied"_s << u"permission to set"_s << false;
         QTest::newRow("deleted") << 409 << u"ObjectIsDeletedButRecoverable"_s
                                  << u"Undo the request"_s << false;
         QTest::newRow("firewall") << 403 << u"ForbiddenByFirewall"_s << u"network"_s << true;
@@ -86,7 +87,7 @@ private Q_SLOTS:
             return std::nullopt;
         });
         const QString note = write().value().race.note;
-        QVERIFY2(note.contains("may be lost"_L1), qPrintable(note));
+        QVERIFY2(note.contains("may have been lost"_L1), qPrintable(note));
     }
 
     void aFailedCheckForARaceNamesItsCause()
@@ -107,7 +108,7 @@ private Q_SLOTS:
                             R"(/secrets?api-version=7.4"})"};
         });
         const auto listed = AzureProvider(settingsFor(vault.url()), m_random).list({}, {});
-        QVERIFY(!listed && listed.error().message.contains("another address"_L1));
+        QVERIFY(!listed && listed.error().message.contains("does not match SB_AZURE_VAULT_URL"_L1));
         QCOMPARE(m_vault->count("list"), 0);
     }
 

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::newRow("truncated") << "{\n\"A\":canary"_ba << u"line 2: Invalid value"_s;
         QTest::newRow("Latin-1") << "{\"A\":\"z\xfcrich\"}"_ba
                                  << u"line 1: Invalid encoding in string"_s;
-        QTest::newRow("duplicate") << "{\"canary\":1,\"canary\":2}"_ba << u"a key is there twice"_s;
+        QTest::newRow("duplicate") << "{\"canary\":1,\"canary\":2}"_ba << u"duplicate key"_s;
         QTest::newRow("byte order mark")
             << "\xef\xbb\xbf{\"A\":1}"_ba << u"it must be UTF-8 without a byte order mark"_s;
         for (const char *other :
@@ -220,7 +220,7 @@ private Q_SLOTS:
         QTest::newRow("a comment") << "{\n  // x\n}"_ba << u"line 2, column 3"_s;
         QTest::newRow("Latin-1") << "{\n\"a\":\"\xe4\"}"_ba
                                  << u"line 2, column 6: The text is not UTF-8"_s;
-        QTest::newRow("a list") << "[]"_ba << u"does not begin with {"_s;
+        QTest::newRow("a list") << "[]"_ba << u"does not start with {"_s;
     }
 
     void aParseErrorIncludesItsPosition()

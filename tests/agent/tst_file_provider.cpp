@@ -329,7 +329,7 @@ private Q_SLOTS:
         };
         {
             const ForeignUser nobody(m_root->path());
-            QVERIFY(isReported("Make that user its owner"));
+            QVERIFY(isReported("Make that user the owner"));
             QVERIFY(agent::isWriteTrouble(provider.probeWriting({}).error()));
             QVERIFY2(provider.probe({}).has_value(), "it can be read");
         }

@@ -167,8 +167,8 @@ private Q_SLOTS:
         row(403, denied, u"SECURITY_POLICY_VIOLATED"_s, u"VPC Service Controls"_s);
         row(403, denied, u"CONSUMER_INVALID"_s, u"SB_GCP_PROJECT"_s);
         row(403, denied, u"ACCESS_TOKEN_SCOPE_INSUFFICIENT"_s, u"cloud-platform"_s);
-        row(401, u"UNAUTHENTICATED"_s, {}, u"rejects a new token"_s);
-        row(404, {}, {}, u"does not answer like"_s);
+        row(401, u"UNAUTHENTICATED"_s, {}, u"rejected a newly issued token"_s);
+        row(404, {}, {}, u"does not appear to come from"_s);
     }
 
     void theProbeDistinguishesTroubleFromAMissingPermission()
@@ -228,10 +228,10 @@ private Q_SLOTS:
         const QJsonObject key = m_google->keyFile();
         const QJsonObject external = m_google->externalAccount();
         QVERIFY(isRefused(key, u"type"_s, u"authorized_user"_s, u"type must be"_s));
-        QVERIFY(isRefused(key, u"private_key"_s, u"none"_s, u"RSA key"_s));
+        QVERIFY(isRefused(key, u"private_key"_s, u"none"_s, u"RSA private_key"_s));
         QVERIFY(isRefused(key, u"universe_domain"_s, u"cloud.example"_s, u"“cloud.example”"_s));
         QVERIFY(!isRefused(key, u"universe_domain"_s, u"googleapis.com"_s, u"cannot be used"_s));
-        QVERIFY(isRefused(external, u"audience"_s, {}, u"needs an audience"_s));
+        QVERIFY(isRefused(external, u"audience"_s, {}, u"must contain an audience"_s));
         for (const QJsonObject &source : {QJsonObject{{u"executable"_s, QJsonObject()}},
                                           QJsonObject{{u"environment_id"_s, u"aws1"_s},
                                                       {u"url"_s, m_google->url().toString()}}})

@@ -173,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(access->token.view() == "x");
         QCOMPARE(access->server, m_cluster->url());
         QCOMPARE(warnings.size(), 4);
-        QVERIFY(warnings.first().contains(u"config, line 11: “server” is here twice"_s));
+        QVERIFY(warnings.first().contains(u"config, line 11: “server” appears twice"_s));
         QVERIFY(!warnings.join(u' ').contains("s3cr3t"_L1));
     }
 
@@ -199,7 +199,7 @@ private Q_SLOTS:
         QTest::newRow("no YAML") << "{token: s3cr3t"_ba
                                  << ""_ba << u"not valid YAML"_s;
         QTest::newRow("a merge of itself") << "&a {<<: *a}"_ba
-                                           << ""_ba << u"contain itself"_s;
+                                           << ""_ba << u"refer to itself"_s;
         QTest::newRow("a merged user") << "{token: x, <<: {as: admin}}"_ba
                                        << ""_ba << u"“as”"_s;
         QTest::newRow("an old token") << token << ""_ba << u"have expired"_s;

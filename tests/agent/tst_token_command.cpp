@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("command");
         QTest::addColumn<QString>("expectedError");
-        QTest::newRow("missing") << u"/nonexistent/az"_s << u"/nonexistent/az of SB_"_s;
+        QTest::newRow("missing") << u"/nonexistent/az"_s << u"/nonexistent/az in SB_"_s;
         QTest::newRow("failed") << uR"(sh -c "echo canary; exit 3")"_s << u"status 3"_s;
         QTest::newRow("empty") << u"echo"_s << u"nothing else"_s;
         QTest::newRow("two lines") << uR"(printf Welcome\ncanary)"_s << u"nothing else"_s;
@@ -88,7 +88,7 @@ private Q_SLOTS:
             QProcessEnvironment environment;
             environment.insert(other, u"true"_s);
             storesWith(u"echo token"_s, environment);
-            QVERIFY2(m_problems.contains("second login"_L1) && m_problems.contains(other),
+            QVERIFY2(m_problems.contains("another login method"_L1) && m_problems.contains(other),
                      qPrintable(other));
         }
     }

@@ -155,7 +155,7 @@ private Q_SLOTS:
         VaultProvider provider(settingsFor(vault), m_random);
         const auto listed = provider.list({}, {});
         QCOMPARE(listed.error().code, ErrorCode::InvalidValue);
-        QVERIFY2(listed.error().message.contains("does not have this mount"_L1),
+        QVERIFY2(listed.error().message.contains("This mount does not exist"_L1),
                  qPrintable(listed.error().message));
     }
 
@@ -188,9 +188,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("needed");
         QTest::newRow("the root")
             << "/metadata/?list=true"_ba
-            << u"It needs the capability list on kv/metadata/* for that. If you use a namespace"_s;
+            << u"It needs the list capability on kv/metadata/*. If you use a namespace"_s;
         QTest::newRow("every secret")
-            << "/metadata/top"_ba << u"It needs the capability read on kv/metadata/*"_s;
+            << "/metadata/top"_ba << u"It needs the read capability on kv/metadata/*"_s;
     }
 
     void whereAllIsClosedItIsAFault()

@@ -215,7 +215,8 @@ private Q_SLOTS:
             VaultProvider provider(settingsFor(vault), m_random);
             const Target target{.secretRef = QString::fromLatin1(name)};
             // The fake finds every mount, as Vault does behind a proxy that decodes paths.
-            QVERIFY(provider.read(target, {}).error().message.contains(u"A proxy before Vault"_s));
+            QVERIFY(
+                provider.read(target, {}).error().message.contains(u"A proxy in front of Vault"_s));
             QVERIFY(vault.requests("/data/").empty());
 
             const QByteArray marked = "/mounts/kv"_ba + sign;
@@ -288,17 +289,16 @@ private Q_SLOTS:
         VaultProvider provider(settingsFor(vault), m_random);
         const auto read = provider.read(app, {});
         QCOMPARE(read.error().code, ErrorCode::Forbidden);
-        QCOMPARE(
-            read.error().message,
-            u"The agent's policy in Vault needs the capability “read” on the path “kv/data/%1”. "
-            "If you use a namespace, as HCP Vault always does, set SB_VAULT_NAMESPACE."_s.arg(
-                app.secretRef));
+        QCOMPARE(read.error().message,
+                 u"The agent's Vault policy needs the “read” capability on path “kv/data/%1”. If "
+                 u"you use a namespace (HCP Vault always does), set SB_VAULT_NAMESPACE."_s.arg(
+                     app.secretRef));
         for (const auto &[version, capability] :
              {std::pair(u"0"_s, u"create"_s), {u"3"_s, u"update"_s}}) {
             const auto written =
                 provider.write(app, {.version = version}, SecretBytes::copyOf("{}"), {});
             QVERIFY(written.error().message.endsWith(
-                u"“%1” on the path “kv/data/%2”."_s.arg(capability, app.secretRef)));
+                u"“%1” capability on path “kv/data/%2”."_s.arg(capability, app.secretRef)));
         }
         QVERIFY(provider.probe({}).has_value());
     }
@@ -322,8 +322,8 @@ private Q_SLOTS:
         Kv2Server vault;
         VaultProvider provider(settingsFor(vault), m_random);
         const QJsonObject config{{u"kvMount"_s, u"kv/team"_s}};
-        const QString words =
-            u"Vault has no mount “kv/team”. Use the mount “kv”, and put the rest into kvPrefix."_s;
+        const QString words = u"Vault has no mount named “kv/team”. Use the mount “kv” and put the "
+                              u"rest of the path in kvPrefix."_s;
         QCOMPARE(provider.read({.secretRef = u"app"_s, .config = config}, {}).error().message,
                  words);
         QCOMPARE(provider.list({.config = config}, {}).error().message, words);

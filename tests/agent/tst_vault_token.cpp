@@ -108,7 +108,7 @@ private Q_SLOTS:
         VaultProvider provider(settingsFor(vault), m_random);
         const auto probed = provider.probe({});
         QVERIFY(!probed.has_value());
-        QCOMPARE(probed.error().message, u"The response of Vault is not valid."_s);
+        QCOMPARE(probed.error().message, u"Vault returned an invalid response."_s);
     }
 
     /// A refreshed token file needs no restart of the agent.
@@ -125,10 +125,8 @@ private Q_SLOTS:
         VaultProvider provider(std::move(settings), m_random);
         const auto refused = provider.read(app, {});
         QCOMPARE(refused.error().code, ErrorCode::StoreDown);
-        QCOMPARE(
-            refused.error().message,
-            u"Vault rejects the token in SB_VAULT_TOKEN_FILE (403), because it has expired or was "
-            "revoked. Replace it."_s);
+        QCOMPARE(refused.error().message, u"Vault rejected the token in SB_VAULT_TOKEN_FILE (403) "
+                                          u"because it has expired or was revoked. Replace it."_s);
         QCOMPARE(vault.requests("/data/").size(), 1U);
         QCOMPARE(provider.probe({}).error().message, refused.error().message);
         replaceContent(file, vault.token() + '\n');

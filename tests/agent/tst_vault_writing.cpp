@@ -142,7 +142,7 @@ private Q_SLOTS:
         const auto before = provider.read(app, {});
         const auto refused = provider.write(app, *before, bytesOf(R"({"K":"v"})"), {});
         QCOMPARE(refused.error().code, ErrorCode::InvalidValue);
-        QVERIFY2(refused.error().message.contains("all its keys together can have 1 MiB"_L1),
+        QVERIFY2(refused.error().message.contains("limit is 1 MiB, including all its keys"_L1),
                  qPrintable(refused.error().message));
     }
 };

@@ -84,7 +84,7 @@ class ConsoleKeys(programs.ProgramTest):
             keys.wait_at("Server address")
             keys.type(self.url)
             keys.press("Return")
-            keys.wait_at("E-mail")
+            keys.wait_at("Email")
             keys.type(self.people["admin"]["email"])
             keys.press("Tab")
             keys.type(self.people["admin"]["password"])
@@ -130,7 +130,7 @@ class ConsoleKeys(programs.ProgramTest):
             self.screen.check_place("Create request")
             keys.press("alt+d")
             keys.type("payment")
-            self.screen.find("Press Enter to choose the selected secret. You can also type a whole path.", ("label",))
+            self.screen.find("Press Enter to choose the selected secret, or type a full path.", ("label",))
             keys.press("Return", "alt+a")
             keys.type("customers cannot pay")
             keys.press("ctrl+Return")
@@ -155,8 +155,8 @@ class ConsoleKeys(programs.ProgramTest):
         keys.press("Escape", "Escape")
         keys.wait_at("Inbox")
         keys.press("ctrl+f", "ctrl+v")
-        wait_for(lambda: self.screen.text("Quick filter of Inbox") == "rose",
-                 lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter of Inbox')}”")
+        wait_for(lambda: self.screen.text("Quick filter for Inbox") == "rose",
+                 lambda: f"the filter has the copied value, not “{self.screen.text('Quick filter for Inbox')}”")
 
     def see_who_may_approve_for_production(self):
         keys = self.keys
@@ -183,21 +183,21 @@ class ConsoleKeys(programs.ProgramTest):
             self.screen.find("Add agent", desktop.BUTTONS)
             keys.press("alt+a")
             keys.wait_at("Name")
-            self.screen.check_place("Add an agent to the store “eu-1”")
+            self.screen.check_place("Add an agent to store “eu-1”")
             keys.type("second")
             keys.press("Tab")
             keys.wait_at("Directory")
             keys.type(secrets)
             keys.press("Return")
             keys.wait_at("Copy")
-            self.screen.check_place("Start the agent “second”")
+            self.screen.check_place("Start agent “second”")
             keys.press("ctrl+c")
-            self.screen.find("Done", desktop.BUTTONS, "Start the agent “second”")
+            self.screen.find("Done", desktop.BUTTONS, "Start agent “second”")
             keys.press("Escape")
             keys.wait_at("Stores")
         # The token is only drawn. A paste shows it to the test.
         keys.press("ctrl+f", "ctrl+v")
-        copied = wait_for(lambda: self.screen.text("Quick filter of Stores"), "the filter has the copied file")
+        copied = wait_for(lambda: self.screen.text("Quick filter for Stores"), "the filter has the copied file")
         token = copied.split("SB_ENROLLMENT_TOKEN=")[1].split()[0]
         self.start("sb-agent", env=self.home_of(
             "second", SB_CP_ENDPOINT=self.url, SB_INSECURE_TRANSPORT="true", SB_ENROLLMENT_TOKEN=token, SB_CLUSTER_NAME="eu-1",

@@ -52,7 +52,7 @@ class Demo(programs.ProgramTest):
 
     def check_walkthrough(self, output):
         walkthrough = output[output.index("== Dora changes"):output.index("== more requests")].strip()
-        self.assertRegex(walkthrough, r"(?s)Pending\. 2 approvals.*Approved\..*has written 1 value.*PASSWORD=")
+        self.assertRegex(walkthrough, r"(?s)Pending\. 2 approvals.*Approved\..*wrote 1 value.*PASSWORD=")
         self.assertNotRegex(walkthrough, r"[0-9a-f]{8}-[0-9a-f]{4}|\dT\d|wrap\.create")
         self.assertLessEqual(len(walkthrough.splitlines()), 24, walkthrough)
         self.assertLessEqual(max(map(len, walkthrough.splitlines())), 100, walkthrough)
@@ -80,7 +80,7 @@ class Demo(programs.ProgramTest):
     def test_a_visitor_finds_a_company_at_work(self):
         demo, output = self.start_demo()
         self.check_walkthrough(output)
-        self.url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", output).groups()
+        self.url, password = re.search(r"open (\S+) and sign in. The password for all users is (\S+)", output).groups()
         people = re.findall(r"(?m)^ +(\w+)@example\.org ", output)
         for person in people:
             self.sbctl(person, "login", f"{person}@example.org", "--password-stdin", typed=password)
@@ -105,14 +105,14 @@ class Demo(programs.ProgramTest):
         inbox = self.requests_of("ben", "--inbox")
         self.assertEqual(len(inbox), 6)
         waiting = {request["target_secret_ref"]: request["id"] for request in inbox}
-        self.assertIn("one letter from", self.sbctl("ben", "request", "show", waiting["shop/staging/mail"]))
+        self.assertIn("one letter away from", self.sbctl("ben", "request", "show", waiting["shop/staging/mail"]))
 
         # Two team leads are not enough for production.
         for person in ("ben", "carla"):
             self.assertEqual(self.sbctl_json(person, "request", "approve", waiting["billing/prod/payments"])["status"], "pending")
         self.sbctl("emil", "request", "emergency", waiting["billing/prod/payments"], "--reason", "Nobody from security answers")
 
-        linked = re.search(rf"completes this request: {self.url}/requests/(\S+)", output).group(1)
+        linked = re.search(rf"will complete this request: {self.url}/requests/(\S+)", output).group(1)
         self.check_words_at_a_terminal(linked)
         before = self.secret("shop/prod/database")
         self.sbctl("ben", "request", "approve", linked)
@@ -120,7 +120,7 @@ class Demo(programs.ProgramTest):
         self.assertNotEqual(self.secret("shop/prod/database")["PASSWORD"], before["PASSWORD"])
 
         second = subprocess.run([DEMO], env=self.environment, capture_output=True, text=True, check=False, timeout=300)
-        self.assertIn("another demo runs", second.stderr)
+        self.assertIn("another demo is running", second.stderr)
         self.assertEqual(self.secret("shop/prod/database")["USER"], "shop")
 
         demo.send_signal(signal.SIGTERM)

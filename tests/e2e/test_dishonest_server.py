@@ -25,6 +25,7 @@ PEOPLE = {"carl@example.org": [CARL.line], "ana@example.org": [ANA.line, ANA_TOO
 LOCKED = {"provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv", "secret_ref_prefix": "prod/", "request": ["carl@example.org"],
           "approve": ["carl@example.org", "ana@example.org", "bob@example.org"], "approvals": 2, "emergency": ["olli@example.org"]}
 OPEN = {"provider_type": "vault", "cluster_name": "eu", "kv_mount": "kv", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}
+NO_PLACE = "lock file does not allow"
 USUAL = ((CARL, "request"), (ANA, "approve"), (BOB, "approve"))
 OLD = {"A": "old-canary-a", "B": "old-canary-b"}
 DB = "kv/prod/db"
@@ -134,12 +135,15 @@ class Signatures(AgentTest):
 
     def test_too_few_signatures(self):
         carl, ana, bob = USUAL
-        cases = {"none": ([], "of its requester"), "no requester": ([ana, bob], "of its requester"),
-                 "unlisted requester": ([(EVE, "request"), ana, bob], "does not have the key"),
-                 "one approval": ([carl, ana], "1 of 2"), "unlisted key": ([carl, ana, (EVE, "approve")], "1 of 2"),
-                 "not an approver": ([carl, ana, (OLLI, "approve")], "1 of 2"), "two keys": ([carl, ana, (ANA_TOO, "approve")], "1 of 2"),
-                 "own approval": ([carl, ana, (CARL, "approve")], "1 of 2"), "approval as emergency": ([carl, (OLLI, "approve")], "0 of 2"),
-                 "emergency of an approver": ([carl, (ANA, "emergency")], "0 of 2"), "another purpose": ([carl, ana, (BOB, "git")], "1 of 2")}
+        cases = {"none": ([], "from its requester"), "no requester": ([ana, bob], "from its requester"),
+                 "unlisted requester": ([(EVE, "request"), ana, bob], "does not contain the key"),
+                 "one approval": ([carl, ana], "1 of the 2"), "unlisted key": ([carl, ana, (EVE, "approve")], "1 of the 2"),
+                 "not an approver": ([carl, ana, (OLLI, "approve")], "1 of the 2"),
+                 "two keys": ([carl, ana, (ANA_TOO, "approve")], "1 of the 2"),
+                 "own approval": ([carl, ana, (CARL, "approve")], "1 of the 2"),
+                 "approval as emergency": ([carl, (OLLI, "approve")], "0 of the 2"),
+                 "emergency of an approver": ([carl, (ANA, "emergency")], "0 of the 2"),
+                 "another purpose": ([carl, ana, (BOB, "git")], "1 of the 2")}
         for name, (signers, cause) in cases.items():
             with self.subTest(name):
                 self.assert_refused(self.send(Order("set: A"), signers), cause)
@@ -147,17 +151,17 @@ class Signatures(AgentTest):
 
     def test_only_by_can_request(self):
         self.assert_refused(self.send(Order("set: A", by="ana@example.org"), [(ANA, "request"), (CARL, "approve"), USUAL[2]]), "does not list")
-        self.assert_refused(self.send(Order("set: A", by="olli@example.org"), [USUAL[0], (CARL, "approve"), USUAL[1]]), "is by")
+        self.assert_refused(self.send(Order("set: A", by="olli@example.org"), [USUAL[0], (CARL, "approve"), USUAL[1]]), "was created by")
 
     def test_a_hardware_key_without_a_touch(self):
         BOB.flags = 0
         self.addCleanup(setattr, BOB, "flags", 1)
-        self.assert_refused(self.send(Order("set: A")), "1 of 2")
+        self.assert_refused(self.send(Order("set: A")), "1 of the 2")
 
     def test_a_removed_key_counts_no_more_even_if_the_server_makes_the_agent_wait(self):
         self.server.on["write"] = lambda: self.write_lock(people={**PEOPLE, "bob@example.org": []})
-        self.assert_refused(self.send(Order("set: A")), "1 of 2", [("read", DB)])
-        self.assert_refused(self.send(Order("set: A")), "1 of 2")
+        self.assert_refused(self.send(Order("set: A")), "1 of the 2", [("read", DB)])
+        self.assert_refused(self.send(Order("set: A")), "1 of the 2")
 
     def test_each_line_is_signed(self):
         order = Order("read: A", age=60)
@@ -168,16 +172,16 @@ class Signatures(AgentTest):
                 self.assert_refused(self.send(order, text=order.text.replace(old, new)), "")
 
     def test_a_text_that_reads_in_two_ways(self):
-        self.assert_refused(self.send(Order("secret: prod/other", "read: A")), "usual form")
+        self.assert_refused(self.send(Order("secret: prod/other", "read: A")), "canonical form")
         self.assert_refused(self.send(Order("read: A", why="\x1b[2Krotation")), "U+001B")
 
     def test_an_order_for_another_agent(self):
-        self.assert_refused(self.send(Order("remove: A", agent=b64(os.urandom(32)))), "another key")
+        self.assert_refused(self.send(Order("remove: A", agent=b64(os.urandom(32)))), "a different key")
 
     def test_a_key_that_everybody_knows(self):
         order = Order("read: A")
         order.text = re.sub("once: .*", f"once: {b64(bytes(32))}", order.text)
-        self.assert_refused(self.send(order), "everybody knows")
+        self.assert_refused(self.send(order), "publicly known")
 
 
 class Places(AgentTest):
@@ -185,10 +189,11 @@ class Places(AgentTest):
         self.assertEqual(self.send_unsigned("dev/db")["status"], "succeeded")
         cases = [("prod/db", {}, "is locked"), ("db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
                  ("dev/db", {"target_provider_config": {"kvPrefix": "prod"}}, "is locked"),
-                 ("dev/db", {"target_provider_config": {"kvMount": "kv/data/prod"}}, "No place"), ("prod/db", {"cluster_name": "us"}, "is locked"),
-                 ("Prod/db", {}, "No place"), ("DEV/db", {}, "No place"), ("dev/../prod/db", {}, "must not have"),
-                 ("dev/db", {"kind": "read"}, "No place"),
-                 ("dev/db", {"kind": "discover", "secret_ref": "prod/db"}, "look at the keys")]
+                 ("dev/db", {"target_provider_config": {"kvMount": "kv/data/prod"}}, NO_PLACE),
+                 ("prod/db", {"cluster_name": "us"}, "is locked"),
+                 ("Prod/db", {}, NO_PLACE), ("DEV/db", {}, NO_PLACE), ("dev/../prod/db", {}, "must not contain"),
+                 ("dev/db", {"kind": "read"}, NO_PLACE),
+                 ("dev/db", {"kind": "discover", "secret_ref": "prod/db"}, "inspect the keys")]
         for name, more, cause in cases:
             with self.subTest(name=name, **more):
                 self.assert_refused(self.send_unsigned(name, **more), cause)
@@ -197,22 +202,23 @@ class Places(AgentTest):
         os.makedirs(f"{self.folder}/files/prod")
         self.write_lock(places=[{"provider_type": "file", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
         self.start(SB_FILE_ROOT=f"{self.folder}/files")
-        self.assert_refused(self.send_unsigned("prod/db", target_provider_type="file", target_provider_config={"kvPrefix": "dev"}), "No place")
+        self.assert_refused(self.send_unsigned("prod/db", target_provider_type="file", target_provider_config={"kvPrefix": "dev"}),
+                            NO_PLACE)
         self.assertEqual(self.send_unsigned("", "discover", target_provider_type="file")["status"], "succeeded")
 
     def test_a_place_counts_only_for_its_provider(self):
         os.makedirs(f"{self.folder}/files/dev")
         self.write_lock(places=[{"provider_type": "aws-sm", "cluster_name": "eu", "secret_ref_prefix": "dev/", "unsigned": ["patch"]}])
         self.start(SB_FILE_ROOT=f"{self.folder}/files")
-        self.assert_refused(self.send_unsigned("dev/db", target_provider_type="file"), "No place")
+        self.assert_refused(self.send_unsigned("dev/db", target_provider_type="file"), NO_PLACE)
         self.assertEqual(os.listdir(f"{self.folder}/files/dev"), [])
 
     def test_an_order_needs_exactly_a_locked_place(self):
         for head in ({"secret": "dev/db"}, {"secret": "other/db"}, {"mount": "other"}, {"store": "us"}, {"store": ""}):
             with self.subTest(**head):
-                self.assert_refused(self.send(Order("read: A", **head)), "no locked place")
+                self.assert_refused(self.send(Order("read: A", **head)), "no locked location")
         self.write_lock(places=[{**LOCKED, "cluster_name": "us"}])
-        self.assert_refused(self.send(Order("read: A", store="us")), "no store with exactly")
+        self.assert_refused(self.send(Order("read: A", store="us")), "exactly matches the name")
 
     def test_the_rest_of_the_payload_does_not_count(self):
         order = Order("set: A")
@@ -240,7 +246,8 @@ class Waiting(AgentTest):
 
     def changes(self, kind):
         others = [each for each in self.BOTH["unsigned"] if each != kind]
-        return (("locked", [LOCKED], "is locked"), ("removed", [OPEN], "No place"), ("narrowed", [{**self.BOTH, "unsigned": others}], "No place"))
+        return (("locked", [LOCKED], "is locked"), ("removed", [OPEN], NO_PLACE),
+                ("narrowed", [{**self.BOTH, "unsigned": others}], NO_PLACE))
 
     def test_an_unsigned_change_is_checked_before_each_write(self):
         steps = {"the server delays its consent": (self.server, "write", (503, None)), "the store is busy": (self.vault, "write", (429, None)),
@@ -302,7 +309,7 @@ class Waiting(AgentTest):
                 service.on[step] = remove
                 end = self.send(Order(line))
                 self.assertEqual((self.server.posted, self.stored()), ({}, OLD))
-                self.assert_refused(end, "1 of 2", self.vault.calls)
+                self.assert_refused(end, "1 of the 2", self.vault.calls)
 
 
 class Values(AgentTest):
@@ -316,9 +323,10 @@ class Values(AgentTest):
         for name, values in cases.items():
             with self.subTest(name):
                 order = Order("set: A", "set: B", once=once, why=name)
-                self.assert_refused(self.send(order, values=values(order)), "The server has sent", [("read", DB)])
+                cause = "do not match those in the order" if name == "twice" else "not sealed for this order and key"
+                self.assert_refused(self.send(order, values=values(order)), cause, [("read", DB)])
         order = Order("set: A", "set: B")
-        self.assert_refused(self.send(order, values=[("A", order.seal("A", "a"))]), "has sent 1 values")
+        self.assert_refused(self.send(order, values=[("A", order.seal("A", "a"))]), "values sent by the server (1)")
 
     def test_a_sealed_value_stays_sealed_in_an_unsigned_place(self):
         self.send_unsigned("dev/db", values=[("A", Order("set: A").seal("A", "new-canary"))])
@@ -332,7 +340,7 @@ class Values(AgentTest):
 class Time(AgentTest):
     def test_early_and_late(self):
         self.assertEqual((self.send(Order("set: A", age=-600))["status"], self.vault.calls), ("released", []))
-        self.assert_refused(self.send(Order("set: A", age=3600)), "has ended")
+        self.assert_refused(self.send(Order("set: A", age=3600)), "order expired at")
 
     def test_a_replay_has_the_same_result_and_no_effect(self):
         order = Order("generate: 32 0123456789 A")
@@ -358,7 +366,7 @@ class Time(AgentTest):
         self.assert_executed(order, self.send(order), 2)
         self.vault.put(DB, OLD)
         os.remove(self.journal)
-        self.wait_for_readyz("moved, deleted or changed")
+        self.wait_for_readyz("moved, deleted or modified")
         self.start()
         self.assert_refused(self.send(order), "older than the agent's journal")
 
@@ -384,7 +392,7 @@ class Time(AgentTest):
         for line in lines[:2] + [{**lines[2], "at": time_text(time.time() - 900)}]:
             self.note(line)
         self.start()
-        self.assert_refused(self.send(order), "were read at")
+        self.assert_refused(self.send(order), "were already read at")
 
     def test_a_false_earlier_write_earns_no_receipt_without_a_write(self):
         self.vault.put(DB, {**OLD, "A": "new-canary"})
@@ -412,19 +420,19 @@ class Time(AgentTest):
     def test_an_undo_goes_by_the_journal(self):
         first = Order("set: A", "set: C", age=20)
         self.assert_executed(first, self.send(first), 2)
-        self.assert_refused(self.send(Order(f"undo: {'a' * 64}")), "no executed change")
-        self.assert_refused(self.send(Order(f"undo: {first.id}", secret="prod/other")), "another secret")
+        self.assert_refused(self.send(Order(f"undo: {'a' * 64}")), "not recorded as executed")
+        self.assert_refused(self.send(Order(f"undo: {first.id}", secret="prod/other")), "a different secret")
         undo = Order(f"undo: {first.id}", age=10)
         self.assert_executed(undo, self.send(undo, payload={"undo": {"version_before": "0"}, "target_keys": ["B"]}), 3)
         self.assertEqual(self.stored(), OLD)
         self.vault.put(DB, {**OLD, "A": "by hand"})
-        self.assertIn("overwrites no newer value", self.send(Order(f"undo: {first.id}"))["error"])
+        self.assertIn("never overwrites newer values", self.send(Order(f"undo: {first.id}"))["error"])
         self.assertEqual(len(self.vault.versions[DB]), 4)
 
     def test_an_order_that_has_written_nothing_is_not_undone(self):
         idle = Order("set: A", age=10)
         self.assert_executed(idle, self.send(idle, values=[("A", idle.seal("A", OLD["A"]))]), 1)
-        self.assert_refused(self.send(Order(f"undo: {idle.id}")), "has made no version")
+        self.assert_refused(self.send(Order(f"undo: {idle.id}")), "no record of which version")
 
 
 class Start(AgentTest):
@@ -436,7 +444,7 @@ class Start(AgentTest):
         self.server.jobs.get()
 
     def test_a_lock_that_does_not_hold_stops_all_jobs(self):
-        for members, cause in (({"plces": []}, "is unknown"), ({"agent": b64(bytes(32))}, "not the key of this agent")):
+        for members, cause in (({"plces": []}, "is not recognized"), ({"agent": b64(bytes(32))}, "does not match this agent's key")):
             self.write_lock(**members)
             self.start(is_ready=False)
             self.assert_no_job(cause)
@@ -444,12 +452,12 @@ class Start(AgentTest):
         self.assertEqual(self.send_unsigned("dev/db")["status"], "succeeded")
         self.vault.calls.clear()
         self.start(is_ready=False, SB_FILE_ROOT=self.folder)
-        self.assert_no_job("lies below SB_FILE_ROOT")
+        self.assert_no_job("is inside SB_FILE_ROOT")
         self.start("--lock", f"{self.folder}/lock", is_ready=False)
-        self.assert_no_job("needs --journal")
+        self.assert_no_job("requires --journal")
         self.note({"type": "ended"})
         self.start(is_ready=False)
-        self.assert_no_job("Line 2 is damaged")
+        self.assert_no_job("Line 2 is corrupted")
 
     def test_each_own_file_stays_out_of_reach_of_jobs(self):
         root = f"{self.folder}/files"
@@ -460,12 +468,12 @@ class Start(AgentTest):
         for flag, path in usual.items():
             flags = {**usual, flag: shutil.copy(path, root)}
             self.start(*(word for pair in flags.items() for word in pair), is_ready=False, SB_FILE_ROOT=root, SB_AGENT_PRIVATE_KEY="")
-            self.assert_no_job(f"{flags[flag]} lies below SB_FILE_ROOT")
+            self.assert_no_job(f"{flags[flag]} is inside SB_FILE_ROOT")
 
     def test_a_file_that_breaks_counts_for_the_next_job(self):
         self.write_lock(plces=[])
         self.server.offer("patch", {"target_provider_type": "vault", "target_secret_ref": "dev/db"}, [("A", b"v")])
-        self.wait_for_readyz("is unknown")
+        self.wait_for_readyz("is not recognized")
         self.assertEqual(self.vault.calls, [])
 
     def test_a_journal_serves_one_agent(self):
@@ -473,7 +481,7 @@ class Start(AgentTest):
         self.addCleanup(first.communicate)
         self.addCleanup(first.kill)
         self.start(is_ready=False)
-        self.wait_for_readyz("Another agent uses it")
+        self.wait_for_readyz("in use by another agent")
         first.kill()
         self.wait_for_readyz('"ready"')
 
@@ -483,7 +491,7 @@ class Start(AgentTest):
         resource.prlimit(self.agent.pid, resource.RLIMIT_FSIZE, (os.path.getsize(self.journal) + 10,) * 2)
         end = self.send(Order("set: A"))
         self.assertEqual((end["status"], self.vault.calls), ("released", []))
-        self.assertIn("File too large. Repair that", end["store_trouble"])
+        self.assertIn("File too large. Fix the problem", end["store_trouble"])
 
     def test_the_flags(self):
         def run(*flags):
@@ -492,7 +500,8 @@ class Start(AgentTest):
         again = run("--agent-private-key-file", f"{self.folder}/key", "--print-key")
         self.assertEqual((first.returncode, len(first.stdout), again.stdout, again.stderr), (0, 45, first.stdout, ""))
         self.assertIn(f"Created a new key in {self.folder}/key", first.stderr)
-        for flags, cause in ((["--print-key"], "must be set"), (["--lock", ""], "needs a value"), (["--journal", "x"], "needs --lock")):
+        for flags, cause in ((["--print-key"], "must be set"), (["--lock", ""], "requires a value"),
+                             (["--journal", "x"], "requires --lock")):
             self.assertIn(cause, run(*flags).stderr)
 
 

@@ -30,7 +30,7 @@ class FirstStart(programs.ProgramTest):
             screen.fill("Server address", self.url)
             screen.press("Connect")
             approver = self.people["approver"]
-            screen.fill("E-mail", approver["email"])
+            screen.fill("Email", approver["email"])
             screen.fill("Password", approver["password"])
             screen.press("Sign in")
             screen.press("Approve")

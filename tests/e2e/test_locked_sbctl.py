@@ -16,8 +16,8 @@ from harness import wait_for
 from locked_site import LockedSite, id_of
 
 CANARY = "canary-7f3a9c1e5b"
-CONFIRMED = "Executed. The agent has confirmed it."
-UNCONFIRMED = "The server says executed, but the agent has not confirmed it. Check the secret."
+CONFIRMED = "Executed and confirmed by the agent."
+UNCONFIRMED = "The server reports this as executed, but the agent has not confirmed it. Check the secret."
 # Its “о” is Cyrillic.
 LOOKALIKE = "pr\u043ed/db"
 LOOKALIKE_LINE = 'Not locked: file "pr\\u043ed/db".'
@@ -60,29 +60,29 @@ class Life(LockedTest):
     def test_a_change_is_signed_sealed_and_confirmed(self):
         site.write_secret("prod/db", {"OLD": "1", "USER": "shop"})
         made = site.at_terminal("developer", "request patch file prod/db --key PASSWORD --generate TOKEN --remove OLD --reason rotation --yes",
-                                ("Value of PASSWORD:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"))
-        self.check(made, 0, "Order, as you have signed it")
-        self.assertLess(made.out.index("Locked: file prod/db"), made.out.index("Value of"))
+                                ("Value for PASSWORD:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"))
+        self.check(made, 0, "Order (as you signed it)")
+        self.assertLess(made.out.index("Locked: file prod/db"), made.out.index("Value for"))
         request = site.sbctl_json("developer", "request", "show")
         short = request["id"][:8]
-        self.check(site.attempt("approver", f"request show {short}"), 0, "Order, checked with your lock file")
-        self.check(site.attempt("admin", f"request show {short}"), 0, "Order, unchecked")
-        self.check(site.attempt("admin", f"request approve {short}"), 1, "You have no lock file")
+        self.check(site.attempt("approver", f"request show {short}"), 0, "Order (verified against your lock file)")
+        self.check(site.attempt("admin", f"request show {short}"), 0, "Order (not verified)")
+        self.check(site.attempt("admin", f"request approve {short}"), 1, "You don't have a lock file")
         self.check(site.attempt("approver", f"request approve {short} --yes"), 2, f"ID: {id_of(request['order'])}")
         self.check(site.attempt("approver", f"request approve {short} --order {id_of(request['order'])[:32]}"), 1, "Nothing was signed")
         self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "\n")), 1, "Nothing was signed")
         self.assertEqual(site.sent("/approve"), [])
         self.check(site.at_terminal("approver", f"request approve {short}", ("Sign? [y/N]", "y\n")), 0,
-                   "Change PASSWORD and TOKEN, and remove OLD of file prod/db for developer@")
+                   "Change PASSWORD and TOKEN, and remove OLD from file prod/db for developer@")
         self.check(site.at_terminal("developer", f"request watch {short}"), 0, CONFIRMED)
-        self.check(site.attempt("approver", f"request watch {short}"), 0, "Only the requester's machine can check that.")
+        self.check(site.attempt("approver", f"request watch {short}"), 0, "Only the requester's machine can verify that.")
         stored = site.secret("prod/db")
         self.assertEqual((len(stored.pop("TOKEN")), stored), (32, {"PASSWORD": CANARY, "USER": "shop"}))
         self.check_canary_is_unseen()
         self.check_signature("developer", "request", request["order"], site.sent("/signed")[0]["signature"])
         self.check_signature("approver", "approve", request["order"], site.sent("/approve")[0]["signature"])
-        self.check(site.attempt("developer", f"secret show {request['secret_id']}"), 0, "Locked. Its agent")
-        self.check(site.attempt("admin", f"secret show {request['secret_id']}"), 0, "Locked, says the server.")
+        self.check(site.attempt("developer", f"secret show {request['secret_id']}"), 0, "Locked. The agent")
+        self.check(site.attempt("admin", f"secret show {request['secret_id']}"), 0, "Locked, according to the server.")
 
     def test_a_read_is_revealed_once_and_its_key_deleted(self):
         site.write_secret("prod/read", {"A": CANARY, "B": "b"})
@@ -95,7 +95,7 @@ class Life(LockedTest):
         self.assertTrue(key_on_disk())
         self.assertEqual(site.sbctl("developer", "reveal", request["id"]), "B=b\n")
         self.assertFalse(key_on_disk())
-        self.check(site.attempt("developer", f"reveal {request['id']}"), 6, "revealed already")
+        self.check(site.attempt("developer", f"reveal {request['id']}"), 6, "already been revealed")
         self.check_canary_is_unseen()
 
     def test_run_gets_the_value_and_its_own_input(self):
@@ -110,7 +110,7 @@ class Life(LockedTest):
     def test_a_correction_is_approved_in_an_emergency(self):
         site.sbctl("admin", "workflow", "update", site.sbctl_json("admin", "workflow", "list")[0]["id"], "--emergency-role", "approver")
         first = site.request("patch file prod/fix --value-stdin A --generate B", "wrong")
-        self.check(site.at_terminal("developer", f"request correct {first['id']} --key C"), 1, "Keeping the value of “A” is not possible")
+        self.check(site.at_terminal("developer", f"request correct {first['id']} --key C"), 1, "Keeping the value of “A” is not supported")
         second = site.request(f"correct {first['id'][:8]} --value-stdin A", CANARY)
         self.check(site.attempt("approver", f"request approve {first['id']} --order {id_of(first['order'])}"), 6, "Nothing was signed")
         site.sbctl("approver", "request", "emergency", second["id"], "--reason", "down", "--order", id_of(second["order"]))
@@ -133,22 +133,25 @@ class Life(LockedTest):
 
     def test_several_secrets_get_an_order_and_a_vote_each(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
-        self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2, "not possible for locked secrets")
+        self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2,
+                   "not supported for locked secrets")
         self.assertEqual(len(site.sent("/signed")), 2)
         self.check_canary_is_unseen()
 
     def test_the_form_says_locked_before_a_value(self):
-        made = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("Secret:", "prod/form"), ("Another secret: prod/form", "\n"),
-                                ("Type of the secret store:", "fil\n"), ("Name of the store", "\n"), ("Key:", "A\n"),
-                                ("Value of A:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"), ("Another key", "\n"), ("Reason", "form\n"),
-                                ("Send the request?", "\n"))
-        self.check(made, 0, "Order, as you have signed it")
-        self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value of"))
+        made = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/form"),
+                                ("Other secret: prod/form", "\n"),
+                                ("Store type:", "fil\n"), ("Store name", "\n"), ("Key:", "A\n"),
+                                ("Value for A:", f"{CANARY}\n"), ("again:", f"{CANARY}\n"), ("Another key", "\n"), ("Reason", "form\n"),
+                                ("Submit the request?", "\n"))
+        self.check(made, 0, "Order (as you signed it)")
+        self.assertLess(made.out.index("Locked: file prod/form"), made.out.index("Value for"))
         self.check_canary_is_unseen()
 
     def test_the_form_asks_before_a_namesake_gets_a_value(self):
-        run = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("Secret:", "prod/twin"), ("Another secret: prod/twin", "\n"),
-                               ("Type of the secret store:", "fil\n"), ("Name of the store", "elsewhere\n"), ("Go on without a lock?", "\n"))
+        run = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("Secret:", "prod/twin"),
+                               ("Other secret: prod/twin", "\n"),
+                               ("Store type:", "fil\n"), ("Store name", "elsewhere\n"), ("Continue without a lock?", "\n"))
         self.check(run, 1, "Nothing was done")
         self.assertNotIn("Key:", run.out)
 
@@ -183,36 +186,36 @@ class Life(LockedTest):
     def test_a_confirmed_name_gets_its_value(self):
         first = site.request("patch file dev/confirmed --generate A")
         run = site.at_terminal("developer", f"request correct {first['id']} --key A",
-                               ("Go on without a lock?", "y\n"), ("Value of A:", "new\n"), ("again:", "new\n"))
+                               ("Continue without a lock?", "y\n"), ("Value for A:", "new\n"), ("again:", "new\n"))
         self.check(run, 0, "Not locked: file dev/confirmed. The server can see its values.")
         self.assertEqual(run.out.count("Not locked"), 1)
 
     def test_sbctl_notes_that_random_values_for_several_secrets_differ(self):
         line = "request patch file dev/left --generate A --justification new"
-        self.check(site.attempt("developer", f"{line} --also dev/right"), 0, "Each secret gets a different random value.")
+        self.check(site.attempt("developer", f"{line} --also dev/right"), 0, "Each secret will get a different random value.")
         self.assertNotIn("different", site.attempt("developer", line).error)
 
 
 class Keys(LockedTest):
     def test_a_place_outside_the_file_is_refused_before_a_value(self):
         run = site.at_terminal("developer", "request patch file stage/db --key A --justification no")
-        self.check(run, 4, "lock file allows no change of file stage/db")
-        self.assertNotIn("Value of", run.out)
+        self.check(run, 4, "lock file does not allow you to change file stage/db")
+        self.assertNotIn("Value for", run.out)
 
     def test_what_is_not_possible_is_refused_before_a_value(self):
         for person, line, variables, text in (
-                ("developer", "patch file prod/db --key A --ask-link B", {}, "not possible for locked secrets"),
-                ("developer", "read file prod/db --for 1h", {}, "not possible for locked secrets"),
+                ("developer", "patch file prod/db --key A --ask-link B", {}, "not supported for locked secrets"),
+                ("developer", "read file prod/db --for 1h", {}, "not supported for locked secrets"),
                 ("developer", "patch file prod/db --key A --also dev/db", {}, "Only some of these secrets are locked"),
-                ("developer", "patch file Prod/db --key A", {}, "close to the locked place"),
+                ("developer", "patch file Prod/db --key A", {}, "similar to the locked location"),
                 ("developer", "patch file prod/db --key A", {"SB_SIGNING_KEY": "/none"}, "sbctl key create"),
-                ("developer", "patch file prod/db --key A", {"PATH": "/none"}, "need ssh-keygen"),
+                ("developer", "patch file prod/db --key A", {"PATH": "/none"}, "require ssh-keygen"),
                 ("approver", "patch file prod/db --key A", {}, "does not list"),
-                ("admin", "patch file prod/db --key A", {}, "The server says that this secret is locked")):
+                ("admin", "patch file prod/db --key A", {}, "The server reports that this secret is locked")):
             with self.subTest(line=line, text=text):
                 run = site.at_terminal(person, f"request {line} --justification no", **variables)
                 self.check(run, 1, text)
-                self.assertNotIn("Value of", run.out)
+                self.assertNotIn("Value for", run.out)
 
     def test_a_locked_secret_is_neither_copied_nor_deleted(self):
         for name in ("prod/old", "dev/old"):
@@ -229,7 +232,7 @@ class Keys(LockedTest):
         for line in ("patch file prod/db", "patch file dev/db --also prod/db", f"correct {earlier['id']} --secret prod/db"):
             run = site.attempt("admin", f"request {line} --value-stdin A --justification no", CANARY)
             self.check_canary_is_unseen()
-            self.check(run, 1, "The server says that this secret is locked")
+            self.check(run, 1, "The server reports that this secret is locked")
 
     def test_a_passing_failure_of_that_check_gets_a_warning(self):
         for status, warns in ((429, True), (503, True), (403, False), (404, False)):
@@ -252,7 +255,7 @@ class Keys(LockedTest):
     def test_a_value_in_the_justification_is_not_sent(self):
         run = site.attempt("developer", f"request patch file prod/db --value-stdin A --justification now:{CANARY}", CANARY)
         self.check_canary_is_unseen()
-        self.check(run, 1, "The reason contains a value")
+        self.check(run, 1, "The reason contains one of the values")
 
     def test_a_damaged_lock_file_sends_nothing(self):
         with open(site.own_file("developer", "locks/damaged.json"), "w", encoding="utf-8") as file:
@@ -272,18 +275,18 @@ class Keys(LockedTest):
         self.assertEqual((os.path.exists(old), os.path.exists(young)), (False, True))
 
     def test_a_key_is_never_replaced(self):
-        self.check(site.attempt("developer", "key create"), 1, "You have a key already")
+        self.check(site.attempt("developer", "key create"), 1, "You already have a key")
         self.assertEqual([site.sbctl("developer", "key", "show").strip()], site.keys[site.email_of("developer")])
         self.assertEqual(os.stat(site.own_file("developer", "keys")).st_mode & 0o777, 0o700)
 
     def test_losses_need_a_confirmation(self):
         self.check(site.attempt("newcomer", f"lock add {site.lock}"), 0, "Locked: file prod/*")
         other = site.write_lock("other.json", prefix="shop/")
-        self.check(site.attempt("newcomer", f"lock add {other}"), 2, "Secrets in file prod/ are no longer locked")
+        self.check(site.attempt("newcomer", f"lock add {other}"), 2, "Secrets in file prod/ will no longer be locked")
         self.check(site.at_terminal("newcomer", f"lock add {other}", ("[y/N]", "n\n")), 1, "Nothing was changed")
         self.check(site.attempt("newcomer", "lock list"), 0, "prod/")
         self.check(site.attempt("newcomer", f"lock add {other} --yes"), 0, "added")
-        self.check(site.attempt("newcomer", f"lock remove {site.agent_key[:6]}"), 2, "Secrets in file shop/ are no longer locked")
+        self.check(site.attempt("newcomer", f"lock remove {site.agent_key[:6]}"), 2, "Secrets in file shop/ will no longer be locked")
         self.check(site.at_terminal("newcomer", f"lock remove {site.agent_key[:6]}", ("[y/N]", "y\n")), 0, "Removed")
         self.assertEqual(site.sbctl_json("newcomer", "lock", "list"), [])
         self.assertEqual([call for call in site.proxy.calls if "/agents/" not in call.name], [])
@@ -333,7 +336,7 @@ def screen_of(text):
 
 
 class DishonestRequester(LockedTest):
-    FALSE_LINE = "Change LOG_LEVEL of file prod/db for developer@secret-broker.dev."
+    FALSE_LINE = "Change LOG_LEVEL in file prod/db for developer@secret-broker.dev."
 
     def submit(self, why, operation):
         """Sends an order that was written by hand. Returns the server's response."""
@@ -351,27 +354,27 @@ class DishonestRequester(LockedTest):
         screen = self.screen_of_approval(request["id"], "--yes")
         question = next((at for at, row in enumerate(screen) if row.startswith(words)), None)
         self.assertIsNotNone(question, "\n".join(screen))
-        unmarked = [row for row in screen[:question] if not row.startswith(("  Why:", "  | ", "  ID: "))]
+        unmarked = [row for row in screen[:question] if not row.startswith(("  Reason:", "  | ", "  ID: "))]
         self.assertIn([row[:len(words) + 2] for row in unmarked], ([], [f"  {words}"]))
 
     def test_a_long_line_of_the_justification(self):
         # Braille without dots is no space, but looks like one.
         why = "a" + "\u2800" * 1600 + self.FALSE_LINE
-        self.check_question(self.submit("b\nwhy: " * 20 + why, "read-all: yes"), "Read all keys of file prod/db for developer@")
+        self.check_question(self.submit("b\nwhy: " * 20 + why, "read-all: yes"), "Read all keys in file prod/db for developer@")
 
     def test_many_lines_of_the_justification(self):
         request = site.sbctl_json("developer", "request", "read", "file", "prod/db", "--justification", "more logs\n" * 40)
-        self.check_question(request, "Read all keys of file prod/db for developer@")
+        self.check_question(request, "Read all keys in file prod/db for developer@")
 
     def test_many_long_keys(self):
         # The server then knows the keys of the secret.
         site.execute("patch file prod/db --generate PASSWORD")
         keys = "".join(f"read: A{number}{' ' * 150}{self.FALSE_LINE}\n" for number in range(10, 50))
         request = self.submit("look", f"{keys}read: PASSWORD")
-        self.check_question(request, "Read PASSWORD and 40 more keys (listed above) of file prod/db")
+        self.check_question(request, "Read PASSWORD and 40 more keys (listed above) in file prod/db")
         # Without --yes, sbctl first asks about the keys that the secret lacks.
         *warnings, question = self.screen_of_approval(request["id"])
-        self.assertRegex(question, f"^{request['id'][:8]}: read .* of prod/db. Approve it anyway")
+        self.assertRegex(question, f"^{request['id'][:8]}: read .* in prod/db. Approve it anyway")
         self.assertEqual([row for row in warnings if not row.startswith(("Warning: ", "  | "))], [])
 
     def test_the_keys_that_the_question_only_counts(self):
@@ -384,7 +387,7 @@ class DishonestRequester(LockedTest):
 
     def test_spaces_that_move_a_text_to_the_next_row(self):
         request = self.submit("b\nwhy: " * 20 + "a" + " " * 1700 + self.FALSE_LINE, "read-all: yes")
-        self.check_question(request, "Read all keys of file prod/db for developer@")
+        self.check_question(request, "Read all keys in file prod/db for developer@")
         self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 0, "approved")
 
     def test_a_justification_among_several_requests(self):
@@ -394,13 +397,13 @@ class DishonestRequester(LockedTest):
         ids = [site.sbctl_json("developer", "request", "read", "file", f"dev/shop/{name}", "--justification", why)["id"]
                for name, why in (("hidden", "look"), ("long", "a" + " " * 1900 + "b"), ("last", "a" + "." * 1900))]
         screen = self.screen_of_approval(*ids)
-        self.assertIn(f"{ids[0][:8]}: read all values of dev/shop/hidden", screen)
+        self.assertIn(f"{ids[0][:8]}: read all values in dev/shop/hidden", screen)
         self.assertEqual([row for row in screen if row.startswith(".")], [])
 
     def test_the_note_for_a_colleague(self):
         request = site.request(f"patch file dev/noted --ask A={site.email_of('admin')} --ask-note {'.' * 400}")
-        out = site.at_terminal("admin", f"value enter {request['id']}", ("Value of A:", "a\n"), ("again:", "a\n")).out
-        self.assertLess(out.rindex("..."), out.index("asks for “A” of dev/noted"))
+        out = site.at_terminal("admin", f"value enter {request['id']}", ("Value for A:", "a\n"), ("again:", "a\n")).out
+        self.assertLess(out.rindex("..."), out.index("needs a value from you for “A” in dev/noted"))
 
 
 def without_order(request):
@@ -412,7 +415,7 @@ def moved_to(secret, request):
 
 
 class DishonestServer(LockedTest):
-    UNDONE = f"Order to undo\n  Why: rotation\n  B gets 32 random characters from {ALPHABET}\n  Change A and B of file prod/db"
+    UNDONE = f"Order to undo\n  Reason: rotation\n  Set B to 32 random characters from {ALPHABET}\n  Change A and B in file prod/db"
 
     @classmethod
     def setUpClass(cls):
@@ -439,7 +442,7 @@ class DishonestServer(LockedTest):
                   "requester_email": "ana@example.org", **self.open["location"]}
         site.proxy.lies["/wanted-values"] = lambda _: [wanted]
         line = f"value enter {self.open['id']} --stdin"
-        self.check(site.attempt("approver", line, CANARY), 1, "not possible for locked secrets")
+        self.check(site.attempt("approver", line, CANARY), 1, "not supported for locked secrets")
         wanted["cluster_name"] = "other"
         for more in ("", " --secret prod/db"):
             self.check(site.attempt("approver", line + more, CANARY), 1, "Not locked: file other prod/db.")
@@ -453,13 +456,14 @@ class DishonestServer(LockedTest):
         run = site.attempt("approver", line, CANARY)
         self.check_canary_is_unseen()
         self.check(run, 1, LOOKALIKE_LINE)
-        self.check(site.attempt("approver", f"{line} --secret prod/db", CANARY), 5, "No such value")
+        self.check(site.attempt("approver", f"{line} --secret prod/db", CANARY), 5, "You haven't been asked for that value")
 
     def test_the_form_offers_a_name_that_looks_like_the_locked_one(self):
         offered = {"id": str(uuid.uuid4()), "secret_ref": LOOKALIKE, "provider_type": "file", "cluster_name": "", "status": "present",
                    "provider_config": {}, "labels": {}, "first_seen_at": self.open["created_at"], "last_seen_at": self.open["created_at"]}
         site.proxy.lies["GET /secrets"] = lambda found: found | {"items": [offered]}
-        run = site.at_terminal("developer", "request", ("What do you need?", "2\n"), (LOOKALIKE, "\n"), ("Go on without a lock?", "\n"))
+        run = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), (LOOKALIKE, "\n"),
+                               ("Continue without a lock?", "\n"))
         self.check(run, 1, LOOKALIKE_LINE)
         self.assertNotIn("Key:", run.out)
 
@@ -467,7 +471,8 @@ class DishonestServer(LockedTest):
         offered = {"id": str(uuid.uuid4()), "secret_ref": "prod/db", "provider_type": "file", "cluster_name": "elsewhere", "status": "present",
                    "provider_config": {}, "labels": {}, "first_seen_at": self.open["created_at"], "last_seen_at": self.open["created_at"]}
         site.proxy.lies["GET /secrets"] = lambda found: found | {"items": [offered]}
-        run = site.at_terminal("developer", "request", ("What do you need?", "2\n"), ("elsewhere", "prod/db\n"), ("Go on without a lock?", "\n"))
+        run = site.at_terminal("developer", "request", ("What do you want to do?", "2\n"), ("elsewhere", "prod/db\n"),
+                               ("Continue without a lock?", "\n"))
         self.check(run, 1, "Not locked: file elsewhere prod/db.")
 
     def test_it_lists_the_request_to_correct_under_another_id(self):
@@ -477,9 +482,9 @@ class DishonestServer(LockedTest):
         self.check_canary_is_unseen()
         self.check(run, 1, "Not locked: file dev/db. The server can see its values.")
         self.check(run, 1, "--secret")
-        run = site.at_terminal("developer", f"request correct {twin['id']} --key A", ("Go on without a lock?", "\n"))
+        run = site.at_terminal("developer", f"request correct {twin['id']} --key A", ("Continue without a lock?", "\n"))
         self.check(run, 1, "Not locked: file dev/db.")
-        self.assertNotIn("Value of", run.out)
+        self.assertNotIn("Value for", run.out)
 
     def test_it_completes_a_typed_name_in_a_correction(self):
         other = site.request("patch file dev/completed --generate A")
@@ -493,9 +498,9 @@ class DishonestServer(LockedTest):
     def test_it_asks_for_a_link_to_a_plain_value(self):
         self.lie_about(self.open, lambda request: request | {"asked_values": [{"key_name": "A"}]})
         line = f"value link {self.open['id']}"
-        self.check(site.attempt("developer", line), 1, "not possible for locked secrets")
+        self.check(site.attempt("developer", line), 1, "not supported for locked secrets")
         self.lie_about(self.open, lambda request: moved_to(LOOKALIKE, request) | {"asked_values": [{"key_name": "A"}]})
-        self.check(site.at_terminal("developer", line, ("Go on without a lock?", "\n")), 1, LOOKALIKE_LINE)
+        self.check(site.at_terminal("developer", line, ("Continue without a lock?", "\n")), 1, LOOKALIKE_LINE)
         self.assertIn(LOOKALIKE_LINE, site.attempt("developer", line).error)
 
     def test_another_order_after_it_was_shown(self):
@@ -516,9 +521,11 @@ class DishonestServer(LockedTest):
     def test_fields_differ_from_the_order(self):
         self.lie_about(self.open, lambda request: moved_to("prod/harmless", request))
         for step in ("approve", "emergency --reason down"):
-            self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1, "differs from its")
+            self.check(site.attempt("approver", f"request {step} {self.open['id']} --order {id_of(self.open['order'])}"), 1,
+                       "does not match its")
         self.assertEqual(site.sent("/approve") + site.sent("/emergency"), [])
-        self.check(site.attempt("approver", f"request show {self.open['id']}"), 0, "Order, unchecked\n  Why: rotation\n  Change A of file prod/db")
+        self.check(site.attempt("approver", f"request show {self.open['id']}"), 0,
+                   "Order (not verified)\n  Reason: rotation\n  Change A in file prod/db")
 
     def test_each_other_field_differs_from_the_order(self):
         request = site.request("patch file prod/fields --generate A")
@@ -526,7 +533,8 @@ class DishonestServer(LockedTest):
                 "store": {"cluster_name": "test"}, "time": {"not_before": "2099-01-01T00:00:00Z"}}
         for part, fields in lies.items():
             self.lie_about(request, lambda response: response | fields)
-            self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 1, f"order in its {part}.")
+            self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}"), 1,
+                       f"(mismatched {part})")
         self.assertEqual(site.sent("/approve"), [])
 
     def test_a_changed_request_to_correct(self):
@@ -553,9 +561,9 @@ class DishonestServer(LockedTest):
     def test_an_executed_change_without_an_order(self):
         other = site.request("patch file dev/done --generate A")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed"})
-        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no order")
+        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no signed order")
         self.lie_about(other, lambda request: moved_to("prod/db", request) | {"status": "executed", "target_secret_ref": "dev/done"})
-        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no order")
+        self.check(site.attempt("developer", f"request watch {other['id']}"), 1, "had no signed order")
 
     def check_unconfirmed(self, name):
         for line in (f"watch {name}", f"watch {name} -o json", f"show {name}", f"show {name} -o json"):
@@ -569,9 +577,10 @@ class DishonestServer(LockedTest):
         self.check_unconfirmed(self.open["id"])
 
     def test_its_own_words_do_not_pass_for_the_confirmation(self):
-        for words in ({"progress_text": CONFIRMED}, {"progress_text": "", "failure_reason": "The agent has confirmed it."}):
+        for words in ({"progress_text": CONFIRMED}, {"progress_text": "", "failure_reason": CONFIRMED}):
             self.lie_about(self.open, lambda request: request | {"status": "Executed"} | words)
-            self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server says: {CONFIRMED}")
+            start = "" if words["progress_text"] else "Executed. "
+            self.check(site.at_terminal("developer", f"request watch {self.open['id']}"), 1, f"The server reports: {start}{CONFIRMED}")
 
     def test_no_receipt_in_the_response_to_a_submission(self):
         site.proxy.lies["/signed"] = lambda request: request | {"status": "executed"}
@@ -590,7 +599,7 @@ class DishonestServer(LockedTest):
     def test_the_title_is_that_of_the_kept_order(self):
         self.lie_about(self.done, lambda request: moved_to("prod/other", request))
         run = site.at_terminal("developer", f"request watch {self.done['id']}")
-        self.assertRegex(run.out, f"{self.done['id'][:8]}: change .* of prod/db")
+        self.assertRegex(run.out, f"{self.done['id'][:8]}: change .* in prod/db")
 
     def test_a_short_id_leads_to_another_request(self):
         twin = without_order(self.done) | {"id": self.open["id"][:8] + str(uuid.uuid4())[8:]}
@@ -601,7 +610,8 @@ class DishonestServer(LockedTest):
     def test_the_id_of_an_earlier_request(self):
         for route, secret in (("/signed", "prod/again"), ("POST /requests", "dev/again")):
             site.proxy.lies[route] = lambda _: self.done
-            self.check(site.attempt("developer", f"request patch file {secret} --generate A --justification again"), 1, "ID of an earlier one")
+            self.check(site.attempt("developer", f"request patch file {secret} --generate A --justification again"), 1,
+                       "same ID as an earlier one")
 
     def check_not_revealed(self, request, text):
         for line, code in ((f"reveal {request['id']} --key A", 1), (f"run --request {request['id']} --key A -- printenv A", 125)):
@@ -630,23 +640,23 @@ class DishonestServer(LockedTest):
     def test_a_withheld_value(self):
         request = site.execute("read file prod/db --key A --key B")
         site.proxy.lies["/wraps"] = lambda wraps: [wrap for wrap in wraps if wrap["key_name"] == "A"]
-        self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "No value came for “B”")
+        self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "No value was received for “B”")
 
     def test_a_read_that_nobody_has_signed_here(self):
         request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read"}
         self.lie_about(request, lambda _: request)
         self.offer(request, {})
-        self.check_not_revealed(request, "this machine has no order")
+        self.check_not_revealed(request, "this machine does not have the request's signed order")
 
     def test_a_read_that_only_shows_the_locked_name(self):
         request = without_order(self.done) | {"id": str(uuid.uuid4()), "type": "read", "target_secret_ref": "dev/db"}
         self.lie_about(request, lambda _: request)
         self.offer(request, {})
-        self.check_not_revealed(request, "this machine has no order")
+        self.check_not_revealed(request, "this machine does not have the request's signed order")
         # Only the list, from which sbctl proposes a request, has that name.
         self.lie_about(request, lambda _: moved_to("dev/db", request))
         site.proxy.lies["GET /requests"] = lambda _: [request]
-        self.check(site.at_terminal("developer", "reveal"), 1, "this machine has no order")
+        self.check(site.at_terminal("developer", "reveal"), 1, "this machine does not have the request's signed order")
         site.proxy.lies["GET /requests"] = lambda _: [request | {"cluster_name": "other"}]
         self.check(site.at_terminal("developer", "reveal", ("Reveal the values now?", "\n")), 1, "Not locked: file dev/db.")
         self.check(site.attempt("developer", f"reveal {request['id']}"), 0, "Not locked: file dev/db.")
@@ -664,7 +674,7 @@ class DishonestServer(LockedTest):
         undo = json.loads(self.undo(self.done).out)
         self.assertTrue(site.sent("/signed")[-1]["order"].endswith(ending))
         self.lie_about(undo, lambda _: undo | {"undoes_id": self.open["id"]})
-        self.check(site.attempt("developer", f"request correct {undo['id']}"), 1, "does not show the order that is to be undone")
+        self.check(site.attempt("developer", f"request correct {undo['id']}"), 1, "did not return the order being undone")
 
     def test_a_request_to_correct_that_becomes_an_undo(self):
         other = site.request("patch file dev/plain --generate A")
@@ -681,7 +691,7 @@ class DishonestServer(LockedTest):
         self.assertEqual(site.sent("/signed"), [])
         self.assertEqual(self.undo(foreign, f"--order {id_of(foreign['order'])}").code, 0)
         self.lie_about(foreign, lambda _: foreign | {"target_keys": ["NOTE"]})
-        self.check(self.undo(foreign, f"--order {id_of(foreign['order'])}"), 1, "differs from its signed order")
+        self.check(self.undo(foreign, f"--order {id_of(foreign['order'])}"), 1, "does not match its signed order")
 
     def test_an_approver_sees_the_undone_order(self):
         undo = json.loads(self.undo(self.done).out)
@@ -689,7 +699,7 @@ class DishonestServer(LockedTest):
         self.lie_about(undo, lambda _: undo | {"order": sent["order"], "signatures": [sent["signature"]]})
         self.check(site.attempt("approver", f"request approve {undo['id']}"), 2, self.UNDONE)
         self.lie_about(self.done, lambda _: self.open)
-        self.check(site.attempt("approver", f"request approve {undo['id']}"), 1, "does not show the order that is to be undone")
+        self.check(site.attempt("approver", f"request approve {undo['id']}"), 1, "did not return the order being undone")
 
 
 if __name__ == "__main__":

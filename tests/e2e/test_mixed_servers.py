@@ -189,7 +189,7 @@ class MixedServers(DatabaseTest):
         old = self.start_agent(self.released, self.agent)
         self.wait_until_executed(self.approve(self.submit("db", key_values={"K": "tulip"})))
         body = {"target_provider_type": "file", "target_secret_ref": "db", "justification": "test", "deletes_secret": True}
-        self.assertIn("No agent of this store can delete", json.dumps(self.ask(409, "developer", "POST /requests", body)))
+        self.assertIn("None of this store's agents can delete", json.dumps(self.ask(409, "developer", "POST /requests", body)))
 
         def replace(running, programs):
             stop(running)

@@ -96,7 +96,7 @@ class Shapes:
         for kind, agent in self.agents.items():
             self.has_reported(kind, agent, "prod")
         output = self.upgrade()
-        self.assertEqual("The two are one store now" in output, self.version == "0.4.0")
+        self.assertEqual("The unnamed store has been merged into" in output, self.version == "0.4.0")
         self.assert_all_belongs_to("prod", ["prod"])
         self.assertEqual(self.sql("SELECT FROM secrets WHERE merged_into IS NULL GROUP BY provider_type, secret_ref HAVING count(*) > 1"), "")
 
@@ -168,9 +168,10 @@ class Version4(Shapes, DatabaseTest):
     def test_a_tie_stays_only_for_the_name_that_the_agent_has_reported(self):
         agent = self.add_misnamed_agent()
         self.assertNotIn("Since the upgrade", self.upgrade())
-        self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}\|It reports the name “prod”, but gets the jobs of the vault store “dev”")
+        self.assertRegex(self.served_after(agent, "prod"),
+                         r"^\{dev\}\|It reports the name “prod” but receives jobs for the vault store “dev”")
         for other in ("stage", ""):
-            self.assertRegex(self.served_after(agent, other), r"^\{\}\|It gets no jobs")
+            self.assertRegex(self.served_after(agent, other), r"^\{\}\|It receives no jobs")
         self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}")
         self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
         self.assertRegex(self.served_after(agent, "prod"), r"^\{\}")
@@ -180,7 +181,7 @@ class Version4(Shapes, DatabaseTest):
         self.upgrade()
         self.assertRegex(self.served_after(agent, "prod"), r"^\{dev\}")
         self.sql("INSERT INTO stores (provider_type, name) VALUES ('vault', 'prod')")
-        self.assertRegex(self.served_after(agent, "prod"), r"^\{\}\|It gets no jobs")
+        self.assertRegex(self.served_after(agent, "prod"), r"^\{\}\|It receives no jobs")
 
     def test_a_tie_under_the_name_of_another_store_ends(self):
         agent = self.add_misnamed_agent()
@@ -188,7 +189,7 @@ class Version4(Shapes, DatabaseTest):
         self.assertIn("Agent “vault-dev”: Since the upgrade, it gets no jobs of the vault store “dev”, because it reports “prod”", self.upgrade())
         self.assertEqual(self.sql(f"SELECT name FROM served_stores WHERE agent_id = '{agent}'"), "")
         for name in ("", "prod"):
-            self.assertRegex(self.served_after(agent, name), r"^\{\}\|It gets no jobs")
+            self.assertRegex(self.served_after(agent, name), r"^\{\}\|It receives no jobs")
         self.assertEqual(self.served_after(agent, "dev"), "{dev}|")
 
     def test_agents_without_a_name_keep_their_stores(self):
@@ -288,7 +289,8 @@ class ProtectedFolder(DatabaseTest):
                 self.ask(200, "developer", f"POST /requests/{request}/cancel", {})
             body = {"folder": "eu:shop/prod/", "weaken": True}
             if is_edited:
-                self.assertIn("by hand", self.ask(409, "admin", "POST /protections/remove", body | {"environment": True})["detail"])
+                self.assertIn("changed manually",
+                              self.ask(409, "admin", "POST /protections/remove", body | {"environment": True})["detail"])
             self.ask(200, "admin", "POST /protections/remove", body | {"environment": not is_edited})
             self.assertEqual(self.sql("SELECT count(*) FROM roles WHERE name ~ 'shop/prod'"), "0")
             self.stop(port)

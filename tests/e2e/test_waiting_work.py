@@ -73,7 +73,7 @@ class WaitingWork(DatabaseTest):
         return self.sql("SELECT to_regclass('stores')") and self.sql("SELECT provider_type, name FROM stores WHERE auto_discover ORDER BY 1, 2")
 
     def assert_requests_go_on(self, facts, mails):
-        self.assertRegex(mails, r"approver@example.org: .* asks to change (.*pending|[23] secrets|or delete 4 secrets)")
+        self.assertRegex(mails, r"approver@example.org: .* wants to change (.*pending|[23] secrets|or delete 4 secrets)")
         self.assertRegex(mails, r"developer@example.org: (.*approved.* was|Your 4 requests .* were) approved")
         self.log_in("approver", "developer")
         agent = self.start_agent(NEW, facts["agent"])
@@ -88,7 +88,7 @@ class WaitingWork(DatabaseTest):
         keys = json.loads(released_file("keys.json"))
         self.restore("database.sql")
         mails = self.upgrade(SB_JWT_SECRET=keys["SB_JWT_SECRET"], SB_WRAP_MASTER_KEY=keys["SB_WRAP_MASTER_KEY"])
-        self.assertRegex(mails, r"developer@secret-broker.dev: Your request to change shop/database is done")
+        self.assertRegex(mails, r"developer@secret-broker.dev: Your request to change shop/database is complete")
 
     def test_version_0_2_0(self):
         self.restore("0.2.0.sql")

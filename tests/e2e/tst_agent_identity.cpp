@@ -217,7 +217,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->post(u"/api/v1/agents/enroll"_s, {}, body).status, 200);
         start();
         // The server needs the events of this thread.
-        QTRY_VERIFY(m_agent->output().contains("SB_ENROLLMENT_TOKEN is unknown, used or expired"));
+        QTRY_VERIFY(m_agent->output().contains(
+            "SB_ENROLLMENT_TOKEN is unknown, has expired or has already been used"));
         QCOMPARE(m_agent->exitCode(), 2);
     }
 

@@ -112,7 +112,7 @@ private Q_SLOTS:
         const ForwardProxy proxy;
         const QByteArray output = doctorWith(
             {{u"SB_OUTBOUND_PROXY"_s, proxy.url("canary-wrong")}, {u"SB_KMS_TIMEOUT"_s, u"2s"_s}});
-        QVERIFY2(output.contains("Check the user and password in SB_OUTBOUND_PROXY"),
+        QVERIFY2(output.contains("Check the username and password in SB_OUTBOUND_PROXY"),
                  output.constData());
         QVERIFY(!output.contains("canary"));
     }
@@ -189,8 +189,8 @@ private Q_SLOTS:
         const auto faults = [&] { return QString::fromUtf8(agent.probe(u"/readyz"_s).second); };
         const QRegularExpression setting(u"SB_OUTBOUND_PROXY\\b"_s);
         QTRY_VERIFY2(faults().count(setting) == 3, agent.output().constData());
-        QCOMPARE(faults().count(u"the rules of the proxy"_s), 2);
-        QCOMPARE(faults().count(u"SB_OUTBOUND_PROXY_NAMES lacks localhost"_s), 1);
+        QCOMPARE(faults().count(u"the proxy's address, password and rules"_s), 2);
+        QCOMPARE(faults().count(u"localhost is not in SB_OUTBOUND_PROXY_NAMES"_s), 1);
         QVERIFY(!agent.output().contains("canary"));
     }
 };

@@ -194,9 +194,9 @@ private Q_SLOTS:
             const QByteArray name = secret.name.toUtf8();
             const auto form = start(u"request"_s);
             const std::vector<std::pair<QByteArray, QByteArray>> dialogue{
-                {"What do you need?", "\n"},
+                {"What do you want to do?", "\n"},
                 {"Secret:", name},
-                {"Another secret: " + name, "\n"},
+                {"Other secret: " + name, "\n"},
                 {"Key (", "\n"},
                 {"Reason", "look\n"},
                 {"Secret:      " + name + '\r', ""}};

@@ -160,7 +160,7 @@ void TestSbServer::secondServerIsRefused()
         serverRun({u"dev"_s, u"--data-dir"_s, fixture.directory() + u"/server"_s, u"--listen"_s,
                    u"127.0.0.1:0"_s});
     QCOMPARE(sameDirectory.exitCode, 1);
-    QVERIFY2(sameDirectory.error.contains("Another sb-server uses the directory"),
+    QVERIFY2(sameDirectory.error.contains("Another sb-server is using the directory"),
              sameDirectory.error.constData());
     const Ended samePort = serverRun(
         {u"dev"_s, u"--data-dir"_s, fixture.directory() + u"/other"_s, u"--listen"_s, url.mid(7)});
@@ -321,7 +321,7 @@ void TestSbServer::badCommandLines_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<QByteArray>("named");
-    QTest::newRow("nothing") << QStringList() << "A command is missing"_ba;
+    QTest::newRow("nothing") << QStringList() << "No command specified"_ba;
     QTest::newRow("unknown") << QStringList{u"fly"_s} << "fly"_ba;
     QTest::newRow("no data directory") << QStringList{u"dev"_s} << "--data-dir"_ba;
     QTest::newRow("unknown option") << QStringList{u"serve"_s, u"--port=1"_s} << "--port"_ba;

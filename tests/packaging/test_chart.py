@@ -292,8 +292,8 @@ class Chart(unittest.TestCase):
 
     def test_notes_warn_if_the_key_of_a_locked_agent_is_in_reach(self):
         alone = changed(AGENT, "agent/lock", {"configMapName": "people", "journalClaimName": "disk"})
-        self.assertNotIn("agent's own key", self.notes(changed(alone, "agent/kubernetes/namespaces", ["shop"])))
-        for values, way_out in (({**SERVER, "agent": alone["agent"]}, "Install the agent as a release of its own"),
+        self.assertNotIn("agent's key", self.notes(changed(alone, "agent/kubernetes/namespaces", ["shop"])))
+        for values, way_out in (({**SERVER, "agent": alone["agent"]}, "Install the agent as a separate release"),
                                 (changed(alone, "agent/kubernetes/namespaces", ["shop", "broker"]), "Remove this namespace from the list")):
             self.assertIn(way_out, self.notes(values))
             self.assertNotIn(way_out, self.notes(changed(values, "agent/lock", {})))
@@ -538,7 +538,8 @@ class Chart(unittest.TestCase):
     def test_secrets_are_refused(self):
         for program, values, part in (("sb-server", SERVER, "server"), ("sb-agent", AGENT, "agent")):
             for name in settings_in_docs(program)[1]:
-                self.refused(changed(values, f"{part}/settings/{name}", "user:password@host"), f"{part}.settings.{name} is a secret. Put it into")
+                self.refused(changed(values, f"{part}/settings/{name}", "user:password@host"),
+                             f"{part}.settings.{name} is a secret. Put it in")
 
     def refused(self, values, message):
         done = self.helm(values, "template", "trial", CHART)
@@ -548,37 +549,37 @@ class Chart(unittest.TestCase):
     def test_refusals(self):
         for values, path, value, message in (
                 (AGENT, "agent/enabled", False, "Nothing to install. Set server.enabled or agent.enabled"),
-                (SERVER, "image", "", "image must name the image"),
-                (SERVER, "image", "registry.example.org:5000/secret-broker", "with its version or digest"),
-                (SERVER, "image", "registry.example.org/secret-broker:latest", "with its version or digest"),
-                (USUAL, "image/tag", "latest", "with its version or digest"),
-                (USUAL, "image/repository", "", "image must name the image"),
-                (USUAL, "agent/serviceAccount/name", "", "agent.serviceAccount.name must name an existing ServiceAccount"),
-                (USUAL, "httpRoute/parentRefs", [], "httpRoute needs parentRefs"),
-                (USUAL, "server/settings/SB_TRUSTED_PROXIES", "", "lock an account for everybody behind the proxy"),
-                (SERVER, "server/settings/SB_TLS_KEY_FILE", "/key", "Name a Secret with both files in server.tlsSecretName"),
-                (SERVER, "server/secretName", "", "with DATABASE_URL and SB_JWT_SECRET"),
-                (SERVER, "migration/secretName", "", "migration.secretName must name an existing Secret"),
+                (SERVER, "image", "", "image must point to the scripts/image build"),
+                (SERVER, "image", "registry.example.org:5000/secret-broker", "pinned to a version or digest"),
+                (SERVER, "image", "registry.example.org/secret-broker:latest", "pinned to a version or digest"),
+                (USUAL, "image/tag", "latest", "pinned to a version or digest"),
+                (USUAL, "image/repository", "", "image must point to the scripts/image build"),
+                (USUAL, "agent/serviceAccount/name", "", "agent.serviceAccount.name must be an existing ServiceAccount"),
+                (USUAL, "httpRoute/parentRefs", [], "httpRoute requires parentRefs"),
+                (USUAL, "server/settings/SB_TRUSTED_PROXIES", "", "lock an account for everyone behind the proxy"),
+                (SERVER, "server/settings/SB_TLS_KEY_FILE", "/key", "Set server.tlsSecretName to a Secret that contains both files"),
+                (SERVER, "server/secretName", "", "contains DATABASE_URL and SB_JWT_SECRET"),
+                (SERVER, "migration/secretName", "", "migration.secretName must be an existing Secret"),
                 (SERVER, "migration/secretName", "broker", "could rewrite the audit trail"),
-                (SERVER, "server/settings/SB_KMS_BACKEND", "", "must name a key service"),
-                (SERVER, "server/settings/SB_KMS_BACKEND", "local", "SB_WRAP_MASTER_KEY_FILE must name"),
+                (SERVER, "server/settings/SB_KMS_BACKEND", "", "must specify a key service"),
+                (SERVER, "server/settings/SB_KMS_BACKEND", "local", "SB_WRAP_MASTER_KEY_FILE must point to"),
                 (KEY_FILE, "server/settings/SB_WRAP_MASTER_KEY_PREVIOUS", "x", "SB_WRAP_MASTER_KEY_PREVIOUS is a secret"),
                 (KEY_FILE, "agent/secretName", "broker", "could read the server's key file"),
                 (KEY_FILE, "agent/kubernetes/namespaces", ["shop", "broker"], "could read the server's key file"),
                 (SERVER, "server/settings/SB_ENV", "dev", "server.settings.SB_ENV is set by the chart. Remove it."),
                 (SERVER, "server/tlsSecretName", "", "Set server.tlsSecretName. If a proxy terminates TLS"),
-                (EVERYTHING, "server/allowFrom", [], "let only that proxy in with server.allowFrom"),
-                (EVERYTHING, "server/settings/SB_TRUSTED_PROXIES", "", "lock an account for everybody behind the proxy"),
-                (SERVER, "ingress/host", "broker.example.org", "lock an account for everybody behind the proxy"),
+                (EVERYTHING, "server/allowFrom", [], "use server.allowFrom to allow only that proxy"),
+                (EVERYTHING, "server/settings/SB_TRUSTED_PROXIES", "", "lock an account for everyone behind the proxy"),
+                (SERVER, "ingress/host", "broker.example.org", "lock an account for everyone behind the proxy"),
                 (SERVER, "serviceMonitor/enabled", True, "serviceMonitor.tlsConfig.serverName must be a name"),
-                (AGENT, "agent/secretName", "", "with identity.json"),
-                (AGENT, "agent/settings/SB_CP_ENDPOINT", "http://broker", "begin with https://"),
-                (ON_GKE, "agent/settings/SB_GCP_METADATA", False, "no login for Google"),
+                (AGENT, "agent/secretName", "", "contains identity.json"),
+                (AGENT, "agent/settings/SB_CP_ENDPOINT", "http://broker", "start with https://"),
+                (ON_GKE, "agent/settings/SB_GCP_METADATA", False, "no Google credentials"),
                 (ON_GKE, "agent/settings/SB_AWS_PARAMS_REGION", "eu-central-1", "needs its own store name"),
                 (ON_AKS, "agent/settings/AZURE_CLIENT_SECRET", "x", "AZURE_CLIENT_SECRET is a secret"),
-                (SERVER, "server/extraEnv", [{"name": "SB_ENV", "value": "dev"}], "server.extraEnv has SB_ENV, which the chart"),
-                (SERVER, "migration/extraEnv", [{"name": "DATABASE_URL", "valueFrom": {}}], "migration.extraEnv has DATABASE_URL"),
-                (AGENT, "agent/extraEnv", [{"name": "SB_VAULT_TOKEN", "value": "x"}], "Put it into the existing Secret agent.secretName"),
+                (SERVER, "server/extraEnv", [{"name": "SB_ENV", "value": "dev"}], "server.extraEnv contains SB_ENV, which is already set"),
+                (SERVER, "migration/extraEnv", [{"name": "DATABASE_URL", "valueFrom": {}}], "migration.extraEnv contains DATABASE_URL"),
+                (AGENT, "agent/extraEnv", [{"name": "SB_VAULT_TOKEN", "value": "x"}], "Put it in the existing Secret agent.secretName"),
                 (SERVER, "migration/annotations", {"helm.sh/hook": "post-install"}, "helm.sh/hook is set by the chart"),
                 (EVERYTHING, "networkPolicy/enabled", False, "Only the chart's NetworkPolicy enforces allowFrom"),
                 (SERVER, "server/replicas", 0, "minimum"),

@@ -30,7 +30,7 @@ class Compose(unittest.TestCase):
         cls.services = json.loads(done.stdout)["services"]
 
     def test_the_image_is_required(self):
-        self.assertIn("must name the image from scripts/image", config().stderr)
+        self.assertIn("must be set to the image built by scripts/image", config().stderr)
 
     def test_only_this_machine_can_connect(self):
         ports = [port for service in self.services.values() for port in service.get("ports", [])]

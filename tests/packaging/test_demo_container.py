@@ -56,14 +56,14 @@ class DemoContainer(unittest.TestCase):
             self.assertTrue(line, "the demo has ended")
             print(line, end="", flush=True)
             output += line
-        url, password = re.search(r"open (\S+) and sign in. Everybody has the password (\S+)", output).groups()
+        url, password = re.search(r"open (\S+) and sign in. The password for all users is (\S+)", output).groups()
         self.assertEqual(url, f"http://127.0.0.1:{port}")
         # A port that is open for all of the host's addresses would answer here, too.
         with self.assertRaises(ConnectionRefusedError):
             socket.create_connection(("127.0.0.2", port)).close()
 
         token = call(f"{url}/api/v1/auth/login", {"email": "ben@example.org", "password": password})["token"]
-        request = f"{url}/api/v1" + re.search(rf"completes this request: {url}(\S+)", output)[1]
+        request = f"{url}/api/v1" + re.search(rf"will complete this request: {url}(\S+)", output)[1]
         call(f"{request}/approve", {}, token)
         wait_for(lambda: call(request, token=token)["status"] == "executed", "the agent has written", pause=1)
         os.write(terminal, b"\x03")

@@ -227,10 +227,10 @@ class Image(unittest.TestCase):
         self.assertEqual(kept, "kept.dump")
         self.sql("postgres", "ALTER ROLE sb_owner CREATEDB")
         output = self.execute(pod, restore.replace("/FILE", f"/{made}"))
-        self.assertIn("The old database secret_broker is now called", output)
-        self.assertIn("Ended all that was open", output)
+        self.assertIn("The old database secret_broker was renamed to", output)
+        self.assertIn("Closed all open items", output)
         self.assertEqual(self.sql("secret_broker", "SELECT email FROM users").split(), [PEOPLE["admin"]])
-        self.assertIn("Ended all that was open", self.execute(pod, recover))
+        self.assertIn("Closed all open items", self.execute(pod, recover))
 
         wait_for_log(self.start("server", settings), self.url)
         self.sbctl("admin", "login", PEOPLE["admin"], "--password-stdin", given=PASSWORD)

@@ -146,7 +146,7 @@ class PackageLife(unittest.TestCase):
         self.assertNotEqual(self.unit("server", "WatchdogTimestampMonotonic"), "0")
         # Run by root with an empty environment, both commands read the service's settings.
         for command in ("doctor", "check-config"):
-            self.assertRegex(self.machine.run(f"sb-server {command}"), r"ok +listener *: API_ADDR 127.0.0.1:8080 is used by the server")
+            self.assertRegex(self.machine.run(f"sb-server {command}"), r"ok +listener *: API_ADDR 127.0.0.1:8080 is in use by the server")
         self.assertRegex(self.machine.run("sb-server doctor"), r"ok +service *: running since")
         self.machine.run("runuser -u postgres -- env DATABASE_URL=dbname=secret_broker sb-server user add "
                          f"--email dora@example.org --role developer --password-stdin <<<'{PASSWORD}'")
@@ -214,7 +214,7 @@ class PackageLife(unittest.TestCase):
         """Sets up TLS as in the documentation. A reload must activate a new certificate."""
         (commands,) = commands_of("install", "TLS")
         self.machine.run_at_terminal("cd /root/first; cp server.crt company-ca.crt; " + commands.replace("broker.example.org", "localhost"),
-                                     (("Password of ada@example.org: ", PASSWORD),))
+                                     (("Password for ada@example.org: ", PASSWORD),))
         self.server = "SB_SERVER=https://localhost:8443 SB_CA_FILE=/etc/ssl/company-ca.crt"
         for role in PEOPLE:
             self.log_in(role)
@@ -253,8 +253,8 @@ class PackageLife(unittest.TestCase):
                          for role in ("approver", "developer"))
         output = self.machine.run_at_terminal(
             self.script_of("admin", login + people),
-            (("Password of ada@example.org: ", once), ("Current password: ", once), ("New password: ", PASSWORD),
-             ("New password again: ", PASSWORD), ("Password of ada@example.org: ", PASSWORD)))
+            (("Password for ada@example.org: ", once), ("Current password: ", once), ("New password: ", PASSWORD),
+             ("New password again: ", PASSWORD), ("Password for ada@example.org: ", PASSWORD)))
         self.server = "SB_SERVER=https://broker.example.org:8443 SB_CA_FILE=/etc/ssl/broker.crt"
         for role, made in zip(("approver", "developer"), re.findall(r"(?m)^password +(\S+)", output)):
             self.run_as(role, f"sbctl login {PEOPLE[role]}@example.org --password-stdin <<<'{made}'")
@@ -277,11 +277,11 @@ class PackageLife(unittest.TestCase):
         self.assertIn("next version", self.machine.run("cat /etc/secret-broker/server.env.dpkg-dist"))
         # The server's role cannot change the schema, so the upgrade uses the owner's role.
         self.assertIn("Applied 1 migrations", output)
-        self.assertIn("sb_app has access", output)
+        self.assertIn("Access granted to sb_app", output)
         self.assertEqual(self.unit("server", "NRestarts"), "0")
         # Run by hand as root.
         (migrate,) = commands_of("operations", "Upgrade")
-        self.assertIn("The schema is current", self.machine.run(migrate))
+        self.assertIn("The schema is up to date", self.machine.run(migrate))
         # The migration kept all rows, and the server's role has access to the new table.
         self.assertRegex(self.machine.run("runuser -u postgres -- psql --no-align --tuples-only secret_broker <<<'SET ROLE sb_app; "
                                           "SELECT count(*) > 0 AND count(*) = (SELECT count(*) FROM access_requests) FROM next_version'"),

@@ -150,7 +150,7 @@ class Tutorial(unittest.TestCase):
             address = re.search(r"https://\S+", output).group()
             browser = self.provider.browser_of(person, PASSWORD)
             return re.search("<code>(.+)</code>", browser.call("GET", browser.visit(address))[2]).group(1)
-        return "Code from the last page: ", code
+        return "Code shown on the final page: ", code
 
     def mails_to(self, person):
         mails = []
@@ -165,8 +165,8 @@ class Tutorial(unittest.TestCase):
         output = self.type_next("ada")
         self.assertIn(f"export SB_SERVER={SERVER}\n", output)
         once = re.search(r"at the first login: (\S+)", output).group(1)
-        self.type_next("ada", ("Password of ada@example.org: ", once), ("Current password: ", once), *NEW_PASSWORD,
-                       ("Password of ada@example.org: ", PASSWORD))
+        self.type_next("ada", ("Password for ada@example.org: ", once), ("Current password: ", once), *NEW_PASSWORD,
+                       ("Password for ada@example.org: ", PASSWORD))
         self.type_next("ada")
         self.type_next("ada")
         self.assertNotRegex(self.type_next("ada"), r"(?m)^(warn|FAIL) ")
@@ -198,7 +198,7 @@ class Tutorial(unittest.TestCase):
         self.type_next("ben")
         self.type_next("dora")
         self.assertEqual(self.vault.secret("shop/prod/db"), ({"USER": "shop", "PASSWORD": VALUE}, 2))
-        wait_for(lambda: re.search("was executed|is done", "".join(self.mails_to("dora"))), "Dora is told of the change")
+        wait_for(lambda: re.search("was executed|is complete", "".join(self.mails_to("dora"))), "Dora is told of the change")
         print(*self.mails_to("dora"), flush=True)
         self.assertNotIn(VALUE, "".join(self.mails_to("ben") + self.mails_to("dora")))
         self.assertEqual(self.mails_to("emil"), [])

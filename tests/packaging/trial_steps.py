@@ -9,8 +9,8 @@ from package_fixture import commands_of
 PASSWORD = "a long enough password"
 VALUE = "the first value"
 NEW_PASSWORD = (("New password: ", PASSWORD), ("New password again: ", PASSWORD))
-ADA = ("Password of ada@example.org: ", PASSWORD)
-BEN = ("Password of ben@example.org: ", PASSWORD)
+ADA = ("Password for ada@example.org: ", PASSWORD)
+BEN = ("Password for ben@example.org: ", PASSWORD)
 
 
 def clean_machine(suite, packages, *installed):

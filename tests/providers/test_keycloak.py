@@ -102,7 +102,7 @@ class BesideKeycloak(unittest.TestCase):
         self.company = self.start(self.provider.issuer("localhost"))
         code, output, _ = self.company.browse("kim", kim.visit, "login", "--sso")
         self.assertEqual(code, 1)
-        self.assertIn("Another account has your e-mail address.", output)
+        self.assertIn("Another account already uses your email address.", output)
         run([f"{BIN}/sb-server", "move-identities", "--from", self.provider.issuer()],
             {**self.company.settings, "SB_ENV": "dev", "DATABASE_URL": self.company.broker.server.database_url})
         self.log_in(kim)

@@ -51,7 +51,7 @@ class BesideAws(unittest.TestCase):
         undo = self.broker.approved("undo", change, "--anyway")
         self.executed(undo)
         self.assertEqual(self.aws.value("shop/undo"), '{"PORT":5433,"OLD":"x"}')
-        self.assertIn("had changed the secret since", self.broker.status(undo)["note"])
+        self.assertIn("had changed the secret in the meantime", self.broker.status(undo)["note"])
 
     def test_the_undo_of_a_new_secret(self):
         change = self.broker.patch("shop/made", "K", "v")

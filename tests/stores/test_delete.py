@@ -109,7 +109,7 @@ class Delete:
         else:
             self.assertEqual(change["status"], "executed")
             refusal = self.call("developer", f"POST /requests/{delete['id']}/undo", {"justification": "still in use"}, 409)
-            self.assertIn("a restore never replaces a secret", refusal["detail"])
+            self.assertIn("A restore never replaces an existing secret", refusal["detail"])
             self.assertEqual(self.read(ref), {"K": "new"})
 
 
@@ -163,10 +163,10 @@ class InOpenBao(Delete, unittest.TestCase):
         self.addCleanup(self.allow, self.policy)
         ref = self.known("shop/rights")
         self.allow(self.policy.replace("kv/delete/", "other/"))
-        self.assertIn(f"“update” on the path “kv/delete/{ref}”", self.carry_out(self.ask_to_delete(ref), "failed")["failure_reason"])
+        self.assertIn(f"“update” capability on path “kv/delete/{ref}”", self.carry_out(self.ask_to_delete(ref), "failed")["failure_reason"])
         self.allow(self.policy.replace("kv/undelete/", "other/"))
         delete = self.carry_out(self.ask_to_delete(ref))
-        self.assertIn(f"“update” on the path “kv/undelete/{ref}”", self.undo(delete, "failed")["failure_reason"])
+        self.assertIn(f"“update” capability on path “kv/undelete/{ref}”", self.undo(delete, "failed")["failure_reason"])
         self.allow(self.policy)
         self.undo(delete)
         self.assertEqual(self.read(ref), VALUES)
@@ -187,14 +187,14 @@ class InOpenBao(Delete, unittest.TestCase):
         ref = self.known("shop/taken")
         restore = self.call("developer", f"POST /requests/{self.carry_out(self.ask_to_delete(ref))['id']}/undo", {"justification": "back"})
         self.put(ref, {"K": "new"})
-        self.assertIn("Another secret has this name", self.carry_out(restore, "failed")["failure_reason"])
+        self.assertIn("A different secret now has this name", self.carry_out(restore, "failed")["failure_reason"])
         self.assertEqual(self.read(ref), {"K": "new"})
 
     def test_a_destroyed_version_cannot_come_back(self):
         ref = self.known("shop/destroyed")
         delete = self.carry_out(self.ask_to_delete(ref))
         self.bao.must("POST", f"kv/destroy/{ref}", {"versions": [2]})
-        self.assertIn("no longer keeps", self.undo(delete, "failed")["failure_reason"])
+        self.assertIn("no longer available in the store", self.undo(delete, "failed")["failure_reason"])
 
     def test_the_same_number_of_a_new_secret_is_not_deleted(self):
         ref = self.known("shop/twin")
@@ -202,7 +202,7 @@ class InOpenBao(Delete, unittest.TestCase):
         self.bao.must("DELETE", f"kv/metadata/{ref}")
         for _ in range(2):
             self.put(ref, {"K": "new"})
-        self.assertIn("version 2 from another time", self.carry_out(request, "failed")["failure_reason"])
+        self.assertIn("version 2, but that version was written at a different time", self.carry_out(request, "failed")["failure_reason"])
         self.assertEqual(self.read(ref), {"K": "new"})
 
 

@@ -40,7 +40,7 @@ class KeyMove(KeyFileTest):
                 "NOTIFY_SOCKET": systemd.getsockname()})
             for _ in range(rounds):
                 self.assertEqual(systemd.recv(100), b"EXTEND_TIMEOUT_USEC=600000000")
-            self.assertRegex(Path(f"{self.folder}/{name}.log").read_text(encoding="utf-8"), "The start waits.*The next try is at")
+            self.assertRegex(Path(f"{self.folder}/{name}.log").read_text(encoding="utf-8"), "Waiting for the key service.*Retrying at")
             return server, systemd
 
         server, _ = start_waiting("stopped", 1)
@@ -56,7 +56,7 @@ class KeyMove(KeyFileTest):
 
         # The secret ID is used up now.
         for command in ("doctor", "check-config"):
-            self.assertIn("Vault rejects the login", self.command(1, command, "", self.old, **transit))
+            self.assertIn("Vault rejected the login", self.command(1, command, "", self.old, **transit))
 
     def test_second_factors_and_waiting_values_survive(self):
         bao, transit = self.start_transit()

@@ -174,7 +174,7 @@ class BesideKubernetes(unittest.TestCase):
         self.put_token("expired")
         number = self.broker.patch("shop/token", "K", "new")
         wait_for(lambda: self.probe("/readyz")[0] == 503, "the agent says that it cannot work")
-        self.assertIn("rejects the credentials", self.probe("/readyz")[1])
+        self.assertIn("rejected this agent's credentials", self.probe("/readyz")[1])
         self.assertEqual(self.broker.status(number)["status"], "approved")
         self.put_token(self.new_token(self.cluster.admin))
         self.ended(number, "executed")

@@ -122,7 +122,7 @@ class Life:
         done = change["key_changes"]
         self.assertEqual({key["key_name"]: key["state"] for key in done["keys"]}, {"DB_PASSWORD": "replaced", "PORT": "new"})
         self.assertEqual((done["is_result"], done["other_key_count"]), (True, 1))
-        self.assertIn("Added, because the secret had no such key: “PORT”.", change["note"])
+        self.assertIn("Added as new keys: “PORT”.", change["note"])
         self.carry_out(self.submit(f"{self.shop}db", "/read", target_keys=["DB_PASSWORD"]))
         history, keys = ["changed", "read"], ["DB_PASSWORD", "DB_USER", "PORT"]
         if self.keeps_versions:
@@ -156,7 +156,7 @@ class Life:
         self.assertIsNone(self.values(f"{self.shop}lost"))
         self.assertEqual(self.details(request["secret_id"])["state"], "missing")
         again = self.submit(f"{self.shop}lost", key_values={"K": "new"})
-        self.assertIn("this change creates it", self.with_known_keys(again)["key_changes"]["summary_text"])
+        self.assertIn("this change will create it", self.with_known_keys(again)["key_changes"]["summary_text"])
         self.carry_out(again)
         self.assertEqual(self.values(f"{self.shop}lost"), {"K": "new"})
         self.assertEqual(self.details(request["secret_id"])["state"], "present")

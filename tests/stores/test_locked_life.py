@@ -18,7 +18,7 @@ with open(f"{SOURCE}/docs/locked.md", encoding="utf-8") as page:
     PAGE = page.read()
 COMMANDS = re.findall(r"^    (\S.*)", re.sub(r"(?s)```.*?```", "", PAGE), re.M)
 CARL, ANA = "developer", "approver"
-REPLIES = {"passphrase": "", "[y/N]": "y", "Value of PASSWORD": "the-new-one", "Repeat": "the-new-one"}
+REPLIES = {"passphrase": "", "[y/N]": "y", "Value for PASSWORD": "the-new-one", "Repeat": "the-new-one"}
 
 
 class LockedLife(unittest.TestCase):
@@ -123,7 +123,7 @@ class LockedLife(unittest.TestCase):
         self.words["d68d11b5"] = change
         self.type(CARL, "sbctl request undo")
         self.approve()
-        self.assertIn("Executed. The agent has confirmed it.", self.type(CARL, "sbctl request watch"))
+        self.assertIn("Executed and confirmed by the agent.", self.type(CARL, "sbctl request watch"))
         self.assertEqual(self.stored(), "the-old-one")
         for beginning in ("jq -sj 'map(select(.type == \"begun\"))[-1].order", "jq -sj 'map(select(.type == \"begun\"))[-1].sig", "echo"):
             self.type("admin", beginning)
@@ -138,7 +138,7 @@ class LockedLife(unittest.TestCase):
         with open(f"{self.folder}/lock.yaml", "w", encoding="utf-8") as file:
             file.write(re.sub(r".*: \[" + re.escape(ana) + r"\]\n", "", lock).replace(self.words["ana@example.org"], self.words["carl@example.org"]))
         self.start_agent()
-        self.assertIn("0 of 1 valid approvals", " ".join(self.type(CARL, "sbctl request watch", 1).split()))
+        self.assertIn("0 of the 1 valid approvals", " ".join(self.type(CARL, "sbctl request watch", 1).split()))
         self.assertEqual((self.stored(), self.typed), ("the-old-one", set(COMMANDS)))
 
 

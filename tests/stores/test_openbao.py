@@ -125,12 +125,12 @@ class BesideOpenBao(unittest.TestCase):
             self.assertEqual(self.bao.secret("app/lost"), before)
 
         self.bao.must("POST", "kv/delete/app/lost", {"versions": [1]})
-        fails("is deleted")
+        fails("has been deleted")
         self.bao.must("POST", "kv/destroy/app/lost", {"versions": [1]})
         fails("was destroyed")
         self.bao.must("POST", "kv/metadata/app/lost", {"max_versions": 1})
         self.bao.must("POST", "kv/data/app/lost", {"data": {"K": "newer"}})
-        fails("no longer keeps")
+        fails("is no longer available")
 
     def test_sealed_while_a_patch_is_approved(self):
         # The server's keys are in the same store, so the request must be submitted before the store

@@ -49,7 +49,7 @@ class Mistakes(unittest.TestCase):
 
     def test_a_wrong_secret_id(self):
         role = self.role()
-        self.assertRegex(self.fault_of("role", **role | {"SB_VAULT_APPROLE_SECRET_ID": "wrong"}), r"The next try is at \d")
+        self.assertRegex(self.fault_of("role", **role | {"SB_VAULT_APPROLE_SECRET_ID": "wrong"}), r"Retrying at \d")
         self.start("role", "working", **role)
         # Another program locks the role.
         for _ in range(5):
@@ -66,13 +66,13 @@ class Mistakes(unittest.TestCase):
                 "DATABASE_URL": self.broker.server.database_url, "API_ADDR": "127.0.0.1:0", "SB_KMS_BACKEND": "vault-transit",
                 "SB_KMS_VAULT_KEY": "broker", "SB_KMS_VAULT_ADDR": self.bao.url, "SB_KMS_VAULT_TOKEN": token,
                 "SB_KMS_VAULT_NAMESPACE": space}).stdout
-            self.assertRegex(output, r"FAIL +kms .*update there\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
+            self.assertRegex(output, r"FAIL +kms .*update capability on that path\." + ("\n" if space else ".*set SB_KMS_VAULT_NAMESPACE"))
 
     def test_a_token_that_only_reads(self):
         self.start("reader", "working", SB_VAULT_TOKEN=self.bao.new_token("reader"))
         for secret, capability in (("pay/db", "update"), ("pay/new", "create")):
             request = self.broker.approved("patch", "vault", secret, "--store", "reader", "--value-stdin", "K", given="new")
-            self.assertIn(f"“{capability}” on the path “secret/data/{secret}”", self.broker.ended(request)["failure_reason"])
+            self.assertIn(f"“{capability}” capability on path “secret/data/{secret}”", self.broker.ended(request)["failure_reason"])
 
 
 if __name__ == "__main__":

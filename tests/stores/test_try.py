@@ -131,11 +131,11 @@ class Promises:
 
         self.assertEqual(trial.sbctl("ben", "request", "show", trial.request)["status"], "pending")
         trial.sbctl("ben", "approve", trial.request)
-        see = trial.wait_for_output(r"(?s)Written\. See it: (.*?)\n.*Ctrl\+C")[1]
+        see = trial.wait_for_output(r"(?s)Secret written\. To view it, run: (.*?)\n.*Ctrl\+C")[1]
         trial.type("\x03")
         self.assertEqual(trial.end(), 130)
         print(trial.output)
-        self.assertTrue(trial.output.endswith(f"stay in your store:\n    wrote {trial.secret}\n"))
+        self.assertTrue(trial.output.endswith(f"remain in your store:\n    wrote {trial.secret}\n"))
         self.assertNotIn(self.credential, trial.output)
         self.assertEqual(len(self.calls(self.writes)), self.calls_of_a_write, self.calls())
         self.assertEqual([call for call in self.calls(self.reads) if "/db" in call], [])
@@ -151,18 +151,18 @@ class VaultPromises(Promises):
         self.check_ada_is_refused(trial, "vault", "db", "--kv-mount", "team/other")
         discover = "job", "discover", "vault", "--store", "trial", "--wait"
         self.assertIn("_REFUSE_OTHER_", trial.sbctl("ada", *discover, "--config", "kvMount=team/other"))
-        self.assertIn("must not have", trial.sbctl("ada", *discover, "--scope", "../other/"))
+        self.assertIn("must not contain percent-encoded", trial.sbctl("ada", *discover, "--scope", "../other/"))
         self.assertEqual(self.calls("other"), [])
 
     def test_a_wrong_mount_is_named(self):
-        self.ends_with("no KV mount “secret”. It sees: kv, old, team/other", "vault", "secret/shop")
-        self.ends_with("“old” has KV version 1", "vault", "old")
+        self.ends_with("can't see KV mount “secret”. It can see: kv, old, team/other", "vault", "secret/shop")
+        self.ends_with("“old” uses KV version 1", "vault", "old")
 
     def test_an_empty_place_needs_a_second_yes(self):
         trial = self.start("vault", "/team/other/shop/")
         trial.wait_for_output(QUESTION)
         trial.type("Yes\n")
-        trial.wait_for_output(r"Found no secret.*\nGo on\?")
+        trial.wait_for_output(r"No secrets found.*\nContinue\?")
         trial.type("n\n")
         self.assertEqual((trial.end(), trial.files()), (1, []))
 
@@ -196,7 +196,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
             if shutil.which(name):
                 os.symlink(shutil.which(name), f"{self.directory}/bin/{name}")
         self.shell["PATH"] = f"{self.directory}/bin"
-        self.ends_with("“vault”, which is not on your PATH")
+        self.ends_with("“vault” for your login, but it is not on your PATH")
 
     def test_the_agent_ca_setting_is_the_fallback(self):
         for name in ("SB_VAULT_CA_FILE", "VAULT_CACERT"):
@@ -232,7 +232,7 @@ class InFakeVault(VaultPromises, unittest.TestCase):
         trial.sbctl("ben", "reject", trial.request, "--reason", "Not today")
         trial.wait_for_output(r"(?si)rejected.*Ctrl\+C")
         trial.type("\x03")
-        trial.wait_for_output("It has changed nothing")
+        trial.wait_for_output("Nothing in your store was changed")
         self.assertEqual(self.calls(self.reads) + self.calls(self.writes), [])
 
 
@@ -262,16 +262,16 @@ class InOpenBao(VaultPromises, unittest.TestCase):
         self.ends_with("bao login")
 
     def test_a_folder_of_another_team_is_named(self):
-        self.ends_with(r"list on kv/metadata/billing/", "vault", "kv/billing")
+        self.ends_with(r"list capability on kv/metadata/billing/", "vault", "kv/billing")
 
     def test_a_missing_right_to_write_is_named(self):
         self.shell["BAO_TOKEN"] = self.bao.new_token("reader")
         trial = self.start("--yes", *self.arguments)
         trial.await_request()
         trial.sbctl("ben", "approve", trial.request)
-        trial.wait_for_output(r"(?s)policy in Vault.*Ctrl\+C")
+        trial.wait_for_output(r"(?s)Vault policy.*Ctrl\+C")
         trial.type("\x03")
-        trial.wait_for_output("It has changed nothing")
+        trial.wait_for_output("Nothing in your store was changed")
 
 
 class InKubernetes(Promises, unittest.TestCase):
@@ -349,11 +349,11 @@ class InAws(Promises, unittest.TestCase):
         trial.await_request()
         self.log_in_temporarily(account="444455556666")
         trial.sbctl("ben", "approve", trial.request)
-        trial.wait_for_output("Written|Log in to account 111122223333 again")
+        trial.wait_for_output("Secret written|Log in to account 111122223333 again")
         self.assertEqual(self.calls(self.writes), [])
-        self.assertRegex(trial.output, "works again.*\n.*no AWS credentials")
+        self.assertRegex(trial.output, "is working again.*\n.*No AWS credentials")
         self.log_in_temporarily()
-        trial.wait_for_output("Written")
+        trial.wait_for_output("Secret written")
         self.assertNotIn(self.credential, trial.output)
         print(trial.output)
 
@@ -438,7 +438,7 @@ class CloudPromises(Promises):
 
     def test_an_expired_login_is_named(self):
         self.imitate(self.tool, self.commands | {self.token_command: "echo Please log in again >&2; exit 1"})
-        self.ends_with("Please log in again.*returns no token")
+        self.ends_with("Please log in again.*did not return a token")
 
 
 class InAzure(CloudPromises, unittest.TestCase):

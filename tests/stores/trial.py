@@ -98,7 +98,7 @@ class Trial:
         return self.process.wait(DEADLINE_SECONDS)
 
     def await_request(self):
-        found = self.wait_for_output(r"create (\S+),.*\n.*password (\S+):\n +(\S+)/requests/(\S+)\n")
+        found = self.wait_for_output(r"create (\S+) with .*\n.*password (\S+):\n +(\S+)/requests/(\S+)\n")
         self.secret, self.password, self.url, self.request = found.groups()
 
     def sbctl(self, person, *words):

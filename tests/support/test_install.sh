@@ -25,8 +25,8 @@ says() { # PATTERN COMMAND…
 }
 
 echo "a system without apt learns what is needed"
-says 'has no apt.*qt6-httpserver-dev.*postgresql' "$root/scripts/install-packages"
-says 'has no apt.*xvfb' "$root/scripts/install-packages" xvfb
+says 'apt is not available.*qt6-httpserver-dev.*postgresql' "$root/scripts/install-packages"
+says 'apt is not available.*xvfb' "$root/scripts/install-packages" xvfb
 says 'or else g\+\+.*compiler-rt' "$root/scripts/install-clang" --sanitizers
 
 echo "the newest Clang of the archive is installed"
@@ -83,13 +83,13 @@ OSTYPE=darwin24 all_refuse 'not Linux'
 # shellcheck disable=SC2016
 imitate apt-cache '[ ! -d "$PATH/lists" ] || [ "$2" = qt6-httpserver-dev ] || echo "$2 | 1.0"'
 imitate apt-get "mkdir $bin/lists"
-says '^== installing.*does not offer.*docker run' fails clone/scripts/demo
-all_refuse 'does not offer qt6-httpserver-dev'
+says '^== installing.*is not available from apt.*docker run' fails clone/scripts/demo
+all_refuse 'qt6-httpserver-dev is not available from apt'
 rm "$bin/cmake" "$bin/apt-get"
 all_refuse 'neither apt nor cmake'
 imitate cmake 'echo "CMake Error: no Qt"; exit 1'
 for script in demo test; do
-    says 'no Qt.*the build failed; whole log.*docker run' fails "clone/scripts/$script"
+    says 'no Qt.*the build failed; full log.*docker run' fails "clone/scripts/$script"
 done
 
 echo "the README has the same line"

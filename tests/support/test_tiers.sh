@@ -91,7 +91,7 @@ echo "each mode runs its tests"
 check "" 0 quick:{plain,guard}
 says 'build quick plain guard'
 says '== the tests took [0-9]+ s. CPU: [0-9]+ s user, [0-9]+ s system'
-says '== passed after .*\. 2 more tests are left to --full'
+says '== passed after .*\. Use --full to run 2 more tests'
 check --fast 0 quick:{plain,guard}
 for option in --full --long --with-long; do
     check $option 0 quick:{plain,guard,slowish,lengthy}
@@ -110,7 +110,7 @@ says 'build quick slowish'
 check "server lengthy" 0 quick:{plain,slowish,lengthy}
 check "tests/server/audit/ tests/shared/guard.cpp" 0 quick:{slowish,guard}
 check "plain slow" 2
-says 'scripts/test: no test or folder is called slow .*'
+says 'scripts/test: no test or folder is named slow .*'
 check "plain test_image" 2
 says 'scripts/test: test_image runs only with --all .*'
 check "--full plain" 2
@@ -194,4 +194,4 @@ check "--all -- -R plain" 0 {release,asan,tsan}:plain
 check "--all release" 0 release:{plain,guard,slowish,lengthy}
 lint() { touch change; }
 check "--all lint" 0
-says 'code +lint .* passed, not noted'
+says 'code +lint .* passed, not recorded'

@@ -27,27 +27,27 @@ void replyAndPostpone(Visitor &person, BrokerFixture &broker, const QString &id)
     person.expect(u"document.querySelectorAll('.thread .prose').length === 2"_s);
     person.checkLayout(u"comments"_s);
     person.press(u"Correct…"_s);
-    person.press(u"Time and due date"_s);
+    person.press(u"Schedule and due date"_s);
     person.see(u"Not before"_s);
     const auto enter = [&](int days) {
         person.browser.evaluate(
             u"document.querySelector('[name=not-before]').value = '%1T22:00'"_s.arg(
                 QDate::currentDate().addDays(days).toString(Qt::ISODate)));
-        person.press(u"Correct request"_s);
+        person.press(u"Submit correction"_s);
     };
     enter(-1);
-    person.see(u"This time has passed."_s);
+    person.see(u"This time is in the past."_s);
     enter(1);
-    person.see(u"Show the request that this corrects"_s);
+    person.see(u"Show original request"_s);
     QCOMPARE(broker
                  .value("SELECT extract(epoch FROM not_before)::bigint FROM access_requests WHERE "
                         "status = 'pending'")
                  .toLongLong(),
              QDateTime(QDate::currentDate().addDays(1), {22, 0}).toSecsSinceEpoch());
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
-    person.see(u"An agent writes 1 value on "_s);
-    person.expect(
-        u"/1 value on [^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
+    person.see(u"1 value will be written on "_s);
+    person.expect(u"/1 value will be written on "
+                  u"[^{]*(10|22):00/.test(document.querySelector('p.note').innerText)"_s);
     person.checkLayout(u"later"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
@@ -69,10 +69,10 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
         person.press(u"Create request"_s);
     };
     askFor(8);
-    person.see(u"at most 4 hours"_s);
+    person.see(u"allows access for up to 4 hours"_s);
     person.checkLayout(u"access-form"_s);
     askFor(2);
-    person.see(u"Access for 2 hours, from the first reveal."_s);
+    person.see(u"Access for 2 hours, starting at the first reveal."_s);
     broker.approve(broker.value("SELECT id FROM access_requests WHERE status = 'pending'"));
     const QString count = u"document.querySelector('[data-key=Mine] .count')"_s;
     person.expect(count + u"?.textContent === '1'"_s);
@@ -87,16 +87,16 @@ void askForHoursAndRevealAgain(Visitor &person, BrokerFixture &broker)
     person.checkLayout(u"access-running"_s);
     person.press(u"Mine"_s);
     person.expect(
-        u"/Running access\\s+Read 1 key shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
+        u"/Active access\\s+Read 1 key shop.prod.db[^]*Access ends in /.test(front.innerText)"_s);
     person.checkLayout(u"access-list"_s);
     person.browser.evaluate(u"history.back()"_s);
     person.press(u"Reveal again"_s);
-    person.see(u"Show the first request of this access"_s);
+    person.see(u"Show original access request"_s);
     person.see(u"You can reveal each value once, until "_s);
     person.press(u"End access…"_s);
     person.checkLayout(u"access-end"_s);
     person.press(u"End access"_s);
-    person.see(u"It has ended."_s);
+    person.see(u". Ended."_s);
     QCOMPARE(broker.count("secret_wraps w JOIN access_requests r ON r.id = w.request_id WHERE "
                           "r.access_request_id IS NOT NULL AND w.shredded_at IS NOT NULL"),
              1);
@@ -109,19 +109,19 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
         return broker.value("SELECT id FROM access_requests ORDER BY created_at DESC LIMIT 1");
     };
     person.press(u"Correct…"_s);
-    person.select(u"Source of the value"_s, u"Remove"_s);
-    person.see(u"An agent removes this key"_s);
+    person.select(u"Value source"_s, u"Remove"_s);
+    person.see(u"This key and its value will be removed"_s);
     person.checkLayout(u"removal-form"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"asks to remove 1 key"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"wants to remove 1 key"_s);
     person.checkLayout(u"removal"_s);
     const QString change = newest();
     executeInVault(broker, change);
     changeBehindTheServer(broker, change);
     person.browser.evaluate(u"location.reload()"_s);
-    person.see(u"An agent has removed 1 key."_s);
+    person.see(u"An agent removed 1 key."_s);
     person.press(u"Undo…"_s);
-    person.see(u"Somebody has changed the secret since."_s);
+    person.see(u"Someone has changed the secret since then."_s);
     person.type(u"Reason"_s, u"still in use"_s);
     person.checkLayout(u"undo-dialog"_s);
     person.browser.evaluate(uR"(
@@ -131,14 +131,14 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
             return real(url, options);
         };)"_s);
     person.press(u"Request undo"_s);
-    person.see(u"asks to undo a change of"_s);
+    person.see(u"wants to undo a change to"_s);
     person.expect(u"window.sentUndo?.overwrite_newer === true"_s);
     person.checkLayout(u"undo"_s);
     const QString first = newest();
     person.press(u"Correct…"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"Show the request that this corrects"_s);
-    person.see(u"Show the change that this undoes"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"Show original request"_s);
+    person.see(u"Show original change"_s);
     QCOMPARE(broker.statusOf(first), u"cancelled"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
@@ -163,38 +163,38 @@ void useAndReviewEmergency(Visitor &person, BrokerFixture &broker, const QString
     person.type(u"Reason"_s, u"The shop is down."_s);
     person.checkLayout(u"emergency"_s);
     person.press(u"Approve without votes"_s);
-    person.see(u"The review is open"_s);
+    person.see(u"Review pending"_s);
     person.miss(u"Review…"_s);
     person.open(listUrl);
     person.see(u"emergency to review"_s);
     person.checkLayout(u"emergency-inbox"_s);
     person.open(listUrl + u"requests/"_s + other);
     person.see(u"<b>No</b> mail leaves."_s);
-    person.expect(
-        u"front.querySelector('.note.bad[role=status]')?.innerText.includes('Nobody has reviewed')"_s);
+    person.expect(u"front.querySelector('.note.bad[role=status]')?.innerText.includes('has not "
+                  u"been reviewed yet')"_s);
     person.expect(u"all('#page .good').length === 0"_s);
     person.checkLayout(u"emergency-request"_s);
     person.press(u"Review…"_s);
-    person.see(u"approved without votes:\n<b>No</b> mail leaves."_s);
+    person.see(u"gave emergency approval without a vote:\n<b>No</b> mail leaves."_s);
     person.expect(u"all('.key-table th')[0].innerText === 'PASSWORD'"_s);
     person.type(u"Comment"_s, u"It was needed."_s);
     person.checkLayout(u"emergency-review"_s);
     person.press(u"Close review"_s);
-    person.see(u"reviewed the emergency"_s);
+    person.see(u"reviewed the emergency approval"_s);
     person.expect(u"!front.querySelector('.note.bad[role=status]')"_s);
 }
 
 static void askThroughALink(Visitor &person)
 {
-    person.select(u"Source of the value"_s, u"Ask"_s);
+    person.select(u"Value source"_s, u"Ask"_s);
     person.type(u"Note"_s, u"The <b>live</b> certificate"_s);
     person.checkLayout(u"ask"_s);
     person.press(u"Create request"_s);
-    person.see(u"waits for a value from somebody with a link"_s);
+    person.see(u"Waiting for a value from someone with a link"_s);
     person.checkLayout(u"waits-for-value"_s);
     person.press(u"Create link…"_s);
     person.press(u"Create link"_s);
-    person.see(u"It is not shown again."_s);
+    person.see(u"It will not be shown again."_s);
     person.checkLayout(u"link"_s);
     const QString link =
         person.browser.evaluate(u"return document.querySelector('dialog textarea')?.value"_s)
@@ -206,10 +206,10 @@ static void askThroughALink(Visitor &person)
     person.type(u"Value"_s, u"-----BEGIN-----\nabc\n-----END-----\n"_s);
     person.checkLayout(u"enter-by-link"_s);
     person.press(u"Send value"_s);
-    person.see(u"The value was sent"_s);
+    person.see(u"Value sent"_s);
     person.expect(u"location.hash === ''"_s);
     person.open(link);
-    person.see(u"This link does not work."_s);
+    person.see(u"This link is not valid."_s);
 }
 
 /// Begins at the start page of carla, who asks back and declines.
@@ -234,7 +234,7 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
     QCOMPARE(broker.value("SELECT string_agg(channel, ' ') FROM " + replyNotifications),
              u"email:carla@example.org"_s);
     person.press(u"Enter value…"_s);
-    person.see(u"The requester has an approved access"_s);
+    person.see(u"The requester has been granted timed access"_s);
     person.press(u"Cancel"_s);
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(read), u"developer"_s).status, 200);
 
@@ -242,7 +242,7 @@ static void askBackAndDecline(Visitor &person, WebFixture &fixture)
     person.type(u"Reason"_s, u"Ask Bo"_s);
     person.checkLayout(u"decline"_s);
     person.press(u"Decline request"_s);
-    person.see(u"You have declined “TAN”."_s);
+    person.see(u"You declined to enter “TAN”."_s);
     QCOMPARE(broker.statusOf(id), u"rejected"_s);
 }
 
@@ -257,10 +257,10 @@ static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const V
     person.see(u"1 approval is needed."_s);
     QVERIFY(!QTest::currentTestFailed());
     broker.approve(person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
-    person.see(u"An agent has written 1 value."_s);
+    person.see(u"An agent wrote 1 value."_s);
     person.see(u"The reason contains one of the new values"_s);
     person.checkLayout(u"value-in-justification"_s);
-    person.press(u"Close the notice about shop/staging/db"_s);
+    person.press(u"Dismiss the notice about shop/staging/db"_s);
     person.miss(u"The reason contains"_s);
 
     const QString held =
@@ -269,7 +269,7 @@ static void readWarningsOfARequest(Visitor &person, WebFixture &fixture, const V
     broker.approve(held);
     person.startAfresh();
     visit(u"approver"_s, u"/requests/"_s + held);
-    person.see(u"It has all approvals."_s);
+    person.see(u"All required approvals have been received."_s);
     broker.sql("UPDATE users SET enabled = true WHERE email = 'developer@example.org'");
 }
 
@@ -282,7 +282,7 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
         broker.value("SELECT id FROM access_requests WHERE effective_ref = 'shop/prod/pay'");
     person.startAfresh();
     visit(u"approver"_s, u"/requests/"_s + id);
-    person.see(u"Anybody who had the link could have entered it"_s);
+    person.see(u"Anyone with the link could have entered it"_s);
     person.checkLayout(u"value-from-link"_s);
     broker.approve(id);
     QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"CERT"].toString(),
@@ -296,13 +296,13 @@ void askOthers(Visitor &person, WebFixture &fixture, const Visit &visit)
     QTRY_COMPARE(fixture.linkInMailTo("carla"), fixture.publicUrl + u'/');
     person.startAfresh();
     visit(u"carla"_s, u"/"_s);
-    person.see(u"asks you for “PIN” of shop/prod/pay, project “shop”"_s);
+    person.see(u"asked you for the value of “PIN” in shop/prod/pay, project “shop”"_s);
     person.checkLayout(u"wanted-values"_s);
     person.press(u"Enter value…"_s);
     person.type(u"Value"_s, u"4711"_s);
     person.checkLayout(u"enter-value"_s);
     person.press(u"Send value"_s);
-    person.see(u"You have entered “PIN”."_s);
+    person.see(u"You entered a value for “PIN”."_s);
     broker.approve(second);
     QTRY_COMPARE(fixture.secret(u"shop/prod/pay"_s)[u"PIN"].toString(), u"4711"_s);
     askBackAndDecline(person, fixture);
@@ -321,7 +321,7 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
         ids.append(fixture.submit(u"developer"_s, u"shop/"_s + QLatin1StringView(ref), oneValue));
     visit(u"approver"_s, u"/"_s);
     person.see(u"Waiting 8"_s);
-    person.see(u"2 are different"_s);
+    person.see(u"2 to review individually"_s);
     person.expect(u"all('.row').length === 5 && all('.set').length === 1"_s);
     person.checkLayout(u"alike-list"_s);
     person.press(u"Approve 4…"_s);
@@ -331,17 +331,16 @@ void decideAlike(Visitor &person, WebFixture &fixture, const Visit &visit)
     ids.append(fixture.submit(u"developer"_s, u"shop/staging/late"_s, oneValue));
     QCOMPARE(broker.post(u"/api/v1/requests/%1/cancel"_s.arg(ids[1]), u"developer"_s).status, 200);
     person.press(u"Approve 3 requests"_s);
-    person.see(
-        u"You have approved 2 requests. The list says what has happened to shop/staging/b."_s);
-    person.see(u"Left out. Withdrawn by "_s);
+    person.see(u"You approved 2 requests. See the list for what happened to shop/staging/b."_s);
+    person.see(u"Skipped. Withdrawn by "_s);
     person.checkLayout(u"alike-results"_s);
     person.press(u"Close"_s);
-    person.see(u"asks to change 2 secrets in shop/staging."_s);
+    person.see(u"wants to change 2 secrets in shop/staging."_s);
     person.see(u"Decided\nSven Okafor"_s);
     person.press(u"Reject all…"_s);
     person.type(u"Reason"_s, u"not now"_s);
     person.press(u"Reject 2 requests"_s);
-    person.see(u"You have rejected 2 requests."_s);
+    person.see(u"You rejected 2 requests."_s);
     QCOMPARE(broker.statusOf(ids[3]) + broker.statusOf(ids[8]) + broker.statusOf(ids[4]),
              u"rejectedrejectedpending"_s);
 }
@@ -368,8 +367,8 @@ void approveAndSeeFailure(Visitor &person, WebFixture &fixture, const Visit &vis
     person.see(u"shop/staging/legacy Failed:"_s);
     person.checkLayout(u"failure-in-sight"_s);
     person.press(u"Back to inbox"_s);
-    person.see(u"No request waits for your decision."_s);
-    person.press(u"Close the notice about shop/staging/legacy"_s);
+    person.see(u"No requests are waiting for your decision."_s);
+    person.press(u"Dismiss the notice about shop/staging/legacy"_s);
     person.miss(u"Failed:"_s);
 }
 
@@ -387,10 +386,11 @@ void waitForAGroup(Visitor &person, WebFixture &fixture, const Visit &visit)
     visit(u"approver"_s, u"/"_s);
     person.see(u"1 of 2"_s);
     person.expect(
-        u"all('.row [role=img]')[0].title === '1 of 2 approvals, waits for “security”'"_s);
+        u"all('.row [role=img]')[0].title === '1 of 2 approvals, waiting for “security”'"_s);
     person.checkLayout(u"groups-list"_s);
     person.press(u"shop/prod/db"_s);
-    person.see(u"The request needs 1 of “security”, but nobody can approve for this role."_s);
+    person.see(
+        u"The request needs 1 approval from “security”, but nobody can approve for this role."_s);
     person.checkLayout(u"groups-nobody"_s);
     broker.addUser(u"sam"_s, {u"approver"_s, u"security"_s});
     person.open(fixture.directUrl + u"/requests/"_s + id);
@@ -451,8 +451,8 @@ void readEveryConfirmation(Visitor &person, WebFixture &fixture, const Visit &vi
         person.checkLayout(name);
         person.press(u"Cancel"_s);
     };
-    const QStringList ofRead{u"Access for 4 hours"_s, u"again and again"_s};
-    const QStringList ofChange{u"OLD\nremove"_s, u"A value came through a link."_s};
+    const QStringList ofRead{u"Access for 4 hours"_s, u"any number of times"_s};
+    const QStringList ofChange{u"OLD\nremove"_s, u"A value was entered through a link."_s};
     visit(u"approver"_s, u"/"_s);
     // Neither a read nor a removal shares a row.
     person.expect(u"all('.row').length === 2 && all('.set').length === 0"_s);
@@ -479,8 +479,8 @@ static void correctWithTags(Visitor &person, BrokerFixture &broker, const QStrin
     person.press(u"Correct…"_s);
     person.see(u"must have the tag team=pay"_s);
     person.checkLayout(u"correction-tags"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"Show the request that this corrects"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"Show original request"_s);
     QCOMPARE(broker.count("access_requests WHERE corrects_id IS NOT NULL AND "
                           "target_provider_config #>> '{tagFilter,team}' = 'pay'"),
              1);
@@ -488,19 +488,19 @@ static void correctWithTags(Visitor &person, BrokerFixture &broker, const QStrin
 
 static void replaceWholeSecret(Visitor &person, BrokerFixture &broker, const QString &url)
 {
-    const QString choice = u"Replace the whole secret with the value of the key “value”"_s;
+    const QString choice = u"Replace the whole secret with the contents of the “value” key"_s;
     person.open(url + u"/new?ref=shop/key&provider=vault"_s);
     person.see(u"Reason"_s);
     person.expect(u"!front.querySelector('[name=whole]').checkVisibility()"_s);
     person.open(url + u"/new?ref=shop/key&provider=aws-sm&key=value&justification=j"_s);
-    person.select(u"Source of the value"_s, u"Random"_s);
+    person.select(u"Value source"_s, u"Random"_s);
     person.press(choice);
     person.checkLayout(u"whole-secret"_s);
     person.press(u"Create request"_s);
-    person.see(u"asks to replace the whole content"_s);
+    person.see(u"wants to replace all content"_s);
     person.press(u"Correct…"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"Show the request that this corrects"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"Show original request"_s);
     QCOMPARE(broker.count("access_requests WHERE target_provider_config ->> 'wholeValue' = 'true'"),
              2);
 }
@@ -512,11 +512,11 @@ void correctWithAlphabetAndTags(Visitor &person, WebFixture &fixture, const Visi
         fixture.submit(u"developer"_s, u"shop/staging/db"_s,
                        QJsonObject{{u"PIN"_s, QJsonObject{{u"generate"_s, digits}}}});
     visit(u"developer"_s, u"/requests/"_s + id);
-    person.see(u"8 characters of “0123456789”"_s);
+    person.see(u"8 characters from “0123456789”"_s);
     person.press(u"Correct…"_s);
-    person.see(u"characters of “0123456789”, which nobody sees"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"8 characters of “0123456789”"_s);
+    person.see(u"characters from “0123456789”. No one sees the value."_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"8 characters from “0123456789”"_s);
     person.open(fixture.directUrl + u"/new?ref=shop/prod/db&provider=vault&cluster=dev-1"_s);
     person.expect(u"front.querySelector('[name=cluster]').checkVisibility()"_s);
     correctWithTags(person, *fixture.broker, fixture.directUrl);

@@ -46,34 +46,34 @@ void editDueDateAndWatch(Visitor &person, PlayedStore &store)
 {
     person.press(u"Set due date…"_s);
     person.press(u"Save"_s);
-    person.see(u"Enter the date."_s);
+    person.see(u"Enter a date."_s);
     enterDueDate(person, QDate::currentDate().addYears(3));
     person.checkLayout(u"secret-due"_s);
     person.press(u"Save"_s);
-    person.expect(u"/Due on [^\\n]*%1[^\\n]*by its own date/.test(front.innerText)"_s.arg(
+    person.expect(u"/Due on [^\\n]*%1[^\\n]*date set for this secret/.test(front.innerText)"_s.arg(
         QDate::currentDate().year() + 3));
     person.press(u"Set due date…"_s);
     person.press(u"Never"_s);
     person.press(u"Save"_s);
     person.see(u"Never due."_s);
     person.press(u"Set due date…"_s);
-    person.press(u"By its store or environment"_s);
+    person.press(u"Set by its store or environment"_s);
     person.press(u"Save"_s);
     person.see(u"Due date\n\nNone"_s);
 
     ++store.secrets.at(u"pay/db"_s).version;
     store.discover();
     person.browser.evaluate(u"location.reload()"_s);
-    person.see(u"A change outside Secret Broker was noticed on "_s);
-    person.see(u"An agent noticed that the secret was changed outside"_s);
+    person.see(u"A change outside Secret Broker was detected on "_s);
+    person.see(u"An agent detected that the secret was changed outside"_s);
     person.checkLayout(u"secret-outside"_s);
     person.press(u"Ignore changes…"_s);
     person.checkLayout(u"secret-ignore"_s);
     person.press(u"Ignore changes"_s);
-    person.see(u"They are ignored."_s);
-    person.miss(u"A change outside Secret Broker was noticed"_s);
-    person.press(u"Notice changes…"_s);
-    person.press(u"Notice changes"_s);
+    person.see(u"Ignored"_s);
+    person.miss(u"A change outside Secret Broker was detected"_s);
+    person.press(u"Monitor changes…"_s);
+    person.press(u"Monitor changes"_s);
     person.see(u"Ignore changes…"_s);
 }
 
@@ -87,7 +87,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.press(keyWithMarkup);
     person.checkLayout(u"secret-rotate"_s);
     person.press(u"Continue"_s);
-    person.see(u"3 other keys stay."_s);
+    person.see(u"3 keys unchanged."_s);
     person.type(u"Reason"_s, u"Quarterly rotation"_s);
     person.press(u"Create request"_s);
     expectKeyStates(person, keyWithMarkup + u" replaced, DB_PASSWORD replaced"_s);
@@ -105,25 +105,25 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.press(u"Undo…"_s);
     person.type(u"Reason"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
-    person.see(u"asks to undo a change of"_s);
+    person.see(u"wants to undo a change to"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString undo = newestRequest(broker);
     broker.approve(undo);
     store.work();
-    person.press(u"Show the change that this undoes"_s);
-    person.see(u"That was undone on "_s);
+    person.press(u"Show original change"_s);
+    person.see(u"Undone on "_s);
     person.expect(
         u"all('.title .tag').pop().innerText === 'undone' && !all('.note.good').length"_s);
     person.miss(u"Undo…"_s);
     person.checkLayout(u"undone"_s);
-    person.press(u"Show the undo"_s);
+    person.press(u"Show undo request"_s);
     person.expect(u"location.pathname.endsWith('%1')"_s.arg(undo));
     person.press(u"pay:pay/db"_s);
-    person.see(u"Sven Okafor undid a change of "_s);
+    person.see(u"Sven Okafor undid a change to "_s);
     person.see(u"Undone on "_s);
 
     person.press(u"Change DB_PASSWORD"_s);
-    person.select(u"Source of the value"_s, u"Random"_s);
+    person.select(u"Value source"_s, u"Random"_s);
     person.type(u"Reason"_s, u"Once more"_s);
     person.press(u"Create request"_s);
     person.see(u"random, 32 characters\nlast set "_s);
@@ -147,7 +147,7 @@ void keepTheStoreWithoutAName(Visitor &person, WebFixture &fixture, const Visit 
     const QString id =
         broker.value("SELECT id FROM secrets WHERE secret_ref = 'twin' AND cluster_name = ''");
     visit(u"developer"_s, u"/new?action=read&key=K&justification=look&secret="_s + id);
-    person.expect(u"document.querySelector('[name=cluster]')?.placeholder === 'Without a name'"_s);
+    person.expect(u"document.querySelector('[name=cluster]')?.placeholder === 'Unnamed'"_s);
     person.press(u"Create request"_s);
     person.expect(u"location.pathname.includes('/requests/')"_s);
     QCOMPARE(broker.value("SELECT secret_id FROM access_requests WHERE effective_ref = 'twin'"),
@@ -167,7 +167,7 @@ void typeNamesIntoTheForm(Visitor &person, WebFixture &fixture)
         person.pressKey(u"\uE009\uE007"_s);
     };
     request(u"nowhere/known"_s);
-    person.see(u"The store of this secret is not known."_s);
+    person.see(u"This secret's store is unknown."_s);
     for (const auto &[name, mount] :
          {std::pair(u"crm:crm/db"_s, u"kv"_s), std::pair(u"crm:team//crm/db"_s, u"team"_s),
           std::pair(u"crm:team/crm/db"_s, u"team"_s)}) {
@@ -195,7 +195,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
             R"({"<img src=x><b>K</b>":"v","DB_HOST":"v","DB_PASWORD":"v","SMTP_USER":{"remove":true}})")
             .object());
     visit(u"approver"_s, u"/requests/"_s + id);
-    person.see(u"The keys of the secret are not known yet. An agent is asked."_s);
+    person.see(u"The secret's keys are not known yet. Waiting for an agent to look them up."_s);
     person.checkLayout(u"keys-unknown"_s);
     // No event tells of the agent's answer, so the page keeps asking.
     person.expect(
@@ -206,18 +206,18 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
     const QString others = keyWithMarkup + u" replaced, DB_HOST new, "_s;
     const QString expected = u"DB_PASWORD new, "_s + others + u"SMTP_USER removed"_s;
     expectKeyStates(person, expected);
-    person.see(u"A new key looks like one that the secret has."_s);
+    person.see(u"A new key looks similar to an existing one."_s);
     person.checkLayout(u"keys-approve"_s);
     person.press(u"Cancel"_s);
     person.expect(u"all('.suspicious').length === 1"_s);
     expectKeyStates(person, expected);
-    person.see(u"one letter from “DB_PASSWORD”"_s);
-    person.see(u"3 other keys stay."_s);
+    person.see(u"did you mean “DB_PASSWORD”?"_s);
+    person.see(u"3 keys unchanged."_s);
     person.expect(hasNoMarkup);
     person.checkLayout(u"keys"_s);
     fixture.broker->approve(id);
     store.work();
-    person.see(u"3 other keys stayed."_s);
+    person.see(u"3 keys unchanged."_s);
     expectKeyStates(person, expected);
     person.checkLayout(u"keys-done"_s);
 }
@@ -231,7 +231,7 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     const QString link = u"/new?secret="_s + store.idOf(u"crm/db"_s);
     visit(u"developer"_s, link);
     person.see(u"In vault · crm · kv · prod"_s);
-    person.see(u"An agent is asked."_s);
+    person.see(u"Waiting for an agent to look them up."_s);
     store.work();
     person.press(u"Add DB_URL"_s);
     person.see(u"replaced"_s);
@@ -239,22 +239,22 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
     person.type(u"Value"_s, u"postgres://db"_s);
     person.press(u"Add key"_s);
     person.type(u"Key"_s, u"db-password"_s);
-    person.see(u"like “DB_PASSWORD”, except for case"_s);
+    person.see(u"the same as “DB_PASSWORD”, apart from case"_s);
     person.checkLayout(u"new-keys"_s);
     person.type(u"Value"_s, u"new"_s);
     person.type(u"Reason"_s, u"move"_s);
-    person.press(u"Time and due date"_s);
+    person.press(u"Schedule and due date"_s);
     enterDueDate(person, QDate::currentDate().addDays(-1));
     person.press(u"Create request"_s);
-    person.see(u"The due date must come after the change."_s);
-    person.see(u"A new key looks like one that the secret has."_s);
+    person.see(u"The due date must be after the change takes effect."_s);
+    person.see(u"A new key looks similar to an existing one."_s);
     person.checkLayout(u"new-warning"_s);
     const QDate due = QDate::currentDate().addYears(2);
     enterDueDate(person, due);
     person.press(u"Create request"_s);
     person.press(u"Correct…"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"Show the request that this corrects"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"Show original request"_s);
     QCOMPARE(
         broker.value("SELECT due_at::date::text FROM access_requests WHERE status = 'pending'"),
         due.toString(Qt::ISODate));
@@ -277,17 +277,17 @@ void fillFormForASecret(Visitor &person, WebFixture &fixture, const Visit &visit
                  R"({"secret_ref_prefix":"other/"})");
     person.startAfresh();
     visit(u"bo"_s, link);
-    person.see(u"The secret of this link does not exist, or bo@example.org is not allowed"_s);
+    person.see(u"The linked secret does not exist, or bo@example.org does not have permission"_s);
     person.open(
         fixture.directUrl +
         u"/new?ref=crm/db&provider=vault&cluster=crm&action=read&key=DB_URL&justification=j"_s);
     person.expect(
         u"performance.getEntriesByType('resource').some(({name}) => name.endsWith('/preview')) "
         "&& !front.querySelector('[aria-busy=true]')"_s);
-    person.miss(u"not checked"_s);
+    person.miss(u"Could not check the keys"_s);
     person.miss(u"DB_USER"_s);
     person.press(u"Create request"_s);
-    person.see(u"asks to read 1 key"_s);
+    person.see(u"wants to read 1 key"_s);
     person.expect(u"!front.querySelector('h1 a')"_s);
     QCOMPARE(
         broker.post(u"/api/v1/requests/%1/cancel"_s.arg(newestRequest(broker)), u"bo"_s).status,
@@ -302,7 +302,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     PlayedStore store(broker, u"pay"_s, {{u"pay/db"_s, {.keys = keysOfDatabase}}});
     const QString page = u"/secrets/"_s + store.idOf(u"pay/db"_s);
     visit(u"developer"_s, page);
-    person.see(u"An agent is asked."_s);
+    person.see(u"Waiting for an agent to look them up."_s);
     store.work();
     person.see(u"5 keys."_s);
     person.see(u"1 approval from "_s);
@@ -329,7 +329,7 @@ void workAtThePageOfASecret(Visitor &person, WebFixture &fixture, const Visit &v
     visit(u"admin"_s, u"/new"_s);
     person.press(u"Secrets"_s);
     person.press(u"pay:pay/db"_s);
-    person.expect(u"/Running access\\s+Sven Okafor[^]*Access ends in /.test(front.innerText)"_s);
+    person.expect(u"/Active access\\s+Sven Okafor[^]*Access ends in /.test(front.innerText)"_s);
     person.see(u"Sven Okafor saw “DB_USER”."_s);
     person.expect(u"!reach(all('.history .below')[0]).hidden && "_s + hasNoMarkup);
     person.checkLayout(u"secret-history"_s);
@@ -384,7 +384,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     }
     person.press(u"All"_s);
     person.press(u"ads:ads/api"_s);
-    person.see(u"An agent is asked."_s);
+    person.see(u"Waiting for an agent to look them up."_s);
     store.work();
     person.see(u"Show all 1000 keys"_s);
     person.checkLayout(u"secret-many-keys"_s);
@@ -400,7 +400,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.browser.evaluate(u"history.back()"_s);
     person.see(u"Keys: "_s + keyWithMarkup);
     person.type(u"Search by name or key"_s, u"shop"_s);
-    person.see(u"No secret matches."_s);
+    person.see(u"No matching secrets."_s);
     person.press(u"Mine"_s);
     person.browser.evaluate(u"location.reload()"_s);
     person.see(u"You have no requests yet."_s);
@@ -415,7 +415,7 @@ void searchSecrets(Visitor &person, WebFixture &fixture, const Visit &visit)
         person.press(u"Sign in with Example Corp"_s);
         person.see(u"Account"_s);
         if (path.contains(u'?')) {
-            person.see(u"You may not list secrets."_s);
+            person.see(u"You do not have permission to list secrets."_s);
             broker.grant(broker.idOf(u"eli"_s), u"developer"_s, R"({"secret_ref_prefix":"ads/"})");
             person.browser.evaluate(u"location.reload()"_s);
         }

@@ -15,7 +15,7 @@ namespace {
 const QJsonObject oneValue{{u"PASSWORD"_s, u"new"_s}};
 const QString objection = u"Do not approve: <b>Emil's</b> hotfix is live."_s;
 const QString reason = u"The passwords were in a log, OPS-822"_s;
-const QString signInNotice = u"Signing in does not submit your decision."_s;
+const QString signInNotice = u"Signing in did not submit your decision."_s;
 
 /// Runs before the page's scripts. `poll()` stands in for the 30-second timer, `votes` has the
 /// bodies of all decisions, and `holdsVote` pauses the next one until `sendVote()`.
@@ -60,7 +60,7 @@ class TestWebApproval : public QObject
 
     void enterPassword(const QString &name)
     {
-        m_person->type(u"E-mail address"_s, name + u"@example.org"_s);
+        m_person->type(u"Email address"_s, name + u"@example.org"_s);
         m_person->type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         m_person->pressKey(u"\uE007"_s);
     }
@@ -200,7 +200,7 @@ private Q_SLOTS:
         post(id, u"approve"_s, u"samira"_s, {{u"comment"_s, u"I have seen the log."_s}});
         test::Visitor &person = visit(u"/requests/"_s + id);
         person.see(u"Dora Novak's reason · dora@example.org"_s);
-        person.miss(u"An agent is asked."_s);
+        person.miss(u"Waiting for an agent to look them up."_s);
         QStringList order{
             u"h1"_s,     u".reason"_s, u".key-table"_s, u".thread .good"_s, u".thread .missing"_s,
             u".effect"_s};
@@ -290,11 +290,11 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"/"_s);
         openDialog(u"Approve 3…"_s);
         confirmWhileAWarningArrives(u"Approve 3 requests"_s, u"shop/staging/warned-a"_s);
-        person.see(u"You have approved 2 requests."_s);
+        person.see(u"You approved 2 requests."_s);
         QCOMPARE(votesOn(ids[0]), 0);
         person.press(u"shop/staging/warned-a"_s);
         person.press(u"Approve 1 request"_s);
-        person.see(u"You have approved 3 requests."_s);
+        person.see(u"You approved 3 requests."_s);
         person.expect(u"String(votes[3].seen_warnings) === 'other_request_waits'"_s);
     }
 
@@ -326,16 +326,16 @@ private Q_SLOTS:
     {
         const QStringList ids = submitBatch(u"commented"_s);
         test::Visitor &person = visit(u"/"_s);
-        person.see(u"asks to change 3 secrets"_s);
+        person.see(u"wants to change 3 secrets"_s);
         object(ids[0]);
-        person.see(u"asks to change 2 secrets"_s);
+        person.see(u"wants to change 2 secrets"_s);
         person.expect(uR"(all('#inbox .row').some((row) =>
             row.innerText.includes('commented-a') && row.querySelector('.tag')?.innerText.includes('comment')))"_s);
         openDialog(u"Approve all…"_s);
         person.see(reason);
         object(ids[1]);
         person.press(u"Approve 2 requests"_s);
-        person.see(u"You have approved 1 request."_s);
+        person.see(u"You approved 1 request."_s);
         person.see(objection);
         person.expect(u"votes.length === 1 && !all('.alike input')[0].checked"_s);
         person.checkLayout(u"batch-with-comment"_s);

@@ -81,7 +81,7 @@ class TestWebFirefox : public QObject
     {
         open(path);
         press(u"Sign in with a password"_s);
-        type(u"E-mail address"_s, name + u"@example.org"_s);
+        type(u"Email address"_s, name + u"@example.org"_s);
         type(u"Password"_s, QString::fromUtf8(test::BrokerFixture::password));
         press(u"Sign in"_s);
     }
@@ -115,12 +115,12 @@ private Q_SLOTS:
         signOut();
 
         signIn(u"approver"_s, u"/"_s);
-        see(u"Sven Okafor asks to change 1 key of shop/prod/db"_s);
+        see(u"Sven Okafor wants to change 1 key in shop/prod/db"_s);
         waitFor(
             u"front.querySelector('.row').getBoundingClientRect().right <= front.querySelector('h1').getBoundingClientRect().left"_s);
         send(u"front.querySelector('.row')"_s, {}, u"a"_s);
         send(u"front.matches('.settled') && document.activeElement"_s, {}, u"\uE007"_s);
-        see(u"An agent has written 1 value."_s);
+        see(u"An agent wrote 1 value."_s);
         QCOMPARE(m_fixture.secret(u"shop/prod/db"_s)[u"PASSWORD"].toString(), value);
         signOut();
 

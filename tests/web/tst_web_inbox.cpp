@@ -38,7 +38,7 @@ class TestWebInbox : public QObject
         person.setScreen(isWide ? 1366 : 390, isWide ? 768 : 844);
         person.open(m_fixture->directUrl + path);
         person.press(u"Sign in with a password"_s);
-        person.type(u"E-mail address"_s, name + u"@example.org"_s);
+        person.type(u"Email address"_s, name + u"@example.org"_s);
         person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         person.pressKey(enterKey);
         person.see(u"Account"_s);
@@ -96,11 +96,11 @@ private Q_SLOTS:
         const QString first = change(u"shop/prod/db"_s);
         const QString second = change(u"shop/prod/other"_s);
         test::Visitor &person = visit(u"approver"_s, u"/"_s, true);
-        person.see(u"Sven Okafor asks to change 1 key of shop/prod/db"_s);
+        person.see(u"Sven Okafor wants to change 1 key in shop/prod/db"_s);
         person.pressKey(u"a"_s);
         person.expect(takesKeys);
         person.pressKey(enterKey);
-        person.see(u"An agent has written 1 value."_s);
+        person.see(u"An agent wrote 1 value."_s);
         QCOMPARE(person.inputs, 2);
         QCOMPARE(broker().statusOf(first), u"executed"_s);
 
@@ -108,7 +108,7 @@ private Q_SLOTS:
         person.see(u"Waiting 1"_s);
         person.see(u"Marta Lindqvist (approver@example.org) approved."_s);
         person.pressKey(u"j"_s);
-        person.see(u"asks to change 1 key of shop/prod/other"_s);
+        person.see(u"wants to change 1 key in shop/prod/other"_s);
         person.pressKey(u"r"_s);
         person.expect(
             u"document.activeElement.name === 'reason' && !document.activeElement.value"_s);
@@ -134,16 +134,16 @@ private Q_SLOTS:
                 person.press(u"Keyboard shortcuts"_s);
             else
                 person.pressKey(u"?"_s);
-            person.see(u"Decide all alike requests"_s);
+            person.see(u"Approve or reject all similar requests"_s);
             person.checkLayout(u"shortcuts"_s);
-            person.press(u"Use single keys in this browser"_s);
+            person.press(u"Enable single-key shortcuts in this browser"_s);
             person.press(u"Close"_s);
             person.pressKey(u"s"_s);
             person.expect(u"location.pathname.startsWith('/secrets/') === %1"_s.arg(
                 isOn ? u"true"_s : u"false"_s));
         }
         person.pressKey(u"1"_s);
-        person.see(u"asks to change"_s);
+        person.see(u"wants to change"_s);
     }
 
     void tenAlikeTakeOneRowAndTwoTaps()
@@ -152,31 +152,31 @@ private Q_SLOTS:
         const QString read = m_fixture->submit(u"developer"_s, u"shop/staging/db"_s, QJsonArray());
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.see(u"Sven Okafor · change 10 secrets shop/staging"_s);
-        person.see(u"1 is different"_s);
+        person.see(u"1 to review individually"_s);
         // Somebody waits for the read, so it comes first although it is newer.
         person.expect(
             u"all('.row').length === 2 && all('.row')[0].innerText.includes('read all keys')"_s);
         person.expect(u"all('.tag.bad').length === 0"_s);
         person.press(u"Approve 10…"_s);
         // What the requests share stands once above them.
-        person.see(u"For each request"_s);
+        person.see(u"Applies to each request"_s);
         person.see(u"Approve 10 requests"_s);
         person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
         // One of them may be the requester's first for the project.
         person.expect(u"all('.alike > li > div > *').length <= 1 && all('.reason').length === 1"_s);
         person.expect(u"front.innerText.split(/\\s+/).length < 120"_s);
         person.press(u"Approve 10 requests"_s);
-        person.see(u"You have approved 10 requests."_s);
+        person.see(u"You approved 10 requests."_s);
         QCOMPARE(person.inputs, 2);
         person.expect(u"all('.row .tag.good').length === 10"_s);
-        person.see(u"asks to change 10 secrets in shop/staging."_s);
+        person.see(u"wants to change 10 secrets in shop/staging."_s);
         person.checkLayout(u"set-decided"_s);
         QCOMPARE(broker().statusOf(read), u"pending"_s);
         // Going back to the page opens no dialog.
         person.press(u"Next request"_s);
-        person.see(u"asks to read all keys"_s);
+        person.see(u"wants to read all keys"_s);
         person.browser.evaluate(u"history.back()"_s);
-        person.see(u"No alike requests wait"_s);
+        person.see(u"No similar requests are waiting"_s);
     }
 
     void aCompetingRequestIsRedAndLinked()
@@ -184,8 +184,8 @@ private Q_SLOTS:
         const QString first = change(u"shop/staging/mailer"_s);
         test::Visitor &person =
             visit(u"approver"_s, u"/requests/"_s + change(u"shop/staging/mailer"_s));
-        person.expect(
-            u"all('.remark.bad')[0].innerText === 'Another open request changes the same key.'"_s);
+        person.expect(u"all('.remark.bad')[0].innerText === 'Another open request also changes the "
+                      u"same key.'"_s);
         person.press(u"Show the other request"_s);
         person.expect(u"location.pathname.endsWith('%1')"_s.arg(first));
     }
@@ -195,14 +195,14 @@ private Q_SLOTS:
         m_fixture->submit(u"developer"_s, u"shop/prod/db"_s, QJsonArray());
         submitAlike(u"shop/staging/keyed-"_s, 3);
         test::Visitor &person = visit(u"approver"_s, u"/"_s, true);
-        person.see(u"asks to read all keys"_s);
+        person.see(u"wants to read all keys"_s);
         person.pressKey(downKey);
-        person.see(u"Sven Okafor asks to change 3 secrets in shop/staging."_s);
+        person.see(u"Sven Okafor wants to change 3 secrets in shop/staging."_s);
         person.checkLayout(u"set"_s);
         person.pressKey(shiftKey + u'a');
         person.expect(takesKeys);
         person.pressKey(enterKey);
-        person.see(u"You have approved 3 requests."_s);
+        person.see(u"You approved 3 requests."_s);
         QCOMPARE(person.inputs, 3);
     }
 
@@ -219,13 +219,13 @@ private Q_SLOTS:
             "UPDATE access_requests SET environment_type = 'staging' WHERE status = 'pending'");
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.press(u"Approve 3…"_s);
-        person.see(u"An agent is asked."_s);
+        person.see(u"Waiting for an agent to look them up."_s);
         store.work();
         person.see(u"1 request at the top has a warning or comment."_s);
-        person.expect(u"all('.alike > li')[0].innerText.includes('one letter from')"_s);
+        person.expect(u"all('.alike > li')[0].innerText.includes('did you mean')"_s);
         person.checkLayout(u"set-with-warning"_s);
         person.press(u"Approve 2 requests"_s);
-        person.see(u"You have approved 2 requests."_s);
+        person.see(u"You approved 2 requests."_s);
         store.work();
         QCOMPARE(broker().statusOf(misspelt), u"pending"_s);
     }
@@ -247,7 +247,7 @@ private Q_SLOTS:
         person.expect(u"all('.alike .reason .user-text')[0].scrollHeight > 1000"_s);
         person.checkLayout(u"set-with-long-justification"_s);
         person.press(u"Approve 2 requests"_s);
-        person.see(u"You have approved 2 requests."_s);
+        person.see(u"You approved 2 requests."_s);
     }
 
     void failureInALargeSetGetsANotice()
@@ -265,7 +265,7 @@ private Q_SLOTS:
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
         person.press(u"Approve 12…"_s);
         person.press(u"Approve 12 requests"_s);
-        person.see(u"You have approved 12 requests."_s);
+        person.see(u"You approved 12 requests."_s);
         person.press(u"Account"_s);
         const QByteArray failed = ids.front().toLatin1();
         broker().sql(
@@ -298,9 +298,9 @@ private Q_SLOTS:
         person.expect(
             u"all('.row').length === 1 && all('.row')[0].innerText.includes('yesterday')"_s);
         search(u"giraffe"_s);
-        person.see(u"No request in “Decided” matches."_s);
+        person.see(u"No requests in “Decided” match your search."_s);
         search(m_fixture->publicUrl + u"/requests/"_s + id);
-        person.see(u"asked to change 1 key of shop/prod/yesterday"_s);
+        person.see(u"requested to change 1 key in shop/prod/yesterday"_s);
         person.miss(u"giraffe"_s);
         person.expect(u"!front.innerText.includes('%1')"_s.arg(id));
         person.press(u"Details"_s);
@@ -363,7 +363,7 @@ private Q_SLOTS:
         person.press(u"Store, project and environment"_s);
         person.select(u"Project"_s, u"shop"_s);
         person.type(u"Environment"_s, u"staging"_s);
-        person.see(u"This request goes to “shop/staging” and needs 1 approval"_s);
+        person.see(u"This request belongs to “shop/staging” and needs 1 approval"_s);
     }
 
     void ticketAndPipelineAreShown()
@@ -374,7 +374,7 @@ private Q_SLOTS:
                         WHERE status = 'pending')");
         test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);
         person.see(u"Ticket\nOPS-812"_s);
-        person.see(u"a pipeline of “acme/shop”"_s);
+        person.see(u"a pipeline in “acme/shop”"_s);
     }
 
     void requesterCallsAndTheEmergencyIsFoundInTwoTaps()
@@ -386,14 +386,14 @@ private Q_SLOTS:
         test::setChannels(broker(), u"email:approvers"_s);
         const QString id = change(u"shop/prod/db"_s);
         test::Visitor &person = visit(u"developer"_s, u"/requests/"_s + id);
-        person.see(u"omar can approve in an emergency."_s);
+        person.see(u"omar can give emergency approval."_s);
         person.expect(u"!all('nav a').some((tab) => tab.innerText.includes('Emergency'))"_s);
         person.checkLayout(u"reminders"_s);
         person.press(u"Remind approvers"_s);
         person.see(u"You reminded the approvers on "_s);
         person.press(u"This is urgent…"_s);
-        person.press(u"Send message"_s);
-        person.see(u"You called them on "_s);
+        person.press(u"Send notification"_s);
+        person.see(u"You alerted them on "_s);
         person.miss(u"This is urgent…"_s);
         QTRY_VERIFY(m_fixture->linkInMailTo("omar").endsWith(id));
 
@@ -405,7 +405,7 @@ private Q_SLOTS:
         person.see(u"Emergency…"_s);
         QCOMPARE(person.inputs, 2);
         person.pressKey(u"e"_s);
-        person.see(u"Approve in an emergency?"_s);
+        person.see(u"Give emergency approval?"_s);
     }
 
     void formWithFiveKeysTakesAScreenAndAHalf()
@@ -413,7 +413,7 @@ private Q_SLOTS:
         broker().sql("UPDATE workflow_definitions SET justification_hint = 'Name the ticket'");
         test::PlayedStore store(broker(), u"billing"_s, {{u"billing/db"_s, {}}});
         test::Visitor &person = visit(u"developer"_s, u"/new?ref=billing/db"_s);
-        person.see(u"An agent is asked."_s);
+        person.see(u"Waiting for an agent to look them up."_s);
         store.work();
         person.press(u"Paste .env…"_s);
         person.type(u"Lines"_s, u"DB_HOST=db.internal\nDB_USER=billing\nDB_PASSWORD=tulip-4711\n"
@@ -428,24 +428,23 @@ private Q_SLOTS:
         QVERIFY2(height <= 844 * 16 / 10, QByteArray::number(height).constData());
         person.expect(u"all('[name=key]').every((key) => key.scrollWidth <= key.clientWidth)"_s);
         for (const QString &kind : {u"Random"_s, u"Ask"_s, u"Remove"_s}) {
-            person.select(u"Source of the value"_s, kind);
+            person.select(u"Value source"_s, kind);
             person.expect(u"reach(all('.key-rows li').pop())"_s);
             person.checkLayout(u"form-"_s + kind.toLower());
         }
     }
 
-    void formServesStoresWithAValueKey()
+    void formServesAzureAndGoogle()
     {
         for (const QString &provider : {u"azure-kv"_s, u"gcp-sm"_s, u"aws-params"_s}) {
-            const QString name = provider == "aws-params"_L1 ? u"/db-password"_s : u"db-password"_s;
             test::Visitor &person =
-                visit(u"developer"_s, u"/new?ref=%1&key=value&justification=j"_s.arg(name));
+                visit(u"developer"_s, u"/new?ref=db-password&key=value&justification=j"_s);
             person.press(u"Store, project and environment"_s);
             person.select(u"Provider"_s, provider);
-            person.see(u"the key “value” is the whole content"_s);
-            person.select(u"Source of the value"_s, u"Random"_s);
+            person.see(u"the key “value” represents the whole secret"_s);
+            person.select(u"Value source"_s, u"Random"_s);
             person.press(u"Create request"_s);
-            person.see(u"asks to change 1 key of %1:%2"_s.arg(provider, name));
+            person.see(u"wants to change 1 key in %1:db-password"_s.arg(provider));
             QCOMPARE(broker().count("access_requests WHERE target_provider_type = '" +
                                     provider.toLatin1() + "'"),
                      1);
@@ -485,8 +484,8 @@ private Q_SLOTS:
     {
         const QString id = change(u"shop/prod/db"_s);
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id, true);
-        person.see(u"Sven Okafor asks to change 1 key of shop/prod/db"_s);
-        person.miss(u"An agent is asked."_s);
+        person.see(u"Sven Okafor wants to change 1 key in shop/prod/db"_s);
+        person.miss(u"Waiting for an agent to look them up."_s);
         person.browser.evaluate(u"performance.clearResourceTimings()"_s);
         for (int waiting = 2; waiting <= 5; ++waiting) {
             change(u"shop/prod/unrelated-%1"_s.arg(waiting));
@@ -539,12 +538,12 @@ private Q_SLOTS:
         person.checkLayout(u"account"_s);
         QCOMPARE(statusOfLogin(other), 200);
         person.press(u"End"_s);
-        person.see(u"has ended."_s);
+        person.see(u"Session ended: "_s);
         QCOMPARE(statusOfLogin(other), 401);
         const QByteArray third = broker().login(u"ada"_s);
         person.press(u"Account"_s);
         person.press(u"End all other sessions"_s);
-        person.see(u"You have ended 1 session."_s);
+        person.see(u"Ended 1 session."_s);
         QCOMPARE(statusOfLogin(third), 401);
 
         const QString own = u"a password of my own"_s;
@@ -553,14 +552,14 @@ private Q_SLOTS:
         person.press(u"Change password…"_s);
         person.type(u"Current password"_s, QString::fromUtf8(BrokerFixture::password));
         person.type(u"New password"_s, u"password1234"_s);
-        person.type(u"New password again"_s, u"password1234"_s);
+        person.type(u"Confirm new password"_s, u"password1234"_s);
         person.press(u"Change password"_s);
-        person.see(u"password must be harder to guess."_s);
+        person.see(u"password is too easy to guess."_s);
         person.type(u"New password"_s, own);
-        person.type(u"New password again"_s, own);
+        person.type(u"Confirm new password"_s, own);
         person.press(u"Change password"_s);
-        person.see(
-            u"Your password is changed. Your other sessions have ended. Any API tokens you have are still valid."_s);
+        person.see(u"Password changed. Your other sessions have been signed out. Any API tokens "
+                   u"you have are still valid."_s);
 
         person.press(u"Set up second factor…"_s);
         person.type(u"Password"_s, own);
@@ -583,7 +582,7 @@ private Q_SLOTS:
         };
         person.browser.addSecurityKey();
         prove(u"Add security key…"_s, recoveryCode);
-        person.press(u"Use the security key"_s);
+        person.press(u"Use security key"_s);
         person.see(u"Your security key is ready."_s);
         person.open(m_fixture->directUrl + u"/?view=account"_s);
         person.see(u"and 1 security key."_s);
@@ -596,7 +595,7 @@ private Q_SLOTS:
     {
         const QString id = test::fillInbox(*m_fixture);
         test::Visitor &person = visit(u"approver"_s, u"/requests/"_s + id);
-        person.see(u"3 other keys stay."_s);
+        person.see(u"3 keys unchanged."_s);
         person.see(u"Yes, it accepts both until Friday."_s);
         person.checkLayout(u"company"_s);
         person.press(u"Waiting"_s);
@@ -613,7 +612,7 @@ private Q_SLOTS:
         person.expect(isWhole);
         person.setScreen(1366, 768);
         person.press(u"customer-portal/prod/object-storage-uploads-35"_s);
-        person.see(u"Raghunathan-Whitfield asks to read"_s);
+        person.see(u"Raghunathan-Whitfield wants to read"_s);
         person.expect(isWhole);
         person.checkLayout(u"forty"_s);
     }

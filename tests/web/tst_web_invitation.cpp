@@ -45,17 +45,18 @@ private Q_SLOTS:
         person.screens = {{1366, 768}, {390, 844}};
         person.startAfresh();
         person.open(link);
-        person.see(u"admin (admin@example.org) invites you. You sign in as nina@example.org."_s);
+        person.see(
+            u"admin (admin@example.org) invited you. You will sign in as nina@example.org."_s);
         person.type(u"New password"_s, u"password1234"_s);
-        person.type(u"New password again"_s, u"password1234"_s);
+        person.type(u"Confirm new password"_s, u"password1234"_s);
         person.press(u"Set password"_s);
-        person.see(u"password must be harder to guess."_s);
+        person.see(u"password is too easy to guess."_s);
         person.type(u"New password"_s, own);
-        person.type(u"New password again"_s, u"another long password"_s);
+        person.type(u"Confirm new password"_s, u"another long password"_s);
         person.checkLayout(u"invitation"_s);
         person.press(u"Set password"_s);
-        person.see(u"The two new passwords differ."_s);
-        person.type(u"New password again"_s, own);
+        person.see(u"The new passwords do not match."_s);
+        person.type(u"Confirm new password"_s, own);
         person.press(u"Set password"_s);
         person.see(u"This server requires a second factor."_s);
         person.expect(u"location.hash === ''"_s);
@@ -74,7 +75,7 @@ private Q_SLOTS:
         broker.sql(test::listedSecret("us", "vault", "shop/db", "kv"));
         person.open(u"http://localhost:%1/secrets"_s.arg(port));
         person.see(u"1 secret"_s);
-        person.see(u"Secrets of the store “eu” may be missing."_s);
+        person.see(u"Secrets from store “eu” may be missing."_s);
         person.see(u"Vault does not have this mount."_s);
 
         person.startAfresh();
@@ -82,7 +83,7 @@ private Q_SLOTS:
         person.see(u"This invitation cannot be used"_s);
         person.checkLayout(u"invitation-used"_s);
         person.press(u"Sign in"_s);
-        person.see(u"E-mail address"_s);
+        person.see(u"Email address"_s);
     }
 };
 

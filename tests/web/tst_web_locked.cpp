@@ -40,7 +40,7 @@ class TestWebLocked : public QObject
         person.setScreen(1366, 768);
         person.open(m_fixture->directUrl + path);
         person.press(u"Sign in with a password"_s);
-        person.type(u"E-mail address"_s, name + u"@example.org"_s);
+        person.type(u"Email address"_s, name + u"@example.org"_s);
         person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         person.pressKey(enterKey);
         person.see(u"Account"_s);
@@ -113,13 +113,13 @@ private Q_SLOTS:
 
         const QString read = locked(u"shop/prod/db"_s, QJsonArray{u"PASSWORD"_s}, true);
         person.open(m_fixture->directUrl + u"/requests/"_s + read);
-        person.see(u"reveals the values with sbctl or the console"_s);
+        person.see(u"can reveal the values with sbctl or the console"_s);
         person.expect(offersNone(u"Reveal"_s));
         person.checkLayout(u"locked-read"_s);
 
         const QString change = locked(u"shop/prod/db"_s, oneValue, true);
         person.open(m_fixture->directUrl + u"/requests/"_s + change);
-        person.see(u"Only the requester's machine can check that."_s);
+        person.see(u"Only the requester's machine can verify that."_s);
         person.expect(u"!document.querySelector('main .note.good, main .title .tag.good')"_s);
         person.expect(offersNone(u"Undo|Request again"_s));
         person.checkLayout(u"locked-executed"_s);
@@ -146,7 +146,7 @@ private Q_SLOTS:
         person.checkLayout(u"locked-secret"_s);
 
         person.open(m_fixture->directUrl + u"/new?action=rotate&key=PASSWORD&secret="_s + id);
-        person.see(u"Enter no value here."_s);
+        person.see(u"Don't enter values here."_s);
         person.expect(offersNone(u"Add key"_s));
         person.checkLayout(u"locked-form"_s);
         person.type(u"Reason"_s, u"Rotation"_s);
@@ -161,7 +161,7 @@ private Q_SLOTS:
                                     id, broker().value("SELECT id FROM secrets WHERE secret_ref = "
                                                        "'shop/staging/db'"));
         person.open(several);
-        person.see(u"shop/prod/db is left out. This secret is locked."_s);
+        person.see(u"shop/prod/db was skipped. This secret is locked."_s);
         person.see(u"Create 1 request"_s);
         person.expect(u"!front.querySelector('[aria-busy=true]')"_s);
 
@@ -170,7 +170,7 @@ private Q_SLOTS:
         QCOMPARE(broker().asAgent(agent, "PUT", u"/lock"_s, R"({"lock":)" + wider + '}').status,
                  204);
         person.type(u"Key"_s, u"PIN"_s);
-        person.see(u"Left out. This secret is locked."_s);
+        person.see(u"Skipped. This secret is locked."_s);
         person.expect(offersNone(u"Add key|Create \\d"_s));
     }
 };

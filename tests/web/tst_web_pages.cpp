@@ -119,7 +119,7 @@ void TestWebPages::cleanupTestCase()
 
 void TestWebPages::enterPassword(const QString &name, const QString &typed)
 {
-    m_person->type(u"E-mail address"_s, name + u"@example.org"_s);
+    m_person->type(u"Email address"_s, name + u"@example.org"_s);
     m_person->type(u"Password"_s, typed);
     m_person->pressKey(enterKey);
 }
@@ -165,7 +165,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     const QString link = m_fixture->linkInMailTo("marta");
     m_fixture->provider.behave({.error = u"access_denied"_s});
     person.open(link);
-    person.see(u"The request opens after you sign in."_s);
+    person.see(u"Sign in to open the request."_s);
     person.checkLayout(u"login"_s);
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"The identity provider did not log you in."_s);
@@ -175,7 +175,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
     person.type(u"Password"_s, password);
     person.press(u"Link account"_s);
 
-    person.see(u"First request of Sven Okafor for this project."_s);
+    person.see(u"This is Sven Okafor's first request in this project."_s);
     person.see(u"Production"_s);
     person.expect(
         u"location.href === '%1' && localStorage.length === 0 && !document.cookie"_s.arg(link));
@@ -192,7 +192,7 @@ void TestWebPages::mailLeadsThroughTheProviderToAnApproval()
 
     person.press(u"Account"_s);
     person.press(u"Sign out"_s);
-    person.see(u"sign out at your identity provider"_s);
+    person.see(u"sign out of your identity provider"_s);
     person.open(link);
     person.press(u"Sign in with a password"_s);
     enterPassword(u"developer"_s);
@@ -242,7 +242,7 @@ void TestWebPages::valueIsHiddenAndNotLostUnasked()
     person.expect(u"await navigator.clipboard.readText() === 'shop'"_s);
     person.press(u"Show PASSWORD"_s);
     person.switchTo(person.openTab());
-    person.see(u"Revealed and wiped"_s);
+    person.see(u"Revealed and cleared"_s);
     person.miss(storedValue);
     person.press(u"Mine"_s);
     person.see(u"You have not copied 1 revealed value."_s);
@@ -258,7 +258,7 @@ void TestWebPages::listIsLiveAndKeepsItsPlace()
     test::Visitor &person = *m_person;
     broker().sql("UPDATE workflow_definitions SET min_approvers = 2");
     visit(u"approver"_s, u"/login"_s);
-    person.see(u"No request waits for your decision."_s);
+    person.see(u"No requests are waiting for your decision."_s);
     person.checkLayout(u"empty-list"_s);
     m_fixture->submit(u"developer"_s, u"shop/prod/payroll"_s, QJsonArray(), u"need it quickly"_s);
     for (int number = 1; number <= 11; ++number)
@@ -327,12 +327,12 @@ void TestWebPages::voteCountsOnceAndOnlyAsShown()
             return keys.length === 2 ? Promise.reject(new TypeError()) : reply;
         };)"_s);
     submitTwice();
-    person.see(u"Confirm that it is you"_s);
+    person.see(u"Confirm your identity"_s);
     person.checkLayout(u"fresh-login"_s);
     person.type(u"Password"_s, password);
     person.pressKey(enterKey);
     person.press(u"Approve"_s);
-    person.see(u"An agent has written 1 value."_s);
+    person.see(u"An agent wrote 1 value."_s);
     person.see(u"agreed by phone"_s);
     person.expect(u"keys.length === 4 && new Set(keys).size === 1"_s);
     person.checkLayout(u"executed"_s);
@@ -427,10 +427,10 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.type(u"Value"_s, u"first\n<second>"_s);
     person.type(u"Reason"_s, u"tpyo"_s);
     person.type(u"Secret"_s, u"somewhere/else"_s);
-    person.see(u"No known secret matches."_s);
+    person.see(u"No known secrets match."_s);
     person.type(u"Secret"_s, u"asia:shop/prod/db"_s);
     person.press(u"Create request"_s);
-    person.see(u"There is no store “asia”."_s);
+    person.see(u"Unknown store “asia”."_s);
     person.checkLayout(u"new-unknown"_s);
     person.type(u"Secret"_s, u"staging/m"_s);
     person.see(u"shop/staging/mailer"_s);
@@ -440,11 +440,11 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.press(u"Paste .env…"_s);
     person.type(u"Lines"_s, u"export TOKEN=\"a b\"\nURL=${HOST}/db\n"_s);
     person.press(u"Add keys"_s);
-    person.see(u"Line 2: The value refers to another one"_s);
+    person.see(u"Line 2: The value references another value"_s);
     person.checkLayout(u"new-pasted"_s);
     person.press(u"Create request"_s);
     person.see(u"The key “URL” has no value."_s);
-    person.select(u"Source of the value"_s, u"Random"_s);
+    person.select(u"Value source"_s, u"Random"_s);
     const int before = broker().count("access_requests");
     submitTwice();
     person.see(u"1 approval is needed."_s);
@@ -454,10 +454,10 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.press(u"Correct…"_s);
     person.type(u"Reason"_s, u"typo"_s);
     person.checkLayout(u"correction"_s);
-    person.press(u"Correct request"_s);
-    person.see(u"Show the request that this corrects"_s);
+    person.press(u"Submit correction"_s);
+    person.see(u"Show original request"_s);
     approveShown();
-    person.see(u"An agent has written 3 values."_s);
+    person.see(u"An agent wrote 3 values."_s);
     const QJsonObject written = m_fixture->secret(u"shop/staging/mailer"_s);
     QCOMPARE(written[u"CERTIFICATE"].toString(), u"first\n<second>"_s);
     QCOMPARE(written[u"TOKEN"].toString(), u"a b"_s);
@@ -467,7 +467,7 @@ void TestWebPages::formWritesTypedPastedAndRandomValues()
     person.press(u"Read values"_s);
     person.checkLayout(u"new-read"_s);
     person.press(u"Create request"_s);
-    person.see(u"asks to read 3 keys"_s);
+    person.see(u"wants to read 3 keys"_s);
     person.press(u"Withdraw…"_s);
     person.press(u"Withdraw"_s);
     person.see(u"Withdrawn by "_s);
@@ -536,7 +536,7 @@ void TestWebPages::formOutlivesTheSession()
     enterPassword(u"developer"_s);
     person.see(u"1 approval is needed."_s);
     approveShown();
-    person.see(u"An agent has written 1 value."_s);
+    person.see(u"An agent wrote 1 value."_s);
     QCOMPARE(m_fixture->secret(u"shop/staging/db"_s)[u"PASSWORD"].toString(), u"half a val"_s);
 
     // Somebody else who signs in here gets nothing of the form.
@@ -545,7 +545,7 @@ void TestWebPages::formOutlivesTheSession()
     endSessionsOfBrowser();
     submitTwice();
     enterPassword(u"approver"_s);
-    person.see(u"You may not create requests."_s);
+    person.see(u"You do not have permission to create requests."_s);
 }
 
 void TestWebPages::providerSignsInAndProvesInAnotherTab()
@@ -556,7 +556,7 @@ void TestWebPages::providerSignsInAndProvesInAnotherTab()
     const QString page = m_fixture->publicUrl + u"/requests/"_s + id;
     m_fixture->provider.behave({.person = personOf(u"ada"_s)});
     person.open(page + u"#state=unknown&error_description=Call+me"_s);
-    person.see(u"This sign-in began in another browser"_s);
+    person.see(u"This sign-in was started in a different browser"_s);
     person.miss(u"Call me"_s);
     person.press(u"Sign in with Example Corp"_s);
     person.see(u"Request not found"_s);
@@ -575,7 +575,7 @@ void TestWebPages::providerSignsInAndProvesInAnotherTab()
     m_fixture->provider.behave({.person = personOf(u"ada"_s)});
     person.press(u"Continue with Example Corp"_s);
     person.press(u"Approve"_s);
-    person.see(u"An agent has written 1 value."_s);
+    person.see(u"An agent wrote 1 value."_s);
     person.see(u"kept all the way"_s);
     QTRY_COMPARE(person.browser.command(u"/window/handles"_s, {}, "GET").toArray().size(), 1);
 }
@@ -601,7 +601,7 @@ void TestWebPages::tabsShareSignInAndSignOut()
     person.see(u"You are signed out."_s);
     QCOMPARE(broker().count("sessions WHERE program = 'Chrome' AND revoked_at IS NULL"), 0);
     person.browser.evaluate(u"history.go(-2)"_s);
-    person.see(u"The request opens after you sign in."_s);
+    person.see(u"Sign in to open the request."_s);
     person.miss(u"for two tabs"_s);
     person.switchTo(second);
     person.see(u"Sign in with Example Corp"_s);
@@ -657,7 +657,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
     person.checkLayout(u"login-password"_s);
     enterPassword(u"nina"_s);
     person.type(u"New password"_s, own);
-    person.type(u"New password again"_s, own);
+    person.type(u"Confirm new password"_s, own);
     person.checkLayout(u"first-password"_s);
     person.press(u"Change password"_s);
     person.press(u"Continue"_s);
@@ -680,7 +680,7 @@ void TestWebPages::newcomerSetsUpPasswordAndSecondFactor()
                                                        {own, recoveryCode});
     person.browser.addSecurityKey();
     person.open(keyPage.toString());
-    person.press(u"Use the security key"_s);
+    person.press(u"Use security key"_s);
     person.see(u"Your security key is ready."_s);
     for (const bool withKey : {true, false}) {
         endSessionsOfBrowser();

@@ -41,7 +41,7 @@ class TestWebSecrets : public QObject
         person.setScreen(1366, 768);
         person.open(m_fixture->directUrl + path);
         person.press(u"Sign in with a password"_s);
-        person.type(u"E-mail address"_s, name + u"@example.org"_s);
+        person.type(u"Email address"_s, name + u"@example.org"_s);
         person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         person.pressKey(u"\uE007"_s);
         person.see(u"Account"_s);
@@ -110,7 +110,7 @@ private Q_SLOTS:
     void theListBeginsWithWhatNeedsSomebody()
     {
         test::Visitor &person = visit(u"developer"_s, u"/"_s);
-        person.see(u"7 overdue, 1 of them has a change waiting. 2 changed outside."_s);
+        person.see(u"7 overdue, 1 of which has a pending change. 2 changed outside."_s);
         person.see(u"60 secrets"_s);
         person.expect(haveTexts(u".groups h2"_s, u"innerText.trim()"_s,
                                 u"billing/prod Production,shop/prod Production,shop/staging"_s));
@@ -119,8 +119,8 @@ private Q_SLOTS:
         person.expect(
             haveTexts(u".tag.bad"_s, u"innerText"_s, u"changed outside,changed outside"_s));
         person.expect(u"all('.tag.warning').length === 7 && all('.note.warning').length === 1"_s);
-        person.press(u"Show changed outside"_s);
-        person.see(u"Changes outside are not noticed"_s);
+        person.press(u"Show outside changes"_s);
+        person.see(u"Changes made outside Secret Broker are not detected"_s);
         person.expect(u"all('.row').length === 2"_s);
         person.press(u"Show overdue"_s);
         person.expect(u"all('.work .tag.warning').length === 7"_s);
@@ -128,7 +128,7 @@ private Q_SLOTS:
         person.see(u"60 secrets"_s);
         person.checkLayout(u"work-secrets"_s);
         person.type(u"Search by name or key"_s, u"API_KEY"_s);
-        person.see(u"1 secret. The keys of 59 secrets are not known."_s);
+        person.see(u"1 secret. Keys are unknown for 59 secrets."_s);
         person.checkLayout(u"work-search"_s);
     }
 
@@ -136,12 +136,13 @@ private Q_SLOTS:
     {
         test::Visitor &person = visit(u"developer"_s, u"/secrets"_s);
         person.press(u"Due"_s);
-        person.expect(haveTexts(
-            u".work .tags .tag"_s, u"innerText"_s,
-            u"310 days overdue,130 days overdue,change waits,95 days overdue,40 days overdue,12 days overdue,5 days overdue,2 days overdue"_s));
+        person.expect(
+            haveTexts(u".work .tags .tag"_s, u"innerText"_s,
+                      u"310 days overdue,130 days overdue,change pending,95 days overdue,40 days "
+                      u"overdue,12 days overdue,5 days overdue,2 days overdue"_s));
         person.expect(u"all('.row').every((row) => row.children.length <= 4)"_s);
         person.expect(u"all('.work .production').length === 7"_s);
-        person.press(u"Select all without a waiting change"_s);
+        person.press(u"Select all with no pending change"_s);
         person.checkLayout(u"work-due"_s);
         person.press(u"Change 6 secrets…"_s);
         // Each has one key, of which the agent tells while the form is open.
@@ -152,17 +153,17 @@ private Q_SLOTS:
         person.expect(typeOwnValues);
         person.checkLayout(u"work-form"_s);
         person.press(u"Create 6 requests"_s);
-        person.see(u"You have created 6 requests."_s);
+        person.see(u"You created 6 requests."_s);
         QCOMPARE(person.inputs, 4);
         person.expect(u"!front.querySelector('[name=value]')"_s);
         person.checkLayout(u"work-form-sent"_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-900: overdue'"), 6);
         person.press(u"Secrets"_s);
-        person.see(u"7 overdue, 7 of them have a change waiting."_s);
+        person.see(u"7 overdue, 7 of which have a pending change."_s);
 
         for (const QString &ref : overdueRefs)
             broker().approve(idOfRequestFor(ref));
-        person.see(u"1 overdue, with a change waiting."_s);
+        person.see(u"1 overdue, with a pending change."_s);
         for (qsizetype at = 0; at < overdueRefs.size(); ++at)
             QCOMPARE(m_fixture->secret(overdueRefs[at]).value(u"PASSWORD").toString(),
                      u"own-%1"_s.arg(at));
@@ -175,19 +176,18 @@ private Q_SLOTS:
                                       m_vault->idOf(u"shop/staging/service-10"_s),
                                       m_vault->idOf(u"shop/staging/service-11"_s),
                                       QUuid::createUuid().toString(QUuid::WithoutBraces)));
-        person.see(u"A secret of this link does not exist"_s);
+        person.see(u"One of the linked secrets does not exist"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PIN"_s));
         person.type(u"Reason"_s, u"OPS-901"_s);
         person.expect(typeOwnValues);
-        person.select(u"Source of the value"_s, u"Ask"_s);
+        person.select(u"Value source"_s, u"Ask"_s);
         person.type(u"Colleague"_s, u"unknown@example.org"_s);
         person.press(u"Create 2 requests"_s);
-        person.see(
-            u"You have created 1 request. Correct or leave out eu-1:shop/staging/service-11."_s);
+        person.see(u"You created 1 request. Fix or leave out eu-1:shop/staging/service-11."_s);
         person.checkLayout(u"work-form-refused"_s);
-        person.select(u"Source of the value"_s, u"Enter"_s);
+        person.select(u"Value source"_s, u"Enter"_s);
         person.press(u"Create 1 request"_s);
-        person.see(u"You have created 2 requests."_s);
+        person.see(u"You created 2 requests."_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-901'"), 2);
     }
 
@@ -211,17 +211,18 @@ private Q_SLOTS:
                 return options.body.includes(lost) ? Promise.reject(new TypeError()) : reply;
             };)"_s);
         person.press(u"Create 4 requests"_s, 2);
-        person.see(u"You have created 1 request. It is unclear whether the request for "
-                   "eu-1:shop/staging/service-13 exists."_s);
+        person.see(u"You created 1 request. The request for "
+                   "eu-1:shop/staging/service-13 may or may not have been created."_s);
         person.browser.evaluate(u"window.lost = 'service-14'"_s);
         person.press(u"Create 3 requests"_s);
-        person.see(u"You have created 2 requests. It is unclear"_s);
+        person.see(
+            u"You created 2 requests. The request for eu-1:shop/staging/service-14 may or may not"_s);
         person.press(u"Leave out eu-1:shop/staging/service-14"_s);
-        person.see(u"The values that you have entered are lost."_s);
+        person.see(u"The values you entered will be lost."_s);
         person.press(u"Leave out"_s);
-        person.see(u"Its request may exist."_s);
+        person.see(u"A request for it may already exist."_s);
         person.press(u"Create 1 request"_s);
-        person.expect(u"all('.note.good')[0].innerText === 'You have created 3 requests.'"_s);
+        person.expect(u"all('.note.good')[0].innerText === 'You created 3 requests.'"_s);
         person.expect(u"window.wasEditable === false"_s);
         QCOMPARE(broker().count("access_requests WHERE justification = 'OPS-902'"), 4);
     }
@@ -262,13 +263,13 @@ private Q_SLOTS:
     {
         const QString page = u"/secrets/"_s + m_vault->idOf(u"billing/service-11"_s);
         test::Visitor &developer = visit(u"developer"_s, page);
-        developer.see(u"An agent is asked."_s);
+        developer.see(u"Waiting for an agent to look them up."_s);
         m_vault->work();
         developer.see(u"2 keys."_s);
         developer.expect(u"all('main h2')[0].innerText === 'Keys'"_s);
-        developer.see(u"A request needs: 1 approval"_s);
-        developer.see(u"You see only your own requests."_s);
-        developer.miss(u"That was in order"_s);
+        developer.see(u"Requests need: 1 approval"_s);
+        developer.see(u"You can only see your own requests."_s);
+        developer.miss(u"Mark as expected"_s);
         for (const auto &[label, type] :
              {std::pair(u"Change URL"_s, u"patch"_s), std::pair(u"Read URL"_s, u"read"_s)}) {
             developer.press(label);
@@ -278,10 +279,10 @@ private Q_SLOTS:
         }
 
         test::Visitor &admin = visit(u"admin"_s, page);
-        admin.see(u"That was in order"_s);
+        admin.see(u"Mark as expected"_s);
         admin.checkLayout(u"work-secret"_s);
-        admin.press(u"That was in order"_s);
-        admin.see(u"that this was in order."_s);
+        admin.press(u"Mark as expected"_s);
+        admin.see(u"marked this as expected on "_s);
         admin.expect(u"all('main .bad').every((each) => !each.innerText)"_s);
         admin.press(u"Secrets"_s);
         admin.see(u" 1 changed outside."_s);
@@ -304,18 +305,18 @@ private Q_SLOTS:
 
         test::Visitor &person = visit(u"admin"_s, u"/secrets"_s);
         person.press(u"Known values"_s);
-        person.see(u"A new value does not revoke the old one."_s);
-        person.type(u"E-mail address"_s, u"ada@example.org"_s);
+        person.see(u"Replacing a value does not revoke the old one."_s);
+        person.type(u"Email address"_s, u"ada@example.org"_s);
         person.press(u"Show report"_s);
         person.expect(haveTexts(u".work .what"_s, u"innerText"_s,
                                 u"eu-1:shop/prod/db PASSWORD,eu-1:shop/staging/db PASSWORD"_s));
-        person.press(u"Select all without a waiting change"_s);
+        person.press(u"Select all with no pending change"_s);
         person.checkLayout(u"work-known-values"_s);
         person.press(u"Change 2 secrets…"_s);
         person.expect(haveTexts(u"[name=key]"_s, u"value"_s, u"PASSWORD,PASSWORD"_s));
         person.browser.evaluate(u"history.back()"_s);
         person.see(u"ada@example.org knows"_s);
-        person.type(u"E-mail address"_s, u"eda@example.org"_s);
+        person.type(u"Email address"_s, u"eda@example.org"_s);
         person.press(u"Show report"_s);
         person.expect(u"front.querySelector('[aria-invalid=true]') && all('.row').length === 0"_s);
     }
@@ -327,7 +328,7 @@ private Q_SLOTS:
         person.press(u"Due"_s);
         person.expect(u"all('.work .row').length > 0 && all('.work input').length === 0"_s);
         person.press(u"Mine"_s);
-        person.see(u"You may read all requests."_s);
+        person.see(u"You can view all requests in the console"_s);
     }
 
     void aSecretIsDeletedAndComesBack()
@@ -340,25 +341,25 @@ private Q_SLOTS:
         person.see(u"Delete this secret?"_s);
         person.type(u"Reason"_s, u"service retired"_s);
         person.checkLayout(u"work-delete"_s);
-        person.press(u"Request delete"_s);
+        person.press(u"Request deletion"_s);
         person.see(u"Withdraw…"_s);
         person.miss(u"Correct…"_s);
         const QString id = idOfRequestFor(ref);
 
         visit(u"approver"_s, u"/requests/"_s + id).press(u"Approve…"_s);
-        person.see(u"The renamed file keeps its readers."_s);
+        person.see(u"The file is only renamed, so the same users can still read it."_s);
         person.checkLayout(u"work-approve-delete"_s);
-        person.press(u"Approve delete"_s);
+        person.press(u"Approve deletion"_s);
         QTRY_COMPARE(broker().statusOf(id), u"executed"_s);
         QVERIFY(m_fixture->secret(ref).isEmpty());
 
         visit(u"developer"_s, u"/requests/"_s + id).see(u"Undo…"_s);
         person.miss(u"Request again"_s);
         person.press(u"Undo…"_s);
-        person.see(u"The deleted secret comes back"_s);
+        person.see(u"Restoring brings back the deleted secret"_s);
         person.type(u"Reason"_s, u"still needed"_s);
         person.press(u"Request undo"_s);
-        person.see(u"Show the delete that this undoes"_s);
+        person.see(u"Show original deletion"_s);
         broker().approve(
             broker().value("SELECT id FROM access_requests WHERE undoes_id IS NOT NULL"));
         QTRY_VERIFY(m_fixture->secret(ref).contains(u"PASSWORD"_s));
@@ -368,7 +369,7 @@ private Q_SLOTS:
                      "LIKE 'admin@%') WHERE deletes_secret");
         const QString undo = broker().value("SELECT id FROM access_requests WHERE restores_secret");
         visit(u"developer"_s, u"/requests/"_s + undo).see(u"still needed"_s);
-        person.miss(u"Show the delete that this undoes"_s);
+        person.miss(u"Show original deletion"_s);
     }
 };
 

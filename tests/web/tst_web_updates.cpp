@@ -81,11 +81,11 @@ class TestWebUpdates : public QObject
         person.setScreen(1366, 768);
         person.open(m_fixture->directUrl + u"/requests/"_s + m_id);
         person.press(u"Sign in with a password"_s);
-        person.type(u"E-mail address"_s, u"approver@example.org"_s);
+        person.type(u"Email address"_s, u"approver@example.org"_s);
         person.type(u"Password"_s, QString::fromUtf8(BrokerFixture::password));
         person.pressKey(u"\uE007"_s);
-        person.see(u"asks to change 1 key of "_s);
-        person.miss(u"An agent is asked."_s);
+        person.see(u"wants to change 1 key in "_s);
+        person.miss(u"Waiting for an agent to look them up."_s);
         person.expect(u"heard.includes('id: ')"_s);
         return person;
     }
@@ -198,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(!QTest::currentTestFailed());
         person.browser.evaluate(u"calls = []"_s);
         person.press(u"Approve"_s);
-        person.see(u"An agent has written 1 value."_s);
+        person.see(u"An agent wrote 1 value."_s);
         // Only the recheck before the vote.
         person.expect(u"calls.filter(({isPlainLook}) => isPlainLook).length === 1"_s);
     }
@@ -213,7 +213,7 @@ private Q_SLOTS:
         const QString count = u"document.querySelector('[data-key=Mine] .count')"_s;
         QCOMPARE(broker().post(path, u"carla"_s, R"({"text":"Why?"})").status, 201);
         person.expect(count + u"?.innerText === '1'"_s);
-        person.see(u"comment to answer"_s);
+        person.see(u"needs reply"_s);
         person.checkLayout(u"comment-to-answer"_s);
         QCOMPARE(broker().post(path, u"approver"_s, R"({"text":"It has leaked."})").status, 201);
         person.expect(u'!' + count);

@@ -66,7 +66,7 @@ void loadThroughALink(Visitor &person, WebFixture &fixture, const QTemporaryDir 
                              u"developer"_s, R"({"key_name":"P12"})");
     const QString url = link.object()["url"_L1].toString();
     person.open(QString(url).replace(u'#', u"%23"_s));
-    person.see(u"Ask the person who has sent it for a new link"_s);
+    person.see(u"Ask the sender to share a new link"_s);
     person.checkLayout(u"changed-link"_s);
     person.open(url);
     loadFile(person, folder, u"large.p12"_s, keystoreOf(47 * 1024 + 1));
@@ -78,7 +78,7 @@ void loadThroughALink(Visitor &person, WebFixture &fixture, const QTemporaryDir 
     person.checkLayout(u"file-by-link"_s);
     noteBodies(person);
     person.press(u"Send value"_s);
-    person.see(u"The value was sent"_s);
+    person.see(u"Value sent"_s);
     QCOMPARE(sentBytes(person, u"value_b64"_s), keystoreOf(47 * 1024));
 }
 
@@ -101,7 +101,7 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     }
     const int before = fixture.broker->count("access_requests");
     person.press(u"Create request"_s);
-    person.see(u"You have entered nothing for “PASTED”, “EMPTY”."_s);
+    person.see(u"You did not enter a value for “PASTED”, “EMPTY”."_s);
     person.checkLayout(u"empty-values"_s);
     person.press(u"Cancel"_s);
     person.press(u"Create request"_s);
@@ -111,7 +111,7 @@ void sendValuesOfAnyKind(Visitor &person, WebFixture &fixture, const QTemporaryD
     QCOMPARE(fixture.broker->count("access_requests"), before + 1);
     fixture.broker->approve(
         person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
-    person.see(u"An agent has written 5 values."_s);
+    person.see(u"An agent wrote 5 values."_s);
     QVERIFY(fixture.secret(u"shop/staging/any"_s) == expected);
 
     for (const auto &[key, bytes, isText] : valueTable()) {
@@ -148,9 +148,9 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     loadFile(person, folder, u"token"_s, u"secret\u200b"_s.toUtf8());
     person.see(u"Contains invisible characters."_s);
     loadFile(person, folder, u"table"_s, "a\tb\r\nc");
-    person.see(u"2 lines. Typing replaces it."_s);
+    person.see(u"2 lines. Type to replace it."_s);
     loadFile(person, folder, u"shop.pem"_s, certificate);
-    person.see(u"Starts or ends with a space or a line break."_s);
+    person.see(u"Starts or ends with a space or line break."_s);
 
     person.press(u"Paste .env…"_s);
     loadFile(person, folder, u"old.env"_s, "A=gr\xfcn");
@@ -176,7 +176,7 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     QVERIFY(!QTest::currentTestFailed());
     fixture.broker->approve(
         person.browser.evaluate(u"return location.pathname.slice(-36)"_s).toString());
-    person.see(u"An agent has written 3 values."_s);
+    person.see(u"An agent wrote 3 values."_s);
     const QJsonObject written = fixture.secret(u"shop/staging/tls"_s);
     QCOMPARE(written[u"CERT"].toString(), u"\ufeff-----BEGIN-----\r\nabc\r\n"_s);
     QCOMPARE(written[u"A"].toString() + written[u"B"].toString(), u"ütyped"_s);
@@ -216,7 +216,7 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
                             {QString::fromLatin1(keystoreOf(300).toBase64())});
     person.press(u"Reveal all"_s);
     person.see(u"Your values are below."_s);
-    person.see(u"Not copied yet. A reload loses it."_s);
+    person.see(u"Not copied yet. It will be lost if you reload."_s);
     person.expect(u"getComputedStyle(document.documentElement).overscrollBehaviorY === 'none'"_s);
     const QTemporaryDir downloads;
     person.saveDownloadsIn(downloads.path());
@@ -227,12 +227,13 @@ void copyAndSaveValues(Visitor &person, WebFixture &fixture, const Visit &visit)
     // Another program comes to the front, and the page stays visible.
     const QString turnAway = u"dispatchEvent(new Event('blur'))"_s;
     const auto expectWiped = [&](const QString &keys) {
-        person.expect(uR"(String(all('.values li').filter((row) => row.innerText.includes('wiped'))
+        person.expect(
+            uR"(String(all('.values li').filter((row) => row.innerText.includes('cleared'))
             .map((row) => row.firstChild.innerText).sort()) === '%1')"_s.arg(keys));
     };
     const auto copy = [&](const QString &key) {
         person.press(u"Copy "_s + key);
-        person.expect(u"front.textContent.includes('%1 is copied.')"_s.arg(key));
+        person.expect(u"front.textContent.includes('Copied %1.')"_s.arg(key));
     };
     copy(u"HOST"_s);
     person.see(u"db:5432"_s);

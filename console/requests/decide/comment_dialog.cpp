@@ -20,12 +20,16 @@ CommentDialog::CommentDialog(Session &session, const api::AccessRequest &request
     const bool hasColleague = request.requesterId == session.user().id &&
                               !std::ranges::all_of(request.askedValues, &api::AskedValue::isByLink);
     addField(u"/text"_s, tr("&Comment"), m_text);
-    addBesideLabel(*m_text, {hintAbove(*m_text, tr("You cannot change it. Put no value here."))});
-    QString effect = tr("This is no vote. Everyone who can see the request reads it.");
+    addBesideLabel(*m_text,
+                   {hintAbove(*m_text, tr("Comments can't be edited. Don't include secrets."))});
+    QString effect = tr("Commenting does not approve the request. Your comment is visible to "
+                        "anyone who can see this request.");
     if (hasColleague)
-        effect += u' ' + tr("So does a colleague who is asked for a value and has commented.");
+        effect +=
+            u' ' +
+            tr("Colleagues who were asked for a value can also see it if they have commented.");
     addEffect(Tone::Info, effect);
-    sendButton().setToolTip(tr("Ctrl+Enter from the comment"));
+    sendButton().setToolTip(tr("Or press Ctrl+Enter in the comment field"));
     m_text->setFocus();
 }
 

@@ -41,7 +41,7 @@ bool hasVoteOf(const AccessRequest &request, const QUuid &user, api::Decision de
 QString failedVoteText(const client::ApiError &error)
 {
     if (client::mayHaveWorked(error))
-        return tr("It is unclear whether your vote counts. You can send it again. %1")
+        return tr("Your vote may not have been recorded. You can submit it again. %1")
             .arg(problemText(error));
     return isStaleApproval(error) ? staleApprovalText(error) : problemText(error);
 }
@@ -55,8 +55,9 @@ void showRemark(QLabel &label, const QString &text, const QString &tone)
 
 QString shortReasonOf(const AccessRequest &request)
 {
-    return isLongQuote(request.justification) ? tr("It is long, so it stands below the requests.")
-                                              : oneLine(request.justification);
+    return isLongQuote(request.justification)
+               ? tr("Too long to show here. See the full reason below the list.")
+               : oneLine(request.justification);
 }
 
 /// Returns the reason that all have, or those that are too long for the line of their request.
@@ -142,8 +143,9 @@ DecideBatchDialog::DecideBatchDialog(Session &session, const std::vector<AccessR
     m_text->setFixedHeight(fontMetrics().height() * 2 + spacing::two);
     addField(u"/reason"_s, isApproval() ? tr("&Comment") : tr("Reaso&n"), m_text);
     addBesideLabel(
-        *m_text, {hintAbove(*m_text, isApproval() ? tr("Optional. It is kept with each vote.")
-                                                  : tr("The requester sees it at each request."))});
+        *m_text,
+        {hintAbove(*m_text, isApproval() ? tr("Optional. Saved with each vote.")
+                                         : tr("Shown to the requester on each request."))});
     column().addStretch(1);
     m_effect->setObjectName(u"effect"_s);
     addBelowForm(*m_effect);
@@ -190,7 +192,7 @@ QWidget *DecideBatchDialog::addRequest(const AccessRequest &request)
             .result = makeLabel(TextRole::Body, {}, this)};
     row.tick->setObjectName(u"tick-"_s + id);
     row.tick->setAccessibleName(oneLine(request.shownName()));
-    row.tick->setToolTip(tr("Without the tick, this request gets no vote"));
+    row.tick->setToolTip(tr("Deselect to skip this request"));
     row.tick->setChecked(true);
     connect(row.tick, &QCheckBox::clicked, this, &DecideBatchDialog::showEffect);
     auto *secret = new TextBlock(tr("Secret"), this);
@@ -339,9 +341,9 @@ void DecideBatchDialog::fetchNext()
         else if (response)
             follow(*row, *response);
         else if (row->state == State::Loading)
-            endRow(
-                *row, State::Closed,
-                tr("Left out, because it was not loaded. %1").arg(problemText(response.error())));
+            endRow(*row, State::Closed,
+                   tr("Skipped because it could not be loaded. %1")
+                       .arg(problemText(response.error())));
         // The name of the project may have arrived meanwhile.
         showCommon();
         showEffect();
@@ -391,7 +393,7 @@ void DecideBatchDialog::follow(Row &row, const AccessRequest &request)
         endRow(row, State::Voted, decisionNotice(request));
     } else {
         endRow(row, State::Closed,
-               tr("Left out. %1").arg(request.isPending() ? why : oneLine(outcomeText(request))));
+               tr("Skipped. %1").arg(request.isPending() ? why : oneLine(outcomeText(request))));
     }
     settle();
     if (m_hasSent)
@@ -475,11 +477,13 @@ void DecideBatchDialog::showResults()
         return accept();
     showEffect();
     buttons().button(QDialogButtonBox::Cancel)->setText(tr("Close"));
-    buttons().button(QDialogButtonBox::Cancel)->setToolTip(tr("The votes so far stay (Esc)"));
+    buttons()
+        .button(QDialogButtonBox::Cancel)
+        ->setToolTip(tr("Close and keep the votes already cast (Esc)"));
     const QString count =
         counted(static_cast<int>(decided().size()), tr("request"), tr("requests"));
-    showProblem((isApproval() ? tr("You have approved %1. The list says what has happened to %2.")
-                              : tr("You have rejected %1. The list says what has happened to %2."))
+    showProblem((isApproval() ? tr("You approved %1. Check the list for the status of %2.")
+                              : tr("You rejected %1. Check the list for the status of %2."))
                     .arg(count, someSecretsText(missed)));
 }
 

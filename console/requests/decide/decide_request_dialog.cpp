@@ -24,14 +24,14 @@ namespace {
 QString titleOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
     if (decision == DecideRequestDialog::Decision::Approve)
-        return request.deletesSecret ? tr("Approve this delete?") : tr("Approve this request?");
+        return request.deletesSecret ? tr("Approve this deletion?") : tr("Approve this request?");
     return request.isPending() ? tr("Reject this request?") : tr("Stop this request?");
 }
 
 QString buttonOf(const api::AccessRequest &request, DecideRequestDialog::Decision decision)
 {
     if (decision == DecideRequestDialog::Decision::Approve)
-        return request.deletesSecret ? tr("&Approve delete") : tr("&Approve");
+        return request.deletesSecret ? tr("&Approve deletion") : tr("&Approve");
     return request.isPending() ? tr("&Reject") : tr("&Stop");
 }
 
@@ -39,10 +39,10 @@ const QStringList &reasonTemplates()
 {
     static const QStringList templates{
         tr("The reason does not explain what this is for."),
-        tr("Please try it in another environment first."),
+        tr("Please try this in another environment first."),
         tr("This secret belongs to another team. Please ask them."),
-        tr("Not now: changes are frozen."),
-        tr("The keys look wrong. Please check them and request again."),
+        tr("Not now: we are in a change freeze."),
+        tr("The keys look wrong. Please check them and submit a new request."),
     };
     return templates;
 }
@@ -51,16 +51,17 @@ QString rejectionEffect(const api::AccessRequest &request)
 {
     if (request.deletesOrRestores())
         return request.isPending()
-                   ? tr("One rejection ends the request. The secret stays as it is.")
-                   : tr("The request is approved. If no agent has begun yet, the secret stays as "
-                        "it is.");
+                   ? tr("A single rejection closes the request. The secret will not be changed.")
+                   : tr("This request is already approved. If no agent has picked it up yet, the "
+                        "secret will not be changed.");
     if (request.isPending())
-        return request.isPatch() ? tr("One rejection ends the request. Nothing is written.")
-                                 : tr("One rejection ends the request. Nothing is read.");
-    return request.isPatch() ? tr("The request is approved. If no agent has fetched a value "
-                                  "yet, nothing is written.")
-                             : tr("The request is approved. If no value has been revealed "
-                                  "yet, the values are deleted.");
+        return request.isPatch()
+                   ? tr("A single rejection closes the request. Nothing will be written.")
+                   : tr("A single rejection closes the request. Nothing will be read.");
+    return request.isPatch() ? tr("This request is already approved. If no agent has fetched a "
+                                  "value yet, nothing will be written.")
+                             : tr("This request is already approved. If no value has been revealed "
+                                  "yet, the values will be deleted.");
 }
 
 } // namespace
@@ -124,8 +125,9 @@ void DecideRequestDialog::makeApprove()
 {
     m_text->setObjectName(u"comment"_s);
     addField(u"/comment"_s, tr("&Comment"), m_text);
-    addBesideLabel(*m_text, {hintAbove(*m_text, tr("Optional. All who see the request read it."))});
-    sendButton().setToolTip(tr("Enter, or Ctrl+Enter from the comment"));
+    addBesideLabel(
+        *m_text, {hintAbove(*m_text, tr("Optional. Visible to anyone who can see this request."))});
+    sendButton().setToolTip(tr("Or press Enter (Ctrl+Enter in the comment field)"));
     // The button gets the focus when it is enabled.
     setFocus();
 }
@@ -133,9 +135,9 @@ void DecideRequestDialog::makeApprove()
 void DecideRequestDialog::makeReject()
 {
     setTone(sendButton(), u"danger"_s);
-    auto *templates = new QPushButton(tr("&Usual reasons…"), this);
+    auto *templates = new QPushButton(tr("&Use a template…"), this);
     templates->setObjectName(u"templates"_s);
-    templates->setToolTip(tr("Fills in the reason. You can edit it."));
+    templates->setToolTip(tr("Insert a common reason. You can edit it afterwards."));
     templates->setAutoDefault(false);
     setTone(*templates, u"inlineLink"_s);
     auto *menu = new QMenu(templates);
@@ -148,8 +150,8 @@ void DecideRequestDialog::makeReject()
             [=] { menu->popup(templates->mapToGlobal(templates->rect().bottomLeft())); });
     m_text->setObjectName(u"reason"_s);
     addField(u"/reason"_s, tr("Reaso&n"), m_text);
-    addBesideLabel(*m_text, {hintAbove(*m_text, tr("The requester sees it.")), templates});
-    sendButton().setToolTip(tr("Ctrl+Enter from the reason"));
+    addBesideLabel(*m_text, {hintAbove(*m_text, tr("Visible to the requester.")), templates});
+    sendButton().setToolTip(tr("Or press Ctrl+Enter in the reason field"));
     m_text->setFocus();
 }
 
@@ -251,7 +253,7 @@ void DecideRequestDialog::fetchRequest()
 
 void DecideRequestDialog::showLoadError(const client::ApiError &error)
 {
-    showProblem(tr("You can approve when the request has been loaded. %1").arg(problemText(error)));
+    showProblem(tr("You can approve once the request has loaded. %1").arg(problemText(error)));
     if (error.isTransient())
         m_fetchPause.start(keysPause);
 }
@@ -261,7 +263,7 @@ void DecideRequestDialog::follow(const api::AccessRequest &request)
     const bool mayVote = request.isPending() && request.mayDecide;
     if (!mayVote && !(m_decision == Decision::Reject && request.mayReject.value_or(false))) {
         const QString outcome = outcomeText(request);
-        return showOutcome(outcome.isEmpty() ? tr("You can no longer decide this request.")
+        return showOutcome(outcome.isEmpty() ? tr("You can no longer vote on this request.")
                                              : outcome);
     }
     const QString before = m_effect->text();

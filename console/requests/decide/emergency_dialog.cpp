@@ -14,8 +14,8 @@ using namespace Qt::StringLiterals;
 
 EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &request,
                                  QWidget *parent, const NameOf &projectName)
-    : FormDialog(request.emergency ? tr("Close the review of this emergency?")
-                                   : tr("Approve in an emergency?"),
+    : FormDialog(request.emergency ? tr("Close this emergency review?")
+                                   : tr("Give emergency approval?"),
                  request.emergency ? tr("Close re&view") : tr("&Approve without votes"),
                  Enter::DoesNothing, parent),
       m_session(session), m_request(request), m_isReview(request.emergency.has_value()),
@@ -33,8 +33,10 @@ EmergencyDialog::EmergencyDialog(Session &session, const api::AccessRequest &req
     m_text->setTabChangesFocus(true);
     m_text->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(m_pointer, m_isReview ? tr("&Comment") : tr("&Reason"), m_text);
-    addBesideLabel(*m_text,
-                   {hintAbove(*m_text, tr("All who see the request read it. Put no value here."))});
+    addBesideLabel(
+        *m_text,
+        {hintAbove(*m_text,
+                   tr("Visible to anyone who can see this request. Don't include secrets."))});
     connect(m_order, &OrderView::grown, this, [this] {
         m_settling.start(settlingTime);
         offerButton();
@@ -61,9 +63,9 @@ void EmergencyDialog::showRequest(const api::AccessRequest &request)
     if (!m_isReview)
         m_order->follow(request);
     if (m_isReview)
-        m_effect->showMessage(Tone::Info,
-                              tr("%1\nThe review ends for all approvers. Nothing is undone.")
-                                  .arg(oneLine(api::emergencyText(request.emergency.value()))));
+        m_effect->showMessage(
+            Tone::Info, tr("%1\nThis closes the review for all approvers. Nothing will be undone.")
+                            .arg(oneLine(api::emergencyText(request.emergency.value()))));
     else if (request.isProduction())
         m_effect->showMessage(Tone::Production,
                               tr("Production. %1").arg(emergencyApprovalEffect(request)));
@@ -100,7 +102,7 @@ void EmergencyDialog::take(const client::ApiResult<api::AccessRequest> &response
             clearProblem();
         offerButton();
     } else if (m_awaitsRequest) {
-        showProblem(tr("You can approve when the request has been loaded. %1")
+        showProblem(tr("You can approve once the request has loaded. %1")
                         .arg(problemText(response.error())));
         if (response.error().isTransient())
             m_fetchPause.start(keysPause);
@@ -119,8 +121,8 @@ void EmergencyDialog::send()
 {
     const QString text = m_text->toPlainText().trimmed();
     if (text.isEmpty())
-        return showFault(m_pointer, m_isReview ? tr("Enter what you have found.")
-                                               : tr("Enter why this cannot wait."));
+        return showFault(m_pointer, m_isReview ? tr("Describe what you found.")
+                                               : tr("Explain why this cannot wait."));
     QObject *context = call().start();
     if (m_isReview)
         return m_session.requests().closeReview(m_request.id, text, key().text(), context,

@@ -51,15 +51,16 @@ Banner *makeValueWarnings(const api::AccessRequest &request, QWidget *parent)
 
 RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, QWidget *parent)
     : OnceDialog(session, {}, {}, parent), m_request(request),
-      m_empty(makeLabel(TextRole::Muted, tr("There are no values."), this)),
-      m_all(new ActionButton(this))
+      m_empty(makeLabel(TextRole::Muted, tr("No values."), this)), m_all(new ActionButton(this))
 {
     setObjectName(u"revealDialog"_s);
-    QString terms = tr("You get each value once. Closing this window wipes them.");
+    QString terms = tr("You can reveal each value once. After you close this window, the values "
+                       "can no longer be shown.");
     if (request.accessSeconds && !request.accessEndsAt)
-        terms += u' ' + tr("The first one starts your access for %1.")
+        terms += u' ' + tr("Timed access starts with your first reveal and lasts %1.")
                             .arg(api::accessLengthText(*request.accessSeconds));
-    showResult({.subheading = terms, .afterLock = tr("All revealed values were wiped.")});
+    showResult(
+        {.subheading = terms, .afterLock = tr("The revealed values can no longer be shown.")});
     const QString secret = m_order && *m_order
                                ? tr("%1 (Locked)").arg(lock::placeText((*m_order)->order.secret))
                                : locationText(request);
@@ -75,7 +76,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     m_all->setAction({.name = u"revealAll"_s,
                       .text = tr("Show all"),
                       .run = revealAll,
-                      .what = tr("Shows every value and deletes it from the server")},
+                      .what = tr("Show all values and delete them from the server")},
                      {});
     for (QWidget *tool : std::initializer_list<QWidget *>{m_empty, m_all}) {
         addTool(tool);
@@ -92,7 +93,7 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
 
 void RevealDialog::showName(const QString &secret)
 {
-    const QString heading = tr("Values of %1").arg(oneLine(secret));
+    const QString heading = tr("Values in %1").arg(oneLine(secret));
     const bool fits =
         QFontMetrics(fontOf(TextRole::Heading)).horizontalAdvance(heading) <= scaled(400);
     setHeading(fits ? heading : tr("Values"),
@@ -128,7 +129,7 @@ QString RevealDialog::status() const
         return {};
     const std::chrono::seconds left(
         std::max<std::int64_t>(1, first->seconds() - currentTime().seconds()));
-    return (isOpen ? tr("Values are wiped in %1.") : tr("Values expire in %1."))
+    return (isOpen ? tr("Values will be cleared in %1.") : tr("Values expire in %1."))
         .arg(left < std::chrono::minutes(5) ? remainingText(left) : spanText(left));
 }
 
@@ -212,8 +213,8 @@ void RevealDialog::reject()
     // No further value leaves the server while the user decides.
     m_isRevealingAll = false;
     if (std::ranges::any_of(m_values, &RevealedValue::isLoading))
-        return askBeforeClosing(
-            tr("A value is on its way, and the server no longer has it. Wait for it."));
+        return askBeforeClosing(tr("A value is still loading, and the server no longer has a copy. "
+                                   "Wait for it to load before you close this window."));
     OnceDialog::reject();
 }
 

@@ -95,9 +95,9 @@ bool RevealedValue::isAvailable() const
 
 void RevealedValue::showAbsence()
 {
-    setAbsence(isLoading()       ? tr("on its way…")
+    setAbsence(isLoading()       ? tr("loading…")
                : isAvailable()   ? tr("not revealed yet")
-               : m_wrap.consumed ? tr("revealed before")
+               : m_wrap.consumed ? tr("already revealed")
                                  : tr("expired"),
                isAvailable());
 }

@@ -51,8 +51,8 @@ QString staleApprovalText(const client::ApiError &error)
 {
     return client::isUnseenWarning(error)
                ? tr("Not approved: this request has a new warning. Review it before you approve.")
-               : tr("Not approved: somebody else has voted. Review what your approval will do "
-                    "now.");
+               : tr("Not approved: someone else voted in the meantime. Check what your approval "
+                    "will do now.");
 }
 
 void bringIntoView(QWidget &note)

@@ -18,8 +18,8 @@ AccessField::AccessField(QWidget *parent) : QComboBox(parent)
 {
     setObjectName(u"accessSeconds"_s);
     setAccessibleName(tr("Access"));
-    setToolTip(tr("During this time, you can reveal the values again without a new approval. The "
-                  "rule sets the limit"));
+    setToolTip(tr("During this time, you can reveal the values again without another approval. The "
+                  "rule sets the maximum duration"));
     connect(this, &QComboBox::currentIndexChanged, this,
             [this] { m_wanted = currentData().toLongLong(); });
     fill();
@@ -48,7 +48,7 @@ void AccessField::fill()
     const QSignalBlocker quiet(this);
     clear();
     for (const qint64 each : lengths)
-        addItem(each == 0 ? tr("One reveal")
+        addItem(each == 0 ? tr("Single reveal")
                           : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
                 each);
     setCurrentIndex(findData(chosen));

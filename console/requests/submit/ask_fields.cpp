@@ -12,14 +12,14 @@ AskFields::AskFields(QWidget *parent)
     : QWidget(parent), m_email(new QLineEdit(this)), m_note(new QLineEdit(this))
 {
     m_email->setObjectName(u"askEmail"_s);
-    m_email->setPlaceholderText(tr("Colleague's e-mail, or empty for a link"));
-    m_email->setAccessibleName(tr("Colleague who enters the value"));
-    m_email->setToolTip(tr("With a link, somebody without an account can enter the value, once"));
+    m_email->setPlaceholderText(tr("Colleague's email, or leave empty to use a link"));
+    m_email->setAccessibleName(tr("Colleague who will enter the value"));
+    m_email->setToolTip(tr("A link lets someone without an account enter the value once"));
     m_note->setObjectName(u"askNote"_s);
     m_note->setMaxLength(api::maxAskNoteLength);
-    m_note->setPlaceholderText(tr("Optional. What to enter, for that person."));
-    m_note->setAccessibleName(tr("Note for the person who enters the value"));
-    m_note->setToolTip(tr("That person does not see the reason"));
+    m_note->setPlaceholderText(tr("Optional. Tell them what to enter."));
+    m_note->setAccessibleName(tr("Note for the person entering the value"));
+    m_note->setToolTip(tr("They will not see your reason"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::half);

@@ -19,7 +19,7 @@ namespace {
 
 core::Result<void> checkMayEnter(const api::WantedValue &wanted)
 {
-    return checkNotLocked(lock::wantedSecretOf(wanted), tr("Entering a value for somebody else"));
+    return checkNotLocked(lock::wantedSecretOf(wanted), tr("Entering a value for someone else"));
 }
 
 } // namespace
@@ -34,11 +34,11 @@ ValueLinkDialog::ValueLinkDialog(Session &session, const QUuid &requestId, const
     for (const QString &key : keys)
         m_key->addItem(oneLine(key), key);
     addField(u"/key_name"_s, tr("&Key"), m_key);
-    m_key->setToolTip(tr("Its value is still missing"));
+    m_key->setToolTip(tr("The key that still needs a value"));
     auto *effect = new Banner(this);
     effect->showMessage(Tone::Info,
-                        tr("Anybody who has the link can enter this value, once, without an "
-                           "account. An earlier link for the key stops working."));
+                        tr("Anyone with the link can enter this value once, without an account. "
+                           "Any earlier link for this key will stop working."));
     addBelowForm(*effect);
 }
 
@@ -48,12 +48,13 @@ void ValueLinkDialog::send()
         m_requestId, m_key->currentData().toString(), call(), [this](auto response) {
             if (!response)
                 return fail(response.error());
-            showResult({.heading = tr("Link created"),
-                        .subheading = tr("Send it only to the person who has the value. It works "
-                                         "once, until %1. You cannot see it again.")
-                                          .arg(exactText(response->link.expiresAt)),
-                        .afterLock =
-                            tr("The link was wiped. If you have not sent it, create a new one.")});
+            showResult(
+                {.heading = tr("Link created"),
+                 .subheading = tr("Send this link only to the person who has the value. It can be "
+                                  "used once and is valid until %1. It will not be shown again.")
+                                   .arg(exactText(response->link.expiresAt)),
+                 .afterLock = tr("The link can no longer be shown. If you haven't sent it, create "
+                                 "a new one.")});
             addItem({.name = tr("Link")}, std::move(response->url));
         });
 }
@@ -68,9 +69,9 @@ DeclineValueDialog::DeclineValueDialog(Session &session, const api::WantedValue 
     m_reason->setTabChangesFocus(true);
     m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     addField(u"/reason"_s, tr("&Reason"), m_reason,
-             tr("Everyone who can see the request reads it. Do not put a value here."));
-    addEffect(Tone::Info,
-              tr("The whole request for %1 ends.").arg(oneLine(wanted.shownName().left(160))));
+             tr("Visible to anyone who can see this request. Don't include secrets."));
+    addEffect(Tone::Info, tr("This will close the entire request for %1.")
+                              .arg(oneLine(wanted.shownName().left(160))));
     setTone(sendButton(), u"danger"_s);
     m_reason->setFocus();
 }
@@ -93,30 +94,30 @@ EnterValueDialog::EnterValueDialog(Session &session, std::vector<api::WantedValu
 {
     setObjectName(u"enterValueDialog"_s);
     m_choice->setObjectName(u"wanted"_s);
-    m_choice->setToolTip(tr("The values that are asked of you"));
+    m_choice->setToolTip(tr("Values you have been asked to enter"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     for (const api::WantedValue &one : m_wanted)
-        m_choice->addItem(oneLine(tr("%1 of %2").arg(one.keyName, one.shownName())));
+        m_choice->addItem(oneLine(tr("%1 in %2").arg(one.keyName, one.shownName())));
     addRow(tr("&Key"), m_choice);
     setFieldVisible(*m_choice, m_wanted.size() > 1);
     form().addRow(m_facts);
     m_typed->setObjectName(u"value"_s);
-    m_typed->setToolTip(tr("The request does not show what you enter here"));
+    m_typed->setToolTip(tr("What you enter here will not be shown in the request"));
     addField(u"/value"_s, tr("&Value"), m_typed);
-    addEffect(Tone::Info, tr("The request does not show the value. You cannot change it "
-                             "afterwards, or vote on the request."));
+    addEffect(Tone::Info, tr("The value will not be shown in the request. You will not be able to "
+                             "change it later or vote on the request."));
     addBesideLabel(*m_typed,
                    {linkWithMnemonic({.name = u"loadFile"_s,
                                       .text = tr("&Load file…"),
                                       .run = [this] { chooseFile(); },
-                                      .what = tr("Uses the whole content of a file, unchanged")},
+                                      .what = tr("Use a file's entire contents, unchanged")},
                                      this)});
     m_hints->setWordWrap(true);
     form().addRow(QString(), m_hints);
     addToFooter(*linkWithMnemonic({.name = u"decline"_s,
                                    .text = tr("&Decline…"),
                                    .run = [this] { decline(); },
-                                   .what = tr("Rejects the request instead of entering the value")},
+                                   .what = tr("Reject the request instead of entering a value")},
                                   this));
     connect(m_choice, &QComboBox::currentIndexChanged, this, &EnterValueDialog::showChosen);
     connect(m_typed, &QLineEdit::textEdited, this, &EnterValueDialog::showHints);
@@ -153,7 +154,7 @@ void EnterValueDialog::showChosen()
         {{tr("Key"), m_wanted.size() > 1 ? QString() : wanted.keyName, true},
          {tr("Requester"), core::personText(wanted.requesterName, wanted.requesterEmail)},
          {tr("Note"), wanted.note},
-         {tr("Goes to"), api::destinationOf(wanted)},
+         {tr("Destination"), api::destinationOf(wanted)},
          {tr("Warning"), wanted.requesterHasAccess.value_or(false)
                              ? model::warningText(u"requester_has_access"_s)
                              : QString()},

@@ -50,10 +50,10 @@ ChangeSeveralDialog::ChangeSeveralDialog(Session &session, std::vector<SecretToC
       m_effect(addNote(u"effect"_s))
 {
     setObjectName(u"changeSeveralDialog"_s);
-    QString hint = tr("Keys without a value stay as they are. A random value breaks a credential "
-                      "that another system has issued.");
+    QString hint = tr("Keys left empty will not change. Credentials issued by another system will "
+                      "stop working if you replace them with random values.");
     if (std::cmp_greater(secrets.size(), api::maxAtOnce)) {
-        hint += tr(" The form has only the first %1 of %2 secrets.")
+        hint += tr(" This form only includes the first %1 of %2 secrets.")
                     .arg(api::maxAtOnce)
                     .arg(secrets.size());
         secrets.resize(api::maxAtOnce);
@@ -92,13 +92,13 @@ void ChangeSeveralDialog::addEntry(const SecretToChange &secret)
                 .result = makeLabel(TextRole::Body, {}, section)};
     entry.tick->setObjectName(u"tick"_s);
     entry.tick->setAccessibleName(name);
-    entry.tick->setToolTip(tr("Without the tick, this secret gets no request"));
+    entry.tick->setToolTip(tr("Deselect to skip this secret"));
     entry.tick->setChecked(true);
     auto *title = new TextBlock(tr("Secret"), section);
     title->setFont(fontOf(TextRole::Mono));
     title->setIsName(true);
     title->setSentence(secret.name);
-    entry.values->setAccessibleName(tr("New values of %1").arg(name));
+    entry.values->setAccessibleName(tr("New values for %1").arg(name));
     entry.values->setKeys(std::exchange(entry.draft.targetKeys, {}));
     entry.values->shorten();
     entry.effect->setObjectName(u"ownEffect"_s);
@@ -149,7 +149,7 @@ void ChangeSeveralDialog::showEffect()
     }
     sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count) : tr("Request &change"));
     QStringList shared;
-    QStringList lines{tr("Each secret gets a request of its own.")};
+    QStringList lines{tr("A separate request will be created for each secret.")};
     for (const auto &[rule, names] : namesByRule) {
         if (rule.isEmpty() || shared.size() == maxSharedRules || (names.size() == 1 && count > 1))
             continue;
@@ -232,7 +232,7 @@ RequestContent ChangeSeveralDialog::contentOf(const Entry &entry, lock::Secrets 
     std::erase_if(*values,
                   [&](const client::PatchValue &value) { return !keys.contains(value.keyName); });
     if (values->empty())
-        return refuse(tr("Enter a new value, or remove the tick of this secret."));
+        return refuse(tr("Enter a new value, or deselect this secret."));
     const auto open = requestSender().unconfirmedOf({entry.draft});
     if (!open)
         return refuse(open.error().message);
@@ -262,7 +262,7 @@ void ChangeSeveralDialog::send()
     if (!faulty.isEmpty())
         return showProblem(tr("Nothing was sent. Check %1.").arg(someSecretsText(faulty)));
     if (std::ranges::none_of(m_entries, &Entry::isWanted))
-        return showProblem(tr("Tick at least one secret."));
+        return showProblem(tr("Select at least one secret."));
     // The server has listed these secrets, so none of them counts as typed.
     if (!unconfirmed.empty())
         return confirmPlain(unconfirmed, this, [this, unconfirmed] {
@@ -324,7 +324,7 @@ void ChangeSeveralDialog::endAttempt()
     }
     if (!missing.isEmpty())
         return showProblem(
-            tr("Not all requests were created. The list says what has happened to %1.")
+            tr("Some requests were not created. Check the list for the status of %1.")
                 .arg(someSecretsText(missing)));
     for (const Entry &entry : m_entries)
         entry.values->wipe();

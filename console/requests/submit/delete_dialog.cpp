@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 DeleteSecretDialog::DeleteSecretDialog(Session &session, const api::SecretDetails &secret,
                                        const api::AccessRequest &target, QWidget *parent)
-    : RequestForm(session, {}, tr("Request &delete"), parent),
+    : RequestForm(session, {}, tr("Request &deletion"), parent),
       m_session(session), m_draft{{.targetProviderType = target.targetProviderType,
                                    .targetProviderConfig = target.targetProviderConfig,
                                    .targetSecretRef = target.targetSecretRef,
@@ -52,7 +52,7 @@ void DeleteSecretDialog::showPreview(const api::RequestPreview &preview)
     showReasonHint(preview.justificationHint);
     showEffectIn(*m_effect, preview.isProduction, tr("Deletes the secret."),
                  {oneLine(api::withLocalTimes(preview.approvalText))},
-                 tr("An undo can bring the secret back."));
+                 tr("You can restore the secret by undoing the deletion."));
     sendButton().setAccessibleDescription(m_warnings->text() + u'\n' + m_effect->text());
     m_hasShownPreview = true;
     makeRoom();
@@ -63,8 +63,8 @@ bool DeleteSecretDialog::refusesLocked()
     const FoundLock found = ownLockOf(m_draft);
     if (found && !*found && !m_isLockedOnServer)
         return false;
-    refuse(found ? tr("This secret is locked, and agents delete no locked secret. Delete it in the "
-                      "store.")
+    refuse(found ? tr("This secret is locked, and agents do not delete locked secrets. Delete it "
+                      "directly in the store.")
                  : found.error().message);
     return true;
 }

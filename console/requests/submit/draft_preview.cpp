@@ -70,7 +70,7 @@ QString summaryOfDraft(const api::RequestDraft &draft, const std::vector<api::Se
         return draft.targetKeys.isEmpty() ? tr("Reads all keys.")
                                           : tr("Reads %1.").arg(keys(draft.targetKeys.size()));
     if (api::isWholeValue(draft.targetProviderConfig))
-        return tr("Replaces the whole secret.");
+        return tr("Replaces the entire secret.");
     if (draft.targetKeys.isEmpty())
         return {};
     const qsizetype removed = draft.removedKeys.size();

@@ -62,7 +62,7 @@ private:
 KeyRow::KeyRow(const QString &key, QCompleter &completer, QWidget *parent)
     : QFrame(parent), m_givenName(key), m_remark(makeLabel(TextRole::Small, {}, this)),
       m_randomLink(linkWithMnemonic(
-          {.name = u"randomOptions"_s, .what = tr("Sets the length and the characters")}, this)),
+          {.name = u"randomOptions"_s, .what = tr("Set the length and allowed characters")}, this)),
       m_hints(makeLabel(TextRole::Muted, {}, this)), m_viewer(new ValueViewer(*m_typed)),
       m_shown(new SecretLines(m_viewer))
 {
@@ -116,19 +116,19 @@ void KeyRow::describeFields()
     m_key->setObjectName(u"key"_s);
     m_key->setPlaceholderText(tr("KEY"));
     m_key->setAccessibleName(tr("Key"));
-    m_key->setToolTip(tr("Name of the key in the secret, such as PASSWORD"));
+    m_key->setToolTip(tr("Key name, such as PASSWORD"));
     m_key->setCursorPosition(0);
     m_knownName->setIsName(true);
     m_kinds->setObjectName(u"kind"_s);
-    m_kinds->setToolTip(tr("Who gives this key its value, or whether the key is removed"));
+    m_kinds->setToolTip(tr("Choose where the value comes from, or remove the key"));
     for (const auto &[kind, text, tip] :
-         {std::tuple(Kind::Value, tr("Enter"), tr("You type or paste the value")),
+         {std::tuple(Kind::Value, tr("Enter"), tr("Type or paste the value yourself")),
           std::tuple(Kind::Random, tr("Random"),
-                     tr("The agent makes the value. Nobody else sees it")),
+                     tr("The agent generates the value. No one else sees it")),
           std::tuple(Kind::Asked, tr("Ask"),
-                     tr("A colleague or somebody with a link enters the value")),
-          std::tuple(Kind::Removed, tr("Remove"), tr("The agent removes this key from the secret")),
-          std::tuple(Kind::File, tr("File…"), tr("Uses the whole content of a file, unchanged"))}) {
+                     tr("A colleague or someone with a link enters the value")),
+          std::tuple(Kind::Removed, tr("Remove"), tr("Remove this key from the secret")),
+          std::tuple(Kind::File, tr("File…"), tr("Use a file's entire contents, unchanged"))}) {
         m_kinds->addItem(text, static_cast<int>(kind));
         m_kinds->setItemData(m_kinds->count() - 1, tip, Qt::ToolTipRole);
     }
@@ -138,7 +138,7 @@ void KeyRow::describeFields()
     m_remove->setObjectName(u"removeKey"_s);
     m_remove->setIcon(icon(u"cancel"_s, Tone::Muted));
     m_remove->setAccessibleName(tr("Remove row"));
-    m_remove->setToolTip(tr("Leaves this key out of the request. The secret keeps it"));
+    m_remove->setToolTip(tr("Leave this key out of the request. It will stay in the secret"));
     m_hints->setObjectName(u"hints"_s);
     m_hints->setWordWrap(true);
     m_shown->setObjectName(u"shownValue"_s);
@@ -278,9 +278,8 @@ void KeyRow::takeLongText()
         return hold(core::SecretBytes::takeFrom(whole), tr("pasted"));
     core::wipe(whole);
     followValue();
-    Q_EMIT noticeRaised(
-        tr("The value is too long and was not added. A value that is loaded from a file, "
-           "or pasted into an empty field, may have up to 1 MiB."));
+    Q_EMIT noticeRaised(tr("The value is too long and was not added. Values loaded from a file or "
+                           "pasted into an empty field can be up to 1 MiB."));
 }
 
 void KeyRow::showHeld(bool isShown)
@@ -333,7 +332,7 @@ void KeyRow::forget()
         return;
     // The user wanted another value than the requested one.
     m_requestedKey.clear();
-    m_typed->setPlaceholderText(tr("Wiped when locked"));
+    m_typed->setPlaceholderText(tr("Cleared when the console was locked"));
 }
 
 void KeyRow::followKind()
@@ -367,17 +366,17 @@ void KeyRow::showParts()
     m_knownName->setVisible(m_isKnown);
     m_remove->setVisible(!m_isKnown);
     setFocusProxy(m_isKnown ? static_cast<QWidget *>(m_kinds) : m_key);
-    m_kinds->setAccessibleName(m_isKnown ? oneLine(name()) : tr("Source of the value"));
+    m_kinds->setAccessibleName(m_isKnown ? oneLine(name()) : tr("Value source"));
     setTone(*m_kinds, is(Kind::Unchanged) ? u"quiet"_s : QString());
     m_typed->setAccessibleName(m_isKnown ? tr("Value of %1").arg(oneLine(name())) : tr("Value"));
     m_typed->setVisible(is(Kind::Value));
     m_remark->setText(is(Kind::Removed) ? tr("Will be removed")
-                      : is(Kind::Asked) ? tr("Somebody enters it")
+                      : is(Kind::Asked) ? tr("Someone else will enter it")
                                         : m_lastSet);
     m_remark->setVisible(!is(Kind::Value) && !is(Kind::Random));
     const api::GeneratedValue wanted = m_random->wanted();
     m_randomLink->setText((api::isLettersAndDigits(wanted.alphabet) ? tr("%1 letters and digits")
-                                                                    : tr("%1 chosen characters"))
+                                                                    : tr("%1 custom characters"))
                               .arg(wanted.length));
     m_randomLink->setVisible(is(Kind::Random));
     m_random->setVisible(is(Kind::Random) && m_randomLink->isChecked());
@@ -390,10 +389,11 @@ void KeyRow::showValueState()
         m_typed->setPlaceholderText(u"%1, %2"_s.arg(
             counted(static_cast<int>(m_held->size()), tr("byte"), tr("bytes")), m_origin));
     else
-        m_typed->setPlaceholderText(usesRequested() ? tr("As requested before") : tr("New value"));
+        m_typed->setPlaceholderText(usesRequested() ? tr("Same as in the original request")
+                                                    : tr("New value"));
     m_typed->setToolTip(
-        m_held ? tr("Type to replace the value. It returns if you delete your text.")
-               : tr("New value of the key. Wiped from this computer when it is sent."));
+        m_held ? tr("Type to replace the value. Clear the field to restore it.")
+               : tr("The key's new value. It is erased from this computer once it has been sent."));
     const core::SecretBytes entered = bytes();
     const bool isUntouched = entered.isEmpty() && !usesHeld();
     const QStringList hints = isUntouched ? QStringList() : codec::valueHints(entered);

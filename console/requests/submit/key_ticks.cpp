@@ -11,7 +11,7 @@ KeyTicks::KeyTicks(QWidget *parent) : KeyCard(parent)
 {
     m_names->setObjectName(u"names"_s);
     m_names->setTabChangesFocus(true);
-    m_names->setPlaceholderText(tr("One key per line. Without any key, you read all."));
+    m_names->setPlaceholderText(tr("One key per line. Leave empty to read all keys."));
     m_names->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
     m_names->setAccessibleName(tr("Keys to read"));
     m_names->setAccessibleDescription(m_names->placeholderText());
@@ -24,7 +24,7 @@ KeyTicks::KeyTicks(QWidget *parent) : KeyCard(parent)
     QPushButton *other = addLink({.name = u"otherKey"_s,
                                   .text = tr("Other &key"),
                                   .run = type,
-                                  .what = tr("Lets you type keys that are not listed")});
+                                  .what = tr("Enter keys that are not listed")});
     other->setIcon(icon(u"add"_s, Tone::Info));
     setFocusProxy(other);
     connect(m_names, &QPlainTextEdit::textChanged, this, &KeyTicks::edited);
@@ -64,7 +64,7 @@ void KeyTicks::addBox(const api::SecretKey &key)
     box->setText(
         box->fontMetrics().elidedText(name, Qt::ElideMiddle, scaled(320)).replace(u'&', u"&&"_s));
     box->setAccessibleName(name);
-    box->setToolTip(tr("<p>Requests the value of %1</p>").arg(name.toHtmlEscaped()));
+    box->setToolTip(tr("<p>Request the value of %1</p>").arg(name.toHtmlEscaped()));
     auto *parts = new QHBoxLayout(line);
     parts->setContentsMargins(14, 10, 14, 10);
     parts->addWidget(box, 1);

@@ -21,11 +21,11 @@ KeyValueEditor::KeyValueEditor(QWidget *parent) : KeyCard(parent)
     m_add = addLink({.name = u"addKey"_s,
                      .text = tr("New &key"),
                      .run = [this] { addRow({}).setFocus(); },
-                     .what = tr("Adds a row for a key that is not listed")});
+                     .what = tr("Add a key that is not listed")});
     m_add->setIcon(icon(u"add"_s, Tone::Info));
     m_restore = addLink({.name = u"restoreKey"_s,
                          .run = [this] { restore(); },
-                         .what = tr("Brings back the key that you removed last, with its value")});
+                         .what = tr("Restore the last key you removed, along with its value")});
     m_clipboard->setObjectName(u"clipboard"_s);
     connect(m_clipboard, &Banner::actionTriggered, this,
             [] { QGuiApplication::clipboard()->clear(); });
@@ -33,7 +33,7 @@ KeyValueEditor::KeyValueEditor(QWidget *parent) : KeyCard(parent)
     connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, m_clipboard, &Banner::hide);
     m_completer->setCaseSensitivity(Qt::CaseInsensitive);
     m_completer->setFilterMode(Qt::MatchContains);
-    m_completer->popup()->setAccessibleName(tr("Keys of the secret"));
+    m_completer->popup()->setAccessibleName(tr("Keys in the secret"));
     completeRows();
 }
 
@@ -277,7 +277,7 @@ void KeyValueEditor::takeEnv(std::string_view text, EnvSource source)
         focusRefusedValue();
     }
     if (!read.problems.isEmpty())
-        Q_EMIT noticeRaised(tr("These lines were left out:\n%1").arg(read.problems.join(u'\n')));
+        Q_EMIT noticeRaised(tr("These lines were skipped:\n%1").arg(read.problems.join(u'\n')));
 }
 
 void KeyValueEditor::take(std::vector<client::PatchValue> values, const QString &origin)
@@ -333,14 +333,14 @@ core::Result<std::vector<client::PatchValue>> KeyValueEditor::values() const
         const QString name = row->name();
         if (name.isEmpty())
             return core::failure(core::ErrorCode::InvalidValue,
-                                 tr("Enter a name for every value."));
+                                 tr("Enter a key name for each value."));
         if (!names.insert(name).second)
             return core::failure(core::ErrorCode::InvalidValue,
                                  tr("The key %1 is listed twice.").arg(name));
         if (row->isRefused())
             return core::failure(
                 core::ErrorCode::InvalidValue,
-                tr("The line of %1 could not be read. Enter its value, or leave the key out.")
+                tr("Could not read the line for %1. Enter its value, or leave the key out.")
                     .arg(name));
         all.push_back(row->value());
     }

@@ -75,19 +75,19 @@ void PlaceFields::describeFields()
 {
     m_provider->setObjectName(u"provider"_s);
     m_provider->setEditable(true);
-    m_provider->setToolTip(tr("Type of the secret store"));
+    m_provider->setToolTip(tr("Secret store type"));
     for (const api::ProviderType &type : api::providerTypes)
         m_provider->addItem(storeTypeName(type.name), type.name.toString());
     for (const auto &[type, option, field] : m_options)
         field->setObjectName(option->name.toString());
     m_cluster->setObjectName(u"cluster"_s);
-    m_cluster->setToolTip(tr("Name of the store that has the secret"));
+    m_cluster->setToolTip(tr("Name of the store that holds the secret"));
     m_project->setObjectName(u"project"_s);
-    m_project->setToolTip(tr("Project that the secret belongs to"));
+    m_project->setToolTip(tr("Project the secret belongs to"));
     m_environment->setObjectName(u"environment"_s);
     m_environment->setEditable(true);
     m_environment->lineEdit()->setPlaceholderText(tr("Automatic"));
-    m_environment->setToolTip(tr("Environment of the project"));
+    m_environment->setToolTip(tr("Environment within the project"));
 }
 
 void PlaceFields::followFields()
@@ -114,7 +114,7 @@ void PlaceFields::followFields()
 
 void PlaceFields::noteChange()
 {
-    m_cluster->setPlaceholderText(isStoreUnnamed() ? tr("Without a name") : tr("Automatic"));
+    m_cluster->setPlaceholderText(isStoreUnnamed() ? tr("Unnamed") : tr("Automatic"));
     Q_EMIT changed();
 }
 

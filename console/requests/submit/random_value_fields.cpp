@@ -15,13 +15,13 @@ RandomValueFields::RandomValueFields(QWidget *parent)
     m_length->setObjectName(u"randomLength"_s);
     m_length->setRange(api::minGeneratedLength, api::maxGeneratedLength);
     m_length->setSuffix(u' ' + tr("characters"));
-    m_length->setAccessibleName(tr("Length of the random value"));
+    m_length->setAccessibleName(tr("Random value length"));
     m_length->setToolTip(tr("From 8 to 1,024 characters"));
     m_alphabet->setObjectName(u"randomAlphabet"_s);
     m_alphabet->setPlaceholderText(tr("Letters and digits"));
-    m_alphabet->setAccessibleName(tr("Characters of the random value"));
-    m_alphabet->setToolTip(tr("Optional. At least 10 different characters that the value may have. "
-                              "Leave empty for letters and digits."));
+    m_alphabet->setAccessibleName(tr("Allowed characters for the random value"));
+    m_alphabet->setToolTip(tr("Optional. The characters to choose from (at least 10 unique). Leave "
+                              "empty to use letters and digits."));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(spacing::half);

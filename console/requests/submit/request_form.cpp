@@ -40,8 +40,9 @@ void RequestForm::addReason()
     m_reason->setFixedHeight(fontMetrics().height() * 2 + spacing::two + spacing::half);
     m_reason->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     addField(u"/justification"_s, tr("Re&ason"), m_reason);
-    addBesideLabel(*m_reason,
-                   {makeLabel(TextRole::Muted, tr("Approvers read it. Put no value here."), this)});
+    addBesideLabel(
+        *m_reason,
+        {makeLabel(TextRole::Muted, tr("Visible to approvers. Don't include secrets."), this)});
     m_hint->setObjectName(u"justificationHint"_s);
     m_hint->setWordWrap(true);
     form().addRow(m_hint);
@@ -53,7 +54,7 @@ void RequestForm::showReasonHint(const QString &hint)
     m_hint->setText(oneLine(hint));
     setFieldVisible(*m_hint, !hint.isEmpty());
     m_reason->setToolTip(hint.isEmpty()
-                             ? tr("Why you need this. Approvers and the audit trail see it")
+                             ? tr("Why you need this. Shown to approvers and in the audit trail")
                              : m_hint->text().toHtmlEscaped());
 }
 
@@ -86,11 +87,11 @@ void RequestForm::showLockIn(Banner &note, const client::RequestDraft &secret,
     if (!found)
         return note.showMessage(Tone::Bad, found.error().message);
     if (const std::optional<lock::LockedSecret> &locked = *found)
-        return note.showMessage(
-            Tone::Info,
-            tr("Locked. You sign this request for %1, and the server cannot read its values. %2")
-                .arg(oneLine(lock::placeText(locked->secret)), ifLocked)
-                .trimmed());
+        return note.showMessage(Tone::Info,
+                                tr("This secret is locked. You will sign this request for %1, and "
+                                   "the server cannot read its values. %2")
+                                    .arg(oneLine(lock::placeText(locked->secret)), ifLocked)
+                                    .trimmed());
     const QString notice = plainNotice(lock::typedLocationOf(secret), typed);
     if (notice.isEmpty())
         return note.hide();
@@ -111,7 +112,8 @@ bool RequestForm::waitsForLocks(const std::vector<client::RequestDraft> &secrets
             if (!response)
                 showRefusal(response.error());
             else if (m_isEdited)
-                showProblem(tr("Nothing was sent, because you have changed the form. Send again."));
+                showProblem(
+                    tr("The request was not sent because the form changed. Submit it again."));
             else
                 again();
         }));

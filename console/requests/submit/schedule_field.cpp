@@ -16,7 +16,7 @@ ScheduleField::ScheduleField(QWidget *parent)
     m_input->setObjectName(u"notBefore"_s);
     m_input->setAccessibleName(tr("Not before"));
     m_input->setPlaceholderText(tr("22:00, sat 6am, in 2h"));
-    m_input->setToolTip(tr("Nothing is written before this time, by your clock"));
+    m_input->setToolTip(tr("Nothing will be written before this time (your local time)"));
     m_meaning->setObjectName(u"notBeforeMeaning"_s);
     m_meaning->setWordWrap(true);
     auto *line = new QHBoxLayout(this);
@@ -37,7 +37,7 @@ void ScheduleField::setTime(const std::optional<core::Timestamp> &time)
 QString ScheduleField::summary() const
 {
     if (!m_time)
-        return tr("the time is not understood");
+        return tr("invalid time");
     return *m_time ? tr("not before %1").arg(m_meaning->text()) : tr("right after approval");
 }
 
@@ -48,7 +48,8 @@ void ScheduleField::read()
     const auto time = api::laterFromText(text, QDateTime::currentDateTime());
     if (text.isEmpty()) {
         m_time = std::optional<core::Timestamp>();
-        m_meaning->setText(tr("Optional. Leave empty to write after approval."));
+        m_meaning->setText(
+            tr("Optional. Leave empty to write the values as soon as the request is approved."));
     } else if (time) {
         m_time = std::optional(*time);
         m_meaning->setText(api::laterText(*time));

@@ -132,11 +132,10 @@ void SecretChoice::explainPlace()
 {
     const QStringList parts = m_place.parts();
     if (!path().isEmpty() && path() == m_unknownPath && m_isOffering && m_secret->hasFocus())
-        m_placeText->setText(
-            tr("Press Enter to choose the selected secret. You can also type a whole path."));
+        m_placeText->setText(tr("Press Enter to choose the selected secret, or type a full path."));
     else if (!path().isEmpty() && path() == m_unknownPath)
         m_placeText->setText(
-            tr("No agent has reported this path in “%1”. “Advanced” sets its place.")
+            tr("No agent has reported this path in “%1”. Set its location under “Advanced”.")
                 .arg(parts.join(u" · "_s)));
     else if (!path().isEmpty())
         m_placeText->setText(parts.join(u" · "_s));
@@ -144,7 +143,7 @@ void SecretChoice::explainPlace()
         m_placeText->setText(
             m_session.may(model::permissions::secretList)
                 ? tr("Choose a known secret to fill in its provider, store and environment.")
-                : tr("Type the whole path. You can set its place under “Advanced”."));
+                : tr("Type the full path. You can set its location under “Advanced”."));
 }
 
 bool SecretChoice::lacksPlace() const

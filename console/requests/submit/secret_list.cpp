@@ -39,7 +39,7 @@ QString submissionResult(const client::ApiResult<api::AccessRequest> &response)
         return problemText(response.error());
     const QString text =
         client::mayHaveWorked(response.error())
-            ? tr("It is unclear whether the request exists. You can send it again. %1")
+            ? tr("The request may not have been created. You can submit it again. %1")
             : tr("No request was created. %1");
     return text.arg(problemText(response.error()));
 }
@@ -49,11 +49,11 @@ SecretList::SecretList(client::CallSlot &call, QWidget *parent) : QWidget(parent
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(spacing::one);
-    QLabel *hint = makeLabel(
-        TextRole::Muted,
-        tr("Each secret gets a request of its own, with the same reason, keys and entered "
-           "values. A random value is different for each secret."),
-        this);
+    QLabel *hint =
+        makeLabel(TextRole::Muted,
+                  tr("A separate request will be created for each secret, with the same reason, "
+                     "keys and entered values. Random values will differ for each secret."),
+                  this);
     hint->setWordWrap(true);
     column->addWidget(hint);
     hide();
@@ -81,7 +81,7 @@ bool SecretList::add(const RequestDraft &secret, const QString &placeText)
     entry.remove->setObjectName(u"remove-"_s + secret.targetSecretRef);
     entry.remove->setIcon(icon(u"delete"_s));
     entry.remove->setAccessibleName(tr("Remove %1").arg(oneLine(secret.targetSecretRef)));
-    entry.remove->setToolTip(tr("Creates no request for this secret"));
+    entry.remove->setToolTip(tr("Don't create a request for this secret"));
     connect(entry.remove, &QToolButton::clicked, this, [this, row] { removeRow(row); });
     auto *grid = new QGridLayout(row);
     grid->setContentsMargins(0, 0, 0, 0);

@@ -109,7 +109,7 @@ void SubmitRequestDialog::addSecretFields()
     fields->addLayout(&form());
     fields->addWidget(&m_secret.placeText());
     column().insertWidget(1, m_choiceFields);
-    m_patch->setToolTip(tr("An agent writes the values after approval"));
+    m_patch->setToolTip(tr("An agent will write the values after approval"));
     m_read->setToolTip(tr("After approval, you can reveal each value once"));
     addField(u"/target_secret_ref"_s, tr("Secre&t"), &m_secret.picker());
     addBesideLabel(m_secret.picker(), {m_patch, m_read});
@@ -118,7 +118,7 @@ void SubmitRequestDialog::addSecretFields()
         {.name = u"anotherSecret"_s,
          .text = tr("Add a&nother secret"),
          .run = [this] { addAnotherSecret(); },
-         .what = tr("Keeps this secret in a list. Each gets a request of its own")},
+         .what = tr("Add this secret to a list. Each secret gets its own request")},
         this);
     addToFooter(*m_another);
 }
@@ -133,31 +133,33 @@ void SubmitRequestDialog::addKeys()
     m_envLinks = {linkWithMnemonic({.name = u"pasteEnv"_s,
                                     .text = tr("Paste .&env"),
                                     .run = [this] { m_values->pasteEnv(); },
-                                    .what = tr("Adds all KEY=value lines of the clipboard")},
+                                    .what = tr("Add all KEY=value lines from the clipboard")},
                                    this),
                   linkWithMnemonic({.name = u"loadEnv"_s,
                                     .text = tr("Load .env…"),
                                     .run = [this] { m_values->loadEnv(); },
-                                    .what = tr("Adds all KEY=value lines of a file")},
+                                    .what = tr("Add all KEY=value lines from a file")},
                                    this)};
     addBesideLabel(*m_keys, m_envLinks);
     m_whole->setObjectName(u"wholeValue"_s);
-    m_whole->setText(tr("Replace the w&hole secret with the value of the key “value”"));
-    m_whole->setToolTip(tr("For a key file in AWS. No other key of the secret stays"));
+    m_whole->setText(tr("Replace the w&hole secret with the contents of the “value” key"));
+    m_whole->setToolTip(
+        tr("Use this for a key file in AWS. All other keys in the secret will be removed"));
     addField(u"/target_provider_config/wholeValue"_s, {}, m_whole);
 }
 
 void SubmitRequestDialog::addFolds()
 {
-    m_times = &fold(tr("Shows when the values are written, and when they come due"),
-                    tr("Time and due date"));
+    m_times = &fold(tr("Set when the values are written and when they are due for rotation"),
+                    tr("Schedule and due date"));
     m_times->button().setObjectName(u"times"_s);
     addField(u"/not_before"_s, tr("Not &before"), m_later);
     m_due->setObjectName(u"due"_s);
-    m_due->setPlaceholderText(tr("Optional. When the new values expire, as YYYY-MM-DD"));
-    m_due->setToolTip(tr("The secret comes due on this day. Leave empty to keep its date or rule"));
+    m_due->setPlaceholderText(tr("Optional. When the new values expire (YYYY-MM-DD)"));
+    m_due->setToolTip(tr("The secret will be due for rotation on this date. Leave empty to keep "
+                         "its current due date or rule"));
     addField(u"/due_at"_s, tr("Next d&ue"), m_due);
-    m_advanced = &fold(tr("Shows provider, mount, store, project and environment"));
+    m_advanced = &fold(tr("Show provider, mount, store, project and environment"));
     for (const PlaceFields::Row &row : m_secret.place().rows())
         addField(row.pointer, row.label, row.field);
 }
@@ -243,12 +245,13 @@ void SubmitRequestDialog::showFields()
                                       : tr("· %1 · due on %2").arg(m_later->summary(), due));
     const qsizetype count = m_several->missing().size() + (m_secret.path().isEmpty() ? 0 : 1);
     if (m_corrected)
-        sendButton().setText(tr("&Correct request"));
+        sendButton().setText(tr("Submit &correction"));
     else if (isPatch)
         sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count)
                                        : tr("Request &change"));
     else
-        sendButton().setText(count > 1 ? tr("Re&quest %1 reads").arg(count) : tr("Re&quest read"));
+        sendButton().setText(count > 1 ? tr("Re&quest to read %1 secrets").arg(count)
+                                       : tr("Re&quest read"));
 }
 
 void SubmitRequestDialog::showHeading(bool isProduction)
@@ -258,7 +261,7 @@ void SubmitRequestDialog::showHeading(bool isProduction)
                           : m_isRotation      ? tr("Rotate %1")
                                               : tr("Change %1"),
                           *m_named);
-    setHeading(m_corrected ? tr("Correct request") : tr("Create request"),
+    setHeading(m_corrected ? tr("Correct your request") : tr("Create request"),
                isProduction ? Chip{tr("Production"), Tone::Production} : Chip());
     setSubheading({});
 }
@@ -287,12 +290,13 @@ void SubmitRequestDialog::showPreview()
     const bool hasSummary = isAlone ? !m_secret.path().isEmpty() : m_read->isChecked();
     showEffectIn(
         *m_effect, isProduction, hasSummary ? summaryOfDraft(draftToPreview(), known) : QString(),
-        {m_corrected ? tr("A new request replaces the first one, and needs its own approvals.")
-                     : QString(),
+        {m_corrected
+             ? tr("A new request will replace the original and will need its own approvals.")
+             : QString(),
          isAlone ? oneLine(api::withLocalTimes(preview.approvalText)) : QString(),
-         m_isRotation ? tr("“Random” does not change the password in the database or service that "
-                           "checks it.")
-                      : QString()});
+         m_isRotation
+             ? tr("“Random” does not update the password in the database or service it belongs to.")
+             : QString()});
     const QStringList warnings = previewWarnings(preview);
     sendButton().setAccessibleDescription(warnings.isEmpty() ? sendButton().toolTip()
                                                              : warnings.join(u'\n'));
@@ -303,7 +307,8 @@ void SubmitRequestDialog::showLocks()
     if (m_secret.path().isEmpty())
         return m_lock->hide();
     showLockIn(*m_lock, draft(), m_secret.typedPath(),
-               m_corrected && m_patch->isChecked() ? tr("So enter each value again.") : QString());
+               m_corrected && m_patch->isChecked() ? tr("You will need to enter each value again.")
+                                                   : QString());
 }
 
 void SubmitRequestDialog::startEmpty()
@@ -453,7 +458,7 @@ void SubmitRequestDialog::addAnotherSecret()
     if (call().isRunning() || m_secret.waitsForName([this] { addAnotherSecret(); }))
         return;
     if (m_secret.path().isEmpty())
-        return showFault(u"/target_secret_ref"_s, tr("Enter the path of the secret."));
+        return showFault(u"/target_secret_ref"_s, tr("Enter the secret's path."));
     if (listSecret())
         m_secret.picker().setFocus();
 }
@@ -467,7 +472,7 @@ bool SubmitRequestDialog::listSecret()
         place.append(tr("Locked"));
     if (!m_several->add(draft(), place.join(u" · "_s))) {
         showFault(u"/target_secret_ref"_s,
-                  tr("You can request at most %1 secrets at once.").arg(api::maxAtOnce));
+                  tr("You can request up to %1 secrets at a time.").arg(api::maxAtOnce));
         return false;
     }
     requestSender().noteIntended(m_secret.typedPath());
@@ -488,7 +493,7 @@ void SubmitRequestDialog::send()
         isComplete = false;
     };
     if (asked.targetSecretRef.isEmpty() && m_several->isEmpty())
-        refuse(u"/target_secret_ref"_s, tr("Enter the path of the secret."));
+        refuse(u"/target_secret_ref"_s, tr("Enter the secret's path."));
     if (m_patch->isChecked()) {
         const auto values = m_values->values();
         if (!values && m_values->focusRefusedValue())
@@ -598,7 +603,7 @@ void SubmitRequestDialog::endSeveral(const std::vector<api::AccessRequest> &crea
         Q_EMIT submittedSeveral(created);
     if (const QStringList missing = m_several->missing(); !missing.isEmpty())
         return showProblem(
-            tr("Not all requests were created. The list says what has happened to %1.")
+            tr("Some requests were not created. Check the list for the status of %1.")
                 .arg(someSecretsText(missing)));
     endAsSent();
 }

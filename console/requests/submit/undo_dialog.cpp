@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Start start,
                        QWidget *parent)
     : RequestForm(session,
-                  request.deletesSecret ? tr("Undo this delete?") : tr("Undo this change?"),
+                  request.deletesSecret ? tr("Undo this deletion?") : tr("Undo this change?"),
                   tr("&Request undo"), parent),
       m_session(session),
       m_undoneId(start == Start::FromUndo ? request.undoesId.value() : request.id),
@@ -27,8 +27,8 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     if (isAgain && request.mayCorrect.value_or(false)) {
         m_correctedId = request.id;
         m_later->setTime(request.notBefore);
-        setHeading(tr("Correct request"));
-        sendButton().setText(tr("&Correct request"));
+        setHeading(tr("Correct your request"));
+        sendButton().setText(tr("Submit &correction"));
     }
     auto *facts = new FactArea(tr("Change"), this);
     facts->facts().setFacts({{tr("Secret"), locationText(request), true},
@@ -38,7 +38,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     column().insertWidget(1, m_order);
     Banner *effect = addNote(u"consequence"_s);
     effect->showMessage(Tone::Info,
-                        tr("%1 It needs the same approvals as any change of this secret.")
+                        tr("%1 This needs the same approvals as any other change to this secret.")
                             .arg(isAgain                 ? api::undoText(request)
                                  : request.deletesSecret ? api::undoText({.restoresSecret = true})
                                                          : api::undoEffect(request.versionBefore)));
@@ -49,7 +49,7 @@ UndoDialog::UndoDialog(Session &session, const api::AccessRequest &request, Star
     else
         m_order->showChange(request);
     addReason();
-    Fold &time = fold(tr("Shows when the values are written"), tr("Time"));
+    Fold &time = fold(tr("Set when the values are written"), tr("Schedule"));
     addField(u"/not_before"_s, tr("&Not before"), m_later);
     setFieldVisible(time, !request.deletesSecret);
     const auto sumUp = [this, &time] { time.setSummary(tr("· %1").arg(m_later->summary())); };

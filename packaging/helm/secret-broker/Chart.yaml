@@ -1,6 +1,6 @@
 apiVersion: v2
 name: secret-broker
-description: Controls who may change or read secrets in other systems, such as Vault
+description: Controls who can change or read secrets in other systems, such as Vault
 type: application
 # Both are the version of the project. The build checks them.
 version: 0.9.0

@@ -147,18 +147,18 @@ Result<CreatedInvitation> InvitationAdmin::invite(const domain::CallContext &cal
     }
     if (m_settings.hasMailServer && !domain::mailboxOf(*email))
         return failure(ErrorCode::InvalidValue,
-                       u"No mail can go to %1. Before the @, mails take only ASCII characters that "
-                       "need no quotes."_s.arg(*email),
+                       u"Cannot send email to %1. The part before the @ must use only ASCII "
+                       u"characters that don't require quoting."_s.arg(*email),
                        u"/email"_s);
     if (hasProvider() && invitee.roleId)
         return failure(ErrorCode::InvalidValue,
-                       u"People sign in with the identity provider, and get their roles from its "
-                       "groups. Invite them without a role."_s,
+                       u"Users sign in with the identity provider and get their roles from its "
+                       u"groups. Send the invitation without a role."_s,
                        u"/role_id"_s);
     if (!hasProvider() && m_settings.pagesUrl.isEmpty())
         return failure(ErrorCode::WrongState,
-                       u"This server cannot make links. An operator must set SB_PUBLIC_URL and "
-                       "leave SB_WEB on. Until then, create users with a password."_s);
+                       u"This server cannot create links. An operator needs to set SB_PUBLIC_URL "
+                       u"and leave SB_WEB enabled. Until then, create users with a password."_s);
     storage::InvitationRow row{.id = QUuid::createUuid(),
                                .email = *email,
                                .inviterId = call.actor.id,

@@ -19,9 +19,10 @@ namespace {
 
 core::Failure deadInvitation()
 {
-    return failure(ErrorCode::NotFound,
-                   u"This link does not work. It may be incomplete, used or expired. If you have "
-                   "set your password, sign in. Otherwise ask for a new invitation."_s);
+    return failure(
+        ErrorCode::NotFound,
+        u"This link does not work. It may be incomplete, expired or already used. If you have "
+        u"already set your password, sign in. Otherwise, ask for a new invitation."_s);
 }
 
 } // namespace

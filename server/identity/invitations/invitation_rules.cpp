@@ -15,11 +15,10 @@ core::Failure refuseInvitee(const QString &why, const api::User &user)
 core::Result<void> checkIsEnabledPerson(const api::User &user)
 {
     if (user.isService())
-        return refuseInvitee(
-            u"The address %1 belongs to a service account, which cannot be invited."_s, user);
+        return refuseInvitee(u"%1 belongs to a service account, which cannot be invited."_s, user);
     if (!user.enabled)
-        return refuseInvitee(u"The account of %1 is disabled. Enable it if it belongs to this "
-                             "person. Otherwise give it another address first."_s,
+        return refuseInvitee(u"The account for %1 is disabled. If it belongs to this person, "
+                             u"enable it. Otherwise, change its email address first."_s,
                              user);
     return {};
 }
@@ -44,22 +43,24 @@ QString invitationStatusText(InvitationStatus status, const QString &mailError)
     switch (status) {
     case InvitationStatus::Queued:
         return mailError.isEmpty()
-                   ? u"The mail is queued."_s
-                   : u"The mail is not sent yet, and the server tries again. Cause: "_s + mailError;
+                   ? u"The email is queued for delivery."_s
+                   : u"The email has not been sent yet. The server will retry. Error: "_s +
+                         mailError;
     case InvitationStatus::Sent:
-        return u"The mail was sent."_s;
+        return u"The email was sent."_s;
     case InvitationStatus::Failed:
-        return u"The mail could not be sent. Cause: "_s + mailError;
+        return u"The email could not be sent. Error: "_s + mailError;
     case InvitationStatus::Shown:
-        return u"The server sends no mails, so the inviter passes the link on."_s;
+        return u"This server does not send email, so the inviter needs to share the link."_s;
     case InvitationStatus::Accepted:
-        return u"The person has set a password."_s;
+        return u"The invitee has set a password."_s;
     case InvitationStatus::Expired:
-        return u"The link has expired. Invite the person again."_s;
+        return u"The link has expired. Send a new invitation."_s;
     case InvitationStatus::Ended:
         break;
     }
-    return u"The link has ended, because the account was changed or the inviter was disabled."_s;
+    return u"The link is no longer valid because the account was changed or the inviter's account "
+           u"was disabled."_s;
 }
 
 } // namespace
@@ -71,10 +72,9 @@ core::Result<void> checkRenewable(const InviteesAccount &account)
     // An account that was linked and unlinked has no password, but its owner may have worked in it.
     if (!account.hasUnusedInvitation || account.hasPassword || account.isLinked ||
         account.user.lastLoginAt)
-        return refuseInvitee(
-            u"The address %1 has an account already, which no invitation opens. If its "
-            "password is lost, set a new one."_s,
-            account.user);
+        return refuseInvitee(u"%1 already has an account and cannot be invited. If they have lost "
+                             u"their password, set a new one."_s,
+                             account.user);
     return {};
 }
 
@@ -85,8 +85,8 @@ core::Result<void> checkCanUseProvider(const std::optional<api::User> &user, boo
     if (createsUsers)
         return {};
     return core::failure(core::ErrorCode::WrongState,
-                         u"This person has no account, and a login creates none, because "
-                         "SB_OIDC_CREATE_USERS is false. Create the account first."_s,
+                         u"This person does not have an account, and logging in will not create "
+                         u"one because SB_OIDC_CREATE_USERS is false. Create the account first."_s,
                          u"/email"_s);
 }
 

@@ -18,7 +18,7 @@ Result<domain::Caller> found(const std::optional<domain::Caller> &identity)
 {
     if (!identity)
         return failure(ErrorCode::Unauthenticated,
-                       u"The login or API token is unknown, has expired or was revoked."_s);
+                       u"Your login or API token is invalid, has expired or was revoked."_s);
     return *identity;
 }
 
@@ -148,7 +148,7 @@ core::Failure Authentication::refuseAgent(const domain::CallContext &call,
                                  .resource = u"auth:agent"_s,
                                  .metadata = {{u"agent_id"_s, id}}});
     return failure(ErrorCode::AgentAuthRejected,
-                   u"The agent is unknown or revoked, or its secret is wrong."_s);
+                   u"The agent is unknown or has been revoked, or its secret is incorrect."_s);
 }
 
 } // namespace sb::services

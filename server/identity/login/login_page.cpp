@@ -27,8 +27,8 @@ http::Response loginPage(const LoginPage &page)
     if (!page.code.isEmpty())
         body += u"<code>%1</code>"_s.arg(page.code.toHtmlEscaped());
     if (!page.startPage.isEmpty())
-        body += u"<p>If you began in this browser, open your link again, or go to "
-                "<a href=\"%1\">the start page</a>.</p>"_s.arg(page.startPage.toHtmlEscaped());
+        body += u"<p>If you started in this browser, open your link again or go to <a "
+                u"href=\"%1\">the start page</a>.</p>"_s.arg(page.startPage.toHtmlEscaped());
     if (!page.requestId.isEmpty())
         body += u"<p><small>Request ID: %1</small></p>"_s.arg(page.requestId.toHtmlEscaped());
     return pageOf(page.title, body);

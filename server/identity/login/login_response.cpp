@@ -29,8 +29,8 @@ http::Response loginResponse(const services::OpenedSession &session)
 void requireOwnPage(const http::SessionCookie &cookie, const http::Request &request)
 {
     if (!cookie.isOn)
-        throw http::Refusal({.code = core::ErrorCode::NotFound,
-                             .message = u"This server has no pages for browsers."_s});
+        throw http::Refusal(
+            {.code = core::ErrorCode::NotFound, .message = u"This server has no web interface."_s});
     if (!cookie.isFromOwnPage(request))
         throw http::Refusal(
             {.code = core::ErrorCode::InvalidHeader, .message = http::ownPageRule()});

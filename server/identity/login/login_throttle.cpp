@@ -31,9 +31,10 @@ Result<void> LoginThrottle::admit(const domain::CallContext &call) const
         return failure(wait);
     if (!*wait)
         return {};
-    return failure(core::Error{.code = core::ErrorCode::RateLimited,
-                               .message = u"Too many logins from this address. Try again later."_s,
-                               .retryAfterSeconds = **wait});
+    return failure(
+        core::Error{.code = core::ErrorCode::RateLimited,
+                    .message = u"Too many login attempts from this IP address. Try again later."_s,
+                    .retryAfterSeconds = **wait});
 }
 
 void LoginThrottle::succeeded(storage::Transaction &tx, const QString &address) const

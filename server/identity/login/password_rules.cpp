@@ -77,15 +77,15 @@ core::Result<void> checkPassword(const core::SecretBytes &password, const QStrin
     };
     const std::span<const unsigned char> bytes = password.span();
     if (bytes.size() > maxPasswordBytes)
-        return refuse(u"must have at most 1,024 bytes"_s);
+        return refuse(u"must be at most 1,024 bytes"_s);
     const auto continuation = std::count_if(bytes.begin(), bytes.end(), isContinuationByte);
     if (std::ptrdiff_t(bytes.size()) - continuation < minPasswordCharacters)
-        return refuse(u"must have at least 12 characters"_s);
+        return refuse(u"must be at least 12 characters"_s);
     if (equalsIgnoringAsciiCase(bytes, email.toUtf8()))
-        return refuse(u"must not be the e-mail address"_s);
+        return refuse(u"must not be the same as the email address"_s);
     if (strength == PasswordStrength::Strong && isEasyToGuess(bytes, email))
         return refuse(
-            u"must be harder to guess. Try several unrelated words, or use a password manager"_s);
+            u"is too easy to guess. Try several unrelated words, or use a password manager"_s);
     return {};
 }
 

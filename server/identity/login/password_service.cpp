@@ -22,7 +22,7 @@ const QString loginResource = u"auth:login"_s;
 core::Error lockedOut(int seconds)
 {
     return {.code = ErrorCode::LockedOut,
-            .message = u"Too many wrong passwords. Try again later."_s,
+            .message = u"Too many incorrect passwords. Try again later."_s,
             .retryAfterSeconds = seconds};
 }
 
@@ -53,7 +53,7 @@ storage::LoginPlace placeOf(const FingerprintKey &fingerprints, const domain::Ca
 
 core::Error wrongPassword(const QString &pointer)
 {
-    const QString message = u"The current password is wrong."_s;
+    const QString message = u"Your current password is incorrect."_s;
     return {
         .code = ErrorCode::InvalidCredentials, .message = message, .details = {{pointer, message}}};
 }
@@ -70,9 +70,9 @@ core::Failure disableFirst()
 {
     return failure(
         ErrorCode::Conflict,
-        u"Your account has a second factor, so the password alone cannot link it. Log in "
-        "with your password and disable the second factor, or ask an administrator to "
-        "remove it (sbctl user reset-second-factor). Then start again."_s);
+        u"Your account has a second factor, so it cannot be linked with just a password. Log in "
+        u"with your password and disable the second factor, or ask an administrator to remove it "
+        u"(sbctl user reset-second-factor). Then try again."_s);
 }
 
 /// Whether the account is still as it was when its password was verified.
@@ -195,7 +195,8 @@ Result<RightCode> PasswordService::checkCode(const domain::CallContext &call, co
     if (counted->lockedSeconds)
         return failure(core::Error{
             .code = ErrorCode::LockedOut,
-            .message = u"Too many wrong codes. Log in with a recovery code, or try again later."_s,
+            .message =
+                u"Too many incorrect codes. Log in with a recovery code, or try again later."_s,
             .retryAfterSeconds = *counted->lockedSeconds});
     auto right = m_parts.secondFactors.check(user.id, *typed);
     if (right)
@@ -237,11 +238,11 @@ core::Failure PasswordService::refuse(const domain::CallContext &call, const QSt
         return failure(ErrorCode::InvalidCredentials,
                        u"Login failed. Only emergency accounts can log in with a password. Use "
                        "the identity provider: sbctl login --sso"_s);
-    QString text = u"Login failed. Check the e-mail address and the password."_s;
+    QString text = u"Login failed. Check your email address and password."_s;
     // This depends only on the typed text, so it does not tell which accounts exist.
     if (const QString pasted = api::validateTypedAddress(email);
         use == PasswordUse::Login && !pasted.isEmpty())
-        text += u" The name of an account %1."_s.arg(pasted);
+        text += u" The account name %1."_s.arg(pasted);
     return failure(ErrorCode::InvalidCredentials, text);
 }
 
@@ -315,7 +316,7 @@ Result<void> PasswordService::change(const domain::CallContext &call,
         !fit)
         return failure(fit);
     if (wanted.equals(current))
-        return failure(ErrorCode::InvalidValue, u"must differ from the current password"_s,
+        return failure(ErrorCode::InvalidValue, u"must be different from the current password"_s,
                        u"/new_password"_s);
     const auto attempt = countChange(call);
     if (!attempt)

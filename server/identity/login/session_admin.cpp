@@ -26,8 +26,8 @@ Result<void> checkMayManageSessions(const domain::Caller &actor, const QUuid &us
         return notVisible(u"user");
     if (!actor.sessionId)
         return failure(ErrorCode::Forbidden,
-                       u"An API token needs the permission user.edit for this. Log in to see or "
-                       "end your own sessions."_s);
+                       u"An API token needs the user.edit permission for this action. To view or "
+                       u"end your own sessions, log in instead."_s);
     return {};
 }
 

@@ -19,7 +19,7 @@ core::Failure refuseProof(const ProvenUser &user, const QString &auditAction)
 {
     core::Error refusal = user.refusal.value_or(
         core::Error{.code = core::ErrorCode::InvalidCredentials,
-                    .message = u"Login failed. Check the e-mail address and the password."_s});
+                    .message = u"Login failed. Check your email address and password."_s});
     refusal.auditAction = auditAction;
     refusal.auditResource = userResource(user.id);
     return failure(std::move(refusal));

@@ -44,7 +44,7 @@ void SessionUses::note(const domain::CallContext &call)
         });
     } catch (const storage::StorageError &error) {
         // The call itself may only read, and a read-only database still serves it.
-        qCInfo(sessionUsesLog, "The last use of a session was not recorded: %s", error.what());
+        qCInfo(sessionUsesLog, "Could not record when a session was last used: %s", error.what());
     }
 }
 

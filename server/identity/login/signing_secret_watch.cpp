@@ -21,9 +21,9 @@ Swept SigningSecretWatch::sweep()
     if (!isAnother.value_or(false))
         return {};
     qCWarning(secretsLog,
-              "Another server of this database has a different SB_JWT_SECRET, so the servers "
-              "reject each other's logins. Set the same value everywhere. During a rotation, each "
-              "server also needs the other value as SB_JWT_SECRET_PREVIOUS.");
+              "Another server using this database has a different SB_JWT_SECRET, so a login on one "
+              "server is not valid on the other. Set the same value on all servers. During a "
+              "rotation, each server also needs the other value as SB_JWT_SECRET_PREVIOUS.");
     return {.changed = 1};
 }
 

@@ -41,7 +41,7 @@ AuditEvent eventOf(const QString &action, const ApiToken &token)
 core::Error onlyItself()
 {
     return {.code = ErrorCode::Forbidden,
-            .message = u"An API token can revoke only itself. Log in to revoke another one."_s};
+            .message = u"An API token can only revoke itself. Log in to revoke other tokens."_s};
 }
 
 } // namespace
@@ -54,7 +54,8 @@ Result<api::User> TokenAdmin::findManaged(Transaction &tx, const domain::Caller 
     if (!user || (userId != manager.id && !managesUsers))
         return notVisible(u"user");
     if (userId != manager.id && user->user.kind == api::UserKind::Person)
-        return failure(ErrorCode::Forbidden, u"Only the person can manage their own API tokens."_s);
+        return failure(ErrorCode::Forbidden,
+                       u"Personal API tokens can only be managed by their owner."_s);
     return user->user;
 }
 
@@ -87,7 +88,8 @@ Result<MadeToken> TokenAdmin::add(const domain::CallContext &call, const QUuid &
     if (!name)
         return failure(name);
     if (wanted.lifetimeSeconds < 1 || wanted.lifetimeSeconds > maxLifetimeSeconds)
-        return failure(ErrorCode::InvalidValue, u"must be from 1 to 31536000 seconds (365 days)"_s,
+        return failure(ErrorCode::InvalidValue,
+                       u"must be between 1 and 31536000 seconds (365 days)"_s,
                        u"/expires_in_seconds"_s);
     if (const auto known = domain::checkPermissionList(wanted.permissions.value_or(QStringList()),
                                                        u"/permissions"_s);

@@ -242,7 +242,7 @@ Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
     if (userId) {
         const api::User user = storage::users::findForUpdate(tx, *userId).value().user;
         if (isForEmergencies(user) || storage::scim_users::findByAccount(tx, *userId))
-            return taken(u"SCIM cannot manage the account of this person."_s);
+            return taken(u"SCIM cannot manage this person's account."_s);
         return FoundAccount{.userId = *userId, .events = follow(tx, user, person, u"SCIM"_s)};
     }
     FoundAccount found{.userId = QUuid::createUuid()};
@@ -253,9 +253,10 @@ Result<FoundAccount> ExternalAccounts::provision(Transaction &tx,
         .id = found.userId, .email = person.email, .displayName = person.displayName};
     if (!storage::users::insert(tx, user, {}))
         return taken(
-            u"Another account has the address %1. If it belongs to this person, they must "
-            "log in with the identity provider once. SCIM can manage the account then. If it "
-            "belongs to somebody else, change its address: sbctl user update"_s.arg(person.email));
+            u"Another account already uses the email address %1. If it belongs to this person, "
+            u"they need to log in with the identity provider once before SCIM can manage it. If it "
+            u"belongs to someone else, change its email address: sbctl user update"_s.arg(
+                person.email));
     found.events.push_back({.action = u"user.create"_s,
                             .resource = userResource(user.id),
                             .metadata = {{u"email"_s, user.email},

@@ -39,7 +39,7 @@ Result<void> checkGroup(const QString &group)
     if (group.trimmed().isEmpty() || domain::characterCount(group) > maxGroupLength ||
         domain::containsControlCharacter(group))
         return failure(ErrorCode::InvalidValue,
-                       u"must have 1 to 500 characters, without control characters"_s,
+                       u"must be 1 to 500 characters, with no control characters"_s,
                        u"/group_name"_s);
     return {};
 }

@@ -90,8 +90,8 @@ std::vector<AuditEvent> GroupRoles::apply(storage::Transaction &tx,
     for (const auto &[grant, roleName] : storage::group_roles::removeLapsed(tx, userId)) {
         if (keepsLastAdmin(tx, grant, lastAdmin)) {
             qCWarning(groupRolesLog,
-                      "%s keeps the role %s without its group, because no other administrator "
-                      "would be left.",
+                      "%s is no longer in the group but keeps the role %s, because removing it "
+                      "would leave no administrator.",
                       qUtf8Printable(userResource(grant.userId)), qUtf8Printable(roleName));
             continue;
         }

@@ -29,14 +29,13 @@ Result<void> checkAudience(const QJsonObject &claims, const QString &clientId)
 {
     const QStringList audiences = textsOfClaim(claims.value("aud"_L1));
     if (!audiences.contains(clientId))
-        return claimFault(
-            u"The token is for the client %1, not for %2. Check SB_OIDC_CLIENT_ID."_s.arg(
-                core::quoted(audiences.join(u' ')), core::quoted(clientId)));
+        return claimFault(u"The token is for client %1, not %2. Check SB_OIDC_CLIENT_ID."_s.arg(
+            core::quoted(audiences.join(u' ')), core::quoted(clientId)));
     const QJsonValue party = claims.value("azp"_L1);
     if (audiences.size() > 1 && party.isUndefined())
         return claimFault(u"The token has several audiences but no authorized party (azp)."_s);
     if (!party.isUndefined() && party.toString() != clientId)
-        return claimFault(u"The token was issued to the client %1, not to %2."_s.arg(
+        return claimFault(u"The token was issued to client %1, not %2."_s.arg(
             core::quoted(party.toString()), core::quoted(clientId)));
     return {};
 }
@@ -56,8 +55,8 @@ Result<void> checkIssued(const QJsonObject &claims, const ExpectedIdToken &expec
 {
     const QString issuer = claims.value("iss"_L1).toString();
     if (issuer != expected.issuer)
-        return claimFault(u"The token is from the issuer %1, not from SB_OIDC_ISSUER."_s.arg(
-            core::quoted(issuer)));
+        return claimFault(
+            u"The token's issuer %1 does not match SB_OIDC_ISSUER."_s.arg(core::quoted(issuer)));
     if (const auto fit = checkAudience(claims, expected.clientId); !fit)
         return fit;
     return checkTokenTimes(claims, expected.now);
@@ -122,14 +121,15 @@ Result<void> checkTokenTimes(const QJsonObject &claims, std::int64_t now)
     const auto expires = timeIn(claims, "exp"_L1);
     const auto issued = timeIn(claims, "iat"_L1);
     if (!expires || !issued)
-        return claimFault(u"The token has no valid exp and iat."_s);
+        return claimFault(u"The token's exp or iat claim is missing or invalid."_s);
     if (now > *expires + clockLeewaySeconds)
-        return claimFault(u"The token expired %1 s ago. Check the clocks of this server and of the "
-                          "provider."_s.arg(now - *expires));
+        return claimFault(
+            u"The token expired %1 s ago. Check the clocks on this server and the provider."_s.arg(
+                now - *expires));
     const std::int64_t from = std::max(*issued, timeIn(claims, "nbf"_L1).value_or(std::int64_t(0)));
     if (from > now + clockLeewaySeconds)
-        return claimFault(u"The token is valid only in %1 s. Check the clocks of this server and "
-                          "of the provider."_s.arg(from - now));
+        return claimFault(u"The token is not valid for another %1 s. Check the clocks on this "
+                          u"server and the provider."_s.arg(from - now));
     return {};
 }
 
@@ -138,9 +138,9 @@ Result<void> checkIdToken(const QJsonObject &claims, const ExpectedIdToken &expe
     if (const auto fit = checkIssued(claims, expected); !fit)
         return fit;
     if (idIn(claims, u"sub"_s).isEmpty())
-        return claimFault(u"The token has no valid subject (sub)."_s);
+        return claimFault(u"The token's subject (sub) is missing or invalid."_s);
     if (claims.value("nonce"_L1).toString() != expected.nonce)
-        return claimFault(u"The token belongs to another login: its nonce is wrong."_s);
+        return claimFault(u"The token belongs to a different login: its nonce does not match."_s);
     return {};
 }
 
@@ -155,7 +155,7 @@ Result<LoggedOut> loggedOutBy(const QJsonObject &claims, const ExpectedIdToken &
     const QJsonObject events = claims.value("events"_L1).toObject();
     if (!events.value("http://schemas.openid.net/event/backchannel-logout"_L1).isObject() ||
         claims.contains("nonce"_L1))
-        return claimFault(u"The token is no logout token."_s);
+        return claimFault(u"The token is not a logout token."_s);
     QJsonObject whole = claims;
     // Providers that follow a draft of the standard leave the end out.
     if (const auto issued = timeIn(claims, "iat"_L1); issued && !claims.contains("exp"_L1))
@@ -164,7 +164,7 @@ Result<LoggedOut> loggedOutBy(const QJsonObject &claims, const ExpectedIdToken &
         return failure(fit);
     LoggedOut out{.subject = idIn(claims, u"sub"_s), .session = idIn(claims, u"sid"_s)};
     if (out.subject.isEmpty() && out.session.isEmpty())
-        return claimFault(u"The token names neither a person (sub) nor a session (sid)."_s);
+        return claimFault(u"The token has neither a subject (sub) nor a session ID (sid)."_s);
     return out;
 }
 

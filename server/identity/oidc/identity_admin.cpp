@@ -20,8 +20,7 @@ namespace {
 
 core::Failure notLinked()
 {
-    return failure(ErrorCode::NotFound,
-                   u"This user is not linked to an identity of the identity provider."_s);
+    return failure(ErrorCode::NotFound, u"This user is not linked to the identity provider."_s);
 }
 
 } // namespace
@@ -43,14 +42,14 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
 {
     if (m_issuer.isEmpty())
         return failure(ErrorCode::WrongState,
-                       u"This server has no identity provider. Set SB_OIDC_ISSUER."_s);
+                       u"No identity provider is configured on this server. Set SB_OIDC_ISSUER."_s);
     // A stolen session must not become a way to log in for good.
     if (userId == call.actor.id)
         return failure(ErrorCode::Forbidden,
                        u"To link your own account, log in with the identity provider and enter "
                        "your password there."_s);
     if (!domain::isSubject(subject))
-        return failure(ErrorCode::InvalidValue, u"must have 1 to 255 characters"_s, u"/subject"_s);
+        return failure(ErrorCode::InvalidValue, u"must be 1 to 255 characters"_s, u"/subject"_s);
     return m_unitOfWork.write(
         call, [&](Transaction &tx) -> Result<MaybeAudited<api::AccessResponse>> {
             // Its lock keeps the user from gaining permissions between this check and the link.
@@ -63,7 +62,7 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
                 return notFound(u"user");
             if (user->user.isService())
                 return failure(ErrorCode::WrongState,
-                               u"A service account cannot log in. Create an API token for it."_s);
+                               u"Service accounts cannot log in. Create an API token instead."_s);
             if (const auto may = checkMayTakeOver(tx, *actor, userId); !may)
                 return failure(may);
             const auto before = storage::user_identities::find(tx, m_issuer, userId);
@@ -79,7 +78,8 @@ Result<api::AccessResponse> IdentityAdmin::link(const domain::CallContext &call,
             }
             auto event = m_accounts.link(tx, userId, m_issuer, subject, LinkReason::Administrator);
             if (!event)
-                return failure(ErrorCode::Conflict, u"Another user is linked to this identity."_s,
+                return failure(ErrorCode::Conflict,
+                               u"Another user is already linked to this identity."_s,
                                u"/subject"_s);
             if (before) {
                 event->metadata.insert(u"subject_before"_s, before->subject);
@@ -119,8 +119,9 @@ Result<api::AccessResponse> IdentityAdmin::unlink(const domain::CallContext &cal
         const auto describe = [&](const AccessResults &now) {
             api::AccessResult result = now.ofUser(userId);
             if (storage::scim_users::findByAccount(tx, userId))
-                result.warnings.append(
-                    u"This account is known from SCIM. It keeps the roles of SCIM's groups, and the next login links it again. To keep the person out, disable the account."_s);
+                result.warnings.append(u"This account is managed by SCIM. It will keep the roles "
+                                       u"from its SCIM groups and be linked again at the next "
+                                       u"login. To block access, disable the account."_s);
             return result;
         };
         return Audited<api::AccessResponse>(responseToRemoval(tx, call, describe),

@@ -14,11 +14,11 @@ namespace {
 
 core::Failure withoutLinks(const QString &issuer, const QStringList &known)
 {
-    const QString hint = known.isEmpty()
-                             ? u"No account is linked to an identity provider."_s
-                             : u"There are links to %1."_s.arg(core::alternatives(known));
+    const QString hint =
+        known.isEmpty() ? u"No accounts are linked to an identity provider."_s
+                        : u"Existing accounts are linked to %1."_s.arg(core::alternatives(known));
     return failure(core::ErrorCode::NotFound,
-                   u"No account is linked to %1. %2"_s.arg(core::quoted(issuer), hint));
+                   u"No accounts are linked to %1. %2"_s.arg(core::quoted(issuer), hint));
 }
 
 } // namespace

@@ -46,7 +46,7 @@ void logLoginFault(const domain::CallContext &call, const QString &reason)
 /// The groups of the last login count then.
 void logUnknownGroups(const domain::CallContext &call, const QString &reason)
 {
-    qCWarning(providerLoginLog, "The groups of a person are unknown, because %s Request ID: %s",
+    qCWarning(providerLoginLog, "Could not determine a user's groups because %s Request ID: %s",
               qUtf8Printable(reason), qUtf8Printable(call.requestId));
 }
 
@@ -65,8 +65,7 @@ LoginFault loginFaultOf(const core::Error &error)
 core::Failure expiredCode()
 {
     return failure(ErrorCode::InvalidCredentials,
-                   u"This login has expired or was already used. Start the login again."_s,
-                   u"/code"_s);
+                   u"This login has expired or was already used. Log in again."_s, u"/code"_s);
 }
 
 } // namespace
@@ -138,13 +137,13 @@ LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderRespo
     }
     if (!response.error.isEmpty()) {
         logLoginFault(
-            call, u"The provider answered %1 %2."_s.arg(core::quoted(response.error),
+            call, u"The provider returned %1 %2."_s.arg(core::quoted(response.error),
                                                         core::quoted(response.errorDescription)));
         return {.fault = LoginFault::Cancelled, .program = program};
     }
     const QString &issuer = m_parts.provider.settings().issuer;
     if (!response.issuer.isEmpty() && response.issuer != issuer) {
-        logLoginFault(call, u"The answer is from the issuer %1, not from SB_OIDC_ISSUER."_s.arg(
+        logLoginFault(call, u"The response's issuer %1 does not match SB_OIDC_ISSUER."_s.arg(
                                 core::quoted(response.issuer)));
         return {.fault = LoginFault::Rejected, .program = program};
     }
@@ -199,14 +198,13 @@ Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &cal
     if (!*isWhole)
         person.groups.reset();
     else if (!person.groups)
-        logUnknownGroups(call, u"a token cannot hold so many. Let the provider send only the "
-                               "groups that are assigned to the application."_s);
+        logUnknownGroups(call, u"there are too many to fit in a token. Configure the provider to "
+                               u"send only the groups assigned to the application."_s);
     // Without it, the person could get a second account, which SCIM cannot disable.
     if (person.externalId.isEmpty())
-        return failure(
-            ErrorCode::InvalidValue,
-            u"The provider does not tell the claim %1 (SB_OIDC_EXTERNAL_ID_CLAIM)."_s.arg(
-                core::quoted(m_rules.externalIdClaim)));
+        return failure(ErrorCode::InvalidValue,
+                       u"The provider did not send the %1 claim (SB_OIDC_EXTERNAL_ID_CLAIM)."_s.arg(
+                           core::quoted(m_rules.externalIdClaim)));
     return Identified{.person = std::move(person), .tokens = std::move(*tokens)};
 }
 
@@ -219,7 +217,7 @@ Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject
         return true;
     const auto more = m_parts.provider.userInfo(accessToken);
     if (!more && isKnown) {
-        logUnknownGroups(call, u"the user info failed. "_s + more.error().message);
+        logUnknownGroups(call, u"the user info request failed. "_s + more.error().message);
         return false;
     }
     if (!more)
@@ -227,7 +225,7 @@ Result<bool> OidcLogin::addUserInfo(const domain::CallContext &call, QJsonObject
     // OpenID Connect Core 1.0, 5.3.2: another subject is another person.
     if (!more->isEmpty() && more->value("sub"_L1) != claims.value("sub"_L1))
         return failure(ErrorCode::InvalidValue,
-                       u"The user info of the provider is about another subject."_s);
+                       u"The provider returned user info for a different subject."_s);
     for (auto each = more->begin(); each != more->end(); ++each) {
         if (!claims.contains(each.key()))
             claims.insert(each.key(), each.value());
@@ -283,7 +281,7 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                                       .whyNone = AuditExemption::LoginCounters};
         });
     if (!admitted)
-        logLoginFault(call, u"%1 Issuer: %2, subject: %3, e-mail address: %4."_s.arg(
+        logLoginFault(call, u"%1 Issuer: %2, subject: %3, email address: %4."_s.arg(
                                 admitted.error().message, core::quoted(person.issuer),
                                 core::quoted(person.subject), core::quoted(person.email)));
     return fault;
@@ -304,9 +302,9 @@ Result<ProvenPerson> OidcLogin::prove(const domain::CallContext &call, const QBy
         return expiredCode();
     if (found->issuer && !password)
         return failure(ErrorCode::Conflict,
-                       u"An account with your e-mail address exists. Enter its password once, to "
-                       "link it to your identity. If it belongs to somebody else, ask an "
-                       "administrator to change its address (sbctl user update)."_s,
+                       u"An account with your email address already exists. Enter its password "
+                       u"once to link it to your identity. If it belongs to someone else, ask an "
+                       u"administrator to change its email address (sbctl user update)."_s,
                        u"/password"_s);
     if (found->issuer) {
         if (const auto linked = link(call, *found, *password); !linked)

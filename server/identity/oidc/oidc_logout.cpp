@@ -22,7 +22,7 @@ Q_LOGGING_CATEGORY(providerLogoutLog, "sb.login")
 core::Failure refusedLogout(const domain::CallContext &call, const core::Error &error)
 {
     qCWarning(providerLogoutLog,
-              "A logout by the identity provider had no effect. %s Request ID: %s",
+              "A logout request from the identity provider had no effect. %s Request ID: %s",
               qUtf8Printable(error.message), qUtf8Printable(call.requestId));
     const bool isPassing = error.code == ErrorCode::Unavailable;
     return failure(isPassing ? ErrorCode::Unavailable : ErrorCode::BadRequest,
@@ -82,7 +82,7 @@ QUrl OidcLogout::page(const domain::CallContext &call, const QString &idToken) c
     const auto metadata = m_provider.metadata();
     if (!metadata) {
         qCWarning(providerLogoutLog,
-                  "A person cannot log out at the identity provider. %s Request ID: %s",
+                  "Could not log a user out of the identity provider. %s Request ID: %s",
                   qUtf8Printable(metadata.error().message), qUtf8Printable(call.requestId));
         return {};
     }

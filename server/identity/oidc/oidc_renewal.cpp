@@ -30,7 +30,7 @@ int OidcRenewal::renewDue(const domain::CallContext &system, int most) const
             continue;
         }
         if (!sealed)
-            throw std::runtime_error("The identity provider does not tell who may still log in. " +
+            throw std::runtime_error("Could not recheck logins with the identity provider. " +
                                      sealed.error().message.toStdString());
         if (sealed->isEmpty())
             continue;

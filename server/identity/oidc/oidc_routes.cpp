@@ -123,7 +123,7 @@ void requireProvider(const services::OidcLogin &logins)
 {
     if (!logins.isOn())
         throw http::Refusal({.code = ErrorCode::NotFound,
-                             .message = u"This server has no login with an identity provider."_s});
+                             .message = u"No identity provider is configured on this server."_s});
 }
 
 Response redirectToResult(const LoginOffer &offer, const Request &request,
@@ -175,25 +175,23 @@ Response resultPage(const LoginOffer &offer, const Request &request)
     }
     if (outcome == loggedIn)
         return loginPage(
-            {.title = u"Continue in the program"_s,
-             .text = u"You can close this page and continue in the program that opened it."_s});
+            {.title = u"Continue in the app"_s,
+             .text = u"You can close this page and return to the app that opened it."_s});
     if (outcome == loggedOut)
-        return loginPage({.title = u"You are logged out here"_s,
-                          .text = u"You may still be logged in at the identity provider. Log out "
-                                  "there, too, if others use this browser."_s});
+        return loginPage({.title = u"You are logged out of Secret Broker"_s,
+                          .text = u"You may still be logged in to your identity provider. If other "
+                                  u"people use this browser, log out there too."_s});
     const QString code = cookieIn(request, codeCookie);
     if (outcome != showsCode || code.isEmpty())
         return loginPage({.title = u"You are not logged in"_s,
                           .text = domain::textOf(domain::LoginFault::Expired)});
     const QString program = request.queryText(names::program).value_or(u"A program"_s);
     const QString host = request.queryText(names::host).value_or(u"an unknown machine"_s);
-    return loginPage(
-        {.title = u"Did you start this login?"_s,
-         .text =
-             u"%1 on %2 wants to log in as you. If you started this there, enter the code within "
-             "5 minutes. If not, close this page: whoever has the code can act as you."_s.arg(
-                 program, host),
-         .code = code});
+    return loginPage({.title = u"Did you start this login?"_s,
+                      .text = u"%1 on %2 wants to log in as you. If you started this login, enter "
+                              u"the code in that app within 5 minutes. If not, close this page: "
+                              u"anyone who has the code can act as you."_s.arg(program, host),
+                      .code = code});
 }
 
 services::OpenedSession openProviderSession(const services::OidcLogin &logins,
@@ -215,8 +213,7 @@ services::OpenedSession openProviderSession(const services::OidcLogin &logins,
     auto session = sessions.open(call, person.user);
     // The message of the service is about passwords.
     if (!session && session.error().code == ErrorCode::InvalidCredentials)
-        session.error().message =
-            u"This login has expired or was already used. Start the login again."_s;
+        session.error().message = u"This login has expired or was already used. Log in again."_s;
     return orRefuse(std::move(session));
 }
 
@@ -235,7 +232,7 @@ void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const Lo
                    const domain::AskingProgram program = programOf(request);
                    if (!program.returnTo.isEmpty() && !offer.cookie.isOn)
                        http::refuse(ErrorCode::InvalidQuery,
-                                    u"needs the pages, which SB_WEB switches off"_s,
+                                    u"requires the web interface, which is turned off by SB_WEB"_s,
                                     names::returnTo);
                    return redirect(offer, request, logins.begin(request.call, program, browser));
                });
@@ -323,13 +320,12 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
                 orRefuse(logins.prove(request.call, code.toUtf8(), verifier.toUtf8(), {})).user;
             // Without a time, the login may be of any age.
             if (!user.provenAt)
-                throw http::Refusal(
-                    {.code = ErrorCode::InvalidCredentials,
-                     .message = u"The identity provider did not tell when you logged in. Ask "
-                                "an administrator."_s});
+                throw http::Refusal({.code = ErrorCode::InvalidCredentials,
+                                     .message = u"The identity provider did not report your login "
+                                                u"time. Contact an administrator."_s});
             user.refusal =
                 core::Error{.code = ErrorCode::InvalidCredentials,
-                            .message = u"You logged in as another person. Start again."_s};
+                            .message = u"You logged in as a different user. Try again."_s};
             orRefuse(sessions.renew(request.call, user));
             return Response::noContent();
         });

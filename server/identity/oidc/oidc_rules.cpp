@@ -25,39 +25,40 @@ struct FaultText
 
 constexpr std::array faultTexts{
     FaultText{LoginFault::Expired, u"expired",
-              u"This login has expired or was already used. Start it again in the program that "
-              "opened this page."},
+              u"This login has expired or was already used. Start again from the app that opened "
+              u"this page."},
     FaultText{LoginFault::Cancelled, u"cancelled",
-              u"The identity provider did not log you in. To try again, start the login again."},
+              u"The identity provider did not log you in. Start a new login to try again."},
     FaultText{LoginFault::ProviderAway, u"provider_away",
               u"The server cannot reach the identity provider. Try again in a few minutes."},
     FaultText{LoginFault::Rejected, u"rejected",
-              u"The server could not verify the answer of the identity provider. Ask an "
-              "administrator. The server's log has the reason."},
+              u"The server could not verify the identity provider's response. Ask an administrator "
+              u"to check the server log."},
     FaultText{LoginFault::NoAccount, u"no_account",
-              u"You have no account here. Ask an administrator to create one and to link it to "
-              "your identity."},
+              u"You don't have an account here. Ask an administrator to create one and link it to "
+              u"your identity."},
     FaultText{LoginFault::Disabled, u"disabled",
-              u"Your account is disabled. Ask an administrator to enable it. If it belonged to "
-              "somebody else who had your e-mail address, ask for a change of its address instead "
-              "(sbctl user update)."},
+              u"Your account is disabled. Ask an administrator to enable it. If the account "
+              u"belonged to a previous owner of your email address, ask the administrator to "
+              u"change its email address instead (sbctl user update)."},
     FaultText{LoginFault::Deactivated, u"deactivated",
-              u"The identity provider has deactivated your account here. Ask its administrator to "
-              u"activate you for this application."},
+              u"Your account was deactivated by the identity provider. Ask its administrator to "
+              u"give you access to this application."},
     FaultText{LoginFault::AddressTaken, u"address_taken",
-              u"Another account has your e-mail address. If it is yours, ask an administrator to "
-              "link it to your identity. If not, ask for a change of its address (sbctl user "
-              "update)."},
+              u"Another account already uses your email address. If that account is yours, ask an "
+              u"administrator to link it to your identity. If not, ask them to change its email "
+              u"address (sbctl user update)."},
     FaultText{LoginFault::NoEmail, u"no_email",
-              u"The identity provider did not send your e-mail address, and a new account needs "
-              "one. Ask an administrator."},
-    FaultText{LoginFault::Busy, u"busy", u"Too many logins at the moment. Try again in a minute."},
+              u"The identity provider did not send your email address, which is required to create "
+              u"an account. Contact an administrator."},
+    FaultText{LoginFault::Busy, u"busy",
+              u"The server is handling too many logins. Try again in a minute."},
     FaultText{LoginFault::OtherBrowser, u"other_browser",
-              u"This login began in another browser, or your browser keeps no cookies. If you did "
-              "not start it, close this page. Otherwise start it again."},
+              u"This login was started in another browser, or your browser is blocking cookies. If "
+              u"you did not start it, close this page. Otherwise, try again."},
     FaultText{LoginFault::OldLogin, u"old_login",
-              u"This needs a recent login, but the identity provider did not ask you to log in "
-              "again. Log out there, and start again."},
+              u"This action requires a recent login, but the identity provider did not ask you to "
+              u"log in again. Log out of the identity provider and try again."},
 };
 
 const FaultText &faultTextOf(LoginFault fault)
@@ -91,22 +92,23 @@ Result<void> checkProgram(const AskingProgram &program)
     constexpr qsizetype maxProgramNameLength = 100;
     constexpr int lastPort = 65'535;
     if (program.challenge.size() != challengeSize || !isBase64Url(program.challenge))
-        return failure(ErrorCode::InvalidValue, u"must be the SHA-256 of a verifier in base64url"_s,
-                       u"challenge"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"must be the base64url-encoded SHA-256 of a verifier"_s, u"challenge"_s);
     if (program.port && (*program.port < 1 || *program.port > lastPort))
-        return failure(ErrorCode::InvalidValue, u"must be 1 to 65535"_s, u"port"_s);
+        return failure(ErrorCode::InvalidValue, u"must be between 1 and 65535"_s, u"port"_s);
     if (!program.returnTo.isEmpty() && (program.port || !isPageAddress(program.returnTo)))
-        return failure(ErrorCode::InvalidValue,
-                       u"must be the path of a page of this server, and excludes a port"_s,
-                       u"return_to"_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"must be the path of a page on this server, and cannot be combined with a port"_s,
+            u"return_to"_s);
     if (program.state.size() > maxStateLength || !isBase64Url(program.state))
-        return failure(ErrorCode::InvalidValue,
-                       u"must have at most 128 characters of the base64url alphabet"_s, u"state"_s);
+        return failure(ErrorCode::InvalidValue, u"must be at most 128 base64url characters"_s,
+                       u"state"_s);
     for (const auto &[name, value] :
          {std::pair(u"program"_s, program.name), std::pair(u"host"_s, program.host)}) {
         if (value.size() > maxProgramNameLength || containsControlCharacter(value))
             return failure(ErrorCode::InvalidValue,
-                           u"must have at most 100 characters, without control characters"_s, name);
+                           u"must be at most 100 characters, with no control characters"_s, name);
     }
     return {};
 }

@@ -33,7 +33,7 @@ api::LintFinding findingAboutAccess(const QString &warning)
 
 QString remarkIfDisabled(const api::User &user)
 {
-    return user.enabled ? QString() : u" No role has an effect while the account is disabled."_s;
+    return user.enabled ? QString() : u" Roles have no effect while the account is disabled."_s;
 }
 
 std::set<api::Scope> scopesOfGroup(Transaction &tx, const api::GroupRole &grant)
@@ -130,7 +130,7 @@ QString AccessResults::sentence(const api::User &user, const QString &verb,
         roles.append(domain::heldRoleText(role.second, seesPeople));
     const QString name = domain::withDoubledBraces(nameOf(user));
     if (roles.isEmpty())
-        return u"%1 holds no role."_s.arg(name);
+        return u"%1 has no roles."_s.arg(name);
     return u"%1 %2 %3.%4"_s.arg(name, verb, roles.join(u"; "_s),
                                 seesPeople ? remarkIfDisabled(user) : QString());
 }
@@ -148,10 +148,10 @@ api::AccessResult AccessResults::review(GivenRole given,
         !domain::staysInFolder(withTodaysStore(m_tx, given.scope), withTodaysStore(m_tx, folder));
     if (result.isBeyondFolder)
         result.warnings.append(
-            u"The role %1 is meant for approvals %2, but this grant holds %3."_s.arg(
+            u"The role %1 is meant for approvals %2, but this grant applies %3."_s.arg(
                 core::quoted(role.name), placeOf(folder),
                 given.scope.empty() ? u"everywhere"_s
-                                    : u"%1, which can cover more"_s.arg(placeOf(given.scope))));
+                                    : u"%1, which may be broader"_s.arg(placeOf(given.scope))));
     if (const QString idle = domain::validateScopedRole(role, given.scope); !idle.isEmpty()) {
         result.warnings.append(idle);
         result.shortfalls.append(idle);
@@ -161,9 +161,9 @@ api::AccessResult AccessResults::review(GivenRole given,
 
     given.scopes.erase(given.scope);
     if (!given.scopes.empty()) {
-        result.warnings.append(
-            u"%1 also holds the role %2 %3. Grants add up, so this one neither narrows nor ends that."_s
-                .arg(given.holder, core::quoted(role.name), placesOf(given.scopes)));
+        result.warnings.append(u"%1 also has the role %2 %3. Grants are additive, so this one does "
+                               u"not narrow or replace that access."_s.arg(
+                                   given.holder, core::quoted(role.name), placesOf(given.scopes)));
         // A series moves a grant by adding the new one before it removes the old one.
         if (!m_call.isPartOfSeries)
             findings.push_back(findingAboutAccess(result.warnings.last()));
@@ -198,12 +198,12 @@ api::GrantResponse AccessResults::granted(const api::UserRole &grant, const api:
         }))
         result.probableScope.clear();
     // The grant can end while this call runs.
-    result.text = holdings.empty() ? u"The grant has already ended."_s
-                                   : sentence(user, u"now holds"_s, holdings);
+    result.text = holdings.empty() ? u"The grant has already expired."_s
+                                   : sentence(user, u"now has"_s, holdings);
     if (grant.endsAt && isEndless) {
         result.warnings.append(
-            u"The end has no effect while a group gives the role %1. Remove the user from the group, too."_s
-                .arg(core::quoted(role.name)));
+            u"The end date has no effect while the user has the role %1 through a group. Remove "
+            u"the user from the group as well."_s.arg(core::quoted(role.name)));
         response.warnings.push_back(findingAboutAccess(result.warnings.last()));
     } else if (own && user.enabled && domain::maySeePeople(m_call.actor)) {
         result.summary = domain::grantSummary(user.name(), role, *own);
@@ -240,17 +240,18 @@ api::AccessResult AccessResults::revoked(const api::UserRole &grant) const
     const api::User user = storage::users::find(m_tx, grant.userId).value().user;
     const auto holdings = holdingsOf(grant.userId, grant.roleId);
     if (holdings.empty())
-        return {.text = domain::withDoubledBraces(u"%1 no longer holds the role %2."_s.arg(
+        return {.text = domain::withDoubledBraces(u"%1 no longer has the role %2."_s.arg(
                     nameOf(user),
                     core::quoted(storage::roles::find(m_tx, grant.roleId).value().name)))};
     const bool hasGroup = std::ranges::any_of(
         holdings, [](const domain::PlacedGrant &each) { return !each.grant.fromGroups.isEmpty(); });
     return {
-        .text = sentence(user, u"still holds"_s, holdings),
+        .text = sentence(user, u"still has"_s, holdings),
         .warnings = {
             hasGroup
-                ? u"The grant is gone, but a group still gives the role. Remove the role from the group, or the user from the group."_s
-                : u"The grant is gone, but another grant still gives the role."_s}};
+                ? u"The grant was removed, but the user still has the role through a group. Remove "
+                  u"the role from the group, or remove the user from the group."_s
+                : u"The grant was removed, but the user still has the role through another grant."_s}};
 }
 
 api::AccessResult AccessResults::revoked(const api::GroupRole &grant) const
@@ -260,31 +261,33 @@ api::AccessResult AccessResults::revoked(const api::GroupRole &grant) const
                               ? u"The group %1"_s.arg(core::quoted(grant.group))
                               : u"The group"_s;
     if (const auto scopes = scopesOfGroup(m_tx, grant); !scopes.empty())
-        return {.text = domain::withDoubledBraces(
-                    u"%1 still gives the role %2 %3."_s.arg(group, role, placesOf(scopes))),
-                .warnings = {u"The grant is gone, but the group has the role in another scope."_s}};
+        return {
+            .text = domain::withDoubledBraces(
+                u"%1 still has the role %2 %3."_s.arg(group, role, placesOf(scopes))),
+            .warnings = {
+                u"The grant was removed, but the group still has the role in another scope."_s}};
     api::AccessResult result{
-        .text = domain::withDoubledBraces(u"%1 no longer gives the role %2."_s.arg(group, role))};
+        .text = domain::withDoubledBraces(u"%1 no longer has the role %2."_s.arg(group, role))};
     const QStringList keepers = storage::holdings::addressesWith(m_tx, grant.roleId, grant.group);
     if (!keepers.isEmpty())
-        result.warnings.append(u"Of its members, %1 still %2 the role."_s.arg(
-            namesOf(keepers), keepers.size() == 1 ? u"holds"_s : u"hold"_s));
+        result.warnings.append(u"In this group, %1 still %2 the role."_s.arg(
+            namesOf(keepers), keepers.size() == 1 ? u"has"_s : u"have"_s));
     return result;
 }
 
 api::AccessResult AccessResults::ofUser(const QUuid &userId) const
 {
-    return {.text = sentence(storage::users::find(m_tx, userId).value().user, u"holds"_s,
+    return {.text = sentence(storage::users::find(m_tx, userId).value().user, u"has"_s,
                              holdingsOf(userId, std::nullopt))};
 }
 
 api::AccessResult AccessResults::ofRole(const QUuid &roleId) const
 {
     if (!domain::maySeeGrants(m_call.actor))
-        return {.text = u"This affects everybody with the role."_s};
+        return {.text = u"This affects everyone with the role."_s};
     const QStringList holders = storage::holdings::addressesWith(m_tx, roleId);
     return {.text = domain::withDoubledBraces(u"This affects %1."_s.arg(
-                holders.isEmpty() ? u"no user so far"_s : namesOf(holders)))};
+                holders.isEmpty() ? u"no users yet"_s : namesOf(holders)))};
 }
 
 api::AccessResponse

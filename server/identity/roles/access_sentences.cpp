@@ -17,8 +17,9 @@ namespace {
 QString grantSourceText(const api::HeldRole &grant, bool namesGroups)
 {
     if (grant.fromGroups.isEmpty())
-        return grant.fromGroup ? u", kept from a former group as the last administrator"_s
-                               : QString();
+        return grant.fromGroup
+                   ? u", retained from a former group because they are the last administrator"_s
+                   : QString();
     const QString named = (grant.fromGroups.size() == 1 ? u"the group %1"_s : u"the groups %1"_s)
                               .arg(someNamesText(grant.fromGroups));
     return (grant.fromGroup ? u", through %1"_s : u", directly and through %1"_s)
@@ -62,7 +63,7 @@ QString heldRoleText(const std::vector<PlacedGrant> &holdings, bool namesGroups)
 QString groupRoleSentence(const QString &group, int knownMembers, const QString &roleName,
                           const QString &place)
 {
-    return u"Everybody in the group %1 (%2) gets the role %3 %4."_s.arg(
+    return u"Everyone in the group %1 (%2) will have the role %3 %4."_s.arg(
         core::quoted(group), countText(knownMembers, u"known member"_s), core::quoted(roleName),
         place);
 }
@@ -71,9 +72,9 @@ QString emptyGroupWarning(const QString &group, const QStringList &known)
 {
     const auto alike = std::ranges::find_if(
         known, [&](const QString &name) { return name.compare(group, Qt::CaseInsensitive) == 0; });
-    return u"Nobody is known to be in the group %1. %2"_s.arg(
+    return u"The group %1 has no known members. %2"_s.arg(
         core::quoted(group), alike == known.end()
-                                 ? u"Check its name at the identity provider."_s
+                                 ? u"Check the group name in your identity provider."_s
                                  : u"Did you mean %1?"_s.arg(core::quoted(*alike)));
 }
 
@@ -85,7 +86,7 @@ QString grantSummary(const QString &person, const api::Role &role, const PlacedG
         return !held.grant.scope.empty() && !model::hasEffectInScope(key);
     });
     const QString power = keys.isEmpty() || keys.size() > mostAbilities
-                              ? u"holds the role %1"_s.arg(core::quoted(role.name))
+                              ? u"has the role %1"_s.arg(core::quoted(role.name))
                               : u"can %1"_s.arg(core::enumeration(model::abilitiesOf(keys)));
     QString text = withDoubledBraces(u"%1 %2 %3"_s.arg(person, power, held.place));
     if (held.grant.endsAt)
@@ -113,12 +114,12 @@ QString validateScopedRole(const api::Role &role, const api::Scope &scope)
     QStringList sentences;
     if (!scope.empty() && !idle.isEmpty())
         sentences.append(
-            u"This grant of %1 does not give %2. That takes a grant without a scope."_s.arg(
-                core::quoted(role.name), core::alternatives(idle)));
+            u"This grant of %1 does not include %2, which can only be granted without a scope."_s
+                .arg(core::quoted(role.name), core::alternatives(idle)));
     if (scope.contains(environmentTypeKey) &&
         role.permissions.contains(model::permissions::projectEdit))
-        sentences.append(
-            u"In this scope, project.edit reaches the due dates and changes outside of secrets, but no projects or environments."_s);
+        sentences.append(u"In this scope, project.edit lets users manage due dates and outside "
+                         u"changes for secrets, but not projects or environments."_s);
     return sentences.join(u' ');
 }
 

@@ -71,8 +71,8 @@ Result<std::optional<QUuid>> GrantAdmin::putEnding(Transaction &tx, api::UserRol
     const bool replacesLasting = same.lasting && !isOnlyFromGroups(tx, *same.lasting);
     if (same.lasting && !replacesLasting && !same.ending)
         return failure(ErrorCode::WrongState,
-                       u"A group of the identity provider gives this role, so an end would have no "
-                       "effect. Remove the user from the group first."_s);
+                       u"This role comes from an identity provider group, so an end date would "
+                       u"have no effect. Remove the user from the group first."_s);
     if (!replacesLasting && same.ending && same.ending->endsAt == grant.endsAt)
         return std::optional<QUuid>();
     if (replacesLasting) {
@@ -130,8 +130,8 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
                               .endsAt = wanted.endsAt,
                               .neverEnds = wanted.neverEnds};
     if (grant.endsAt && grant.neverEnds == true)
-        return failure(ErrorCode::InvalidValue, u"A grant cannot both have an end and never end."_s,
-                       u"/never_ends"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"A grant cannot be both permanent and time-limited."_s, u"/never_ends"_s);
     using Written = MaybeAudited<api::GrantResponse>;
     const auto added = [&](Transaction &tx) -> Result<Written> {
         // The lock keeps the role from gaining permissions between this check and the grant.
@@ -161,8 +161,8 @@ Result<api::GrantResponse> GrantAdmin::add(const domain::CallContext &call,
         // The clock of the database decides whether a grant holds.
         const auto stored = storage::user_roles::find(tx, **id);
         if (!stored)
-            return failure(ErrorCode::InvalidValue, u"This time has passed. Name a later end."_s,
-                           u"/ends_at"_s);
+            return failure(ErrorCode::InvalidValue,
+                           u"This time is in the past. Choose a later end time."_s, u"/ends_at"_s);
         addRevocations(tx, same, *stored, role->name, events);
         AuditEvent event = grantEvent(*stored, role->name);
         if (before && before->endsAt != stored->endsAt)
@@ -207,8 +207,8 @@ Result<api::AccessResponse> GrantAdmin::remove(const domain::CallContext &call,
             return notFound(u"grant");
         if (isOnlyFromGroups(tx, *grant))
             return failure(ErrorCode::WrongState,
-                           u"A group of the identity provider gives this role. Remove the role "
-                           "from the group, or the user from the group."_s);
+                           u"This role comes from an identity provider group. Remove the role from "
+                           u"the group, or remove the user from the group."_s);
         std::vector<AuditEvent> events{
             revokeEvent(*grant, storage::roles::find(tx, grant->roleId).value().name)};
         if (!removeDirectGrant(tx, *grant, events))

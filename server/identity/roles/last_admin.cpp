@@ -25,10 +25,9 @@ core::Result<void> checkGranters(const storage::user_roles::Holders &before,
 {
     if (!before.ofFirst || now.ofFirst)
         return {};
-    return core::failure(
-        core::ErrorCode::LastAdmin,
-        u"Nobody could grant roles any more. First grant user_role.edit without a scope to another "
-        "user."_s);
+    return core::failure(core::ErrorCode::LastAdmin,
+                         u"No one would be able to grant roles after this change. First, grant "
+                         u"another user user_role.edit without a scope."_s);
 }
 
 } // namespace
@@ -50,8 +49,8 @@ core::Result<void> LastAdmin::check() const
         return {};
     return core::failure(
         core::ErrorCode::LastAdmin,
-        u"Nobody would have all permissions any more, so nobody could grant every role. First "
-        "grant the role admin without a scope to another user."_s);
+        u"After this change, no one would have all permissions and be able to grant every role. "
+        u"First, grant another user the admin role without a scope."_s);
 }
 
 } // namespace sb::services

@@ -37,7 +37,7 @@ QStringList shortageWarnings(const domain::Caller &caller, const RemovalFacts &b
         warnings.append(
             caller.holdsGlobally(model::permissions::policyEdit)
                 ? u"Rule %1: %2"_s.arg(core::quoted(finding.policyName), finding.detail)
-                : u"A rule now has too few approvers. Tell somebody who may edit rules."_s);
+                : u"A rule now has too few approvers. Notify someone who can edit rules."_s);
     }
     return warnings;
 }
@@ -52,9 +52,9 @@ QStringList runningAccessWarnings(const domain::Caller &caller, const RemovalFac
             continue;
         warnings.append(
             domain::maySeePeople(caller)
-                ? u"%1 keeps the timed access of request %2. End that access if it is no longer wanted."_s
-                      .arg(core::quoted(holder.email), core::toText(id).first(8))
-                : u"A user who is affected keeps a timed access. Tell somebody who may manage users."_s);
+                ? u"%1 still has timed access through request %2. End that access if it is no "
+                  u"longer needed."_s.arg(core::quoted(holder.email), core::toText(id).first(8))
+                : u"An affected user still has timed access. Notify someone who can manage users."_s);
     }
     return warnings;
 }
@@ -65,7 +65,7 @@ std::optional<RemovalFacts> tryToRead(const UnitOfWork &unitOfWork, const Reader
     try {
         return unitOfWork.read(readFacts);
     } catch (const storage::StorageError &error) {
-        qCWarning(removalLog, "A removal of access was not checked: %s", error.what());
+        qCWarning(removalLog, "Could not check the effects of removing access: %s", error.what());
         return std::nullopt;
     }
 }
@@ -99,8 +99,8 @@ api::AccessResponse RemovalAdvice::around(const domain::Caller &caller, const Re
         warnings += shortageWarnings(caller, *before, *after) +
                     runningAccessWarnings(caller, *before, *after);
     else
-        warnings.append(
-            u"The change is saved, but the server could not check for rules with too few approvers, or for timed accesses that go on."_s);
+        warnings.append(u"The change was saved, but the server could not check for rules with too "
+                        u"few approvers or for timed access that is still active."_s);
     warnings.removeDuplicates();
     return response;
 }

@@ -43,29 +43,26 @@ Result<void> checkUnused(const api::Role &role, const storage::RoleUse &use)
 {
     if (role.isSystem)
         return failure(ErrorCode::WrongState,
-                       u"A system role cannot be deleted. Edit its permissions instead."_s);
+                       u"System roles cannot be deleted. Edit the role's permissions instead."_s);
     if (!use.workflow.isEmpty())
         return failure(
             ErrorCode::Conflict,
-            u"The workflow %1 needs approvers with this role. Change the workflow first."_s.arg(
+            u"The workflow %1 requires approval from this role. Change the workflow first."_s.arg(
                 core::quoted(use.workflow)));
     if (use.byOpenRequest)
-        return failure(
-            ErrorCode::Conflict,
-            u"An open request needs approvers with this role. Wait until it is decided."_s);
+        return failure(ErrorCode::Conflict, u"An open request requires approval from this role. "
+                                            u"Wait until the request is approved or rejected."_s);
     if (!use.emergencyWorkflow.isEmpty())
         return failure(
             ErrorCode::Conflict,
-            u"This is the emergency role of the workflow %1. Change the workflow first."_s.arg(
+            u"This is the emergency role for the workflow %1. Change the workflow first."_s.arg(
                 core::quoted(use.emergencyWorkflow)));
     if (use.isForEmergencies)
-        return failure(
-            ErrorCode::Conflict,
-            u"This is the emergency role of an open request. Wait until it is decided."_s);
+        return failure(ErrorCode::Conflict, u"This is the emergency role for an open request. Wait "
+                                            u"until the request is approved or rejected."_s);
     if (use.byOpenReview)
-        return failure(
-            ErrorCode::Conflict,
-            u"Approvers with this role must review an emergency. Close its review first."_s);
+        return failure(ErrorCode::Conflict, u"Approvers with this role still need to review an "
+                                            u"emergency approval. Complete that review first."_s);
     return {};
 }
 
@@ -156,10 +153,9 @@ Result<void> RoleAdmin::checkNoneLost(Transaction &tx, const QStringList &remove
     const QStringList lost = storage::roles::withoutRole(tx, removed);
     if (lost.isEmpty())
         return {};
-    return failure(
-        ErrorCode::LastAdmin,
-        u"No other role has %1, so nobody could grant it again. Add it to another role first."_s
-            .arg(lost.join(u", "_s)));
+    return failure(ErrorCode::LastAdmin,
+                   u"No other role includes %1, so no one would be able to grant it again. Add it "
+                   u"to another role first."_s.arg(lost.join(u", "_s)));
 }
 
 Result<void> RoleAdmin::setPermissions(Transaction &tx, const domain::Caller &actor,
@@ -172,10 +168,9 @@ Result<void> RoleAdmin::setPermissions(Transaction &tx, const domain::Caller &ac
         return failure(lasts);
     // All users with this role get the new permissions, and API tokens must not grant any.
     if (actor.tokenId && !added.isEmpty() && isGranted(tx, role.id))
-        return failure(
-            ErrorCode::Forbidden,
-            u"Users hold this role, so only a person who is logged in can add permissions to "
-            "it, not an API token."_s);
+        return failure(ErrorCode::Forbidden,
+                       u"API tokens cannot add permissions to a role that is assigned to users. "
+                       u"Log in with your own account to do this."_s);
     const QStringList removed = without(role.permissions, permissions);
     if (const auto held = checkTaking(tx, actor, role.id, removed); !held)
         return failure(held);

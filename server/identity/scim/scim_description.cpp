@@ -97,40 +97,40 @@ QJsonObject scimServiceConfig()
 QJsonArray scimResourceTypes()
 {
     return {resourceType(u"User"_s, userSchema, u"A person with an account."_s),
-            resourceType(u"Group"_s, groupSchema, u"A group that can give roles."_s)};
+            resourceType(u"Group"_s, groupSchema, u"A group that can be granted roles."_s)};
 }
 
 QJsonArray scimSchemas()
 {
     const QString complex = u"complex"_s;
-    const QJsonArray name = described({{.name = u"formatted"_s, .about = u"The whole name."_s},
+    const QJsonArray name = described({{.name = u"formatted"_s, .about = u"The full name."_s},
                                        {.name = u"givenName"_s, .about = u"The first name."_s},
                                        {.name = u"familyName"_s, .about = u"The last name."_s}});
     const QJsonArray email =
-        described({{.name = u"value"_s, .about = u"The address."_s},
+        described({{.name = u"value"_s, .about = u"The email address."_s},
                    {.name = u"type"_s, .about = u"Only “work” is stored."_s},
                    {.name = u"primary"_s, .about = u"Always true."_s, .type = u"boolean"_s}});
     const QJsonArray member =
-        described({{.name = u"value"_s, .about = u"The ID of a user."_s, .isExact = true}});
+        described({{.name = u"value"_s, .about = u"The user's ID."_s, .isExact = true}});
     const ScimAttribute externalId{.name = u"externalId"_s,
-                                   .about = u"The ID at the identity provider."_s,
+                                   .about = u"The ID in the identity provider."_s,
                                    .isUnique = true,
                                    .isExact = true};
     const QJsonArray user = described(
         {{.name = u"userName"_s,
-          .about = u"The name at the identity provider."_s,
+          .about = u"The username in the identity provider."_s,
           .isRequired = true,
           .isUnique = true},
          externalId,
          {.name = u"displayName"_s, .about = u"The name that other users see."_s},
          {.name = u"name"_s, .about = u"The parts of the name."_s, .type = complex, .parts = name},
          {.name = u"emails"_s,
-          .about = u"The work address. Without it, userName must be an address."_s,
+          .about = u"The work email address. If omitted, userName must be an email address."_s,
           .type = complex,
           .isList = true,
           .parts = email},
          {.name = u"active"_s,
-          .about = u"False disables the account at once."_s,
+          .about = u"Set to false to disable the account immediately."_s,
           .type = u"boolean"_s}});
     const QJsonArray group =
         described({{.name = u"displayName"_s,
@@ -139,12 +139,12 @@ QJsonArray scimSchemas()
                     .isUnique = true},
                    externalId,
                    {.name = u"members"_s,
-                    .about = u"Users in the group. Lists of groups leave them out."_s,
+                    .about = u"Users in the group. Omitted when listing groups."_s,
                     .type = complex,
                     .isList = true,
                     .parts = member}});
     return {schemaOf(userSchema, u"User"_s, u"A person with an account."_s, user),
-            schemaOf(groupSchema, u"Group"_s, u"A group that can give roles."_s, group)};
+            schemaOf(groupSchema, u"Group"_s, u"A group that can be granted roles."_s, group)};
 }
 
 } // namespace sb::handlers

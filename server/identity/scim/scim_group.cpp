@@ -23,9 +23,8 @@ Result<void> setGroupText(QString &member, const QString &name, const ScimOperat
     const QString text = operation.value.toString();
     if (operation.action == ScimAction::Remove || text.trimmed().isEmpty() ||
         text.size() > maxGroupNameLength || containsControlCharacter(text))
-        return failure(
-            ErrorCode::InvalidField,
-            u"%1 must have 1 to 500 characters, without control characters."_s.arg(name));
+        return failure(ErrorCode::InvalidField,
+                       u"%1 must be 1 to 500 characters, with no control characters."_s.arg(name));
     member = text;
     return {};
 }
@@ -41,7 +40,7 @@ Result<QStringList> idsIn(const QJsonValue &value)
         const auto id = core::uuidFromText(text);
         if (!id)
             return failure(ErrorCode::InvalidField,
-                           u"There is no user %1."_s.arg(core::quoted(text)));
+                           u"User %1 not found."_s.arg(core::quoted(text)));
         ids.append(core::toText(*id));
     }
     return ids;
@@ -52,7 +51,7 @@ Result<ScimMembers> membersOf(const ScimOperation &operation)
     const bool hasValue = !operation.value.isUndefined() && !operation.value.isNull();
     if (operation.path.where && operation.action != ScimAction::Remove)
         return failure(ErrorCode::InvalidField,
-                       u"Only an operation that removes members can select them."_s);
+                       u"A member filter can only be used in a remove operation."_s);
     if (operation.action == ScimAction::Remove && !operation.path.where && !hasValue)
         return ScimMembers{.action = ScimAction::Replace};
     auto ids =

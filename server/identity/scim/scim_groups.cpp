@@ -37,7 +37,8 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
 {
     const ScimGroup &after = change.group;
     if (storage::scim_groups::isTaken(tx, after))
-        return failure(ErrorCode::Conflict, u"Another group has this displayName or externalId."_s);
+        return failure(ErrorCode::Conflict,
+                       u"Another group already has this displayName or externalId."_s);
     const bool isNew = before.displayName.isEmpty();
     if (!isNew && recordOf(before) != recordOf(after))
         storage::scim_groups::forgetFormerNames(tx, after);
@@ -52,7 +53,7 @@ Result<std::vector<AuditEvent>> ScimGroups::settle(Transaction &tx, const ScimGr
         }
         if (const auto unknown = storage::scim_groups::findUnknown(tx, members.ids))
             return failure(ErrorCode::InvalidField,
-                           u"There is no user %1."_s.arg(core::quoted(*unknown)));
+                           u"User %1 not found."_s.arg(core::quoted(*unknown)));
         // Providers create a group empty, and add its members later.
         if (members.action == ScimAction::Replace && !isNew)
             removed += storage::scim_groups::removeOtherMembers(tx, after.id, members.ids);
@@ -178,7 +179,7 @@ ScimGroups::list(const std::optional<domain::ScimFilter> &filter,
     return m_unitOfWork.read([&](Transaction &tx) -> Result<storage::ScimList<ScimGroup>> {
         auto found = storage::scim_groups::list(tx, filter, slice);
         if (!found)
-            return failure(ErrorCode::InvalidQuery, u"Use id, displayName or externalId."_s,
+            return failure(ErrorCode::InvalidQuery, u"Filter by id, displayName or externalId."_s,
                            u"filter"_s);
         return std::move(*found);
     });

@@ -62,7 +62,7 @@ Result<ScimFilter> comparisonFrom(QStringView text)
                                        : Result<ScimPath>(malformedPath(text));
     if (!path)
         return failure(ErrorCode::InvalidQuery,
-                       u"The filter must have the form ATTRIBUTE eq \"VALUE\"."_s, u"filter"_s);
+                       u"The filter must be in the form ATTRIBUTE eq \"VALUE\"."_s, u"filter"_s);
     return ScimFilter{.attribute = path->part.isEmpty() ? path->attribute
                                                         : path->attribute + u'.' + path->part,
                       .value = valueIn(match.captured(2))};
@@ -150,11 +150,11 @@ Result<std::vector<ScimOperation>> scimOperationsFrom(const QJsonObject &body)
 {
     const QJsonValue operations = scimMember(body, u"Operations");
     if (!operations.isArray())
-        return failure(ErrorCode::InvalidField, u"The body needs a list “Operations”."_s);
+        return failure(ErrorCode::InvalidField, u"The body must contain an “Operations” list."_s);
     if (operations.toArray().size() > maxOperations)
         return failure(ErrorCode::InvalidField,
-                       u"The body has more than 1,000 operations. One operation can add or remove "
-                       "many members."_s);
+                       u"The body has more than 1,000 operations. You can add or remove multiple "
+                       u"members in a single operation."_s);
     std::vector<ScimOperation> all;
     for (const QJsonValue each : operations.toArray()) {
         const QJsonObject operation = each.toObject();
@@ -168,7 +168,7 @@ Result<std::vector<ScimOperation>> scimOperationsFrom(const QJsonObject &body)
         if (target.isEmpty()) {
             if (!value.isObject() || action == ScimAction::Remove)
                 return failure(ErrorCode::InvalidField,
-                               u"An operation without a path needs an object as value."_s);
+                               u"An operation without a path must have an object as its value."_s);
             appendMembers(all, *action, value.toObject());
             continue;
         }

@@ -30,7 +30,7 @@ AuditEvent scimTokenEvent(const QString &action, const ScimToken &token)
 
 core::Failure unknownScimToken()
 {
-    return failure(ErrorCode::Unauthenticated, u"This call needs a valid SCIM token."_s);
+    return failure(ErrorCode::Unauthenticated, u"This call requires a valid SCIM token."_s);
 }
 
 } // namespace

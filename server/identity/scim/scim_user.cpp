@@ -48,13 +48,13 @@ Result<void> setText(ScimUser &user, const TextAttribute &attribute, const ScimO
 {
     const bool isRemoved = operation.action == ScimAction::Remove;
     if (!isRemoved && !operation.value.isString())
-        return wrongValue(attribute.name, u"must be a text");
+        return wrongValue(attribute.name, u"must be a string");
     const QString text = isRemoved ? QString() : operation.value.toString().trimmed();
     if (text.isEmpty() && !attribute.mayBeEmpty)
         return wrongValue(attribute.name, u"must not be empty");
     if (text.size() > maxScimTextLength || containsControlCharacter(text))
         return wrongValue(attribute.name,
-                          u"must have at most 500 characters, without control characters");
+                          u"must be at most 500 characters, with no control characters");
     user.*attribute.member = text;
     return {};
 }
@@ -164,7 +164,7 @@ Result<QString> emailOf(const ScimUser &user)
             return email;
     }
     return failure(ErrorCode::InvalidField,
-                   u"The user needs an e-mail address, in emails or as userName."_s);
+                   u"The user must have an email address, either in emails or as userName."_s);
 }
 
 } // namespace sb::domain

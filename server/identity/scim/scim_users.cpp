@@ -20,7 +20,7 @@ namespace {
 
 core::Failure userExists(const QString &attribute)
 {
-    return failure(ErrorCode::Conflict, u"Another user has this %1."_s.arg(attribute));
+    return failure(ErrorCode::Conflict, u"Another user already has this %1."_s.arg(attribute));
 }
 
 /// Attributes for the audit trail.
@@ -122,13 +122,13 @@ Result<void> ScimUsers::checkChange(Transaction &tx, const ProvisionedUser &befo
     // Entra ID finds users by their userName, which somebody else can get after a person has left.
     if (owner && !owner->isEmpty() && *owner != after.externalId)
         return failure(ErrorCode::Forbidden,
-                       u"The account of this user belongs to a person with another externalId. "
-                       "Delete this user, and create a new one."_s);
+                       u"This user's account is linked to a different externalId. Delete the user "
+                       u"and create a new one."_s);
     // Otherwise the next person to log in could get what an administrator has granted to another.
     if (!owner && storage::user_roles::hasGrantByHand(tx, before.userId))
         return failure(ErrorCode::Forbidden,
-                       u"The externalId of this user cannot change before the first login, because "
-                       "an administrator has granted roles to the user."_s);
+                       u"This user's externalId cannot be changed before their first login, "
+                       u"because an administrator has granted them roles."_s);
     return {};
 }
 
@@ -141,7 +141,8 @@ Result<void> ScimUsers::checkAddress(Transaction &tx, const QUuid &accountId,
     if (!user.active || email.isEmpty() ||
         storage::users::find(tx, accountId).value().user.email == email)
         return {};
-    return failure(ErrorCode::Conflict, u"Another account has the address %1."_s.arg(email));
+    return failure(ErrorCode::Conflict,
+                   u"Another account already uses the email address %1."_s.arg(email));
 }
 
 Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUser &before,
@@ -151,7 +152,7 @@ Result<ScimUsers::Events> ScimUsers::settle(Transaction &tx, const ProvisionedUs
     if (m_accounts.isForEmergencies(user))
         return failure(
             ErrorCode::Forbidden,
-            u"This is an account for emergencies (SB_PASSWORD_LOGIN_USERS). SCIM cannot change it."_s);
+            u"This is an emergency account (SB_PASSWORD_LOGIN_USERS). SCIM cannot change it."_s);
     ProvisionedUser stored = before;
     stored.scim = after;
     storage::scim_users::save(tx, stored);
@@ -276,7 +277,8 @@ Result<storage::ScimList<ScimUser>> ScimUsers::list(const std::optional<domain::
         auto found = storage::scim_users::list(tx, filter, slice);
         if (!found)
             return failure(ErrorCode::InvalidQuery,
-                           u"Use id, userName, externalId, displayName or emails."_s, u"filter"_s);
+                           u"Filter by id, userName, externalId, displayName or emails."_s,
+                           u"filter"_s);
         return std::move(*found);
     });
 }

@@ -33,27 +33,26 @@ constexpr int maxTokens = 20;
 core::Failure alreadyEnabled()
 {
     return failure(ErrorCode::WrongState,
-                   u"You have a second factor. To replace it, disable it first."_s);
+                   u"You already have a second factor. To replace it, disable it first."_s);
 }
 
 core::Failure notBegun()
 {
     return failure(ErrorCode::WrongState,
-                   u"There is nothing to confirm. Begin again with your password."_s);
+                   u"There is nothing to confirm. Start again by entering your password."_s);
 }
 
 core::Failure notTheFirstCode()
 {
-    return failure(
-        ErrorCode::InvalidValue,
-        u"This is not the current code of the app. Check that your phone shows the right "
-        "time."_s,
-        u"/code"_s);
+    return failure(ErrorCode::InvalidValue,
+                   u"This code does not match your authenticator app. Check that the time on your "
+                   u"phone is correct."_s,
+                   u"/code"_s);
 }
 
 core::Failure notEnabled()
 {
-    return failure(ErrorCode::WrongState, u"You have no second factor."_s);
+    return failure(ErrorCode::WrongState, u"You have not set up a second factor."_s);
 }
 
 /// Each key has its own count of attempts to confirm it.
@@ -106,8 +105,9 @@ Result<NewSecondFactor> SecondFactorAdmin::begin(const domain::CallContext &call
             const auto now = storage::users::findForUpdate(tx, owner->id);
             if (!now || !owner->confirm(tx, *now) ||
                 !storage::second_factors::insertSecret(tx, stored))
-                return failure(ErrorCode::WrongState,
-                               u"Your account has just changed. Begin again."_s);
+                return failure(
+                    ErrorCode::WrongState,
+                    u"Your account was changed while you were doing this. Start again."_s);
             return Audited<bool>(true, AuditEvent{.action = u"second_factor.begin"_s,
                                                   .resource = call.actor.actor()});
         });
@@ -136,10 +136,10 @@ Result<std::int64_t> SecondFactorAdmin::stepOfFirstCode(const domain::CallContex
     if (!counted)
         return failure(counted);
     if (counted->lockedSeconds)
-        return failure(
-            core::Error{.code = ErrorCode::LockedOut,
-                        .message = u"Too many wrong codes. Begin again with your password."_s,
-                        .retryAfterSeconds = *counted->lockedSeconds});
+        return failure(core::Error{
+            .code = ErrorCode::LockedOut,
+            .message = u"Too many incorrect codes. Start again by entering your password."_s,
+            .retryAfterSeconds = *counted->lockedSeconds});
     const auto step = m_parts.codes.stepOf(sealed, typed->text);
     if (!step) {
         takeBackAttempt(m_parts.unitOfWork, call,
@@ -238,7 +238,7 @@ Result<void> SecondFactorAdmin::reset(const domain::CallContext &call, const QUu
     // A stolen session must not remove its own second factor without a code.
     if (userId == call.actor.id)
         return failure(ErrorCode::Forbidden,
-                       u"Disable your own second factor with your password and a code."_s);
+                       u"To disable your own second factor, use your password and a code."_s);
     const auto done =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
             // The lock keeps the user from gaining permissions between this check and the change.

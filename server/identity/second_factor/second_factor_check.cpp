@@ -13,8 +13,8 @@ using storage::Transaction;
 
 core::Error wrongCode()
 {
-    const QString message =
-        u"This code is wrong, or it was already used. Enter the next code of your app."_s;
+    const QString message = u"This code is incorrect or has already been used. Enter the next code "
+                            u"from your authenticator app."_s;
     return {.code = core::ErrorCode::InvalidCredentials,
             .message = message,
             .details = {{u"/code"_s, message}}};
@@ -26,8 +26,9 @@ core::Error SecondFactorCheck::missingCode(const QUuid &userId) const
     // Programs that know no second factor show this text.
     core::Error error{
         .code = core::ErrorCode::SecondFactorRequired,
-        .message = u"This account has a second factor. Enter a code of your authenticator app, or "
-                   "a recovery code. If this program does not ask for one, update it."_s};
+        .message =
+            u"This account requires a second factor. Enter a code from your authenticator app, or "
+            u"a recovery code. If you are not prompted for a code, update your client."_s};
     error.details.push_back({pointer, error.message});
     if (m_securityKeyPage.isEmpty())
         return error;

@@ -51,17 +51,17 @@ async function logIn() {
     client_data: toBase64(response.clientDataJSON),
     authenticator_data: toBase64(response.authenticatorData),
     signature: toBase64(response.signature)});
-  text.textContent = 'Enter this code within 5 minutes, only in the program in which you log in:';
+  text.textContent = 'Enter this code within 5 minutes, and only in the app you are logging in to:';
   code.textContent = answer.code;
   code.hidden = false;
 }
 
 if (ticket) {
   title.textContent = 'Add a security key';
-  text.textContent = 'Your security key will then work in place of the authenticator app of ' + decodeURIComponent(owner) + '.';
+  text.textContent = 'Your security key will work in place of the authenticator app for ' + decodeURIComponent(owner) + '.';
 }
 if (!window.PublicKeyCredential) {
-  text.textContent = 'This browser cannot use security keys here. They need an address that starts with https.';
+  text.textContent = 'This browser cannot use security keys on this page. They require an https URL.';
 } else {
   button.hidden = false;
 }
@@ -72,7 +72,7 @@ button.addEventListener('click', async () => {
     button.hidden = true;
   } catch (error) {
     text.textContent = error instanceof DOMException
-      ? 'The security key did not answer, or it does not belong to this server. Try again.' : error.message;
+      ? 'The security key did not respond or is not registered with this server. Try again.' : error.message;
     button.disabled = false;
   }
 });
@@ -83,11 +83,11 @@ button.addEventListener('click', async () => {
 http::Response securityKeyPage(const QByteArray &challenge)
 {
     const QString html =
-        u"<h1>Log in with a security key</h1><p>If a program asks you for a code, your security "
-        "key gives you one here. Whoever has the code and your password can act as you, so enter "
-        "it only where you started the login yourself.</p>"
-        "<button data-challenge=\"%1\" hidden>Use the security key</button><code hidden></code>"
-        "<noscript>This page needs JavaScript.</noscript>"_s.arg(QString::fromLatin1(challenge));
+        u"<h1>Log in with a security key</h1><p>If an app asks you for a code, you can get one "
+        u"here with your security key. Anyone who has the code and your password can act as you, "
+        u"so only enter it for a login that you started yourself.</p><button data-challenge=\"%1\" "
+        u"hidden>Use security key</button><code hidden></code><noscript>This page requires "
+        u"JavaScript.</noscript>"_s.arg(QString::fromLatin1(challenge));
     return pageOf(u"Security key"_s, html, QByteArray(keyScript));
 }
 

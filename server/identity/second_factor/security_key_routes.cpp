@@ -45,7 +45,7 @@ void addSecurityKeyRoutes(Routes &routes, const services::SecurityKeys &keys)
                [&](const Request &) {
                    if (!keys.isOn())
                        return loginPage(
-                           {.title = u"This server has no security keys"_s,
+                           {.title = u"Security keys are not available on this server"_s,
                             .text = u"An administrator must set SB_PUBLIC_URL first."_s});
                    return securityKeyPage(keys.challenge());
                });

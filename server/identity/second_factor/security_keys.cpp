@@ -34,22 +34,22 @@ constexpr int keyCodeSeconds = 300;
 
 core::Failure spentAddress()
 {
-    return failure(ErrorCode::WrongState,
-                   u"This address has expired or was already used. Start again in the program that "
-                   "showed it."_s);
+    return failure(
+        ErrorCode::WrongState,
+        u"This link has expired or was already used. Go back to the app and start again."_s);
 }
 
 core::Failure noSecondFactor()
 {
-    return failure(ErrorCode::WrongState,
-                   u"Enable your second factor first. A security key is an addition to the app."_s);
+    return failure(ErrorCode::WrongState, u"Enable your second factor first. A security key can "
+                                          u"only be added alongside an authenticator app."_s);
 }
 
 core::Failure unknownSignature()
 {
     return failure(ErrorCode::InvalidCredentials,
-                   u"No account has this security key, or the page has expired. Reload the page "
-                   "and try again."_s);
+                   u"This security key is not registered to any account, or the page has expired. "
+                   u"Reload the page and try again."_s);
 }
 
 } // namespace
@@ -98,9 +98,8 @@ Result<SecretBytes> SecurityKeys::begin(const domain::CallContext &call,
                                         const SecretBytes &password, const SecretBytes &code) const
 {
     if (!isOn())
-        return failure(ErrorCode::WrongState,
-                       u"This server has no security keys. An administrator must set "
-                       "SB_PUBLIC_URL."_s);
+        return failure(ErrorCode::WrongState, u"Security keys are not available on this server. An "
+                                              u"administrator must set SB_PUBLIC_URL."_s);
     const auto factor =
         m_parts.unitOfWork.readOnce([&](Transaction &tx) -> Result<api::SecondFactor> {
             return storage::second_factors::find(tx, call.actor.id);
@@ -144,7 +143,7 @@ Result<void> SecurityKeys::add(const domain::CallContext &call, const QByteArray
     const auto key = crypto::newSecurityKeyFrom(authenticatorData, m_host);
     if (!key)
         return failure(ErrorCode::InvalidValue,
-                       u"This server cannot use this security key. It needs ES256 or RS256."_s,
+                       u"This security key is not supported. The server requires ES256 or RS256."_s,
                        u"/authenticator_data"_s);
     const auto added =
         m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {

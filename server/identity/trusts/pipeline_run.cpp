@@ -70,8 +70,8 @@ QString pipelineText(const QJsonObject &run)
         const QString value = run.value(member).toString();
         return value.isEmpty() ? QString() : QString(words + core::quoted(value));
     };
-    const QString origin = run.contains("repository"_L1) ? part(u" of "_s, "repository"_L1)
-                                                         : part(u" as "_s, "subject"_L1);
+    const QString origin = run.contains("repository"_L1) ? part(u" in "_s, "repository"_L1)
+                                                         : part(u" running as "_s, "subject"_L1);
     const QString workflow = shortWorkflowOf(run);
     return u"Requested by a pipeline"_s + origin + part(u" on "_s, "ref"_L1) +
            (workflow.isEmpty() ? QString() : QString(u", workflow "_s + core::quoted(workflow))) +

@@ -43,7 +43,7 @@ Result<api::User> accountWithRoomForTrust(Transaction &tx, const QUuid &userId)
     if (!owner)
         return notFound(u"user");
     if (!owner->user.isService())
-        return failure(ErrorCode::WrongState, u"Only a service account can have a trust."_s);
+        return failure(ErrorCode::WrongState, u"Only service accounts can have trusts."_s);
     if (storage::trusts::listOf(tx, userId, {.limit = domain::maxTrustsOfAccount - 1}).next)
         return failure(ErrorCode::WrongState,
                        u"An account can have at most %1 trusts. Delete one first."_s.arg(
@@ -61,8 +61,8 @@ Result<api::Trust> TrustAdmin::add(const domain::CallContext &call, const QUuid 
         return trust;
     if (!trust->keys.isEmpty() && !crypto::hasUsableKey(trust->keys))
         return failure(ErrorCode::InvalidValue,
-                       u"must have a complete key for RS256, PS256, ES256 or EdDSA. If the key has "
-                       "a “use”, that must be “sig”"_s,
+                       u"must contain a complete key for RS256, PS256, ES256 or EdDSA. If the key "
+                       u"has a “use”, it must be “sig”"_s,
                        u"/keys"_s);
     trust->id = QUuid::createUuid();
     trust->userId = userId;
@@ -80,13 +80,13 @@ Result<api::Trust> TrustAdmin::add(const domain::CallContext &call, const QUuid 
             return failure(permissions);
         if (!m_hasPublicUrl)
             return failure(ErrorCode::WrongState,
-                           u"Set SB_PUBLIC_URL on the server first. It is the audience that the "
-                           "tokens of pipelines must have."_s);
+                           u"Set SB_PUBLIC_URL on the server first. Pipeline tokens must use it as "
+                           u"their audience."_s);
         trust->permissions = domain::permissionsOfTrust(*permissions);
         const auto made = storage::trusts::insert(tx, *trust);
         if (!made)
             return failure(ErrorCode::Conflict,
-                           u"The account already has a trust %1. Choose another name."_s.arg(
+                           u"The account already has a trust named %1. Choose another name."_s.arg(
                                core::quoted(trust->name)));
         return Audited<api::Trust>(*made, trustEvent(u"trust.create"_s, *made));
     });

@@ -46,9 +46,10 @@ std::optional<TrustedAccount> findTrustedAccount(Transaction &tx, const QString 
 
 core::Failure trustLoginFailed()
 {
-    return failure(ErrorCode::InvalidCredentials,
-                   u"Login failed. No trust of this account accepts the token. An administrator "
-                   "finds the cause with: sbctl audit --action auth.trust_login -o json"_s);
+    return failure(
+        ErrorCode::InvalidCredentials,
+        u"Login failed. The token does not match any of this account's trusts. An administrator "
+        u"can find out why with: sbctl audit --action auth.trust_login -o json"_s);
 }
 
 } // namespace
@@ -77,8 +78,8 @@ struct TrustLogin::Verdict
         if (similar == trusts.end())
             return;
         refusal.value().reason +=
-            u" The trust %1 has the issuer %2. Add it again with exactly the token's issuer."_s.arg(
-                core::quoted(similar->name), core::quoted(similar->issuer));
+            u" The trust %1 uses the issuer %2. Recreate it with an issuer that matches the token "
+            u"exactly."_s.arg(core::quoted(similar->name), core::quoted(similar->issuer));
         if (trust.id.isNull())
             trust = *similar;
     }
@@ -95,7 +96,7 @@ Result<OpenedSession> TrustLogin::logIn(const domain::CallContext &call, const Q
             .read([&](Transaction &tx) -> Result<Found> { return findTrustedAccount(tx, email); })
             .value();
     if (!account)
-        return refuse(call, {}, Verdict::refused(u"No account has this e-mail address."_s));
+        return refuse(call, {}, Verdict::refused(u"No account has this email address."_s));
     // No transaction is open meanwhile, because an issuer may be slow.
     const Verdict verdict = account->user.enabled ? judge(account->trusts, token)
                                                   : Verdict::refused(u"The account is disabled."_s);
@@ -173,7 +174,7 @@ Result<OpenedSession> TrustLogin::open(const domain::CallContext &call, const ap
             return Audited<core::Timestamp>(*end, std::move(event));
         });
     if (!expiresAt)
-        return refuse(call, user.id, Verdict::refused(u"The trust has just been deleted."_s));
+        return refuse(call, user.id, Verdict::refused(u"The trust was just deleted."_s));
     return OpenedSession{.token = std::move(secret), .expiresAt = *expiresAt, .user = user};
 }
 
@@ -194,7 +195,7 @@ core::Failure TrustLogin::refuse(const domain::CallContext &call,
     if (!verdict.isIssuerAway)
         return trustLoginFailed();
     return failure(core::Error{.code = ErrorCode::Unavailable,
-                               .message = u"The token cannot be checked now. Try again."_s,
+                               .message = u"The token cannot be verified right now. Try again."_s,
                                .retryAfterSeconds = 1});
 }
 

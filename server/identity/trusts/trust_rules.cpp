@@ -38,7 +38,7 @@ Result<void> checkTrustIssuer(const api::Trust &trust)
     const QString pointer = u"/issuer"_s;
     if (!isClaimText(trust.issuer) || trust.issuer != trust.issuer.trimmed())
         return failure(ErrorCode::InvalidValue,
-                       u"must be the claim “iss” of the tokens, with at most 500 characters"_s,
+                       u"must match the tokens' “iss” claim and be at most 500 characters"_s,
                        pointer);
     // The server never calls such an issuer, so its name need not be an address.
     if (!trust.keys.isEmpty())
@@ -50,8 +50,8 @@ Result<void> checkTrustIssuer(const api::Trust &trust)
     if (!url.isValid() || !isSafe || url.host().isEmpty() || !url.userInfo().isEmpty() ||
         url.hasQuery() || url.hasFragment())
         return failure(ErrorCode::InvalidValue,
-                       u"must be an https URL, such as https://gitlab.com, unless the trust has "
-                       "the issuer's keys"_s,
+                       u"must be an https URL, such as https://gitlab.com, unless the trust "
+                       u"includes the issuer's keys"_s,
                        pointer);
     return {};
 }
@@ -59,22 +59,22 @@ Result<void> checkTrustIssuer(const api::Trust &trust)
 Result<void> checkTrustClaim(const QString &name, const QJsonArray &values)
 {
     if (!isClaimText(name))
-        return failure(ErrorCode::InvalidValue, u"has a name that is empty or no plain text"_s,
-                       u"/claims"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"contains a name that is empty or not plain text"_s, u"/claims"_s);
     const auto refuse = [&](const QString &why) {
         return failure(ErrorCode::InvalidValue, why, core::jsonPointer(u"/claims"_s, name));
     };
     if (name == "aud"_L1 || name == "iss"_L1)
-        return refuse(u"cannot be chosen. The audience is always SB_PUBLIC_URL, and the issuer is "
-                      "that of the trust"_s);
+        return refuse(u"cannot be set. The audience is always SB_PUBLIC_URL, and the issuer comes "
+                      u"from the trust"_s);
     if (values.isEmpty() || values.size() > maxClaimValues)
-        return refuse(u"must be a list of 1 to %1 texts"_s.arg(maxClaimValues));
+        return refuse(u"must be a list of 1 to %1 strings"_s.arg(maxClaimValues));
     for (const QJsonValue &each : values) {
         const QString value = each.toString();
         if (!isClaimText(value))
-            return refuse(u"must have texts of 1 to %1 characters"_s.arg(maxClaimLength));
+            return refuse(u"must contain strings of 1 to %1 characters"_s.arg(maxClaimLength));
         if (value.chopped(1).contains(u'*'))
-            return refuse(u"can have * only at the end of a value"_s);
+            return refuse(u"can only have * at the end of a value"_s);
     }
     return {};
 }
@@ -95,8 +95,8 @@ Result<void> checkTrustClaims(const QJsonObject &claims)
     if (namesWorkload)
         return {};
     return failure(ErrorCode::InvalidValue,
-                   u"Anybody can get a token from a public issuer. Name your pipeline with the "
-                   "claim %1, without *."_s.arg(core::alternatives(ofWorkloads)),
+                   u"Anyone can get a token from a public issuer. Use the %1 claim to identify "
+                   u"your pipeline, without wildcards (*)."_s.arg(core::alternatives(ofWorkloads)),
                    u"/claims"_s);
 }
 
@@ -114,7 +114,7 @@ Result<void> checkTrustKeys(const QJsonObject &set)
     const bool hasNul = QJsonDocument(set).toJson().contains("\\u0000");
     if (keys.isEmpty() || hasNul || !std::all_of(keys.begin(), keys.end(), isPublic))
         return failure(ErrorCode::InvalidValue,
-                       u"must be a key set with public keys only, of the types RSA, EC or OKP"_s,
+                       u"must be a key set containing only RSA, EC or OKP public keys"_s,
                        u"/keys"_s);
     return {};
 }
@@ -124,7 +124,7 @@ Result<void> checkTrustPermissions(const QStringList &permissions)
     const QString pointer = u"/permissions"_s;
     if (permissionsOfTrust(permissions) != permissions)
         return failure(ErrorCode::InvalidValue,
-                       u"cannot have agent.mint, because an agent would outlast the trust"_s,
+                       u"cannot include agent.mint, because an agent would outlive the trust"_s,
                        pointer);
     return checkPermissionList(permissions, pointer);
 }
@@ -161,7 +161,7 @@ TrustRefusal differingClaim(const QString &name, const QStringList &had, const Q
     };
     const QString found = had.isEmpty() ? u"missing"_s : core::enumeration(quotedAll(had));
     return {.claim = name,
-            .reason = u"The token's claim %1 is %2. It must be %3."_s.arg(
+            .reason = u"The token's %1 claim is %2, but must be %3."_s.arg(
                 core::quoted(name), found, core::alternatives(quotedAll(allowed))),
             .passed = 1};
 }
@@ -184,8 +184,8 @@ std::optional<TrustRefusal> refusalOfEvent(const api::Trust &trust, const QJsonO
     if (!trust.refusesOutsiders || isNamed || !isEventOfOutsiders(event))
         return std::nullopt;
     return TrustRefusal{.claim = api::eventClaim,
-                        .reason = u"The event %1 has started this run, and outsiders can cause it. "
-                                  "To accept it, add a trust with the claim %2=%3."_s.arg(
+                        .reason = u"This run was started by the %1 event, which outsiders can "
+                                  u"trigger. To allow it, add a trust with the claim %2=%3."_s.arg(
                                       core::quoted(event), api::eventClaim, event),
                         .passed = 1};
 }

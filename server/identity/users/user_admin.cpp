@@ -39,10 +39,10 @@ core::Failure noSuchUser()
 
 api::AccessResult resultOfDisabling(Transaction &tx, const QUuid &userId)
 {
-    api::AccessResult result{.text = u"The account keeps its grants, but cannot use them."_s};
+    api::AccessResult result{.text = u"The account will keep its grants but cannot use them."_s};
     for (const QString &name : storage::scim_tokens::namesBy(tx, userResource(userId)))
         result.warnings.append(
-            u"The SCIM token %1, which this user has created, still works. Replace it."_s.arg(
+            u"The SCIM token %1 was created by this user and is still valid. Replace it."_s.arg(
                 core::quoted(name)));
     return result;
 }
@@ -141,9 +141,9 @@ Result<api::AccessResponse> UserAdmin::setEnabled(const domain::CallContext &cal
             return noSuchUser();
         // The person could not log in with the provider, but would count as an approver.
         if (enabled && isShutOut(tx, storage::scim_users::findByAccount(tx, id)))
-            return failure(
-                ErrorCode::WrongState,
-                u"The identity provider has deactivated this user. Activate the user there first. If you no longer use SCIM, revoke its tokens."_s);
+            return failure(ErrorCode::WrongState,
+                           u"This user was deactivated by the identity provider. Reactivate them "
+                           u"there first. If you no longer use SCIM, revoke the SCIM tokens."_s);
         const auto response = [&] {
             return api::AccessResponse{.access = enabled ? AccessResults(tx, call).ofUser(id)
                                                          : resultOfDisabling(tx, id)};
@@ -183,12 +183,12 @@ Result<void> UserAdmin::setPassword(const domain::CallContext &call, const QUuid
         return failure(user);
     if (user->kind == UserKind::Service)
         return failure(ErrorCode::WrongState,
-                       u"A service account has no password. Create an API token for it."_s);
+                       u"Service accounts do not have passwords. Create an API token instead."_s);
     // A stolen session must not allow a password change without the current password.
     if (id == call.actor.id)
         return failure(
             ErrorCode::Forbidden,
-            u"Change your own password with the current one, at /api/v1/auth/password."_s);
+            u"To change your own password, use /api/v1/auth/password with your current password."_s);
     if (const auto fit = domain::checkPassword(password, user->email, u"/password"_s); !fit)
         return failure(fit);
     const QString hash = crypto::hashPassword(password);

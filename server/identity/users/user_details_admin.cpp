@@ -82,8 +82,8 @@ Result<void> UserDetailsAdmin::checkNewAddress(Transaction &tx, const domain::Ca
         return may;
     if (m_accounts.isForEmergencies(before) && !m_accounts.isForEmergencies({.email = email}))
         return failure(ErrorCode::WrongState,
-                       u"SB_PASSWORD_LOGIN_USERS names this account by its address. Add the new "
-                       "address there first, and restart the server."_s,
+                       u"This account's email address is listed in SB_PASSWORD_LOGIN_USERS. Add "
+                       u"the new address there and restart the server first."_s,
                        u"/email"_s);
     return {};
 }
@@ -107,9 +107,8 @@ Result<MaybeAudited<bool>> UserDetailsAdmin::changeIn(Transaction &tx,
     if (*after == before)
         return MaybeAudited<bool>{};
     if (followsProvider(tx, before))
-        return failure(ErrorCode::WrongState,
-                       u"The name and the address of this user follow the identity provider. "
-                       "Change them there."_s);
+        return failure(ErrorCode::WrongState, u"This user's name and email address come from the "
+                                              u"identity provider. Change them there."_s);
     if (after->email != before.email) {
         if (const auto may = checkNewAddress(tx, call, *actor, before, after->email); !may)
             return failure(may);
@@ -148,9 +147,9 @@ Result<void> UserDetailsAdmin::checkErasable(Transaction &tx, const api::User &u
             u"This is an emergency account. Remove it from SB_PASSWORD_LOGIN_USERS and restart the server first."_s);
     const auto provisioned = storage::scim_users::findByAccount(tx, user.id);
     if (provisioned && provisioned->scim.active && storage::scim_tokens::hasAny(tx))
-        return failure(
-            ErrorCode::WrongState,
-            u"This user is still active at the identity provider, which would restore the name. Deactivate or delete the user there first."_s);
+        return failure(ErrorCode::WrongState,
+                       u"This user is still active in the identity provider, which would restore "
+                       u"their name. Deactivate or delete the user there first."_s);
     return {};
 }
 

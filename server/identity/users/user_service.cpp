@@ -29,8 +29,8 @@ Result<api::User> UserService::add(const domain::CallContext &call, const NewUse
     }
     const bool isPerson = user.kind == api::UserKind::Person;
     if (!isPerson && !wanted.password.isEmpty())
-        return failure(ErrorCode::InvalidValue,
-                       u"must be left out: a service account has no password"_s, u"/password"_s);
+        return failure(ErrorCode::InvalidValue, u"must be omitted for service accounts"_s,
+                       u"/password"_s);
     if (isPerson) {
         if (const auto fit = domain::checkPassword(wanted.password, *email, u"/password"_s); !fit)
             return failure(fit);
@@ -51,7 +51,7 @@ Result<api::User> UserService::add(const domain::CallContext &call, const NewUse
             const auto role = storage::user_roles::findRole(tx, wanted.role);
             if (!role)
                 return failure(ErrorCode::InvalidValue,
-                               u"There is no role %1."_s.arg(core::quoted(wanted.role)),
+                               u"The role %1 does not exist."_s.arg(core::quoted(wanted.role)),
                                u"/role"_s);
             const api::UserRole grant{.id = QUuid::createUuid(),
                                       .userId = user.id,

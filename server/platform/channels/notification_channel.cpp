@@ -32,17 +32,17 @@ constexpr EnumNames<ChannelKind, 4> channelKindNames{{{ChannelKind::Webhook, u"w
 QString validateUrl(const QString &text)
 {
     if (text.toUtf8().size() > maxUrlBytes)
-        return u"must have at most %1 bytes"_s.arg(maxUrlBytes);
+        return u"must be at most %1 bytes"_s.arg(maxUrlBytes);
     const QUrl url(text, QUrl::StrictMode);
     const bool isPlain = !text.contains(u' ') && !containsControlCharacter(text);
     if (!isPlain || !url.isValid() || url.host().isEmpty() || url.scheme() != "https"_L1)
         return u"must be an https URL such as https://example.org/hook"_s;
     if (!url.userInfo().isEmpty())
-        return u"must not contain a user or a password"_s;
+        return u"must not contain a username or password"_s;
     if (url.hasFragment())
         return u"must not have a fragment (#…)"_s;
     if (text.endsWith(redactedPath))
-        return u"is a redacted URL; enter the whole URL again"_s;
+        return u"is a redacted URL; enter the full URL again"_s;
     return {};
 }
 
@@ -75,11 +75,10 @@ core::Result<NotificationChannel> notificationChannelFrom(const QString &text,
         if (!email)
             return core::failure(email);
         if (!mailboxOf(*email))
-            return core::failure(
-                core::ErrorCode::InvalidValue,
-                u"must have a host after the @, and before it only printable ASCII characters "
-                "other than < > , ; \" and \\"_s,
-                pointer);
+            return core::failure(core::ErrorCode::InvalidValue,
+                                 u"must have a host after the @, and only printable ASCII "
+                                 u"characters before it, excluding < > , ; \" and \\"_s,
+                                 pointer);
         return NotificationChannel{.kind = *kind, .address = *email};
     }
     if (const QString fault = validateUrl(address); !fault.isEmpty())
@@ -125,7 +124,7 @@ QStringList validateChannels(const QStringList &texts, const ChannelCapabilities
         if (!channel)
             continue;
         const auto add = [&](const QString &setting) {
-            faults.append(u"%1 receives no notifications: the server needs the setting %2."_s.arg(
+            faults.append(u"%1 will not receive notifications until %2 is set on the server."_s.arg(
                 redactedText(*channel), setting));
         };
         if (channel->kind == ChannelKind::Webhook && !means.hasWebhookSecret)
@@ -138,8 +137,8 @@ QStringList validateChannels(const QStringList &texts, const ChannelCapabilities
 
 QString resumedText(const QString &channel)
 {
-    return u"%1 received no notifications since it answered 410 or 404 (gone). It receives them "
-           "again from now on."_s.arg(redactedText(channel));
+    return u"Notifications to %1 were paused after it returned 410 or 404 (gone). They will now "
+           u"resume."_s.arg(redactedText(channel));
 }
 
 QString textOf(const NotificationChannel &channel)

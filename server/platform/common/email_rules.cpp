@@ -52,7 +52,7 @@ core::Result<QString> checkExistingEmail(QStringView text, const QString &pointe
     QString email = normalisedEmail(text);
     if (!isPlausible(email))
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"must be an e-mail address such as ada@example.org"_s, pointer);
+                             u"must be an email address such as ada@example.org"_s, pointer);
     if (const QString fault = validateVisible(email); !fault.isEmpty())
         return core::failure(core::ErrorCode::InvalidValue, fault, pointer);
     return email;
@@ -60,11 +60,11 @@ core::Result<QString> checkExistingEmail(QStringView text, const QString &pointe
 
 core::Failure addressTaken(const QString &email)
 {
-    return core::failure(core::ErrorCode::Conflict,
-                         u"A user with the e-mail address %1 already exists. If that account "
-                         "belongs to somebody who has left, first give it another address: sbctl "
-                         "user update"_s.arg(email),
-                         u"/email"_s);
+    return core::failure(
+        core::ErrorCode::Conflict,
+        u"A user with the email address %1 already exists. If that account belongs to someone who "
+        u"has left, change its email address first: sbctl user update"_s.arg(email),
+        u"/email"_s);
 }
 
 std::optional<QString> mailboxOf(const QString &email)

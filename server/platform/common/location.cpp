@@ -26,9 +26,9 @@ QString validateSegments(const QStringList &segments)
 {
     for (const QString &segment : segments) {
         if (segment.isEmpty())
-            return u"must not begin or end with a slash or contain two in a row"_s;
+            return u"must not begin or end with a slash, or contain consecutive slashes"_s;
         if (segment == u"."_s || segment == u".."_s)
-            return u"must not have “.” or “..” between its slashes"_s;
+            return u"must not contain “.” or “..” as a path segment"_s;
     }
     return {};
 }
@@ -38,7 +38,7 @@ QString validateCharacters(const QString &path, qsizetype maxBytes)
     if (path.isEmpty())
         return u"must not be empty"_s;
     if (path.toUtf8().size() > maxBytes)
-        return u"must have at most %1 bytes"_s.arg(maxBytes);
+        return u"must be at most %1 bytes"_s.arg(maxBytes);
     if (containsControlCharacter(path))
         return u"must not contain control characters"_s;
     return {};
@@ -81,7 +81,7 @@ QString validateTexts(const QJsonValue &value)
     const bool isGood = value.isObject() && !texts.contains(QString()) &&
                         std::all_of(texts.begin(), texts.end(),
                                     [](const QJsonValue &text) { return text.isString(); });
-    return isGood ? QString() : u"must be an object with strings only"_s;
+    return isGood ? QString() : u"must be an object with string values"_s;
 }
 
 QString validateUnknownOption(const QString &providerType, const QString &key)
@@ -89,18 +89,20 @@ QString validateUnknownOption(const QString &providerType, const QString &key)
     QStringList names;
     for (const api::ProviderOption &option : api::providerOptions(providerType))
         names.append(option.name.toString());
-    return names.isEmpty() ? u"The provider type %1 has no options."_s.arg(providerType)
+    return names.isEmpty() ? u"Store type %1 has no options."_s.arg(providerType)
                            : core::unknownWord(u"option", key, names);
 }
 
 QString validateOption(const QString &providerType, const QString &key, const QJsonValue &value)
 {
     if (key == api::wholeValueOption && api::isValueKey(providerType, api::valueKey))
-        return u"In this store, the key “value” is the whole secret. It needs no option."_s;
+        return u"In this store, the key “value” already refers to the whole secret, so no option "
+               u"is needed."_s;
     if (key == api::wholeValueOption && providerType != api::typeWithWholeValues)
-        return u"In this store, one value cannot be the whole secret. Name the keys to change."_s;
+        return u"This store does not support secrets that consist of a single value. Specify the "
+               u"keys to change."_s;
     if (key == api::wholeValueOption)
-        return value.toBool() ? QString() : u"must be true, or be left out"_s;
+        return value.toBool() ? QString() : u"must be true or omitted"_s;
     const api::ProviderOption *option = api::findProviderOption(providerType, key);
     if (!option)
         return validateUnknownOption(providerType, key);
@@ -136,11 +138,11 @@ QString validateRefPrefix(const QString &prefix, const QString &providerType)
     if (api::factsOf(providerType).leadingSlash == api::LeadingSlash::Required)
         return u"must not contain “//”, or “.” or “..” between slashes"_s;
     const QString rule =
-        u"must not begin with a slash, or have “//”, or have “.” or “..” between its slashes"_s;
+        u"must not begin with a slash, contain “//”, or have “.” or “..” as a path segment"_s;
     const QString plain = api::readTypedPath({.path = prefix}).plain;
     return plain.isEmpty() || !validateSegments(plain.split(u'/', Qt::SkipEmptyParts)).isEmpty()
                ? rule
-               : u"%1. Write %2"_s.arg(rule, core::quoted(plain));
+               : u"%1. Use %2"_s.arg(rule, core::quoted(plain));
 }
 
 QString validateMountPath(const QString &mount)
@@ -158,7 +160,7 @@ QString validateMountPath(const QString &mount)
     const auto part = std::find_if(below.begin(), below.end(),
                                    [&](const QString &segment) { return parts.contains(segment); });
     return part == below.end() ? QString()
-                               : u"must be only the mount, without “/%1” after it"_s.arg(*part);
+                               : u"must be just the mount, without the trailing “/%1”"_s.arg(*part);
 }
 
 QString validateClusterName(const QString &cluster)
@@ -166,7 +168,7 @@ QString validateClusterName(const QString &cluster)
     if (cluster.trimmed().isEmpty())
         return u"must not be blank"_s;
     if (cluster.toUtf8().size() > maxClusterBytes)
-        return u"must have at most %1 bytes"_s.arg(maxClusterBytes);
+        return u"must be at most %1 bytes"_s.arg(maxClusterBytes);
     if (containsControlCharacter(cluster))
         return u"must not contain control characters"_s;
     return {};

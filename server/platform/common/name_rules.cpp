@@ -45,7 +45,7 @@ core::Result<QString> checkName(QStringView name, const QString &pointer)
         return core::failure(core::ErrorCode::InvalidValue, u"must contain visible characters"_s,
                              pointer);
     if (characterCount(trimmed) > maxNameCharacters)
-        return core::failure(core::ErrorCode::InvalidValue, u"must have at most 200 characters"_s,
+        return core::failure(core::ErrorCode::InvalidValue, u"must be at most 200 characters"_s,
                              pointer);
     if (containsControlCharacter(trimmed))
         return core::failure(core::ErrorCode::InvalidValue,
@@ -65,7 +65,7 @@ core::Result<QString> checkDescription(QStringView text, const QString &pointer)
 {
     const QStringView trimmed = text.trimmed();
     if (characterCount(trimmed) > maxDescriptionCharacters)
-        return core::failure(core::ErrorCode::InvalidValue, u"must have at most 1,000 characters"_s,
+        return core::failure(core::ErrorCode::InvalidValue, u"must be at most 1,000 characters"_s,
                              pointer);
     const bool isPlain = std::none_of(trimmed.begin(), trimmed.end(), [](QChar unit) {
         return isControlCharacter(unit) && unit != u'\n' && unit != u'\t';

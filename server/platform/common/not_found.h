@@ -17,7 +17,8 @@ namespace sb::services {
 {
     return core::failure(
         core::ErrorCode::NotFound,
-        QStringLiteral("There is no %1 with this ID, or you may not see it.").arg(what));
+        QStringLiteral("There is no %1 with this ID, or you do not have permission to view it.")
+            .arg(what));
 }
 
 } // namespace sb::services

@@ -37,24 +37,23 @@ core::Result<void> checkMayTakeOverNow(const Caller &taker, const AccountPower &
         return core::failure(
             core::ErrorCode::Escalation,
             (account.followsGroups
-                 ? u"Groups of the identity provider can give this user any role, so you must hold "
-                   "every permission without a scope. You do not hold: %1."_s
-                 : u"You could then act as this user, who has permissions that you do not hold "
-                   "without a scope: %1."_s)
+                 ? u"Identity provider groups can give this user any role, so you need every "
+                   u"permission without a scope. You are missing: %1."_s
+                 : u"This would let you act as this user. To do that, you need all of their "
+                   u"permissions, without a scope. You are missing: %1."_s)
                 .arg(missing.join(u", "_s)));
     if (taker.holdsGlobally(model::permissions::userRoleEdit))
         return {};
     if (permissions.contains(model::permissions::secretApprove))
-        return core::failure(
-            core::ErrorCode::Escalation,
-            u"You could then log in as a user who can approve requests. That needs the permission "
-            "user_role.edit, granted without a scope."_s);
+        return core::failure(core::ErrorCode::Escalation,
+                             u"This would let you log in as a user who can approve requests. That "
+                             u"requires the permission user_role.edit, granted without a scope."_s);
     if (permissions.contains(model::permissions::secretRequest) &&
         taker.holdsSomewhere(model::permissions::secretApprove))
         return core::failure(
             core::ErrorCode::Escalation,
-            u"You could then request secrets as this user and approve the requests yourself. That "
-            "needs the permission user_role.edit, granted without a scope."_s);
+            u"This would let you request secrets as this user and approve the requests yourself. "
+            u"That requires the permission user_role.edit, granted without a scope."_s);
     return {};
 }
 
@@ -106,8 +105,8 @@ core::Result<void> checkNoEscalation(const Caller &granter, const QStringList &p
     const QStringList missing = lackedBy(granter, permissions);
     if (!missing.isEmpty())
         return core::failure(core::ErrorCode::Escalation,
-                             u"To grant a permission, you must hold it without a scope. You do not "
-                             "hold: %1."_s.arg(missing.join(u", "_s)));
+                             u"To grant a permission, you must have it yourself, without a scope. "
+                             u"You are missing: %1."_s.arg(missing.join(u", "_s)));
     return {};
 }
 
@@ -122,11 +121,10 @@ core::Result<void> checkLasts(const Caller &user, const QStringList &permissions
     ending.removeIf([&](const QString &permission) { return !user.holdsGlobally(permission); });
     if (ending.isEmpty())
         return {};
-    return core::failure(
-        core::ErrorCode::Escalation,
-        u"This would last longer than your own grant of %1. Ask an administrator whose grant has "
-        "no end. You can grant roles that end no later than yours."_s.arg(
-            ending.size() > 3 ? u"these permissions"_s : ending.join(u", "_s)));
+    return core::failure(core::ErrorCode::Escalation,
+                         u"You cannot grant a role for longer than your own grant of %1 lasts. Ask "
+                         u"an administrator whose grant has no end date."_s.arg(
+                             ending.size() > 3 ? u"these permissions"_s : ending.join(u", "_s)));
 }
 
 core::Result<void> checkHoldsAll(const Caller &user)
@@ -160,10 +158,10 @@ core::Result<void> checkMayWeaken(const Caller &taker, const QStringList &permis
     return core::failure(
         core::ErrorCode::Escalation,
         missing.isEmpty()
-            ? u"Users have this role. To take secret.request or secret.approve from them, you need "
-              "the permission user_role.edit, granted without a scope."_s
-            : u"Users have this role. To take a permission from them, you must hold it without a "
-              "scope. You do not hold: %1."_s.arg(missing.join(u", "_s)));
+            ? u"This role is assigned to users. To remove secret.request or secret.approve from "
+              u"it, you need the permission user_role.edit, granted without a scope."_s
+            : u"This role is assigned to users. To remove a permission from it, you must have that "
+              u"permission without a scope. You are missing: %1."_s.arg(missing.join(u", "_s)));
 }
 
 } // namespace sb::domain

@@ -15,13 +15,12 @@ void lint(const api::NamePrefix &prefix, std::vector<api::LintFinding> &findings
 {
     if (const QString dead = api::validateNamePrefix(prefix); !dead.isEmpty()) {
         findings.push_back({.code = api::LintCode::NeverMatches,
-                            .detail = u"The prefix matches no secret. "_s + dead});
+                            .detail = u"The prefix does not match any secrets. "_s + dead});
     } else if (api::lacksSlash(prefix)) {
-        const QString advice =
-            u"The prefix %1 also matches longer names, such as %2. End it with a slash to match "
-            "only what is below it. %3"_s.arg(core::quoted(prefix.text),
-                                              core::quoted(prefix.text + u"-old"_s),
-                                              api::slashCaveat(prefix));
+        const QString advice = u"The prefix %1 also matches longer names, such as %2. Add a "
+                               u"trailing slash to match only the folder's contents. %3"_s.arg(
+                                   core::quoted(prefix.text), core::quoted(prefix.text + u"-old"_s),
+                                   api::slashCaveat(prefix));
         findings.push_back({.code = api::LintCode::PrefixWithoutSlash, .detail = advice.trimmed()});
     }
 }
@@ -45,10 +44,10 @@ std::vector<api::LintFinding> lintGrant(const Grant &grant)
         !scope.contains(environmentTypeKey) && !scope.contains(refPrefixKey))
         findings.push_back(
             {.code = api::LintCode::LaxByEnvironment,
-             .detail =
-                 u"A grant of %1 names a project, but no prefix. Requesters can name that project "
-                 "for any secret outside all environments, also for those of other teams. Add "
-                 "secret_ref_prefix to the scope."_s.arg(core::quoted(grant.roleName))});
+             .detail = u"A grant of %1 specifies a project but no prefix. Requesters can specify "
+                       u"that project for any secret that is not in an environment, including "
+                       u"other teams' secrets. Add secret_ref_prefix to the scope."_s.arg(
+                           core::quoted(grant.roleName))});
     return findings;
 }
 

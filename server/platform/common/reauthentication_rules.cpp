@@ -25,8 +25,9 @@ core::Result<void> checkFreshLogin(const CallContext &call, std::int64_t seconds
         return {};
     const QString message =
         call.actor.sessionId
-            ? u"This needs a recent login. Prove your identity again, or log in again."_s
-            : u"This needs a person with a recent login, not an API token."_s;
+            ? u"This action requires a recent login. Verify your identity or log in again."_s
+            : u"This action requires a recent interactive login and cannot be performed with an "
+              u"API token."_s;
     return core::failure(core::Error{.code = core::ErrorCode::FreshLoginRequired,
                                      .message = message,
                                      .maxAgeSeconds = static_cast<int>(seconds)});

@@ -11,10 +11,9 @@ core::Result<void> checkRevision(const RevisionMatch &match, qint64 revision)
     if (!match.wanted ||
         std::find(match.wanted->begin(), match.wanted->end(), revision) != match.wanted->end())
         return {};
-    return core::failure(
-        core::ErrorCode::PreconditionFailed,
-        u"This object has changed since you read it. Read it again, then repeat your change. Its "
-        "ETag is now \"%1\"."_s.arg(revision));
+    return core::failure(core::ErrorCode::PreconditionFailed,
+                         u"This object has changed since you fetched it. Fetch it again and "
+                         u"reapply your change. Its ETag is now \"%1\"."_s.arg(revision));
 }
 
 } // namespace sb::domain

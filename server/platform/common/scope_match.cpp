@@ -130,7 +130,7 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
         else if (value.isEmpty())
             fault = u"must not be empty"_s;
         else if (key == environmentTypeKey && !api::fromName<api::EnvironmentType>(value))
-            fault = api::unknownName<api::EnvironmentType>(u"type of environment", value);
+            fault = api::unknownName<api::EnvironmentType>(u"environment type", value);
         else if (key == refPrefixKey)
             fault = api::validateLeadingSlash(api::namePrefixOf(scope));
         else if (key == u"project_id"_s) {

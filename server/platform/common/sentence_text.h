@@ -29,7 +29,7 @@ inline QString leastAgeSentence(core::Timestamp changedAt, core::Timestamp now)
 {
     constexpr std::int64_t daySeconds = 24LL * 3600;
     const std::int64_t days = (now.seconds() - changedAt.seconds()) / daySeconds;
-    return days < 1 ? QStringLiteral("The value may be older.")
+    return days < 1 ? QStringLiteral("The value's exact age is unknown.")
                     : QStringLiteral("The value is at least %1 old.")
                           .arg(countText(days, QStringLiteral("day")));
 }

@@ -59,9 +59,10 @@ qsizetype readableCertificates(const QByteArray &pem)
 core::Result<void> checkCaCertificates(const QByteArray &pem)
 {
     if (pem.size() > largestPem)
-        return failure(ErrorCode::InvalidValue, u"must have at most 64 KiB"_s);
+        return failure(ErrorCode::InvalidValue, u"must be at most 64 KiB"_s);
     if (pem.contains("PRIVATE KEY-----"))
-        return failure(ErrorCode::InvalidValue, u"has a private key; send only certificates"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"contains a private key; send only certificates"_s);
     const qsizetype blocks = pem.count(blockBegin);
     if (blocks == 0 || readableCertificates(pem) != blocks)
         return failure(ErrorCode::InvalidValue, u"must be X.509 certificates in PEM format"_s);

@@ -26,7 +26,7 @@ core::Failure invalid(const QString &why)
 {
     return failure(
         core::Error{.code = core::ErrorCode::Unauthenticated,
-                    .message = u"The login or API token is unknown, has expired or was revoked."_s,
+                    .message = u"Your login or API token is invalid, has expired or was revoked."_s,
                     .internal = why});
 }
 
@@ -48,7 +48,7 @@ core::Result<JwtClaims> claimsFrom(QByteArrayView payload)
 {
     const auto document = codec::JsonDocument::parseObject(payload);
     if (!document)
-        return invalid(u"the payload is no JSON object"_s);
+        return invalid(u"the payload is not a JSON object"_s);
     codec::ObjectReader reader(document->root(), codec::Strictness::Lenient);
     const QString iss = reader.requiredText(u"iss");
     JwtClaims claims{.subject = reader.requiredUuid(u"sub"),
@@ -58,7 +58,7 @@ core::Result<JwtClaims> claimsFrom(QByteArrayView payload)
                      .name = reader.text(u"name").value_or(QString()),
                      .sessionId = reader.uuid(u"jti")};
     if (!reader.finish() || iss != issuer)
-        return invalid(u"a claim is missing or foreign"_s);
+        return invalid(u"a claim is missing or unexpected"_s);
     return claims;
 }
 
@@ -71,7 +71,7 @@ core::Result<core::SecretBytes> jwtSecretFrom(const core::SecretBytes &configure
         return std::move(*decoded);
     if (configured.size() < minSecretLength)
         return failure(core::ErrorCode::InvalidValue,
-                       u"must have at least %1 bytes, as text or in base64"_s.arg(minSecretLength));
+                       u"must be at least %1 bytes, as text or base64"_s.arg(minSecretLength));
     return configured.clone();
 }
 
@@ -101,7 +101,7 @@ core::Result<JwtClaims> Jwt::verify(QByteArrayView token, core::Timestamp now) c
         return invalid(u"too long"_s);
     const QByteArrayView prefix(header);
     if (!token.startsWith(prefix) || token.size() <= prefix.size() || token[prefix.size()] != '.')
-        return invalid(u"foreign header"_s);
+        return invalid(u"unexpected header"_s);
     const qsizetype lastDot = token.lastIndexOf('.');
     if (lastDot <= prefix.size())
         return invalid(u"not three parts"_s);
@@ -111,7 +111,7 @@ core::Result<JwtClaims> Jwt::verify(QByteArrayView token, core::Timestamp now) c
         equalInConstantTime(signatureOf(m_secret, signedPart), signature) ||
         (m_previous && equalInConstantTime(signatureOf(*m_previous, signedPart), signature));
     if (!isOurs)
-        return invalid(u"foreign signature"_s);
+        return invalid(u"invalid signature"_s);
 
     // The claims are no secret, so they need no locked memory, which costs two system calls.
     const QByteArray encoded = signedPart.sliced(prefix.size() + 1).toByteArray();
@@ -119,7 +119,7 @@ core::Result<JwtClaims> Jwt::verify(QByteArrayView token, core::Timestamp now) c
         encoded, QByteArray::Base64UrlEncoding | QByteArray::AbortOnBase64DecodingErrors);
     // RFC 7515, section 2: the encoding has no padding.
     if (!payload || encoded.contains('='))
-        return invalid(u"the payload is no base64url"_s);
+        return invalid(u"the payload is not valid base64url"_s);
     auto claims = claimsFrom(*payload);
     if (!claims)
         return claims;

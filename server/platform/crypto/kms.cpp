@@ -15,7 +15,7 @@ core::Result<void> tryKms(Kms &kms)
         return failure(opened);
     if (!opened->equals(made->plaintext))
         return failure(core::ErrorCode::Unavailable,
-                       u"The key service decrypts a data key to another key."_s);
+                       u"The key service returned the wrong key when decrypting a data key."_s);
     return {};
 }
 

@@ -19,8 +19,7 @@ core::Result<std::unique_ptr<LocalKms>> LocalKms::make(core::SecretBytes masterK
                                                        RandomSource &random)
 {
     if (masterKey.size() != aesGcmKeyBytes)
-        return core::failure(core::ErrorCode::InvalidValue,
-                             u"The master key must have 32 bytes."_s);
+        return core::failure(core::ErrorCode::InvalidValue, u"The master key must be 32 bytes."_s);
     return std::unique_ptr<LocalKms>(new LocalKms(std::move(masterKey), random));
 }
 
@@ -49,7 +48,7 @@ core::Result<core::SecretBytes> LocalKms::decryptDataKey(const QByteArray &wrapp
 {
     if (keyId != m_keyId || wrapped.size() != wrappedBytes)
         return core::failure(core::ErrorCode::InvalidValue,
-                             u"This data key belongs to another master key."_s);
+                             u"This data key was encrypted with a different master key."_s);
     const QByteArrayView view(wrapped);
     return aesGcmOpen(std::as_const(m_masterKey).span(), view.first(aesGcmNonceBytes), {},
                       view.sliced(aesGcmNonceBytes));

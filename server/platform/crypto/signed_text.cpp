@@ -171,15 +171,15 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
     const SignatureAlgorithm *algorithm = algorithmOf(*head);
     if (!algorithm)
         return signatureFault(
-            u"The token is signed with the algorithm %1. Set RS256, PS256, ES256 or EdDSA at the "
-            "provider."_s.arg(core::quoted(head->value("alg"_L1).toString())));
+            u"The token is signed with %1. Configure the provider to use RS256, PS256, ES256 or "
+            u"EdDSA."_s.arg(core::quoted(head->value("alg"_L1).toString())));
     // RFC 7515, section 4.1.11: extensions that must be understood. None are.
     if (head->contains("crit"_L1))
-        return signatureFault(u"The token has a critical header that is unknown."_s);
+        return signatureFault(u"The token has an unknown critical header."_s);
     const auto candidates = candidatesIn(keys, *head, *algorithm);
     if (candidates.empty())
         return signatureFault(
-            u"The provider's key set has no key %1 for %2."_s.arg(
+            u"The provider's key set does not contain the key %1 for %2."_s.arg(
                 core::quoted(head->value("kid"_L1).toString()), QString(algorithm->name)),
             ErrorCode::NotFound);
     const bool isEd = algorithm->name == "EdDSA"_L1;
@@ -188,7 +188,7 @@ Result<QJsonObject> verifySigned(QByteArrayView text, const QByteArray &keys)
                  : hasGoodJoseSignature(text, key))
             return content;
     }
-    return signatureFault(u"The token's signature is wrong."_s);
+    return signatureFault(u"The token's signature is invalid."_s);
 }
 
 bool hasUsableKey(const QJsonObject &keys)

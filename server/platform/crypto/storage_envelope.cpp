@@ -57,11 +57,11 @@ QByteArray associatedDataOf(const TotpSecretBinding &binding)
 
 core::Failure unopenable(const QString &what)
 {
-    return core::failure(
-        core::Error{.code = core::ErrorCode::Unavailable,
-                    .message = u"The stored value cannot be decrypted now. Try again later."_s,
-                    .internal = what,
-                    .retryAfterSeconds = 30});
+    return core::failure(core::Error{
+        .code = core::ErrorCode::Unavailable,
+        .message = u"The stored value cannot be decrypted right now. Try again later."_s,
+        .internal = what,
+        .retryAfterSeconds = 30});
 }
 
 core::Result<StoredEnvelope> seal(Kms &kms, const QByteArray &associatedData,
@@ -76,7 +76,7 @@ core::Result<StoredEnvelope> seal(Kms &kms, const QByteArray &associatedData,
     if (!ciphertext)
         return core::failure(
             core::Error{.code = core::ErrorCode::Internal,
-                        .message = u"The value cannot be stored."_s,
+                        .message = u"Could not store the value."_s,
                         .internal = u"the KMS created a data key of the wrong size"_s});
     envelope.ciphertext = std::move(*ciphertext);
     return envelope;
@@ -98,7 +98,7 @@ core::Result<core::SecretBytes> open(Kms &kms, const QByteArray &associatedData,
         return unopenable(u"the data key belongs to another KMS"_s);
     auto value = aesGcmOpen(key->span(), envelope.nonce, associatedData, envelope.ciphertext);
     if (!value && !tryKms(kms))
-        return unopenable(u"the KMS decrypts data keys to other keys"_s);
+        return unopenable(u"the KMS returns the wrong keys when decrypting data keys"_s);
     if (!value)
         return tampered(u"the ciphertext or its associated data has changed"_s);
     return value;

@@ -208,7 +208,7 @@ void Connection::open()
             const QString fault = m_database.lastError().databaseText();
             throw StorageError(
                 QString(),
-                connectErrorOf(m_options.url, fault.isEmpty() ? u"no reason is told"_s : fault));
+                connectErrorOf(m_options.url, fault.isEmpty() ? u"no reason given"_s : fault));
         }
         PQsetNoticeReceiver(handle(), logNotice, nullptr);
         requireStandardStrings(handle());
@@ -239,7 +239,7 @@ StorageError Connection::errorOf(const QSqlError &error)
         return {state, text + u". "_s + sharedSessionFault};
     if (!text.isEmpty())
         return {state, text};
-    return {state, line.isEmpty() ? u"the connection is lost"_s : line};
+    return {state, line.isEmpty() ? u"the connection was lost"_s : line};
 }
 
 void Connection::run(const QString &statements)

@@ -18,9 +18,9 @@ struct pg_conn;
 
 namespace sb::storage {
 
-inline const QString sharedSessionFault = QStringLiteral(
-    "A connection pooler shares sessions between its clients, as PgBouncer does in transaction "
-    "mode. Use pool_mode = session, or connect to PostgreSQL directly.");
+inline const QString sharedSessionFault =
+    QStringLiteral("A connection pooler is sharing sessions between clients, as PgBouncer does in "
+                   "transaction mode. Use pool_mode = session, or connect to PostgreSQL directly.");
 
 class Connection
 {

@@ -37,8 +37,8 @@ const std::vector<std::pair<QByteArrayView, QString>> defaultTimeouts{
 };
 
 const QString encodingAdvice =
-    QStringLiteral("In a URL, user and password must be percent-encoded: %40 for @, %2F for /, %3A "
-                   "for :, %25 for %.");
+    QStringLiteral("In a URL, the username and password must be percent-encoded: %40 for @, %2F "
+                   "for /, %3A for :, %25 for %.");
 
 bool isUrl(const QString &url)
 {
@@ -72,7 +72,7 @@ QString validateConninfo(const QString &url)
         const QByteArrayView keyword(option->keyword);
         const bool isApart = keyword == "dbname" || keyword == "user" || keyword == "password";
         if (option->val && !isApart && QByteArrayView(option->val).contains(';'))
-            return u"must not have a semicolon in its %1."_s.arg(
+            return u"must not contain a semicolon in its %1."_s.arg(
                 QLatin1StringView(option->keyword));
     }
     return {};
@@ -96,7 +96,7 @@ bool mayShowPassword(const QString &url)
 QString connectErrorOf(const QString &url, const QString &libpqMessage)
 {
     if (mayShowPassword(url))
-        return u"cannot connect. The password seems to have an unescaped @ or /. "_s +
+        return u"cannot connect. The password seems to contain an unescaped @ or /. "_s +
                encodingAdvice;
     // libpq puts each sentence on a line of its own, some without a full stop.
     QStringList lines;

@@ -57,11 +57,12 @@ QString validateTable(Transaction &tx)
 
     const Row row = tx.queryRow(findColumns).value();
     if (!row.flag("ours"_L1))
-        return u"The database “%1” belongs to another program, because its table schema_migrations "
-               "is not from this server. Use another database."_s.arg(row.text("database"_L1));
+        return u"The database “%1” belongs to another application: its schema_migrations table was "
+               u"not created by this server. Use a different database."_s.arg(
+                   row.text("database"_L1));
     if (!row.flag("readable"_L1))
-        return u"The role “%1” has no access to the server's tables. Run this as their owner: "
-               "sb-server migrate --app-role %1"_s.arg(row.text("role"_L1));
+        return u"The role “%1” cannot access the server's tables. Run this as the table owner: "
+               u"sb-server migrate --app-role %1"_s.arg(row.text("role"_L1));
     return {};
 }
 
@@ -160,29 +161,26 @@ SchemaState Migrator::stateIn(Transaction &tx) const
             if (number > known && !row.flag("all_must_know"_L1))
                 break;
             if (number < 1 || number > known)
-                return foreign(
-                    u"The database has the migration %1 of a newer version. Install that version."_s
-                        .arg(name));
+                return foreign(u"The database contains migration %1 from a newer version. Install "
+                               u"that version."_s.arg(name));
             if (number != state.applied + 1)
                 return foreign(
-                    u"The migration %1 is missing in the database, but %2 was applied. Restore a "
-                    "backup."_s.arg(m_migrations[static_cast<std::size_t>(state.applied)].name,
-                                    name));
+                    u"Migration %1 is missing from the database, but %2 was applied. Restore a "
+                    u"backup."_s.arg(m_migrations[static_cast<std::size_t>(state.applied)].name,
+                                     name));
             if (row.text("sha256"_L1) !=
                 checksumOf(m_migrations[static_cast<std::size_t>(number) - 1]))
-                return foreign(
-                    u"The migration %1 of the database has other content than in this version. "
-                    "Install the version that applied it."_s.arg(name));
+                return foreign(u"Migration %1 in the database differs from the one in this "
+                               u"version. Install the version that applied it."_s.arg(name));
             ++state.applied;
         }
     }
     if (const QString encoding = encodingOf(tx); state.applied == 0 && encoding != u"UTF8"_s)
-        return foreign(
-            u"The database has the encoding %1. Create it with: ENCODING 'UTF8' TEMPLATE "
-            "template0"_s.arg(encoding));
+        return foreign(u"The database uses the %1 encoding. Create it with: ENCODING 'UTF8' "
+                       u"TEMPLATE template0"_s.arg(encoding));
     if (state.applied == known && isMoved(tx)) {
-        state.fault = u"The database was moved from another PostgreSQL, so exports would miss "
-                      "audit events. Run: sb-server migrate"_s;
+        state.fault = u"The database was moved from another PostgreSQL instance, so exports would "
+                      u"miss audit events. Run: sb-server migrate"_s;
         return state;
     }
     if (state.applied == known) {
@@ -306,7 +304,7 @@ void Migrator::grant(const QString &role, const QByteArray &grants) const
     beginMigrating(m_database.connection());
     const auto row = tx.queryRow(quoteRole, {role});
     if (!row)
-        throw StorageError(u"42704"_s, u"There is no role %1."_s.arg(role));
+        throw StorageError(u"42704"_s, u"The role %1 does not exist."_s.arg(role));
     QByteArray statements = grants;
     statements.replace(":app_role", row->text("quoted"_L1).toUtf8());
     m_database.connection().run(QString::fromUtf8(statements));

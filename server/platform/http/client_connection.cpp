@@ -251,7 +251,8 @@ std::optional<Response> ClientConnection::prepare()
             return page;
         return problem(
             {.code = ErrorCode::NotFound,
-             .message = u"There is no such path. /api/v1/openapi.json lists all paths."_s},
+             .message =
+                 u"There is no such path. See /api/v1/openapi.json for the available paths."_s},
             request);
     }
     if (!match.route) {
@@ -309,8 +310,8 @@ void ClientConnection::inspectBody(qint64 fresh)
                      : std::min(fresh, *head.contentLength - m_call.bodyReceived);
     m_call.bodyReceived += own;
     if (own < 0)
-        refuse(
-            {.code = ErrorCode::BadRequest, .message = u"The body is not valid chunked coding."_s});
+        refuse({.code = ErrorCode::BadRequest,
+                .message = u"The body's chunked encoding is not valid."_s});
     else if (head.chunked && m_call.bodyReceived > chunkedSize(maxOfBody()))
         refuse(tooLarge(maxOfBody()));
     // The start of another request. See `inspectInput`.
@@ -466,7 +467,7 @@ void ClientConnection::checkDeadlines(Clock::time_point now)
         isLate = age > (m_call.headSize == 0 && m_hasBegun ? m_server.idleTimeout() : limits.head);
     } else if (m_state == State::AwaitingRoom && age > limits.bodyRoom) {
         refuse({.code = ErrorCode::Unavailable,
-                .message = u"The server is receiving too many large bodies. Try again."_s,
+                .message = u"The server is receiving too many large requests. Try again."_s,
                 .retryAfterSeconds = 1});
     } else if (m_state == State::Body) {
         isLate = isTooSlow(m_call.bodyReceived, age, limits);

@@ -106,11 +106,12 @@ void ClientConnection::respond(Response response)
     const bool readsChunks =
         !m_call.head.isOldVersion || (m_server.m_options.tls && hasProxyHeader());
     if (response.stream && !response.stream.isEndless && m_server.m_options.tls && !readsChunks) {
-        response = problem({.code = core::ErrorCode::BadRequest,
-                            .message = u"An export needs HTTP/1.1, because with HTTP/1.0 a broken "
-                                       "one can look complete. If nginx is in front of the server, "
-                                       "add “proxy_http_version 1.1;” to its configuration."_s},
-                           request);
+        response =
+            problem({.code = core::ErrorCode::BadRequest,
+                     .message = u"Exports require HTTP/1.1, because a truncated export can look "
+                                u"complete over HTTP/1.0. If the server is behind nginx, add "
+                                u"“proxy_http_version 1.1;” to the nginx configuration."_s},
+                    request);
         m_keepAlive = false;
     }
     const bool isStream = static_cast<bool>(response.stream);

@@ -24,7 +24,7 @@ constexpr int maxReady = 256;
 int checked(int result, const char *call)
 {
     if (result < 0)
-        qFatal("%s has failed: %s", call, qPrintable(qt_error_string(errno)));
+        qFatal("%s failed: %s", call, qPrintable(qt_error_string(errno)));
     return result;
 }
 

@@ -92,7 +92,8 @@ namespace {
 QString publicMessage(const core::Error &error, int status)
 {
     if (status == 500)
-        return u"The server failed. Its log has the cause under this correlation ID."_s;
+        return u"The server encountered an error. Search its log for this correlation ID to find "
+               u"the cause."_s;
     if (status == 503 && error.message.isEmpty())
         return u"The server is temporarily unavailable. Try again later."_s;
     const QString message = core::textOf(error);
@@ -180,16 +181,17 @@ std::optional<Response> refusalOfFormat(const Request &request)
     };
     const QByteArray coding = request.header("content-encoding").value_or(QByteArray()).toLower();
     if (!coding.isEmpty() && coding != "identity")
-        return refusal(u"The body has the encoding %1. Send it without Content-Encoding."_s.arg(
-                           QString::fromLatin1(coding.left(60))),
-                       "Accept-Encoding", "identity");
+        return refusal(
+            u"The content encoding %1 is not supported. Send the body without Content-Encoding."_s
+                .arg(QString::fromLatin1(coding.left(60))),
+            "Accept-Encoding", "identity");
     const QByteArray header = request.header("content-type").value_or(QByteArray());
     const QByteArray type = header.split(';').constFirst().trimmed().toLower();
     if (type.isEmpty() || type.endsWith("/json") || type.endsWith("+json"))
         return std::nullopt;
-    return refusal(
-        u"The body is %1. Send application/json."_s.arg(QString::fromLatin1(type.left(60))),
-        "Accept", "application/json");
+    return refusal(u"The content type %1 is not supported. Use application/json."_s.arg(
+                       QString::fromLatin1(type.left(60))),
+                   "Accept", "application/json");
 }
 
 } // namespace

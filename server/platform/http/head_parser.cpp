@@ -67,24 +67,24 @@ Result<void> readFramingField(Head &head, const QByteArray &name, const QByteArr
     if (name == "host") {
         static const QRegularExpression host(uR"(\A[!#$%&'*+.^_`|~0-9A-Za-z:[\]()=,;-]+\z)"_s);
         if (!host.match(QString::fromLatin1(value)).hasMatch())
-            return malformed(u"The header Host is not valid."_s);
+            return malformed(u"The Host header is not valid."_s);
     } else if (name == "content-length") {
         const bool isNumber =
             !value.isEmpty() && value.size() <= maxLengthDigits &&
             std::all_of(value.begin(), value.end(), [](char c) { return c >= '0' && c <= '9'; });
         if (!isNumber || head.contentLength)
-            return malformed(u"The header Content-Length is not valid."_s);
+            return malformed(u"The Content-Length header is not valid."_s);
         head.contentLength = value.toLongLong();
     } else if (name == "transfer-encoding") {
         if (head.chunked || value.toLower() != "chunked")
             return failure(ErrorCode::NotImplemented,
-                           u"The server supports only the transfer coding chunked."_s);
+                           u"The server only supports chunked transfer encoding."_s);
         head.chunked = true;
     } else if (name == "connection") {
         head.keepAlive = head.keepAlive && !listsToken(value, "close");
     } else if (name == "expect") {
         if (value.toLower() != "100-continue")
-            return malformed(u"The header Expect must be 100-continue."_s);
+            return malformed(u"The Expect header must be 100-continue."_s);
         head.expectsContinue = true;
     } else if (name == "upgrade" && listsToken(value, "websocket")) {
         // Qt's server would close the connection without a response.
@@ -105,11 +105,11 @@ Result<void> readFraming(Head &head)
     }
     // RFC 9112, section 3.2: an HTTP/1.0 client, such as a health probe, may omit Host.
     if (hosts != 1 && !(isHttp10 && hosts == 0))
-        return malformed(u"The request must have exactly one header Host."_s);
+        return malformed(u"The request must have exactly one Host header."_s);
     // RFC 9112, section 6.1: an HTTP/1.0 sender may not support chunks, so its framing is not
     // trusted.
     if (head.chunked && isHttp10)
-        return malformed(u"HTTP/1.0 does not have Transfer-Encoding."_s);
+        return malformed(u"HTTP/1.0 does not support Transfer-Encoding."_s);
     if (head.chunked && head.contentLength)
         return malformed(u"The request must not have both Content-Length and Transfer-Encoding."_s);
     if (!head.chunked && !head.contentLength)

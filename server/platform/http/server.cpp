@@ -109,7 +109,7 @@ void Server::startHandshake(QSslSocket *socket, ClientConnection *connection)
     socket->startServerEncryption();
     // OpenSSL rejected the handshake before it began. The client only sees the connection close.
     if (socket->error() != QAbstractSocket::UnknownSocketError) {
-        qCCritical(tlsLog, "no handshake: %s", qPrintable(socket->errorString()));
+        qCCritical(tlsLog, "cannot start the handshake: %s", qPrintable(socket->errorString()));
         connection->giveUp();
     }
 }

@@ -71,8 +71,8 @@ void SessionCookie::set(Response &response, const Request &request, std::string_
 
 QString ownPageRule()
 {
-    return u"Only the pages of this server can use a login in a cookie. They send the header "
-           "“X-Secret-Broker: 1”."_s;
+    return u"Cookie authentication is only available to this server's own pages, which send the "
+           u"“X-Secret-Broker: 1” header."_s;
 }
 
 } // namespace sb::http

@@ -55,30 +55,27 @@ struct Metrics::Series
     prometheus::Family<prometheus::Histogram> &durations =
         BuildHistogram()
             .Name("sb_http_request_duration_seconds")
-            .Help("Time from the first byte of the head to the response.")
+            .Help("Time from the first byte of the request to the response.")
             .Register(registry);
-    prometheus::Family<prometheus::Counter> &sweeps = BuildCounter()
-                                                          .Name("sb_sweeper_runs_total")
-                                                          .Help("Runs of the sweepers.")
-                                                          .Register(registry);
+    prometheus::Family<prometheus::Counter> &sweeps =
+        BuildCounter().Name("sb_sweeper_runs_total").Help("Sweeper runs.").Register(registry);
     prometheus::Family<prometheus::Histogram> &sweepDurations =
         BuildHistogram()
             .Name("sb_sweeper_run_duration_seconds")
-            .Help("Duration of a run of a sweeper.")
+            .Help("Duration of a sweeper run.")
             .Register(registry);
-    prometheus::Family<prometheus::Counter> &sweepChanges =
-        BuildCounter()
-            .Name("sb_sweeper_changes_total")
-            .Help("Rows that the sweepers changed.")
-            .Register(registry);
+    prometheus::Family<prometheus::Counter> &sweepChanges = BuildCounter()
+                                                                .Name("sb_sweeper_changes_total")
+                                                                .Help("Rows changed by sweepers.")
+                                                                .Register(registry);
     prometheus::Family<prometheus::Gauge> &sweepFailing =
         BuildGauge()
             .Name("sb_sweeper_failing")
-            .Help("1 if the last run of the sweeper on this server failed.")
+            .Help("1 if the sweeper's last run on this server failed.")
             .Register(registry);
     prometheus::Family<prometheus::Gauge> &queued = BuildGauge()
                                                         .Name("sb_http_queue_depth")
-                                                        .Help("Requests that wait for a worker.")
+                                                        .Help("Requests waiting for a worker.")
                                                         .Register(registry);
     prometheus::Gauge &queuedNormal = queued.Add({{"lane", "normal"}});
     prometheus::Gauge &queuedAsking = queued.Add({{"lane", "asking"}});
@@ -86,9 +83,10 @@ struct Metrics::Series
     prometheus::Gauge &queuedPassword = queued.Add({{"lane", "password"}});
     prometheus::Gauge &connections = gauge("sb_http_connections", "Open connections.");
     prometheus::Gauge &waitingCalls =
-        gauge("sb_http_waiting_calls", "Long polls that wait for work.");
+        gauge("sb_http_waiting_calls", "Long polls waiting for work.");
     prometheus::Gauge &bodyBytes =
-        gauge("sb_http_body_bytes_in_flight", "Size of the request bodies in memory or announced.");
+        gauge("sb_http_body_bytes_in_flight",
+              "Size of request bodies that are in memory or still expected.");
     prometheus::Counter &refused = counter("sb_http_connections_refused_total",
                                            "Connections rejected because there were too many.");
     prometheus::Gauge &handshakes = gauge("sb_tls_handshakes", "TLS handshakes in progress.");
@@ -98,38 +96,38 @@ struct Metrics::Series
     prometheus::Family<prometheus::Gauge> &certificateEnd =
         BuildGauge()
             .Name("sb_tls_certificate_expiry_timestamp_seconds")
-            .Help("Time when the certificate of the server expires.")
+            .Help("Time when the server's certificate expires.")
             .Register(registry);
     prometheus::Family<prometheus::Gauge> &kmsAccessEnd =
         BuildGauge()
             .Name("sb_kms_token_expiry_timestamp_seconds")
-            .Help("Time when the token for the key service expires and cannot be renewed.")
+            .Help("Time when the key service token expires and can no longer be renewed.")
             .Register(registry);
-    prometheus::Family<prometheus::Counter> &tlsReloads =
-        BuildCounter()
-            .Name("sb_tls_reloads_total")
-            .Help("Reloads of the certificate and its key.")
-            .Register(registry);
+    prometheus::Family<prometheus::Counter> &tlsReloads = BuildCounter()
+                                                              .Name("sb_tls_reloads_total")
+                                                              .Help("Certificate and key reloads.")
+                                                              .Register(registry);
     prometheus::Family<prometheus::Gauge> &tlsReloadFailing =
         BuildGauge()
             .Name("sb_tls_reload_failing")
-            .Help("1 while the certificate files cannot be used and the old certificate stays.")
+            .Help("1 while the certificate files are unusable and the old certificate is still in "
+                  "use.")
             .Register(registry);
     prometheus::Counter &cpu =
         counter("process_cpu_seconds_total", "User and system CPU time spent.");
     prometheus::Gauge &resident = gauge("process_resident_memory_bytes", "Resident memory size.");
     prometheus::Gauge &virtualMemory =
         gauge("process_virtual_memory_bytes", "Virtual memory size.");
-    prometheus::Gauge &threads = gauge("process_threads", "Threads of the process.");
+    prometheus::Gauge &threads = gauge("process_threads", "Number of threads in the process.");
     prometheus::Gauge &openFiles = gauge("process_open_fds", "Open file descriptors.");
     prometheus::Gauge &maxOpenFiles =
         gauge("process_max_fds", "Maximum number of open file descriptors.");
     prometheus::Gauge &startTime =
-        gauge("process_start_time_seconds", "Start of the process as Unix time.");
+        gauge("process_start_time_seconds", "Process start time as a Unix timestamp.");
     prometheus::Family<prometheus::Gauge> &poolConnections =
         BuildGauge()
             .Name("sb_database_connections")
-            .Help("Connections to the database, open and busy.")
+            .Help("Number of open and busy database connections.")
             .Register(registry);
     prometheus::Gauge &poolOpen = poolConnections.Add({{"state", "open"}});
     prometheus::Gauge &poolBusy = poolConnections.Add({{"state", "busy"}});
@@ -140,16 +138,13 @@ struct Metrics::Series
             .Register(registry);
     prometheus::Counter &connected = connects.Add({{"outcome", "success"}});
     prometheus::Counter &notConnected = connects.Add({{"outcome", "failure"}});
-    prometheus::Family<prometheus::Gauge> &ready = BuildGauge()
-                                                       .Name("sb_ready")
-                                                       .Help("1 if this check of /readyz succeeds.")
-                                                       .Register(registry);
+    prometheus::Family<prometheus::Gauge> &ready =
+        BuildGauge().Name("sb_ready").Help("1 if this /readyz check passes.").Register(registry);
     prometheus::Counter &outOfRoom =
         counter("sb_database_full_total",
                 "Statements that the database rejected because its disk was full.");
     prometheus::Counter &roundTrips =
-        counter("sb_database_round_trips_total",
-                "Times that the server has waited for an answer of the database.");
+        counter("sb_database_round_trips_total", "Round trips to the database.");
     prometheus::Counter &droppedLogLines = counter(
         "sb_log_lines_dropped_total", "Log lines that could not be written to standard error.");
     std::mutex scrape;
@@ -172,7 +167,7 @@ Metrics::Metrics()
 {
     BuildGauge()
         .Name("sb_build_info")
-        .Help("The running version. Always 1.")
+        .Help("The running version, as a label. The value is always 1.")
         .Register(m_series->registry)
         .Add({{"version", core::version}, {"qt", qVersion()}})
         .Set(1);

@@ -53,13 +53,14 @@ Counts withZeros(Counts counts, std::initializer_list<const char *> labels)
 Metrics::WorkSeries::WorkSeries(prometheus::Registry &registry)
     : auditEvents(counters(registry, "sb_audit_events_total",
                            "Events that this server wrote to the audit trail.")),
-      accessChanges(counters(registry, "sb_access_changes_total",
-                             "Changes by users to other accounts, roles and secrets of agents.")),
+      accessChanges(counters(
+          registry, "sb_access_changes_total",
+          "Changes made by users to other users' accounts, to roles and to agent secrets.")),
       wraps(counters(registry, "sb_wraps_total", "Values in transit, by outcome.")),
       lostLeases(counters(registry, "sb_job_leases_lost_total",
                           "Jobs that agents claimed and did not finish in time.")),
       decisions(histograms(registry, "sb_request_decision_seconds",
-                           "Time from the submission of a request to the deciding vote.")),
+                           "Time from request submission to the deciding vote.")),
       kmsCalls(counters(registry, "sb_kms_calls_total", "Calls to the key service.")),
       kmsDurations(histograms(registry, "sb_kms_call_duration_seconds",
                               "Duration of a call to the key service."))
@@ -82,28 +83,28 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
     : requests(gauges(registry, "sb_requests", "Access requests by state.")),
       jobs(gauges(registry, "sb_jobs", "Jobs by type and state.")),
       oldestJobs(gauges(registry, "sb_job_oldest_queued_age_seconds",
-                        "Time that the oldest job has waited for an agent.")),
+                        "How long the oldest job has been waiting for an agent.")),
       agents(gauges(registry, "sb_agents", "Agents by state.")),
       stores(gauges(registry, "sb_stores", "Secret stores by health.")),
       secrets(gauges(registry, "sb_discovered_secrets", "Discovered secrets by state.")),
       openReviews(gauges(registry, "sb_emergency_reviews_open",
-                         "Emergency approvals that nobody has reviewed yet.")
+                         "Emergency approvals that have not been reviewed yet.")
                       .Add({})),
       overdueSecrets(
           gauges(registry, "sb_secrets_overdue", "Secrets whose due date has passed.").Add({})),
-      waitingNotifications(
-          gauges(registry, "sb_notifications_waiting", "Notifications that are not delivered yet.")
-              .Add({})),
+      waitingNotifications(gauges(registry, "sb_notifications_waiting",
+                                  "Notifications that have not been delivered yet.")
+                               .Add({})),
       oldestNotification(gauges(registry, "sb_notification_oldest_waiting_age_seconds",
-                                "Time that the oldest undelivered notification has waited.")
+                                "How long the oldest undelivered notification has been waiting.")
                              .Add({})),
       auditRows(gauges(registry, "sb_audit_rows", "Estimated number of events in the audit trail.")
                     .Add({})),
       age(gauges(registry, "sb_database_figures_age_seconds",
-                 "Age of the figures from the database.")
+                 "Age of the metrics read from the database.")
               .Add({})),
       failures(counters(registry, "sb_database_figures_failures_total",
-                        "Failed attempts to read the figures from the database.")
+                        "Failed attempts to read metrics from the database.")
                    .Add({}))
 {}
 

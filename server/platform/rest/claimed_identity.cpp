@@ -12,8 +12,8 @@ core::Result<void> checkClaimedIdentity(const domain::Caller &caller,
 {
     if (!claimed || core::uuidFromText(*claimed) == caller.id)
         return {};
-    return core::failure(core::ErrorCode::IdentityMismatch,
-                         u"must be your own ID, or be left out"_s, pointer);
+    return core::failure(core::ErrorCode::IdentityMismatch, u"must be your own ID or omitted"_s,
+                         pointer);
 }
 
 } // namespace sb::handlers

@@ -32,7 +32,7 @@ Result<std::optional<core::UuidRange>> idPrefixQuery(const http::Request &reques
         return std::optional<core::UuidRange>();
     const auto range = core::uuidsBeginningWith(*text);
     if (!range)
-        return failure(ErrorCode::InvalidQuery, u"must be the beginning of a UUID"_s, name);
+        return failure(ErrorCode::InvalidQuery, u"must be a UUID prefix"_s, name);
     return range;
 }
 
@@ -44,8 +44,8 @@ Result<std::optional<core::Timestamp>> timeQuery(const http::Request &request, c
         text->replace(u' ', u'+');
     const auto time = text ? core::timestampFromText(*text) : std::nullopt;
     if (text && !time)
-        return failure(ErrorCode::InvalidQuery, u"must be a time such as 2026-01-31T08:00:00Z"_s,
-                       name);
+        return failure(ErrorCode::InvalidQuery,
+                       u"must be a timestamp such as 2026-01-31T08:00:00Z"_s, name);
     return time;
 }
 
@@ -57,7 +57,7 @@ Result<std::optional<int>> wholeNumberQuery(const http::Request &request, const 
     bool isNumber = false;
     const int number = text->toInt(&isNumber);
     if (!isNumber || number < 0)
-        return failure(ErrorCode::InvalidQuery, u"must be a whole number from 0"_s, name);
+        return failure(ErrorCode::InvalidQuery, u"must be a whole number, 0 or greater"_s, name);
     return std::optional(number);
 }
 

@@ -15,7 +15,7 @@ namespace {
 core::Failure loginEnded()
 {
     return core::failure(ErrorCode::Unauthenticated,
-                         u"The login or API token is unknown, has expired or was revoked."_s);
+                         u"Your login or API token is invalid, has expired or was revoked."_s);
 }
 
 } // namespace
@@ -54,7 +54,7 @@ Result<void> checkRightsKept(const domain::Caller &before,
         std::all_of(before.grants.begin(), before.grants.end(), isKept))
         return {};
     return core::failure(ErrorCode::MissingPermission,
-                         u"Your permissions were changed during this call. Try again."_s);
+                         u"Your permissions changed while this call was in progress. Try again."_s);
 }
 
 } // namespace sb::services

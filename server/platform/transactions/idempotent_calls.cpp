@@ -21,13 +21,13 @@ Result<CallResponse> replay(const storage::KeptResponse &kept, const QByteArray 
     if (kept.fingerprint != fingerprint)
         return failure(
             ErrorCode::IdempotencyMismatch,
-            u"This Idempotency-Key was already used with another body. Use a new key."_s);
+            u"This Idempotency-Key was already used with a different body. Use a new key."_s);
     if (!kept.body)
-        return failure(core::Error{
-            .code = ErrorCode::AlreadyDone,
-            .message = u"This call already created %1. Its response had a secret and is not "
-                       "repeated."_s.arg(kept.resourceId),
-            .details = {{u"resource_id"_s, kept.resourceId}}});
+        return failure(
+            core::Error{.code = ErrorCode::AlreadyDone,
+                        .message = u"This call already created %1. The response contained a "
+                                   u"secret, so it cannot be replayed."_s.arg(kept.resourceId),
+                        .details = {{u"resource_id"_s, kept.resourceId}}});
     return CallResponse{.status = kept.status,
                         .body = kept.body->toUtf8(),
                         .resourceId = kept.resourceId,
@@ -71,9 +71,10 @@ IdempotentCalls::performOnce(const domain::CallContext &call, const IdempotentCa
     m_auditLog.forget();
     const auto locked = storage::idempotency_keys::lock(tx, key, maxWaitMilliseconds);
     if (locked.isTimeout)
-        return failure(core::Error{.code = ErrorCode::InProgress,
-                                   .message = u"The same call is still running. Try again."_s,
-                                   .retryAfterSeconds = 1});
+        return failure(
+            core::Error{.code = ErrorCode::InProgress,
+                        .message = u"An identical call is still in progress. Try again."_s,
+                        .retryAfterSeconds = 1});
     if (locked.response)
         return replay(*locked.response, fingerprint);
     auto response = run();

@@ -83,12 +83,13 @@ public:
         }
         for (const api::Environment *environment : m_deleted) {
             if (m_before.watchedEnvironments.contains(environment->id))
-                losses.push_back({.text = u"The watch of the environment %1 ends with it."_s.arg(
-                                      withDoubledBraces(nameOf(*environment)))});
+                losses.push_back(
+                    {.text = u"This will also stop monitoring the environment %1."_s.arg(
+                         withDoubledBraces(nameOf(*environment)))});
         }
         for (const OwnedMapping &mapping : m_after.mappings) {
             for (const QString &place : placesLostBy(mapping.selector))
-                losses.push_back({.text = u"The GitOps mapping of %1 depends on %2."_s.arg(
+                losses.push_back({.text = u"The GitOps mapping for %1 depends on %2."_s.arg(
                                       withDoubledBraces(core::quoted(mapping.application)),
                                       withDoubledBraces(place))});
         }
@@ -133,7 +134,7 @@ private:
         QStringList lost = before->second;
         lost.removeIf([&](const QString &key) { return after->second.contains(key); });
         if (!lost.isEmpty())
-            add(was, true, u"no longer get"_s,
+            add(was, true, u"no longer receive"_s,
                 withDoubledBraces(u"%1 from the role %2"_s.arg(core::alternatives(lost),
                                                                core::quoted(was.role))));
     }
@@ -148,7 +149,7 @@ private:
         if (!kept.empty())
             add(was, true, u"still hold"_s,
                 m_namesHolders ? heldRoleText(kept, true)
-                               : u"the role %1 after losing a grant of it"_s.arg(
+                               : u"the role %1 after losing one of its grants"_s.arg(
                                      withDoubledBraces(core::quoted(was.role))));
     }
 
@@ -186,15 +187,15 @@ private:
             };
             if (QUuid::fromString(ruleIn(scope, projectKey)) == id ||
                 std::ranges::any_of(m_before.environments, hasApplied))
-                places.append(
-                    u"the project %1, which gets archived"_s.arg(core::quoted(projectName(id))));
+                places.append(u"the project %1, which is being archived"_s.arg(
+                    core::quoted(projectName(id))));
         }
         for (const api::Environment *environment : m_deleted) {
             if (!m_archived.contains(environment->projectId) &&
                 appliesIn(m_placesBefore, scope, *environment) &&
                 !hasSuccessor(scope, *environment))
                 places.append(
-                    u"the environment %1, which gets deleted"_s.arg(nameOf(*environment)));
+                    u"the environment %1, which is being deleted"_s.arg(nameOf(*environment)));
         }
         return places;
     }

@@ -37,9 +37,9 @@ QString productionHint(const PlaceVariants &variants)
 {
     const bool forChanges = hasOnlyPolicyForAll(variants.change);
     if (forChanges == hasOnlyPolicyForAll(variants.read))
-        return forChanges ? u"Looks like production."_s : QString();
-    return u"Looks like production. %1 have no rule of their own."_s.arg(forChanges ? u"Changes"_s
-                                                                                    : u"Reads"_s);
+        return forChanges ? u"This appears to be production."_s : QString();
+    return u"This appears to be production. %1 have no rule of their own."_s.arg(
+        forChanges ? u"Changes"_s : u"Reads"_s);
 }
 
 void markAsProduction(CoverageRow &row, const QString &hint)
@@ -59,7 +59,7 @@ QStringList shortcutsOf(const RequestVariant &variant, const QString &requests)
     if (workflow->allowSelfApproval)
         notes.append(u"Approvers can approve their own %1."_s.arg(requests));
     if (workflow->emergencyRoleId)
-        notes.append(u"In an emergency, the role %1 can approve %2."_s.arg(
+        notes.append(u"In an emergency, anyone with the role %1 can approve %2."_s.arg(
             core::quoted(workflow->emergencyRoleName), requests));
     return notes;
 }
@@ -83,7 +83,7 @@ QStringList shortcutNotes(const PlaceVariants &variants)
             longest = std::max(longest, variant.choice.workflow->maxAccessSeconds);
     }
     if (longest > 0)
-        notes.append(u"An approved read can give access for up to %1."_s.arg(
+        notes.append(u"An approved read can grant access for up to %1."_s.arg(
             api::accessLengthText(longest)));
     return notes;
 }
@@ -94,9 +94,9 @@ QString obstacleText(Obstacle obstacle)
     case Obstacle::NoWorkflow:
         return u"No rule matches, and no default workflow is enabled."_s;
     case Obstacle::UnknownStoreName:
-        return u"A rule names a store that does not exist, and this store has no name."_s;
+        return u"A rule refers to a store that does not exist, and this store is unnamed."_s;
     case Obstacle::UnknownMount:
-        return u"A request must name the mount, because the default mount is not known."_s;
+        return u"Requests must specify the mount because the default mount is unknown."_s;
     case Obstacle::None:
         break;
     }
@@ -107,8 +107,10 @@ QString choiceText(const api::Requirement &needed)
 {
     if (!needed.dependsOnEnvironment)
         return {};
-    return u"Depends on the environment that a request names. This is the weakest, for %1."_s.arg(
-        needed.namedEnvironment.isEmpty() ? u"none"_s : core::quoted(needed.namedEnvironment));
+    return u"Depends on which environment the request specifies. The weakest case is shown "
+           u"(environment: %1)."_s.arg(needed.namedEnvironment.isEmpty()
+                                           ? u"none"_s
+                                           : core::quoted(needed.namedEnvironment));
 }
 
 QString mountText(const RequestVariant &variant)
@@ -207,9 +209,8 @@ QString otherMountsGap(const RuleSet &rules, const RuleIndex &index, const RuleS
         return {};
     const QString name = core::quoted(
         rules.names.longNameOf({.providerType = store.providerType, .clusterName = store.name}));
-    return u"Other mounts have weaker rules: the rule %1 covers only the mount %2. To cover "
-           u"every "
-           "mount, %3protect %4."_s.arg(
+    return u"Other mounts have weaker rules: the rule %1 only covers the mount %2. To cover every "
+           u"mount, %3protect %4."_s.arg(
                core::quoted(inside.choice.policy->name), core::quoted(*store.defaultMount),
                store.name.isEmpty() ? u"give the store a name and "_s : QString(),
                store.name.isEmpty() ? u"it"_s : name);
@@ -226,7 +227,7 @@ QStringList gapsOf(const RuleSet &rules, const RuleIndex &index)
         gaps.append(u"%1: the %2 store %3. %4"_s.arg(
             store.isListed ? u"Not fully listed"_s : u"Not listed"_s, store.providerType,
             store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name),
-            store.discoveryNote.isEmpty() ? u"No discovery has succeeded yet."_s
+            store.discoveryNote.isEmpty() ? u"No successful discovery yet."_s
                                           : store.discoveryNote));
     }
     return gaps;
@@ -316,7 +317,7 @@ api::Coverage coverageOf(const RuleSet &rules, const std::vector<SecretArea> &se
         }
     }
     if (coverage.isPartial) {
-        coverage.gaps.append(u"Secrets that you may not list are left out."_s);
+        coverage.gaps.append(u"Secrets you cannot list are not included."_s);
         return coverage;
     }
     coverage.gaps = gapsOf(rules, index);

@@ -68,14 +68,14 @@ QString keptRulesSentence(const RuleSet &before, const RuleSet &after,
     if (ids.size() > accesses)
         counts.append(countText(ids.size() - accesses, u"open request"_s));
     if (accesses > 0)
-        counts.append(accesses == 1 ? u"1 running access"_s
-                                    : u"%1 running accesses"_s.arg(accesses));
+        counts.append(accesses == 1 ? u"1 request with active timed access"_s
+                                    : u"%1 requests with active timed access"_s.arg(accesses));
     QStringList named = ids.mid(0, maxNamed);
     if (ids.size() > maxNamed)
         named.append(u"%1 more"_s.arg(ids.size() - maxNamed));
-    return u"%1 %2 former rules: %3."_s.arg(core::enumeration(counts),
-                                            ids.size() == 1 ? u"keeps its"_s : u"keep their"_s,
-                                            core::enumeration(named));
+    return u"%1 will %2 previous rules: %3."_s.arg(
+        core::enumeration(counts), ids.size() == 1 ? u"keep its"_s : u"keep their"_s,
+        core::enumeration(named));
 }
 
 } // namespace sb::domain

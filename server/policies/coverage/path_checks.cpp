@@ -96,15 +96,18 @@ Scope placeIn(const Scope &scope)
 /// Returns `the path “a/” in the store “eu”`, with the parts that `known` does not have.
 QString placeWords(const Scope &place, const Scope &known)
 {
-    QStringList parts;
+    QString words;
     for (const auto &[key, noun] :
          {std::pair(refPrefixKey, u"the path "_s), std::pair(mountKey, u"the mount "_s),
           std::pair(clusterKey, u"the store "_s), std::pair(providerKey, u"the type "_s)}) {
         if (const QString value = ruleIn(place, key);
-            !value.isEmpty() && value != ruleIn(known, key))
-            parts.append(noun + core::quoted(value));
+            !value.isEmpty() && value != ruleIn(known, key)) {
+            if (!words.isEmpty())
+                words += key == providerKey ? u" of "_s : u" in "_s;
+            words += noun + core::quoted(value);
+        }
     }
-    return parts.join(u" in "_s);
+    return words;
 }
 
 QString subjectWords(const PathCheck &check)
@@ -112,7 +115,7 @@ QString subjectWords(const PathCheck &check)
     const QString rule = check.kind == RuleKind::Policy   ? u"the rule "_s
                          : check.kind == RuleKind::Target ? u"the environment "_s
                                                           : u"a grant of "_s;
-    return placeWords(withRule(check.place, providerKey, {}), {}) + u" of "_s + rule +
+    return placeWords(withRule(check.place, providerKey, {}), {}) + u" in "_s + rule +
            core::quoted(check.rule);
 }
 
@@ -354,7 +357,7 @@ private:
             check.state = PathState::Unknown;
         findLeadingMount(path, check);
         if (!check.leadingMount.isEmpty())
-            return u"%1 is the mount, which is no part of a path."_s.arg(
+            return u"%1 is the mount, which is not part of the path."_s.arg(
                 core::quoted(check.leadingMount));
         for (const Scope &guess : guessesFor(path, check.place)) {
             if (check.correction.empty() && countOf(path, guess) > 0) {
@@ -369,7 +372,8 @@ private:
         }
         if (check.correction.empty() && ruleIn(check.place, refPrefixKey).contains(u'*')) {
             check.state = PathState::NearMiss;
-            return u"Paths have no wildcards. A rule covers all paths that begin with its text."_s;
+            return u"Paths don't support wildcards. A rule covers every path that starts with the "
+                   u"text you enter."_s;
         }
         const QString store = ruleIn(check.place, clusterKey);
         if (m_isPartial || store.isEmpty() || !spotsOf({{clusterKey, store}}).empty())
@@ -378,18 +382,18 @@ private:
         // write rules before they connect the first store.
         if (!spotsOf(withRule({}, providerKey, ruleIn(check.place, providerKey))).empty())
             check.state = PathState::NearMiss;
-        return u"No store has the name %1."_s.arg(core::quoted(store));
+        return u"There is no store named %1."_s.arg(core::quoted(store));
     }
 
     [[nodiscard]] QString textOfNothing(const PathCheck &check) const
     {
         QString verdict = u"Covers nothing"_s;
         if (m_isPartial && check.state != PathState::Dead)
-            verdict = u"Covers no secret that you may list"_s;
+            verdict = u"Does not cover any secrets you can list"_s;
         else if (check.state == PathState::Unknown)
-            verdict = u"Not checked, because no secret is known there"_s;
+            verdict = u"Not checked because that location has no known secrets"_s;
         else if (check.state == PathState::Empty)
-            verdict = u"Covers no known secret yet"_s;
+            verdict = u"Does not cover any known secrets yet"_s;
         return u"%1: %2. %3"_s.arg(verdict, subjectWords(check), check.advice).trimmed();
     }
 
@@ -434,8 +438,9 @@ private:
             names.append(u"%1 more"_s.arg(check.secrets - names.size()));
         check.text = u"Covers %1%2: %3. %4 %5."_s.arg(
             countText(check.secrets, u"secret"_s),
-            m_isPartial ? u" that you may list"_s : QString(), subjectWords(check),
-            check.secrets == 1 ? u"It is"_s : u"They are"_s, core::enumeration(names));
+            m_isPartial ? u" that you can list"_s : QString(), subjectWords(check),
+            check.secrets == 1 ? u"The secret is"_s : u"The secrets are"_s,
+            core::enumeration(names));
         check.advice = leadingSlashAdvice(path);
         if (!check.advice.isEmpty())
             check.text += u' ' + check.advice;

@@ -76,9 +76,9 @@ std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workfl
         }
         if (isRead && after.maxAccessSeconds > before.maxAccessSeconds)
             found.push_back(
-                {u"allows a longer access"_s, u"longer read access"_s, u"shorter read access"_s});
+                {u"allows longer access"_s, u"longer read access"_s, u"shorter read access"_s});
         if (isRead && api::revealTtlOf(after) > api::revealTtlOf(before))
-            found.push_back({u"leaves more time to reveal"_s, u"more time to reveal"_s,
+            found.push_back({u"allows more time to reveal"_s, u"more time to reveal"_s,
                              u"less time to reveal"_s});
     }
     // A fresh login is needed to vote and to reveal. So the setting does not matter for a change
@@ -91,14 +91,14 @@ std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workfl
             {u"accepts an older login"_s, u"older logins"_s, u"more recent login required"_s});
     if (needsJustification(before) && !needsJustification(after))
         found.push_back(
-            {u"needs no reason"_s, u"requests without a reason"_s,
+            {u"does not require a reason"_s, u"requests without a reason"_s,
              before.justificationPattern.isEmpty() ? u"reason required"_s : u"ticket required"_s});
     else if (!before.justificationPattern.isEmpty() && after.justificationPattern.isEmpty())
         found.push_back(
-            {u"needs no ticket"_s, u"requests without a ticket"_s, u"ticket required"_s});
+            {u"does not require a ticket"_s, u"requests without a ticket"_s, u"ticket required"_s});
     else if (!before.justificationPattern.isEmpty() &&
              after.justificationPattern != before.justificationPattern)
-        found.push_back({u"accepts other tickets"_s, u"other tickets"_s});
+        found.push_back({u"accepts different tickets"_s, u"different tickets"_s});
     return found;
 }
 

@@ -133,23 +133,23 @@ void findTakersOfNewSecrets(const Places &places, const Policy &policy, Decision
 QString decidedText(const DecisionCount &count, bool isPartial)
 {
     if (count.decided == 0 && count.isChoosable)
-        return u"only if a request names its project for a secret without an environment"_s;
-    return u"for %1%2"_s.arg(count.decided == 0 ? u"no known secret"_s
-                                                : countText(count.decided, u"secret"_s),
-                             isPartial ? u" that you may list"_s : QString());
+        return u"only if a request specifies its project for a secret that has no environment"_s;
+    return u"to %1%2"_s.arg(count.decided == 0 ? u"no known secrets"_s
+                                               : countText(count.decided, u"secret"_s),
+                            isPartial ? u" that you can list"_s : QString());
 }
 
 QString takersSentence(const Policy &first, const DecisionCount &count)
 {
     const auto more = std::ssize(count.takers) - 1;
-    const QString who = more == 0 ? u"The rule %1 comes"_s.arg(core::quoted(first.name))
-                                  : u"The rule %1 and %2 come"_s.arg(core::quoted(first.name),
+    const QString who = more == 0 ? u"The rule %1 takes"_s.arg(core::quoted(first.name))
+                                  : u"The rule %1 and %2 take"_s.arg(core::quoted(first.name),
                                                                      countText(more, u"other"_s));
     QString what = count.taken == 0 ? u"new secrets"_s : countText(count.taken, u"secret"_s);
     if (count.takenTypes.size() == 1)
         what.prepend(count.takenTypes.contains(RequestType::Read) ? u"reads of "_s
-                                                                  : u"changes of "_s);
-    return u"%1 first for %2."_s.arg(who, what);
+                                                                  : u"changes to "_s);
+    return u"%1 precedence for %2."_s.arg(who, what);
 }
 
 api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, DecisionCount count,
@@ -160,10 +160,10 @@ api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, De
     const Policy *first = count.decided == 0 ? places.shadowOf(policy) : nullptr;
     decision.isShadowed = first != nullptr;
     if (first) {
-        decision.text = u"The rule %1 never decides. The rule %2 comes first."_s.arg(
+        decision.text = u"The rule %1 never applies because the rule %2 takes precedence."_s.arg(
             name, core::quoted(first->name));
     } else {
-        decision.text = u"The rule %1 decides %2."_s.arg(name, decidedText(count, isPartial));
+        decision.text = u"The rule %1 applies %2."_s.arg(name, decidedText(count, isPartial));
         if (count.decided == 0 && count.taken == 0)
             findTakersOfNewSecrets(places, policy, count);
         if (!count.takers.empty()) {
@@ -173,9 +173,8 @@ api::RuleDecision decisionOfCount(const Places &places, const Policy &policy, De
             decision.text += u' ' + takersSentence(*first, count);
         } else if (count.takerByName) {
             first = count.takerByName;
-            decision.text +=
-                u" The rule %1 comes first if a request names its project or environment."_s.arg(
-                    core::quoted(first->name));
+            decision.text += u" The rule %1 takes precedence if a request specifies its project or "
+                             u"environment."_s.arg(core::quoted(first->name));
         } else {
             return decision;
         }

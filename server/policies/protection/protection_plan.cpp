@@ -63,9 +63,9 @@ void explainSingleSecret(ProtectedFolder &folder, const std::vector<SecretArea> 
     };
     if (folder.check.secrets == 0 && prefix.endsWith(u'/') && std::ranges::any_of(secrets, hasIt))
         folder.check.text = folder.check.advice =
-            u"%1 is a single secret, and only a folder can be protected. The rules for "
-            "%2 would not cover that secret. Protect its folder, or create a rule for "
-            "its path."_s.arg(core::quoted(folder.label), core::quoted(folder.name));
+            u"%1 is a single secret, and only folders can be protected. Rules for %2 would not "
+            u"cover it. Protect its folder, or create a rule for its path."_s.arg(
+                core::quoted(folder.label), core::quoted(folder.name));
 }
 
 bool folderHasSecrets(const ProtectedFolder &folder, const std::vector<SecretArea> &secrets)
@@ -106,7 +106,7 @@ QString validateFolderPath(const ProtectedFolder &folder)
         return folder.check.text;
     const QString fault =
         path.isEmpty() ? QString() : validateRefPrefix(path, folder.store.providerType);
-    return fault.isEmpty() ? fault : u"The path of a folder %1."_s.arg(fault);
+    return fault.isEmpty() ? fault : u"The folder path %1."_s.arg(fault);
 }
 
 /// Of several stores, a name means the only one that has the folder, if that is certain.
@@ -124,8 +124,8 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
         folders.push_back(folderInStore(store, *named, parts));
     }
     if (folders.empty())
-        return unfitFolder(stores->empty() ? u"There is no store yet. Connect a store first."_s
-                                           : u"Only Vault has mounts. Leave out the “//”."_s);
+        return unfitFolder(stores->empty() ? u"There are no stores yet. Connect a store first."_s
+                                           : u"Only Vault has mounts. Remove the “//”."_s);
     const auto isCandidate = [&](const ProtectedFolder &folder) {
         return !seesAll || !folder.store.isListed || folderHasSecrets(folder, listed);
     };
@@ -139,9 +139,8 @@ Result<ProtectedFolder> theOnlyFolder(const api::NameParts &parts, const RuleSet
     QStringList names;
     for (const ProtectedFolder &folder : folders)
         names.append(core::quoted(nameOfFolder(folder, rules)));
-    return unfitFolder(
-        u"It is not certain which store you mean. Write %1."_s.arg(core::alternatives(names)),
-        ErrorCode::ClusterAmbiguous);
+    return unfitFolder(u"The store is ambiguous. Use %1."_s.arg(core::alternatives(names)),
+                       ErrorCode::ClusterAmbiguous);
 }
 
 /// Returns why rules cannot be limited to the folder. Empty: they can.
@@ -149,7 +148,7 @@ QString validateFolderLimits(const ProtectedFolder &folder, const RuleSet &rules
 {
     const RuleStore &store = folder.store;
     if (storeTakesMount(store) && !folder.target.kvMount && !folder.hasAllMounts)
-        return u"The default mount of this store is not known yet. Write MOUNT//PATH."_s;
+        return u"This store's default mount is not known yet. Use MOUNT//PATH."_s;
     const bool hasSiblings =
         std::ranges::count(rules.stores, store.providerType, &RuleStore::providerType) > 1;
     if (store.name.isEmpty() && (hasSiblings || !namesPlace(folder.scope)))
@@ -241,9 +240,9 @@ QString exceptionsAmong(const std::vector<FolderDecider> &deciders)
     }
     names.removeDuplicates();
     if (names.size() > maxNamed)
-        return u", except where %1 other rules decide"_s.arg(names.size());
+        return u", except where %1 other rules apply"_s.arg(names.size());
     return names.isEmpty() ? QString()
-                           : u", except where the rule %1 decides"_s.arg(core::alternatives(names));
+                           : u", except where the rule %1 applies"_s.arg(core::alternatives(names));
 }
 
 QString needsOfFolder(const ProtectedFolder &folder, const std::vector<FolderDecider> &deciders)
@@ -271,15 +270,16 @@ void noteKeptPart(const api::Policy &policy, const RuleSet &rules, const api::Wo
     const api::Workflow &kept =
         *std::ranges::find(rules.workflows, policy.workflowId, &api::Workflow::id);
     const QString path = ruleIn(policy.selector, refPrefixKey);
-    QString note = u"The rule %1 keeps its part of the folder: its requests%2 still need %3."_s.arg(
-        core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
-        api::needsText(kept));
+    QString note =
+        u"The rule %1 still applies to its part of the folder: requests%2 still need %3."_s.arg(
+            core::quoted(policy.name), path.isEmpty() ? path : u" in %1"_s.arg(path),
+            api::needsText(kept));
     // Reads have all the requirements of changes.
     if (api::approvalsNeeded(kept) < api::approvalsNeeded(own))
-        note +=
-            u" These are FEWER approvals than in the rest. The rule stays because the "
-            "folder's workflow %1. To protect that part, too, give the rule a workflow "
-            "with more approvals."_s.arg(core::enumeration(lossesOf(kept, own, RequestType::Read)));
+        note += u" That is FEWER approvals than the rest of the folder needs. The rule is kept "
+                u"because the folder's workflow %1. To protect that part too, give the rule a "
+                u"workflow that requires more approvals."_s.arg(
+                    core::enumeration(lossesOf(kept, own, RequestType::Read)));
     if (!lossesOf(own, kept, RequestType::Read).isEmpty())
         rank.warnings.append(note);
     rank.notes.append(note);
@@ -359,7 +359,7 @@ Result<ProtectedFolder> findFolder(const QString &text, const RuleSet &rules,
     if (!parts)
         return unfitFolder(parts.error().message);
     if (*parts == api::NameParts())
-        return unfitFolder(u"Name a folder, such as shop/prod/."_s);
+        return unfitFolder(u"Specify a folder, such as shop/prod/."_s);
     const auto listed = secretsListedBy(caller, rules, std::move(secrets));
     const bool seesAll = listsAllSecrets(caller);
     auto folder = theOnlyFolder(seesAll ? withMountRead(*parts, rules, listed) : *parts, rules,
@@ -451,9 +451,8 @@ QStringList partsOutsideProduction(const ProtectedFolder &folder, const RuleSet 
     for (const EnvironmentClaim &claim : claimsForStore(folder.place, rules.claims, {})) {
         if (folder.hasAllMounts && claim.target.providerType == folder.store.providerType &&
             claim.environmentType != api::EnvironmentType::Prod)
-            notes.append(
-                u"The environment %1 keeps its part of the store, and is not production."_s.arg(
-                    core::quoted(claim.environment)));
+            notes.append(u"Part of the store will stay in the environment %1, which is not marked "
+                         u"as production."_s.arg(core::quoted(claim.environment)));
     }
     notes.removeDuplicates();
     return notes;
@@ -483,19 +482,21 @@ Result<FolderOwner> ownerFor(const ProtectedFolder &folder, const RuleSet &rules
             .value_or(withExistingObjects(ownerNamedAfter(folder.target, isProduction), rules));
     const api::Environment &environment = owner.environment;
     if (!owner.project.isActive())
-        return failure(ErrorCode::Conflict,
-                       u"The project %1 is archived, so it accepts no requests. Restore it "
-                       "first."_s.arg(core::quoted(owner.project.name)));
+        return failure(
+            ErrorCode::Conflict,
+            u"The project %1 is archived and does not accept requests. Restore it first."_s.arg(
+                core::quoted(owner.project.name)));
     if (owner.needsTarget && !environment.id.isNull() && !extendable.contains(environment.id))
         return failure(
             ErrorCode::Conflict,
-            u"The environment %1 was made or changed by hand, and has no target for %2. "
-            "Add that target first."_s.arg(core::quoted(owner.name()), core::quoted(folder.name)));
+            u"The environment %1 was created or changed manually and has no target for %2. Add "
+            u"that target first."_s.arg(core::quoted(owner.name()), core::quoted(folder.name)));
     if (isProduction && environment.type != api::EnvironmentType::Prod &&
         environment.type != api::EnvironmentType::Other)
-        return failure(ErrorCode::Conflict,
-                       u"The environment %1 has the type %2. If it is production, change its type "
-                       "first."_s.arg(core::quoted(owner.name()), environment.type.text()));
+        return failure(
+            ErrorCode::Conflict,
+            u"The environment %1 is of type %2. If it is production, change its type first."_s.arg(
+                core::quoted(owner.name()), environment.type.text()));
     return owner;
 }
 
@@ -542,7 +543,7 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
         rank.priority = std::max(rank.priority, policy->priority + 1);
         if (!policy->selector.empty())
             rank.notes.append(
-                u"The rule %1 does not decide in this folder."_s.arg(core::quoted(policy->name)));
+                u"The rule %1 does not apply in this folder."_s.arg(core::quoted(policy->name)));
     }
     for (const api::Policy *kept : rivals.kept) {
         noteKeptPart(*kept, rules, workflow, rank);
@@ -551,11 +552,12 @@ Result<PolicyRank> rankFor(const ProtectedFolder &folder, const RuleSet &rules,
         rank.priority = std::min(rank.priority, kept->priority - (isOlder ? 0 : 1));
         for (const api::Policy *other : rivals.outranked) {
             if (rank.priority <= other->priority)
-                return failure(ErrorCode::Conflict,
-                               u"The folder needs a rule that outranks %1, but not %2, which has "
-                               "requirements of its own. Give %2 a priority above %3 first."_s.arg(
-                                   core::quoted(other->name), core::quoted(kept->name),
-                                   QString::number(other->priority + 1)));
+                return failure(
+                    ErrorCode::Conflict,
+                    u"The folder's rule needs a higher priority than %1 but a lower one than %2, "
+                    u"which has its own requirements. First, raise the priority of %2 above %3."_s
+                        .arg(core::quoted(other->name), core::quoted(kept->name),
+                             QString::number(other->priority + 1)));
         }
     }
     if (canAvoidTie(folder, rules, rivals, ownId, rank.priority))
@@ -586,8 +588,8 @@ std::optional<api::Objection> objectionToOutranking(const ProtectedFolder &folde
         const auto comparison = compareWorkflows(*workflow, *own.choice.workflow, own.type);
         const QString text =
             comparison.isOnlyLoss()
-                ? u"The folder's own rule outranks the rule %1, which holds for its new "
-                  "environment. Compared with that rule, the folder gets WEAKER: it %2."_s.arg(
+                ? u"The folder's own rule takes precedence over the rule %1, which applies to its "
+                  u"new environment. The folder's rule is WEAKER: it %2."_s.arg(
                       core::quoted(policy->name), core::enumeration(losses))
                 : u"The folder's own rule overrides %1, the rule for its new environment. %2"_s.arg(
                       core::quoted(policy->name), comparisonText(comparison));
@@ -604,10 +606,10 @@ QString needsSentence(const ProtectedFolder &folder, const RuleSet &rules)
     const auto deciders = decidersIn(folder, rules);
     QString text = needsOfFolder(folder, deciders);
     if (folder.hasAllMounts)
-        return text + u". This holds in every mount%1."_s.arg(exceptionsAmong(deciders));
+        return text + u". This applies to every mount%1."_s.arg(exceptionsAmong(deciders));
     text += exceptionsAmong(deciders) + u'.';
     if (folder.target.kvMount)
-        text += u" This holds only in the mount %1."_s.arg(core::quoted(*folder.target.kvMount));
+        text += u" This only applies to the mount %1."_s.arg(core::quoted(*folder.target.kvMount));
     return text;
 }
 
@@ -645,53 +647,6 @@ std::vector<PolicyChoice> productionRulesOf(const ProtectedFolder &folder, const
             choices.push_back(choice);
     }
     return choices;
-}
-
-std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
-{
-    std::vector<api::Objection> objections;
-    const auto add = [&](api::ObjectionCode code, const QString &text, bool isMixed = false) {
-        objections.push_back({code, u"weaken"_s, weaken, text, isMixed});
-    };
-    if (effect.isMixed)
-        add(api::ObjectionCode::Weaker, u"This replaces approvers or relaxes a setting."_s, true);
-    else if (effect.isWeaker)
-        add(api::ObjectionCode::Weaker, u"Some requests get weaker rules, or other approvers."_s);
-    if (effect.takesFromEnvironment)
-        add(api::ObjectionCode::TakesSecrets,
-            u"The folder leaves its environment, and so the grants and the watch for that."_s);
-    return objections;
-}
-
-std::vector<api::Objection> objectionsTo(const api::ProtectionInput &input,
-                                         const ProtectedFolder &folder, const api::Effect &effect,
-                                         const QString &shortage)
-{
-    std::vector<api::Objection> objections = objectionsTo(effect, input.weaken);
-    if (folder.check.secrets == 0)
-        objections.push_back({.code = api::ObjectionCode::CoversNothing,
-                              .needs = u"anyway"_s,
-                              .isAccepted = input.anyway,
-                              .text = folder.check.text});
-    // The server knows the members of a group only once they log in.
-    if (!shortage.isEmpty())
-        objections.push_back({.code = api::ObjectionCode::TooFewApprovers,
-                              .needs = u"anyway"_s,
-                              .isAccepted = input.anyway || !input.approverGroups.isEmpty(),
-                              .text = shortage});
-    return objections;
-}
-
-Result<void> checkAccepted(const std::vector<api::Objection> &objections)
-{
-    QStringList refusals;
-    for (const api::Objection &objection : objections) {
-        if (!objection.isAccepted)
-            refusals.append(u"%1 To accept that, set “%2”."_s.arg(objection.text, objection.needs));
-    }
-    if (!refusals.isEmpty())
-        return failure(ErrorCode::Conflict, refusals.join(u' '));
-    return {};
 }
 
 } // namespace sb::domain

@@ -38,10 +38,10 @@ bool workflowNamesRole(const api::Workflow &workflow, const QUuid &roleId)
 
 core::Failure refusalOfEditedPolicy(const api::Policy &policy, qint64 recordedRevision)
 {
-    return failure(
-        ErrorCode::Conflict,
-        u"The policy %1 %2, so it stays. Remove that rule in the console, or delete its policy, workflow and role yourself."_s
-            .arg(core::quoted(policy.name), editedPhrase(recordedRevision)));
+    return failure(ErrorCode::Conflict,
+                   u"The policy %1 %2, so it was kept. Remove that rule in the console, or delete "
+                   u"its policy, workflow and role yourself."_s.arg(
+                       core::quoted(policy.name), editedPhrase(recordedRevision)));
 }
 
 /// One attempt, within an enclosing transaction.
@@ -89,7 +89,7 @@ private:
     void keep(const QString &what, const QString &name, const QString &why)
     {
         m_response.notes.append(
-            u"The %1 %2 stays, because %3."_s.arg(what, core::quoted(name), why));
+            u"The %1 %2 is kept because %3."_s.arg(what, core::quoted(name), why));
     }
 
     /// Takes the locks for rules and grants.
@@ -123,7 +123,7 @@ private:
     {
         const auto policy = std::ranges::find(m_catalog->policies(), id, &api::Policy::id);
         if (policy == m_catalog->policies().end())
-            return failure(ErrorCode::NotFound, u"No protected folder has this policy."_s);
+            return failure(ErrorCode::NotFound, u"No protected folder uses this policy."_s);
         m_made = m_catalog->objectsOf(tx, **policy);
         return {};
     }
@@ -141,15 +141,14 @@ private:
         for (const api::Policy *other : m_catalog->policies()) {
             if (other->id != m_made.policyId && domain::isSelectorOf(*folder, other->selector))
                 addProtectionWarning(
-                    m_response,
-                    u"The folder has another protection, %1. Unprotect it again to remove that one too."_s
-                        .arg(core::quoted(other->name)));
+                    m_response, u"The folder is also protected by %1. Unprotect the folder again "
+                                u"to remove that protection too."_s.arg(core::quoted(other->name)));
         }
         m_made.environmentId = domain::environmentWithTarget(*folder, m_rules);
         if (!m_made.policyId.isNull() || (m_input.environment && !m_made.environmentId.isNull()))
             return {};
         const QString advice = folder->check.advice.isEmpty()
-                                   ? u"The coverage shows which rule decides there."_s
+                                   ? u"Check the coverage report to see which rule applies to it."_s
                                    : folder->check.advice;
         return failure(ErrorCode::NotFound, u"The folder %1 has no protection of its own. %2"_s.arg(
                                                 core::quoted(folder->name), advice));
@@ -187,25 +186,24 @@ private:
                 (workflow.id != m_made.workflowId || m_isWorkflowUsed)) {
                 addProtectionWarning(
                     m_response,
-                    u"The role %1 stays with its grants, because the workflow %2 needs it."_s.arg(
-                        name, core::quoted(workflow.name)));
+                    u"The role %1 and its grants are kept because the workflow %2 needs the role."_s
+                        .arg(name, core::quoted(workflow.name)));
                 return {};
             }
         }
         if (const storage::RoleUse use = storage::roles::useOf(tx, role->id);
             use.byOpenRequest || use.isForEmergencies || use.byOpenReview)
-            return failure(
-                ErrorCode::Conflict,
-                u"An open request, a running access or the review of an emergency still needs the role %1. Decide or end that first."_s
-                    .arg(name));
+            return failure(ErrorCode::Conflict,
+                           u"The role %1 is still needed for an open request, active timed access "
+                           u"or an emergency review. Close or end it first."_s.arg(name));
         const bool isHeld = planGrants(tx);
         if (role->revision != m_made.roleRevision)
             keep(u"role"_s, role->name, u"it %1"_s.arg(editedPhrase(m_made.roleRevision)));
         else if (m_idleWorkflow && workflowNamesRole(*m_idleWorkflow, role->id))
             keep(u"role"_s, role->name,
-                 u"the workflow %1 names it"_s.arg(core::quoted(m_idleWorkflow->name)));
+                 u"the workflow %1 refers to it"_s.arg(core::quoted(m_idleWorkflow->name)));
         else if (isHeld)
-            keep(u"role"_s, role->name, u"it still has a grant"_s);
+            keep(u"role"_s, role->name, u"it is still granted to someone"_s);
         else
             addDeletion(u"Delete the role %1"_s.arg(name), m_parts.roles, role->id,
                         domain::RevisionMatch());
@@ -223,8 +221,8 @@ private:
                 isHeld = true;
                 addProtectionWarning(
                     m_response,
-                    u"A grant to %1 stays, because it came from a file or was made or changed by hand. It still allows approving."_s
-                        .arg(grant.text()));
+                    u"A grant to %1 is kept because it came from a file or was created or changed "
+                    u"manually. It can still be used to approve requests."_s.arg(grant.text()));
                 continue;
             }
             m_revokedIds.append(id);
@@ -243,7 +241,7 @@ private:
         if (environment.targets.size() != 1)
             return u"it has other targets"_s;
         if (!m_catalog->ownsEnvironment(environment.id))
-            return u"it may have been made or changed by hand"_s;
+            return u"it may have been created or changed manually"_s;
         if (const auto user = storage::protections::findUserOf(tx, environment.id, m_revokedIds))
             return u"%1 %2 uses it"_s.arg(user->kind, core::quoted(user->name));
         for (const api::Policy *policy : m_catalog->policies()) {
@@ -252,7 +250,8 @@ private:
                 continue;
             if (const QUuid own = m_catalog->environmentOf(*policy);
                 own.isNull() || own == environment.id)
-                return u"it has the folder of the rule %1"_s.arg(core::quoted(policy->name));
+                return u"it contains the folder covered by the rule %1"_s.arg(
+                    core::quoted(policy->name));
         }
         return {};
     }
@@ -264,27 +263,29 @@ private:
                 ? std::nullopt
                 : storage::environments::findForUpdate(tx, m_made.environmentId);
         if (!environment && m_input.environment)
-            return failure(ErrorCode::Conflict,
-                           u"The folder has no environment of its own to delete."_s);
+            return failure(
+                ErrorCode::Conflict,
+                u"There is no environment to delete because the folder doesn't have its own."_s);
         if (!environment)
             return {};
         const QString project = ruleObjectWith(m_rules.projects, environment->projectId)->name;
         m_response.environment = project + u'/' + environment->name;
         const QString name = core::quoted(m_response.environment);
         if (!m_input.environment) {
-            m_response.notes.append(u"The environment %1 stays."_s.arg(name));
+            m_response.notes.append(u"The environment %1 is kept."_s.arg(name));
             return {};
         }
         if (const QString why = validateEnvironment(tx, *environment); !why.isEmpty())
             return failure(
                 ErrorCode::Conflict,
-                u"The environment %1 must stay, because %2. Nothing was changed."_s.arg(name, why));
+                u"The environment %1 cannot be deleted because %2. Nothing was changed."_s.arg(
+                    name, why));
         addDeletion(u"Delete the environment %1%2"_s.arg(
-                        name, environment->watch ? u" with its watch"_s : QString()),
+                        name, environment->watch ? u" and stop monitoring it"_s : QString()),
                     m_parts.environments, environment->id, domain::RevisionMatch());
         // Its service refuses a caller who has just lost a grant, so it comes first.
         std::ranges::rotate(m_deletions, m_deletions.end() - 1);
-        m_response.notes.append(u"The project %1 stays."_s.arg(core::quoted(project)));
+        m_response.notes.append(u"The project %1 is kept."_s.arg(core::quoted(project)));
         return {};
     }
 

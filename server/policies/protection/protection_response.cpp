@@ -48,9 +48,8 @@ public:
         if (m_outcome.input.production)
             m_response.notes += domain::partsOutsideProduction(m_folder, m_rules);
         if (m_folder.store.name.isEmpty())
-            addProtectionWarning(
-                m_response,
-                u"The store has no name, so the rules will also cover later stores of its type."_s);
+            addProtectionWarning(m_response, u"The store has no name, so the rules will also cover "
+                                             u"any stores of this type that are added later."_s);
         if (const domain::FolderOwner &owner = m_outcome.owner;
             !storage::environments::noticesOutsideChanges(m_tx, owner.project.id,
                                                           owner.environment.name))
@@ -86,8 +85,8 @@ private:
         }
         object(shortages);
         const QString joined = core::enumeration(names);
-        m_response.text.prepend(u"The folder follows %1. "_s.arg(joined));
-        m_response.summary = u"Without own approvers, the folder will follow %1. %2"_s.arg(
+        m_response.text.prepend(u"The folder uses %1. "_s.arg(joined));
+        m_response.summary = u"If you add no approvers, the folder will use %1. %2"_s.arg(
             joined, domain::needsSummary(m_folder, m_rules, {}, {}));
         describeHowToUndoJoin();
     }
@@ -106,7 +105,7 @@ private:
             if (owner.needsTarget)
                 steps.append(u"remove the folder from the environment %1"_s.arg(name));
             if (former->type != api::EnvironmentType::Prod)
-                steps.append(u"give the environment %1 the type “%2” again"_s.arg(
+                steps.append(u"change the type of the environment %1 back to “%2”"_s.arg(
                     name, former->type.text()));
         }
         if (!steps.isEmpty())
@@ -171,7 +170,7 @@ private:
                 domain::countText(approvals, u"approval"_s),
                 domain::countText(approvers, u"approver"_s)));
         if (!shortages.isEmpty() && !m_outcome.input.approverGroups.isEmpty())
-            shortages.append(u"The members of a group count once the server knows them."_s);
+            shortages.append(u"Group members are counted only once the server knows about them."_s);
         object(shortages);
         if (const auto objection =
                 domain::objectionToOutranking(m_folder, m_outcome.before, m_rules, made.policyId))
@@ -183,11 +182,13 @@ private:
                                  u"The workflow lets approvers approve their own requests."_s);
         else if (approvers == approvals)
             m_response.notes.append(
-                u"If an approver makes a request, too few others are left to approve it. Add one more approver to avoid that."_s);
+                u"If an approver creates a request, there won't be enough people left to approve "
+                u"it. Add another approver to avoid this."_s);
         if (workflow.emergencyRoleId)
-            addProtectionWarning(m_response,
-                                 u"The workflow lets the role %1 approve in an emergency."_s.arg(
-                                     core::quoted(workflow.emergencyRoleName)));
+            addProtectionWarning(
+                m_response,
+                u"The workflow lets anyone with the role %1 approve in an emergency."_s.arg(
+                    core::quoted(workflow.emergencyRoleName)));
     }
 
     Transaction &m_tx;
@@ -208,7 +209,7 @@ void describeProtection(Transaction &tx, const domain::CallContext &call,
 
 QString editedPhrase(qint64 recordedRevision)
 {
-    return recordedRevision == 0 ? u"has custom settings"_s : u"was changed by hand"_s;
+    return recordedRevision == 0 ? u"has custom settings"_s : u"was changed manually"_s;
 }
 
 void addProtectionWarning(api::Protection &response, const QString &text)

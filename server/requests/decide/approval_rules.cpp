@@ -32,7 +32,7 @@ core::Result<void> checkIsInGroup(const Caller &actor, const AccessRequest &requ
     }
     return core::failure(
         core::ErrorCode::NotEligible,
-        u"Only people with the role %1 can decide this request."_s.arg(core::alternatives(roles)));
+        u"Only people with the %1 role can vote on this request."_s.arg(core::alternatives(roles)));
 }
 
 bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
@@ -45,10 +45,9 @@ bool isForbiddenSelf(const QUuid &voterId, const AccessRequest &request)
 core::Result<void> checkMayVote(const Caller &actor, const AccessRequest &request)
 {
     if (request.correctedById)
-        return core::failure(
-            core::ErrorCode::NotPending,
-            u"The requester has corrected this request. Look at the new one: %1."_s.arg(
-                request.correctedById->toString(QUuid::WithoutBraces)));
+        return core::failure(core::ErrorCode::NotPending,
+                             u"The requester replaced this request with a corrected one: %1."_s.arg(
+                                 request.correctedById->toString(QUuid::WithoutBraces)));
     if (request.status != RequestStatus::Pending)
         return core::failure(core::ErrorCode::NotPending,
                              u"This request is already %1."_s.arg(toName(request.status)));
@@ -62,16 +61,18 @@ core::Result<void> checkIsVoter(const Caller &actor, const AccessRequest &reques
     using core::ErrorCode;
     if (actor.kind != IdentityKind::Person)
         return core::failure(ErrorCode::NotEligible,
-                             u"Only people can decide requests, not service accounts."_s);
+                             u"Service accounts cannot vote on requests. Only people can."_s);
     if (isForbiddenSelf(actor.id, request))
-        return core::failure(ErrorCode::SelfApproval,
-                             u"You made this request, so another person must decide it."_s);
+        return core::failure(
+            ErrorCode::SelfApproval,
+            u"You created this request, so someone else must approve or reject it."_s);
     if (isSupplier(request, actor.id))
-        return core::failure(ErrorCode::NotEligible,
-                             u"You supply a value of this request, so others must decide it."_s);
+        return core::failure(
+            ErrorCode::NotEligible,
+            u"You are providing a value for this request, so you cannot vote on it."_s);
     if (!holdsFor(actor, model::permissions::secretApprove, placeOf(request)))
         return core::failure(ErrorCode::NotEligible,
-                             u"Your permission secret.approve does not cover this request."_s);
+                             u"Your secret.approve permission does not cover this request."_s);
     return checkIsInGroup(actor, request);
 }
 

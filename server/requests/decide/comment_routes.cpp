@@ -37,7 +37,7 @@ void addCommentRoutes(Routes &routes, const services::RequestComments &comments)
                 const auto named = domain::fromName<domain::TextPart>(*partName);
                 if (commentId)
                     reader.fault(reader.pointerTo(u"part"),
-                                 u"cannot be given together with comment_id"_s);
+                                 u"cannot be combined with comment_id"_s);
                 else if (!named || named == domain::TextPart::Comment)
                     reader.fault(reader.pointerTo(u"part"),
                                  u"must be justification, notes, rejection, emergency or review"_s);

@@ -27,21 +27,19 @@ core::Result<void> checkMayRedact(const AccessRequest &request, const QUuid &aut
 {
     if (actor.id != request.requesterId || actor.id == authorId)
         return {};
-    return failure(
-        ErrorCode::Forbidden,
-        u"On your own request, you can only remove your own texts. Ask another administrator."_s);
+    return failure(ErrorCode::Forbidden, u"On your own requests, you can remove only text that you "
+                                         u"wrote. Ask another administrator to do this."_s);
 }
 
 core::Result<void> checkMayComment(const AccessRequest &request, const Caller &actor)
 {
     const bool isRequester = checkMayCancel(request, actor) && checkActsAsRequester(actor);
     if (!isRequester && !checkIsVoter(actor, request) && !actsAsSupplier(request, actor))
-        return failure(
-            ErrorCode::Forbidden,
-            u"Only the requester, those who may vote and those who are asked for a value can comment on a request."_s);
+        return failure(ErrorCode::Forbidden, u"Only the requester, approvers and people who were "
+                                             u"asked for a value can comment on a request."_s);
     if (hasEnded(request))
         return failure(ErrorCode::NotPending,
-                       u"This request has ended, so it takes no more comments."_s);
+                       u"This request is closed and no longer accepts comments."_s);
     return {};
 }
 
@@ -72,16 +70,17 @@ core::Result<void> checkMayCorrect(const AccessRequest &request, bool isOverdue,
     if (auto carried = checkActsAsRequester(actor); !carried)
         return carried;
     if (request.correctedById)
-        return failure(ErrorCode::NotPending,
-                       u"This request was already corrected. Correct the new one: %1."_s.arg(
-                           request.correctedById->toString(QUuid::WithoutBraces)));
+        return failure(
+            ErrorCode::NotPending,
+            u"This request has already been corrected. Correct the new one instead: %1."_s.arg(
+                request.correctedById->toString(QUuid::WithoutBraces)));
     if (hasEnded(request) || isOverdue)
-        return failure(ErrorCode::NotPending,
-                       u"This request has ended, so it cannot be corrected. Create a new one."_s);
+        return failure(
+            ErrorCode::NotPending,
+            u"This request is closed and can no longer be corrected. Create a new one."_s);
     if (request.deletesOrRestores())
-        return failure(ErrorCode::WrongState,
-                       u"A delete or a restore cannot be corrected. Withdraw the request, and "
-                       "create a new one."_s);
+        return failure(ErrorCode::WrongState, u"Delete and restore requests cannot be corrected. "
+                                              u"Withdraw the request and create a new one."_s);
     return {};
 }
 

@@ -37,19 +37,21 @@ core::Result<void> checkMayUseEmergency(const Caller &actor, const AccessRequest
         return failure(ErrorCode::NotPending,
                        u"This request is already %1."_s.arg(toName(request.status)));
     if (request.deletesSecret)
-        return failure(ErrorCode::NotEligible,
-                       u"A delete cannot be approved in an emergency. It needs its approvals."_s);
+        return failure(
+            ErrorCode::NotEligible,
+            u"Deletions are not eligible for emergency approval and require the usual approvals."_s);
     if (!request.snapshot.emergencyRoleId)
         return failure(ErrorCode::NotEligible,
-                       u"The workflow had no emergency role when this request was made, so it "
-                       "needs its approvals."_s);
+                       u"This request requires the usual approvals because its workflow had no "
+                       u"emergency role when it was submitted."_s);
     if (!hasPersonalLogin(actor))
-        return failure(ErrorCode::NotEligible,
-                       u"An emergency needs a person with a recent login, not an API token."_s);
+        return failure(
+            ErrorCode::NotEligible,
+            u"Emergency approval requires a recent interactive login. API tokens are not allowed."_s);
     if (!holdsEmergencyRole(actor, request))
         return failure(
             ErrorCode::NotEligible,
-            u"Only people who have the role %1 for this secret can approve in an emergency."_s.arg(
+            u"Only people with the %1 role for this secret can give emergency approval."_s.arg(
                 core::quoted(request.snapshot.emergencyRoleName)));
     return checkHasValues(request);
 }
@@ -63,13 +65,14 @@ std::int64_t emergencyLoginSeconds(const Snapshot &snapshot)
 core::Result<void> checkMayReview(const Caller &actor, const AccessRequest &request)
 {
     if (!request.isToReview())
-        return failure(ErrorCode::WrongState,
-                       request.emergency
-                           ? u"The review of this request is already closed."_s
-                           : u"This request was no emergency, so it has no review."_s);
+        return failure(
+            ErrorCode::WrongState,
+            request.emergency
+                ? u"This request has already been reviewed."_s
+                : u"This request did not use emergency approval, so there is nothing to review."_s);
     if (actor.id == request.emergency->userId || actor.id == request.requesterId)
         return failure(ErrorCode::SelfApproval,
-                       u"You made or approved this request, so another person must review it."_s);
+                       u"You created or approved this request, so someone else must review it."_s);
     return checkIsVoter(actor, request);
 }
 

@@ -15,18 +15,20 @@ QString whyNoMessage(const AccessRequest &request, const ReminderFacts &facts,
 {
     const bool isCall = event == NotificationEvent::EmergencyCalled;
     if (isCall && request.deletesSecret)
-        return u"A delete cannot be approved in an emergency. It needs its approvals."_s;
+        return u"Deletions are not eligible for emergency approval and require the usual "
+               u"approvals."_s;
     if (isCall && !request.snapshot.emergencyRoleId)
-        return u"The workflow had no emergency role when this request was made."_s;
+        return u"The workflow had no emergency role when this request was created."_s;
     if (isCall && facts.holders.isEmpty())
-        return u"Nobody else has the role %1, which can approve in an emergency."_s.arg(
+        return u"No one else has the %1 role, which is required for emergency approval."_s.arg(
             core::quoted(request.snapshot.emergencyRoleName));
     if (request.lacksValues())
-        return u"Nobody can approve before all values are entered."_s;
+        return u"This request cannot be approved until all values have been entered."_s;
     if (!facts.of(event).channels.isEmpty())
         return {};
-    return isCall ? u"The server sends no mails, so tell them yourself."_s
-                  : u"No mail or chat would reach an approver, so tell them yourself."_s;
+    return isCall
+               ? u"This server does not send email, so contact them directly."_s
+               : u"The approvers cannot be reached by email or chat, so contact them directly."_s;
 }
 
 QString holdersText(QStringList names)
@@ -34,7 +36,7 @@ QString holdersText(QStringList names)
     constexpr qsizetype mostNamed = 5;
     if (names.size() > mostNamed)
         names = names.first(mostNamed) << u"others"_s;
-    return core::enumeration(names) + u" can approve in an emergency."_s;
+    return core::enumeration(names) + u" can give emergency approval."_s;
 }
 
 } // namespace
@@ -46,7 +48,7 @@ core::Result<void> checkMayNotify(const AccessRequest &request, const ReminderFa
         return core::failure(core::ErrorCode::WrongState, why);
     if (facts.of(event).notifiedAt)
         return core::failure(core::ErrorCode::WrongState,
-                             u"You have told them within the last hour. Try again later."_s);
+                             u"You already notified them within the last hour. Try again later."_s);
     return {};
 }
 
@@ -55,7 +57,8 @@ api::Reminders remindersOf(const AccessRequest &request, const ReminderFacts &fa
     using enum NotificationEvent;
     const auto state = [&](NotificationEvent event, const QString &done) {
         const auto at = facts.of(event).notifiedAt;
-        return at ? u"You %1 on %2. You can do that once an hour."_s.arg(done, timePlaceholder(*at))
+        return at ? u"You %1 on %2. You can do this once per hour."_s.arg(done,
+                                                                          timePlaceholder(*at))
                   : withDoubledBraces(whyNoMessage(request, facts, event));
     };
     api::Reminders reminders{.mayRemind = checkMayNotify(request, facts, Reminded).has_value(),
@@ -66,7 +69,8 @@ api::Reminders remindersOf(const AccessRequest &request, const ReminderFacts &fa
         return reminders;
     const QString who = facts.holders.isEmpty() ? QString() : holdersText(facts.holders);
     reminders.emergencyText =
-        QString(withDoubledBraces(who) + u' ' + state(EmergencyCalled, u"called them"_s)).trimmed();
+        QString(withDoubledBraces(who) + u' ' + state(EmergencyCalled, u"alerted them"_s))
+            .trimmed();
     return reminders;
 }
 

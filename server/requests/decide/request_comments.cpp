@@ -44,10 +44,9 @@ Result<api::Comment> RequestComments::add(const domain::CallContext &call, const
         if (const auto may = domain::checkMayComment(*request, author); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);
         if (storage::comments::countOf(tx, requestId, author.id) >= domain::maxCommentsEach)
-            return failure(
-                core::ErrorCode::WrongState,
-                u"You have written %1 comments on this request, which is the limit."_s.arg(
-                    domain::maxCommentsEach));
+            return failure(core::ErrorCode::WrongState,
+                           u"You have reached the limit of %1 comments on this request."_s.arg(
+                               domain::maxCommentsEach));
         api::Comment comment{.id = QUuid::createUuid(),
                              .requestId = requestId,
                              .authorId = author.id,
@@ -102,9 +101,9 @@ Result<void> RequestComments::redact(const domain::CallContext &call, const QUui
         const auto author = storage::comments::overwrite(tx, requestId, part, commentId,
                                                          u"[Removed by an administrator]"_s);
         if (!author)
-            return commentId
-                       ? notFound(u"comment")
-                       : failure(core::ErrorCode::NotFound, u"The request has no such text."_s);
+            return commentId ? notFound(u"comment")
+                             : failure(core::ErrorCode::NotFound,
+                                       u"That text was not found in this request."_s);
         // A refusal rolls the change back.
         if (const auto may = domain::checkMayRedact(*request, *author, call.actor); !may)
             return auditedRefusal(may.error(), action, requestResource(requestId), requestId);

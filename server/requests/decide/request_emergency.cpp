@@ -23,7 +23,7 @@ namespace {
 core::Error rightsHaveChanged()
 {
     return {.code = ErrorCode::NotEligible,
-            .message = u"You can no longer do this: your permissions have changed."_s};
+            .message = u"You can no longer do this because your permissions have changed."_s};
 }
 
 } // namespace
@@ -61,7 +61,7 @@ RequestEmergency::approve(const domain::CallContext &call, const QUuid &id, cons
             return refuse(
                 {.code = ErrorCode::WrongState,
                  .message =
-                     u"The account of the requester is disabled. Make a request of your own."_s});
+                     u"The requester's account is disabled. Create your own request instead."_s});
         if (const auto fresh =
                 domain::checkFreshLogin(call, domain::emergencyLoginSeconds(request.snapshot));
             !fresh)

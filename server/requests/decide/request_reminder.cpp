@@ -22,7 +22,8 @@ Result<void> checkIsWaitingRequester(const domain::Caller &caller,
     if (caller.id != opened.request.requesterId)
         return failure(ErrorCode::Forbidden, u"Only the requester can send this message."_s);
     if (!opened.request.isPending() || opened.isOverdue)
-        return failure(ErrorCode::NotPending, u"This request no longer waits for a decision."_s);
+        return failure(ErrorCode::NotPending,
+                       u"This request is no longer waiting for a decision."_s);
     return domain::checkActsAsRequester(caller);
 }
 

@@ -16,14 +16,14 @@ core::Result<void> addVoteSignature(storage::Transaction &tx, const domain::Call
     if (!request.isSigned() && signature.isEmpty())
         return {};
     if (!request.isSigned())
-        return failure(ErrorCode::InvalidValue, u"is only for a request with an order"_s,
-                       u"/signature"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"is only allowed for requests with a signed order"_s, u"/signature"_s);
     if (signature.isEmpty())
         return failure(domain::signatureRequired());
     const auto order = lock::orderFrom(request.order.toUtf8());
     if (!order)
-        return failure(ErrorCode::WrongState,
-                       u"The order was removed with its reason. It must be requested again."_s);
+        return failure(ErrorCode::WrongState, u"The signed order was removed along with the "
+                                              u"request's reason. A new request is needed."_s);
     if (const auto valid = checkSignature(tx, voter, *order, signature, role); !valid)
         return failure(valid);
     request.signatures.append(signature.trimmed() + u'\n');

@@ -116,7 +116,7 @@ void addValueSourceChanges(QStringList &changes, const api::AccessRequest &befor
     add(u"Now randomly generated"_s, [&](const QString &key) {
         return after.generatedValues.contains(key) && !before.generatedValues.contains(key);
     });
-    add(u"Generated with a different length or alphabet"_s, [&](const QString &key) {
+    add(u"Generated with a different length or character set"_s, [&](const QString &key) {
         return after.generatedValues.contains(key) && before.generatedValues.contains(key) &&
                after.generatedValues[key] != before.generatedValues[key];
     });

@@ -109,8 +109,9 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
     const QString name =
         visibility == KeyVisibility::AllKeys ? core::quoted(similar) : u"another key"_s;
     change.note = plainName(similar) == plainName(change.keyName)
-                      ? u"like %1, except for case or “-” and “_”"_s.arg(name)
-                      : u"one letter from %1"_s.arg(name);
+                      ? u"the same as %1, apart from case or “-” vs. “_”"_s.arg(name)
+                  : visibility == KeyVisibility::AllKeys ? u"did you mean %1?"_s.arg(name)
+                                                         : u"one letter away from %1"_s.arg(name);
 }
 
 QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,
@@ -118,16 +119,16 @@ QString otherKeysText(const api::AccessRequest &request, const std::optional<int
 {
     // Released clients show no keys without a sentence.
     if (!count && request.isPatch())
-        return isDone ? u"Other keys stayed. "_s : u"Other keys stay. "_s;
+        return isDone ? u"Other keys were not changed. "_s : u"Other keys unchanged. "_s;
     if (!count)
-        return request.targetKeys.isEmpty() ? QString() : u"The request is for no other key. "_s;
+        return request.targetKeys.isEmpty() ? QString()
+                                            : u"No other keys are included in this request. "_s;
     if (*count == 0)
         return u"The secret has no other keys. "_s;
     if (!request.isPatch())
         return u"The secret has %1. "_s.arg(
             countText(*count, request.targetKeys.isEmpty() ? u"key"_s : u"other key"_s));
-    const QString verb = isDone ? u"stayed"_s : *count == 1 ? u"stays"_s : u"stay"_s;
-    return u"%1 %2. "_s.arg(countText(*count, u"other key"_s), verb);
+    return u"%1 unchanged. "_s.arg(countText(*count, u"key"_s));
 }
 
 QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
@@ -136,20 +137,22 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
         return u"The secret does not exist. "_s;
     // As the job of the request does it (requests::approveAtQuorum).
     if (facts.goneAt && *facts.goneAt > request.createdAt)
-        return u"The secret has disappeared, so this change will fail. A new request can create it. "_s;
+        return u"The secret no longer exists, so this change will fail. A new request can recreate "
+               u"it. "_s;
     if (facts.isDeleted && api::factsOf(request.targetProviderType).deletesAllVersions)
-        return u"The secret is deleted. "_s;
-    return u"The secret does not exist, so this change creates it. "_s;
+        return u"The secret has been deleted. "_s;
+    return u"The secret does not exist, so this change will create it. "_s;
 }
 
 QString oneValueText(const api::AccessRequest &request)
 {
     return request.isPatch() && !targetsOnlyValue(request)
-               ? u"The secret is one value, so this change will fail. A request can only set the key “value”. "_s
-               : u"The secret is one value, with the key “value”. "_s;
+               ? u"This change will fail because the secret holds a single value. Only the key "
+                 u"“value” can be set. "_s
+               : u"The secret holds a single value under the key “value”. "_s;
 }
 
-const QString meaningOfValueKey = u"The key “value” is the whole secret. "_s;
+const QString meaningOfValueKey = u"The key “value” represents the whole secret. "_s;
 
 /// `sentence` ends with a space.
 QString withTimeOfKnowledge(const QString &sentence, core::Timestamp knownAt, core::Timestamp now)
@@ -175,7 +178,7 @@ KeyChanges changeOfWholeSecret(const api::AccessRequest &request, const SecretFa
         change.isSuspicious = facts.isAbsent && !facts.isDeleted;
     }
     if (hasKeys)
-        change.note = u"a JSON object with all its keys"_s;
+        change.note = u"a JSON object, including all its keys"_s;
     return {.keys = {change},
             .knownAt = facts.knownAt,
             .isRefreshing = facts.isRefreshing,
@@ -204,8 +207,9 @@ KeyChanges changesToMalformedJson(const api::AccessRequest &request, const Secre
 {
     const bool willFail = !request.targetKeys.isEmpty() && !targetsOnlyValue(request);
     const QString summary =
-        willFail ? u"The secret is malformed JSON, so this request will fail. "_s
-                 : u"The secret is malformed JSON. The key “value” is the entire document. "_s;
+        willFail ? u"The secret contains malformed JSON, so this request will fail. "_s
+                 : u"The secret contains malformed JSON. The key “value” represents the entire "
+                   u"document. "_s;
     KeyChanges changes{.knownAt = facts.knownAt,
                        .isRefreshing = facts.isRefreshing,
                        .summaryText = withTimeOfKnowledge(summary, *facts.knownAt, now)};

@@ -19,8 +19,8 @@ int daysOf(const Request &request)
 {
     const int days = orRefuse(wholeNumberQuery(request, names::days)).value_or(usualDays);
     if (days < 1 || days > maxDays)
-        http::refuse(ErrorCode::InvalidQuery, u"must be a whole number from 1 to %1"_s.arg(maxDays),
-                     names::days);
+        http::refuse(ErrorCode::InvalidQuery,
+                     u"must be a whole number between 1 and %1"_s.arg(maxDays), names::days);
     return days;
 }
 
@@ -29,8 +29,8 @@ QTimeZone zoneOf(const Request &request)
     const auto name = request.queryText(names::timeZone);
     QTimeZone zone = name ? domain::timeZoneFrom(*name) : QTimeZone::utc();
     if (!zone.isValid())
-        http::refuse(ErrorCode::InvalidQuery,
-                     u"must be the name of a time zone, such as Europe/Berlin"_s, names::timeZone);
+        http::refuse(ErrorCode::InvalidQuery, u"must be a time zone name, such as Europe/Berlin"_s,
+                     names::timeZone);
     return zone;
 }
 

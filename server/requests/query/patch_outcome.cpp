@@ -32,14 +32,14 @@ QString whatToCheck(const AccessRequest &request)
         return {};
     if (request.deletesOrRestores())
         return unknownOutcomeText(request) +
-               u" Check in the store whether %1 exists. If the secret is gone and should not be, "
-               "undo the delete."_s.arg(core::quoted(request.shownName()));
-    QString text = u"An agent may have written the new values. Look at the secret "_s +
-                   core::quoted(request.shownName()) + u": have these keys changed? "_s +
+               u" Check whether %1 exists in the store. If it is gone and shouldn't be, undo the "
+               u"deletion."_s.arg(core::quoted(request.shownName()));
+    QString text = u"An agent may have written the new values. Check the secret "_s +
+                   core::quoted(request.shownName()) + u" to see whether these keys changed: "_s +
                    keysText(request.targetKeys) + u'.';
     if (!request.versionBefore.isEmpty())
         text += u" The version before the change was "_s + request.versionBefore + u'.';
-    return text + u" Request the change again if it is missing."_s;
+    return text + u" If the change was not applied, request it again."_s;
 }
 
 QString unknownOutcomeText(const api::AccessRequest &request)

@@ -20,7 +20,7 @@ storage::RequestFilter requestFilterFrom(const Request &request)
     const QString search = request.queryText(names::search).value_or(QString());
     if (search.size() > maxSearchLength)
         http::refuse(core::ErrorCode::InvalidQuery,
-                     QStringLiteral("must have at most %1 characters").arg(maxSearchLength),
+                     QStringLiteral("must be at most %1 characters").arg(maxSearchLength),
                      names::search);
     return {.ids = orRefuse(idPrefixQuery(request)),
             .requesterId = orRefuse(uuidQuery(request, names::requesterId)),

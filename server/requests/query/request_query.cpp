@@ -183,8 +183,8 @@ void markPausedAccess(Transaction &tx, AccessRequest &request)
     request.mayRevealAgain = false;
     if (request.status != RequestStatus::Executed)
         return;
-    const QString pause = u"The access is paused by a delete of the secret. It allows no further "
-                          "read until that delete is undone."_s;
+    const QString pause = u"Access is paused because the secret was deleted. No further reads are "
+                          u"allowed until the deletion is undone."_s;
     request.progressText =
         request.valuesExpireAt ? QString(request.progressText + u' ' + pause) : pause;
 }
@@ -273,7 +273,7 @@ Result<AccessRequest> RequestQuery::afterSubmit(Transaction &tx, const domain::C
     auto stored = details(tx, call, request.id, storage::RequestExtras::ForRequester);
     if (stored && stored->accessRequestId && stored->isPending())
         return failure(core::ErrorCode::WrongState,
-                       u"The access has just ended. Create a new request."_s);
+                       u"Timed access has just ended. Create a new request."_s);
     return stored;
 }
 
@@ -307,8 +307,9 @@ AccessRequest RequestQuery::complete(storage::OpenedRequest opened, const domain
     if (request.status == RequestStatus::Approved) {
         const QString trouble =
             request.note.isEmpty() ? opened.warnings.storeTrouble : request.note;
-        request.note =
-            trouble.isEmpty() ? QString() : u"The request waits for the secret store: "_s + trouble;
+        request.note = trouble.isEmpty()
+                           ? QString()
+                           : u"The request is waiting for the secret store: "_s + trouble;
     }
     addActions(caller, opened);
     const domain::KeyVisibility visibility = domain::keyVisibilityOf(caller, request);

@@ -43,21 +43,55 @@ QString valueCountText(const api::AccessRequest &request)
     return QString::number(count) + (count == 1 ? u" value"_s : u" values"_s);
 }
 
-/// Returns e.g. `writes 2 values`.
-QString workText(const api::AccessRequest &request, SentenceReader reader)
+QString participleOf(const api::AccessRequest &request)
 {
+    if (request.deletesOrRestores())
+        return request.deletesSecret ? u"deleted"_s : u"restored"_s;
+    return request.isPatch() ? u"written"_s : u"read"_s;
+}
+
+enum class WorkTime { Future, Now };
+
+/// Returns e.g. `2 values will be written` or `2 values are being written`.
+QString workText(const api::AccessRequest &request, SentenceReader reader, WorkTime time)
+{
+    const auto clause = [time](const QString &subject, qsizetype count,
+                               const QString &participle) -> QString {
+        if (time == WorkTime::Future)
+            return subject + u" will be "_s + participle;
+        return subject + (count == 1 ? u" is being "_s : u" are being "_s) + participle;
+    };
+    const qsizetype all = request.targetKeys.size();
     if (!request.isPatch())
-        return u"reads %1 for %2"_s.arg(valueCountText(request),
-                                        reader.isRequester ? u"you"_s : requesterText(request));
-    const QString change = api::changeText(request, api::Tense::Present);
-    return change.isEmpty() ? u"writes "_s + valueCountText(request) : change;
+        return clause(valueCountText(request), all, u"read"_s) + u" for "_s +
+               (reader.isRequester ? u"you"_s : requesterText(request));
+    if (request.deletesOrRestores())
+        return clause(u"the secret"_s, 1, participleOf(request));
+    const qsizetype removed = request.removedKeys.size();
+    const qsizetype written = all - removed;
+    if (request.undoesId)
+        return clause(u"a change to "_s + countText(written, u"key"_s), 1, u"undone"_s);
+    if (api::isOfWholeSecret(request))
+        return clause(u"the secret's entire content"_s, 1, u"replaced"_s);
+    if (removed == 0)
+        return clause(valueCountText(request), all, u"written"_s);
+    const QString removal = clause(countText(removed, u"key"_s), removed, u"removed"_s);
+    if (written == 0)
+        return removal;
+    return clause(countText(written, u"value"_s), written, u"written"_s) + u" and "_s + removal;
+}
+
+QString withCapitalStart(QString text)
+{
+    text[0] = text[0].toUpper();
+    return text;
 }
 
 QString missingApprovalsText(const api::AccessRequest &request)
 {
     const int missing = request.requiredApprovals - request.approveCount;
     if (missing <= 0)
-        return u"It has all approvals."_s;
+        return u"All required approvals have been received."_s;
     return QString::number(missing) + (request.approveCount > 0 ? u" more"_s : QString()) +
            (missing == 1 ? u" approval is needed"_s : u" approvals are needed"_s) +
            withDoubledBraces(api::fromOpenGroups(request.quorum)) + u'.';
@@ -87,13 +121,13 @@ QString wrongStoreAdvice(const api::AccessRequest &request, SentenceReader reade
     // An undo and a repeat reveal stay in the store of their first request. Nobody can correct a
     // delete.
     const QString step = request.undoesId || request.accessRequestId || request.deletesSecret
-                             ? u"make a new request"_s
+                             ? u"create a new request"_s
                              : u"correct the request"_s;
     // A kept value cannot move to another secret.
     const QString details =
         hasEnteredValues(request)
-            ? u", name the store, and enter the values again (in sbctl with --key KEY)"_s
-            : u" and name the store"_s;
+            ? u", specify the store, and enter the values again (--key KEY in sbctl)"_s
+            : u" and specify the store"_s;
     return u" %1, %2%3%4."_s.arg(
         doubt, reader.isRequester ? QString() : requesterText(request) + u" must "_s, step,
         details);
@@ -102,13 +136,13 @@ QString wrongStoreAdvice(const api::AccessRequest &request, SentenceReader reade
 QString pendingText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (request.lacksValues())
-        return u"It waits for a value from %1."_s.arg(
+        return u"Waiting for a value from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
     QString text = missingApprovalsText(request);
     if (request.mayDecide || request.mayUseEmergency.value_or(false))
-        text += u" Then an agent "_s + workText(request, reader) + u'.';
+        text += u" After that, "_s + workText(request, reader, WorkTime::Future) + u'.';
     if (const auto time = api::waitsUntil(request, reader.now))
-        text += u" Nothing is written before "_s + timePlaceholder(*time) + u'.';
+        text += u" Nothing will be written before "_s + timePlaceholder(*time) + u'.';
     if (request.warnings.contains("no_agent_for_store"_L1))
         text += wrongStoreAdvice(request, reader);
     return text;
@@ -126,29 +160,30 @@ bool lacksCapableAgent(const api::AccessRequest &request)
 QString executionText(const api::AccessRequest &request, SentenceReader reader)
 {
     const auto warns = [&](QLatin1StringView code) { return request.warnings.contains(code); };
-    const QString work = workText(request, reader);
+    const QString work = withCapitalStart(workText(request, reader, WorkTime::Future));
     if (warns("requester_disabled"_L1))
-        return u"Nothing happens until the account of the requester is enabled again."_s;
+        return u"This request is on hold until the requester's account is re-enabled."_s;
     if (warns("no_agent_for_store"_L1))
-        return u"Nothing happens until an agent serves its store."_s +
+        return u"This request is on hold until an agent serves its store."_s +
                wrongStoreAdvice(request, reader);
     if (const auto time = api::waitsUntil(request, reader.now))
-        return u"An agent %1 on %2."_s.arg(work, timePlaceholder(*time));
+        return u"%1 on %2."_s.arg(work, timePlaceholder(*time));
     if (warns("earlier_change_waits"_L1))
-        return u"An agent %1 after the earlier change."_s.arg(work);
+        return u"%1 once the earlier change has finished."_s.arg(work);
     if (lacksCapableAgent(request))
-        return u"No online agent can do this yet. The first agent that can do it %1."_s.arg(work);
+        return u"No online agent can handle this yet. %1 once an agent that supports this request "
+               u"comes online."_s.arg(work);
     if (warns("no_live_agent"_L1))
-        return u"No agent is online. The first one that connects %1."_s.arg(work);
+        return u"No agent is online. %1 once an agent connects."_s.arg(work);
     // The note of an approved request says what is wrong with the store.
     if (!request.note.isEmpty())
-        return u"An agent %1 as soon as the secret store works again."_s.arg(work);
+        return u"%1 once the secret store is working again."_s.arg(work);
     if (reader.delay.isUntaken)
-        return u"No agent has taken this yet. The agents of its store are busy or have stopped."_s;
+        return u"No agent has picked this up yet. The store's agents are busy or have stopped."_s;
     if (reader.delay.isAbandoned)
-        return u"The agent that took this has stopped answering. The request waits for the next "
-               "agent."_s;
-    return u"An agent %1 now."_s.arg(work);
+        return u"The agent that picked this up has stopped responding. Waiting for the next "
+               u"available agent."_s;
+    return withCapitalStart(workText(request, reader, WorkTime::Now)) + u'.';
 }
 
 QString undoneText(const api::AccessRequest &request)
@@ -156,7 +191,7 @@ QString undoneText(const api::AccessRequest &request)
     if (!request.undo)
         return {};
     const QString &name = request.undo->requesterName;
-    return u" That was undone on "_s + timePlaceholder(request.undo->at) +
+    return u" Undone on "_s + timePlaceholder(request.undo->at) +
            (name.isEmpty() ? QString() : u" by "_s + withDoubledBraces(name)) + u'.';
 }
 
@@ -164,15 +199,15 @@ QString executedText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (request.isPatch()) {
         const QString change = api::changeText(request, api::Tense::Perfect);
-        return u"An agent has %1."_s.arg(change.isEmpty() ? u"written "_s + valueCountText(request)
-                                                          : change) +
+        return u"An agent %1."_s.arg(change.isEmpty() ? u"wrote "_s + valueCountText(request)
+                                                      : change) +
                undoneText(request);
     }
     const bool hasVersion = !request.versionRead.isEmpty() &&
                             api::factsOf(request.targetProviderType).hasReadableVersions;
-    const QString done = u"An agent has read %1%2. "_s.arg(
+    const QString done = u"An agent read %1%2. "_s.arg(
         valueCountText(request),
-        hasVersion ? QString(u" of version "_s + withDoubledBraces(request.versionRead))
+        hasVersion ? QString(u" from version "_s + withDoubledBraces(request.versionRead))
                    : QString());
     if (request.valuesExpireAt)
         return done + u"%1 can reveal each value once, until %2."_s.arg(
@@ -180,8 +215,8 @@ QString executedText(const api::AccessRequest &request, SentenceReader reader)
                           timePlaceholder(*request.valuesExpireAt));
     if (request.accessIsRunning.value_or(false))
         return done +
-               u"While the access runs, the values can be revealed again without a new approval."_s;
-    return done + u"No value is left to reveal."_s;
+               u"Until access ends, the values can be revealed again without another approval."_s;
+    return done + u"There are no values left to reveal."_s;
 }
 
 QString rejectedText(const api::AccessRequest &request)
@@ -201,16 +236,16 @@ QString expiredText(const api::AccessRequest &request)
     if (!request.failureReason.isEmpty())
         return u"Expired. "_s + withDoubledBraces(request.failureReason);
     if (request.lacksValues())
-        return u"Expired. No value came from %1."_s.arg(
+        return u"Expired while waiting for a value from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
     // A request has a job as soon as it is approved.
     if (!request.jobId)
-        return u"Expired. Nobody decided in time."_s;
+        return u"Expired before a decision was made."_s;
     if (request.outcome == unknownOutcome && request.deletesOrRestores())
         return u"Expired without a result. "_s + unknownOutcomeText(request);
     if (request.outcome == unknownOutcome)
-        return u"Expired. An agent has taken the values, but reported no result."_s;
-    return u"Expired. It was approved, but no agent executed it in time."_s;
+        return u"Expired. An agent fetched the values but did not report a result."_s;
+    return u"Expired. The request was approved, but no agent ran it in time."_s;
 }
 
 QString progressText(const api::AccessRequest &request, SentenceReader reader)
@@ -228,46 +263,18 @@ QString progressText(const api::AccessRequest &request, SentenceReader reader)
         return expiredText(request);
     if (request.status == Status::Cancelled)
         return request.correctedById
-                   ? u"%1 has replaced it with a corrected request."_s.arg(requesterText(request))
+                   ? u"%1 replaced this request with a corrected one."_s.arg(requesterText(request))
                    : u"Withdrawn by %1."_s.arg(requesterText(request));
     return (request.outcome == unknownOutcome
-                ? u"Failed. The agent could not confirm the %1: "_s.arg(nounOfPatch(request))
+                ? u"Failed. The agent could not confirm the %1: "_s.arg(
+                      request.deletesSecret ? u"deletion"_s : nounOfPatch(request))
                 : u"Failed: "_s) +
            withDoubledBraces(request.failureReason);
 }
 
-QString participleOf(const api::AccessRequest &request)
-{
-    if (request.deletesOrRestores())
-        return request.deletesSecret ? u"deleted"_s : u"restored"_s;
-    return request.isPatch() ? u"written"_s : u"read"_s;
-}
-
-/// Returns e.g. `2 values will be written`.
-QString futureWorkText(const api::AccessRequest &request, SentenceReader reader)
-{
-    if (!request.isPatch())
-        return u"%1 will be read for %2"_s.arg(
-            valueCountText(request), reader.isRequester ? u"you"_s : requesterText(request));
-    if (request.deletesOrRestores())
-        return u"the secret will be "_s + participleOf(request);
-    const qsizetype removed = request.removedKeys.size();
-    const qsizetype written = request.targetKeys.size() - removed;
-    if (request.undoesId)
-        return u"a change to %1 will be undone"_s.arg(countText(written, u"key"_s));
-    if (api::isOfWholeSecret(request))
-        return u"the secret's entire content will be replaced"_s;
-    QStringList parts;
-    if (written > 0)
-        parts.append(countText(written, u"value"_s) + u" will be written"_s);
-    if (removed > 0)
-        parts.append(countText(removed, u"key"_s) + u" will be removed"_s);
-    return parts.join(u" and "_s);
-}
-
 QString finalApprovalEffect(const api::AccessRequest &request, SentenceReader reader)
 {
-    const QString effect = u"If you approve, "_s + futureWorkText(request, reader);
+    const QString effect = u"If you approve, "_s + workText(request, reader, WorkTime::Future);
     if (request.warnings.contains("requester_disabled"_L1))
         return effect + u", but not until the requester's account is re-enabled."_s;
     if (request.warnings.contains("no_agent_for_store"_L1))
@@ -303,17 +310,16 @@ QString adviceForPath(const api::AccessRequest &request)
     QString advice =
         plain == request.effectiveRef || plain.isEmpty()
             ? QString()
-            : u"No agent has seen this secret. Did you mean %1?"_s.arg(core::quoted(plain));
+            : u"No agent has reported this secret. Did you mean %1?"_s.arg(core::quoted(plain));
     for (const api::NameParts &guess : guesses) {
         // The paths of Vault's API have this part after the mount.
         if (guess.mount == u"data"_s && api::hasMounts(request.targetProviderType))
-            advice =
-                u"No agent has seen this secret, and its name begins with “data/”. Did you mean %1?"_s
-                    .arg(core::quoted(guess.path));
+            advice = u"No agent has reported this secret, and its name starts with “data/”. Did "
+                     u"you mean %1?"_s.arg(core::quoted(guess.path));
         if (guess.mount && guess.mount == request.kvMount)
-            advice = u"No agent has seen this secret, and its name begins with its mount. Did you "
-                     "mean %1 in the mount %2?"_s.arg(core::quoted(guess.path),
-                                                      core::quoted(*guess.mount));
+            advice = u"No agent has reported this secret, and its name starts with the mount name. "
+                     u"Did you mean %1 in mount %2?"_s.arg(core::quoted(guess.path),
+                                                           core::quoted(*guess.mount));
     }
     return advice;
 }
@@ -365,25 +371,28 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
 {
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
     if (code == "allows_repeated_reveals"_L1)
-        return u"Access for %1, from the first reveal. %2"_s.arg(
+        return u"Access for %1, starting at the first reveal. %2"_s.arg(
             api::accessLengthText(request.accessSeconds.value()), model::warningText(code));
     if (code == "deletes_secret"_L1)
         return model::warningText(code) + u' ' + store.afterDelete.toString();
     if (code == "other_version_deleted"_L1)
         return model::warningText(code) +
-               u" An undo restores the version %1."_s.arg(request.versionBefore);
+               u" An undo will restore version %1."_s.arg(request.versionBefore);
     if (code == "ends_undo"_L1 && store.deletesAllVersions)
-        return u"A request has deleted this secret. While the store keeps the deleted secret, this "
-               "change fails. Undo the delete first."_s;
+        return u"This secret was deleted by an earlier request. This change will fail as long as "
+               u"the store retains the deleted secret. Undo the deletion first."_s;
     if (request.deletesSecret && code == "other_request_waits"_L1)
-        return u"Another open request changes this secret. The one that runs later will fail."_s;
+        return u"Another open request also changes this secret. Whichever runs second will fail."_s;
     if (request.deletesSecret && code == "newer_change"_L1)
-        return u"Another request has changed the secret meanwhile. This delete fails unless the "
-               "secret still has the same version."_s;
+        return u"Another request has since changed the secret. This deletion will fail unless the "
+               u"secret is still at the same version."_s;
     if (request.restoresSecret && code == "other_request_waits"_L1)
-        return u"Another open request changes this secret. If it creates the secret first, this restore fails. A change that runs later overwrites restored values."_s;
+        return u"Another open request also changes this secret. If that request runs first and "
+               u"creates the secret, this restore will fail. If it runs later, it will overwrite "
+               u"the restored values."_s;
     if (request.restoresSecret && code == "newer_change"_L1)
-        return u"Another request has created or restored the secret meanwhile. This restore replaces no secret, so it will fail."_s;
+        return u"Another request has since created or restored the secret. A restore never "
+               u"replaces an existing secret, so this one will fail."_s;
     return model::warningText(code, aboutGroups);
 }
 

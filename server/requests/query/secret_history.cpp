@@ -54,9 +54,9 @@ QStringList phrasesWithKeys(std::initializer_list<std::pair<QString, QStringList
 QStringList phrasesOfRead(const storage::ReadValues &values)
 {
     const QStringList phrases = phrasesWithKeys({{u"saw"_s, values.revealed},
-                                                 {u"may still reveal"_s, values.waiting},
+                                                 {u"can still reveal"_s, values.waiting},
                                                  {u"did not reveal"_s, values.deleted}});
-    return phrases.isEmpty() ? QStringList{u"saw nothing"_s} : phrases;
+    return phrases.isEmpty() ? QStringList{u"did not see any values"_s} : phrases;
 }
 
 QStringList phrasesOfPatch(const AccessRequest &request)
@@ -89,14 +89,13 @@ QString describeAction(const AccessRequest &request, HistoryKind kind,
 {
     if (request.deletesOrRestores())
         return kind == HistoryKind::Unknown
-                   ? u"asked to %1. Nobody knows whether the agent has done that."_s.arg(
-                         domain::actionText(request))
+                   ? u"requested to %1. The outcome is unknown."_s.arg(domain::actionText(request))
                    : QString(api::changeText(request, api::Tense::Perfect) + u'.');
     const QString keys = keysText(request.targetKeys);
     if (kind == HistoryKind::Unknown)
-        return u"asked to change %1. Nobody knows whether the agent has written it."_s.arg(keys);
+        return u"requested to change %1. The outcome is unknown."_s.arg(keys);
     if (kind == HistoryKind::Undone)
-        return u"undid a change of %1."_s.arg(keys);
+        return u"undid a change to %1."_s.arg(keys);
     QStringList phrases =
         kind == HistoryKind::Read ? phrasesOfRead(values) : phrasesOfPatch(request);
     const QStringList notFound = api::keysNotFound(request);
@@ -104,7 +103,7 @@ QString describeAction(const AccessRequest &request, HistoryKind kind,
     const QString last = phrases.isEmpty() ? u"changed the secret"_s : phrases.takeLast();
     return (phrases.isEmpty() ? last : u"%1, and %2"_s.arg(phrases.join(u", "_s), last)) + u'.' +
            (notFound.isEmpty() ? QString()
-                               : u" The secret did not have %1."_s.arg(keysText(notFound)));
+                               : u" The secret did not contain %1."_s.arg(keysText(notFound)));
 }
 
 QString revealText(const storage::ReadValues &values)
@@ -114,22 +113,22 @@ QString revealText(const storage::ReadValues &values)
         sentences.append(u"Revealed on %1."_s.arg(domain::timePlaceholder(*values.firstRevealAt)));
     if (values.waitingUntil)
         sentences.append(
-            u"A reveal is possible until %1."_s.arg(domain::timePlaceholder(*values.waitingUntil)));
+            u"Available until %1."_s.arg(domain::timePlaceholder(*values.waitingUntil)));
     return sentences.join(u' ');
 }
 
 QString approvalText(const AccessRequest &request)
 {
     if (request.emergency)
-        return u"Approved in an emergency by %1."_s.arg(request.emergency->userName);
+        return u"Emergency approval by %1."_s.arg(request.emergency->userName);
     if (request.accessRequestId)
-        return u"Part of an approved access."_s;
+        return u"Covered by approved timed access."_s;
     QStringList names;
     for (const api::Approval &vote : request.approvals.value()) {
         if (vote.decision == api::Decision::Approve && vote.counts)
             names.append(vote.approverName);
     }
-    return names.isEmpty() ? u"It needed no approval."_s
+    return names.isEmpty() ? u"No approval was required."_s
                            : u"Approved by %1."_s.arg(core::enumeration(names));
 }
 
@@ -164,10 +163,10 @@ SecretHistoryEntry entryOf(const storage::HistoryItem &change)
     return {.id = change.id,
             .kind = HistoryKind::ChangedOutside,
             .at = change.at,
-            .text = u"An agent noticed that the secret was %1 outside Secret Broker. Only the log "
-                    "of the store says by whom."_s.arg(what),
+            .text = u"An agent detected that the secret was %1 outside Secret Broker. To see who "
+                    u"did it, check the store's own log."_s.arg(what),
             .laterText = change.acknowledgedAt
-                             ? u"%1 said on %2 that this was in order."_s.arg(
+                             ? u"%1 marked this as expected on %2."_s.arg(
                                    domain::withDoubledBraces(change.acknowledgedBy),
                                    domain::timePlaceholder(*change.acknowledgedAt))
                              : QString()};

@@ -46,7 +46,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"deleted_since", .text = u"deleted secret"},
     {.code = u"newer_change", .text = u"outdated"},
     {.code = u"other_request_waits", .text = u"competing request"},
-    {.code = u"value_from_link", .text = u"value by link"},
+    {.code = u"value_from_link", .text = u"value via link"},
     {.code = u"colleague_disabled", .text = u"colleague disabled"},
     {.code = u"requester_has_access", .text = u"requester has access"},
     {.code = u"requester_disabled", .text = u"requester disabled"},
@@ -55,7 +55,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"environment_gone", .text = u"environment removed"},
     {.code = u"quorum_unreachable", .text = u"too few approvers"},
     {.code = u"no_agent_for_store", .text = u"unknown store"},
-    {.code = u"store_has_no_name", .text = u"store without a name"},
+    {.code = u"store_has_no_name", .text = u"unnamed store"},
     {.code = u"no_live_agent", .text = u"no agent online"},
     {.code = u"no_generating_agent", .text = u"agent too old"},
     {.code = u"no_removing_agent", .text = u"agent too old"},
@@ -81,7 +81,7 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     add(request.colleagueComment.has_value(), u"comment"_s, warningLevel, u"comment"_s);
     add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
     add(request.deletesOrRestores(), nounOfPatch(request), warningLevel);
-    add(hasDeletedOtherVersion(request), u"other version"_s, dangerLevel);
+    add(hasDeletedOtherVersion(request), u"different version"_s, dangerLevel);
     add(request.undoesId && !request.restoresSecret, u"undo"_s, warningLevel);
     add(request.undo.has_value(), u"undone"_s, infoLevel);
     add(!request.removedKeys.isEmpty(), u"removal"_s, warningLevel);
@@ -99,7 +99,7 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
         add(added > 0, added == 1 ? u"new key"_s : u"%1 new keys"_s.arg(added), infoLevel);
     }
     add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel, u"later"_s);
-    add(request.lacksValues(), u"waits for a value"_s, infoLevel);
+    add(request.lacksValues(), u"waiting for a value"_s, infoLevel);
     for (const ShortWarning &one : shortWarnings) {
         if (request.warnings.contains(one.code))
             add(true, one.text.toString(), model::warningLevel(one.code.toString()));
@@ -121,12 +121,13 @@ int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
     return request.lacksValues() || api::waitsUntil(request, now) ? 1 : 2;
 }
 
-/// Returns the words after `asks to`.
+/// Returns the words after `wants to`.
 QString requestedAction(const api::AccessRequest &request)
 {
     if (!request.deletesOrRestores())
-        return actionText(request) + u" of "_s + request.shownName();
+        return actionText(request) + u" in "_s + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
+    // Released consoles find the secret's name by the words `with all`.
     return u"%1 %2 with all its keys%3"_s.arg(
         request.deletesSecret ? u"DELETE"_s : u"restore"_s, request.shownName(),
         showsVersion ? QString(u", version "_s + request.targetVersion) : QString());
@@ -153,7 +154,7 @@ QString actionText(const api::AccessRequest &request)
     if (request.undoesId)
         return u"undo a change"_s;
     if (api::isWholeValue(request.targetProviderConfig))
-        return u"replace the whole content"_s;
+        return u"replace all content"_s;
     if (removed == 0)
         return u"change "_s + keys(count);
     return removed == count
@@ -182,7 +183,7 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
                                 .tags = tagsOf(request, now),
                                 .urgency = urgencyOf(request, now)};
     summary.sentence = shortName(request.requesterName, request.requesterEmail) +
-                       (request.isPending() ? u" asks to "_s : u" asked to "_s) +
+                       (request.isPending() ? u" wants to "_s : u" requested to "_s) +
                        requestedAction(request) + u'.';
     summary.isRoutine = request.isPatch() && std::ranges::all_of(summary.tags, [](const auto &tag) {
                             return tag.level == infoLevel;

@@ -29,7 +29,7 @@ struct ThreadLine
 
 QString nameIn(const AuditEvent &event)
 {
-    return event.actorDisplay.isEmpty() ? u"Somebody"_s : event.actorDisplay;
+    return event.actorDisplay.isEmpty() ? u"Someone"_s : event.actorDisplay;
 }
 
 QString textIn(const AuditEvent &event, QLatin1StringView member)
@@ -40,8 +40,8 @@ QString textIn(const AuditEvent &event, QLatin1StringView member)
 ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
 {
     if (event.actor == "system"_L1)
-        return {.text = request.accessRequestId ? u"The running access allows this."_s
-                                                : u"The workflow needs no approval."_s};
+        return {.text = request.accessRequestId ? u"Allowed by active timed access."_s
+                                                : u"The workflow does not require approval."_s};
     ThreadLine line{.text = nameIn(event) + u" approved."_s};
     for (const Approval &vote : request.approvals.value_or(std::vector<Approval>())) {
         // A later rejection has replaced the approval and its comment.
@@ -50,7 +50,8 @@ ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
             continue;
         line.quote = vote.comment;
         if (!vote.groupName.isEmpty())
-            line.text = u"%1 approved for %2."_s.arg(nameIn(event), core::quoted(vote.groupName));
+            line.text =
+                u"%1 approved for the %2 role."_s.arg(nameIn(event), core::quoted(vote.groupName));
         if (!vote.counts)
             line.text += u" This approval no longer counts."_s;
     }
@@ -60,29 +61,30 @@ ThreadLine approvalLine(const AuditEvent &event, const AccessRequest &request)
 ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
 {
     const QString agent = event.actor.startsWith("agent:"_L1) && !event.actorDisplay.isEmpty()
-                              ? u"The agent "_s + core::quoted(event.actorDisplay)
+                              ? u"Agent "_s + core::quoted(event.actorDisplay)
                               : u"An agent"_s;
     if (event.status != api::AuditStatus::Success) {
-        QString work = request.isPatch() ? u"write the change"_s : u"read the values"_s;
+        QString work = request.isPatch() ? u"apply the change"_s : u"read the values"_s;
         if (request.outcome == unknownOutcome)
-            work = u"confirm the "_s + nounOfPatch(request);
+            work =
+                u"confirm the "_s + (request.deletesSecret ? u"deletion"_s : nounOfPatch(request));
         else if (request.deletesOrRestores())
             work = actionText(request);
         return {.text = u"%1 could not %2."_s.arg(agent, work), .quote = request.failureReason};
     }
     QString done = api::changeText(request, api::Tense::Perfect);
     if (done.isEmpty())
-        done = (request.isPatch() ? u"written "_s : u"read "_s) +
+        done = (request.isPatch() ? u"wrote "_s : u"read "_s) +
                (request.targetKeys.isEmpty() ? u"all values"_s
                                              : countText(request.targetKeys.size(), u"value"_s));
-    return {.text = u"%1 has %2."_s.arg(agent, done), .quote = textIn(event, "note"_L1)};
+    return {.text = u"%1 %2."_s.arg(agent, done), .quote = textIn(event, "note"_L1)};
 }
 
 /// The server has done this by itself. `job.complete` tells of the other transitions.
 ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
 {
     if (textIn(event, "target"_L1) == "approved"_L1)
-        return {.text = u"The request has all approvals."_s};
+        return {.text = u"The request received all required approvals."_s};
     if (event.metadata.contains("cause"_L1))
         return {.text = u"The request was stopped."_s, .quote = request.rejectReason};
     return {};
@@ -92,10 +94,10 @@ ThreadLine rolloutLine(const AuditEvent &event)
 {
     const QString application = core::quoted(textIn(event, "application_name"_L1));
     if (event.status != api::AuditStatus::Success)
-        return {.text = u"The rollout of %1 has failed."_s.arg(application)};
+        return {.text = u"The rollout of %1 failed."_s.arg(application)};
     if (textIn(event, "polling_state"_L1) == "applied"_L1)
-        return {.text = u"Argo CD has rolled out %1."_s.arg(application)};
-    return {.text = u"The rollout of %1 is not confirmed."_s.arg(application)};
+        return {.text = u"Argo CD rolled out %1."_s.arg(application)};
+    return {.text = u"The rollout of %1 could not be confirmed."_s.arg(application)};
 }
 
 /// Returns what a person has done, to follow their name.
@@ -106,7 +108,7 @@ ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
     const bool hasCause = event.metadata.contains("cause"_L1);
     const QHash<QString, ThreadLine> linesByAction{
         {u"request.submit"_s,
-         {.text = request.correctsId ? u"created the request as a correction of an earlier one"_s
+         {.text = request.correctsId ? u"created the request to correct an earlier one"_s
                                      : u"created the request"_s,
           .quote = request.justification}},
         {u"request.reject"_s,
@@ -116,18 +118,17 @@ ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
          {.text = request.correctedById ? u"replaced the request with a corrected one"_s
                                         : u"withdrew the request"_s}},
         {u"request.emergency"_s,
-         {.text = u"approved in an emergency, without votes"_s, .quote = emergency.reason}},
+         {.text = u"gave emergency approval without a vote"_s, .quote = emergency.reason}},
         {u"request.review"_s,
-         {.text = u"reviewed the emergency"_s, .quote = emergency.reviewComment}},
+         {.text = u"reviewed the emergency approval"_s, .quote = emergency.reviewComment}},
         {u"request.remind"_s, {.text = u"reminded the approvers"_s}},
-        {u"request.call_emergency"_s, {.text = u"called those who can approve in an emergency"_s}},
-        {u"request.redact"_s, {.text = u"removed a text"_s}},
-        {u"request.reveal_again"_s, {.text = u"asked for the values again"_s}},
+        {u"request.call_emergency"_s, {.text = u"alerted the emergency approvers"_s}},
+        {u"request.redact"_s, {.text = u"removed some text"_s}},
+        {u"request.reveal_again"_s, {.text = u"requested the values again"_s}},
         {u"request.end_access"_s,
-         {.text =
-              hasCause ? u"ended the access by disabling the requester"_s : u"ended the access"_s}},
-        {u"value.link"_s, {.text = u"created a link for the value of "_s + key}},
-        {u"value.enter"_s, {.text = u"entered the value of "_s + key}}};
+         {.text = hasCause ? u"ended access by disabling the requester"_s : u"ended access"_s}},
+        {u"value.link"_s, {.text = u"created a link for entering the value of "_s + key}},
+        {u"value.enter"_s, {.text = u"entered a value for "_s + key}}};
     return linesByAction.value(event.action);
 }
 
@@ -141,8 +142,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
         return rolloutLine(event);
     // Clients hide an event without a sentence.
     if (event.status == api::AuditStatus::Failure)
-        return {.text =
-                    u"The step %1 has failed."_s.arg(core::quoted(model::auditActionName(action)))};
+        return {.text = u"The step %1 failed."_s.arg(core::quoted(model::auditActionName(action)))};
     if (event.status != api::AuditStatus::Success || action.startsWith("wrap."_L1))
         return {};
     if (action == "request.approve"_L1)
@@ -160,8 +160,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
     ThreadLine line = actionLineOf(event, request);
     const bool isByLink = event.metadata.value("by_link"_L1).toBool();
     if (!line.text.isEmpty())
-        line.text =
-            (isByLink ? u"Somebody with a link"_s : nameIn(event)) + u' ' + line.text + u'.';
+        line.text = (isByLink ? u"Someone with a link"_s : nameIn(event)) + u' ' + line.text + u'.';
     return line;
 }
 
@@ -177,7 +176,7 @@ QString valuesText(const QString &person, std::span<const AuditEvent> run)
     const QString values =
         run.size() > mostNamed ? countText(std::ssize(run), u"value"_s) : core::enumeration(keys);
     if (first.action == "wrap.expire"_L1)
-        return u"The server deleted %1, which nobody had revealed."_s.arg(values);
+        return u"The server deleted %1 that had not been revealed."_s.arg(values);
     return u"%1 revealed %2."_s.arg(person, values);
 }
 
@@ -257,11 +256,12 @@ void addUndoToThread(std::vector<api::TimelineEvent> &thread, const AccessReques
                             .actor = u"system"_s,
                             .resource = u"request:"_s + core::toText(request.id),
                             .status = u"success"_s,
-                            .text = u"The %1 was undone."_s.arg(nounOfPatch(request))};
+                            .text = u"The %1 was undone."_s.arg(
+                                request.deletesSecret ? u"deletion"_s : nounOfPatch(request))};
     if (undo.requestId) {
         line.data.insert(u"undo_id"_s, core::toText(*undo.requestId));
-        line.text = u"The %1 was undone at the request of %2."_s.arg(nounOfPatch(request),
-                                                                     undo.requesterName);
+        line.text = u"The %1 was undone at the request of %2."_s.arg(
+            request.deletesSecret ? u"deletion"_s : nounOfPatch(request), undo.requesterName);
     }
     thread.insert(std::ranges::find_if(thread, [&](const auto &one) { return one.at > undo.at; }),
                   std::move(line));

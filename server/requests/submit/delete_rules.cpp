@@ -16,24 +16,26 @@ namespace {
 QString whyNoDelete(const DeleteFacts &secret)
 {
     if (!api::factsOf(secret.providerType).canDelete)
-        return u"Secret Broker deletes only what it can restore, and a store of the type “%1” "
-               "cannot restore a secret. Remove the keys with a change, or delete the secret in "
-               "the store."_s.arg(secret.providerType);
+        return u"Secret Broker deletes a secret only if it can be restored, which “%1” stores do "
+               u"not support. Request a change to remove the keys, or delete the secret directly "
+               u"in the store."_s.arg(secret.providerType);
     if (secret.isLocked)
         return lockForbidsDelete.toString();
     if (secret.status == api::SecretState::Missing)
-        return u"This secret is already missing in its store, so there is nothing to delete."_s;
+        return u"This secret no longer exists in its store, so there is nothing to delete."_s;
     if (secret.status == api::SecretState::Unknown)
-        return u"No agent has seen this secret. Check its name. If the secret is new, read it "
-               "or have its store discovered first."_s;
+        return u"No agent has reported this secret. Check the name. If the secret is new, read it "
+               u"or run discovery on its store first."_s;
     if (!secret.hasAgent)
-        return u"No agent serves the store of this secret. Ask an administrator to run “sbctl doctor”."_s;
+        return u"No agent serves this secret's store. Ask an administrator to run “sbctl doctor”."_s;
     if (!secret.hasAbleAgent)
-        return u"No agent of this store can delete a secret. That needs an agent of version 0.6.0 "
-               "or later, without a lock file. Ask an administrator to upgrade the agent."_s;
+        return u"None of this store's agents can delete secrets. Deleting requires agent version "
+               u"0.6.0 or later, without a lock file. Ask an administrator to upgrade the agent."_s;
     if (secret.version.name.isEmpty())
-        return u"No agent has reported the version of this secret, and a delete is for one "
-               "version. Open the secret's page or run “sbctl secret show”, and try again. A secret without a value has no version, so delete that one in the store."_s;
+        return u"A deletion applies to a specific version, but no agent has reported this secret's "
+               u"version yet. Open the secret's page or run “sbctl secret show”, then try again. "
+               u"If the secret has no value, it has no version and must be deleted directly in the "
+               u"store."_s;
     return {};
 }
 
@@ -56,15 +58,15 @@ core::Result<void> checkMembersOfDelete(const api::AccessRequest &request, bool 
 {
     const auto refuse = [&](const QString &why, const QString &pointer) {
         return failure(ErrorCode::InvalidValue,
-                       (request.deletesSecret ? u"A delete "_s : u"A restore "_s) + why, pointer);
+                       (request.deletesSecret ? u"A deletion "_s : u"A restore "_s) + why, pointer);
     };
     if (hasValues)
-        return refuse(u"is for the whole secret. Name no keys."_s, u"/key_values"_s);
+        return refuse(u"applies to the whole secret. Do not specify keys."_s, u"/key_values"_s);
     if (api::isWholeValue(request.targetProviderConfig))
-        return refuse(u"writes no value. Leave this option out."_s,
+        return refuse(u"does not write a value. Omit this option."_s,
                       u"/target_provider_config/wholeValue"_s);
     if (request.notBefore)
-        return refuse(u"cannot wait for a time. Make the request when it is due."_s,
+        return refuse(u"cannot be scheduled. Create the request when you need it to run."_s,
                       u"/not_before"_s);
     if (request.dueAt)
         return refuse(u"cannot set a due date."_s, u"/due_at"_s);

@@ -13,8 +13,8 @@ namespace sb::domain {
 
 /// Why a locked secret can be neither deleted nor restored.
 inline constexpr QStringView lockForbidsDelete =
-    u"This secret is locked, and no signed order can delete or restore a secret. Ask the agent's "
-    "operator to do that in the store.";
+    u"This secret is locked, and signed orders cannot delete or restore secrets. Ask the agent's "
+    u"operator to do it directly in the store.";
 
 struct DeleteFacts
 {

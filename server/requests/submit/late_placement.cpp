@@ -29,8 +29,8 @@ namespace {
 core::Failure unplaceable(const AccessRequest &request, const QString &why)
 {
     return failure(core::ErrorCode::ClusterAmbiguous,
-                   why + u" Nothing was done. Make a new request"_s +
-                       (request.clusterName ? u"."_s : u", and name the store."_s));
+                   why + u" No action was taken. Create a new request"_s +
+                       (request.clusterName ? u"."_s : u" and specify the store."_s));
 }
 
 bool isOwnerOfRequest(const domain::EnvironmentClaim *claim, const AccessRequest &request)
@@ -91,10 +91,10 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
 {
     const ScopeTarget seen = domain::placeOf(request);
     if (!context.resolvedStore && (request.undoesId || request.accessRequestId))
-        return unplaceable(request,
-                           u"It is not known which store the earlier request has reached."_s);
+        return unplaceable(request, u"The earlier request's store is unknown."_s);
     if (!context.resolvedStore && context.stores.size() != 1)
-        return unplaceable(request, u"This request names no store, and there are several now."_s);
+        return unplaceable(
+            request, u"This request does not specify a store, and there is now more than one."_s);
     ScopeTarget place = domain::placeIn(
         context.resolvedStore ? *context.resolvedStore : context.stores.front(), seen.location);
     const NamedSecret named{.location = seen.location,
@@ -102,23 +102,21 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
                             .type = request.type};
     if (missesStoreNameOfRule(tx, named, place, context))
         return failure(core::ErrorCode::ClusterAmbiguous,
-                       u"The store of this request is known now, and has no name. A policy or "
-                       "target for the secret names a store that does not exist. Nothing was "
-                       "done. An administrator must give the store that name with “sbctl store "
-                       "rename”, or correct the rule. Then make a new request."_s);
+                       u"No action was taken because this request's store turned out to be "
+                       u"unnamed, and a policy or target for the secret refers to a store that "
+                       u"does not exist. Ask an administrator to give the store that name with "
+                       u"“sbctl store rename” or correct the rule, then create a new request."_s);
     place.projectId = seen.projectId;
     place.environment = seen.environment;
     place.environmentType = seen.environmentType;
     place.isOwned = seen.isOwned;
     place.isDefaultMount = place.isDefaultMount || seen.isDefaultMount;
     if (!hasSameOwner(request, place, context))
-        return unplaceable(request,
-                           u"The store of this request is known now, and there the secret belongs "
-                           "to another environment."_s);
+        return unplaceable(request, u"This request's store has now been identified, and in that "
+                                    u"store the secret belongs to a different environment."_s);
     if (!hasSameWorkflow(tx, request, place))
-        return unplaceable(request,
-                           u"The store of this request is known now, and there another workflow "
-                           "applies."_s);
+        return unplaceable(request, u"This request's store has now been identified, and a "
+                                    u"different workflow applies to it."_s);
     // The name in a request can mean a store with another name, but only while no rule uses the
     // request's name (sb_store_called). Such a rule may have existed at the submission, and have
     // given the request its environment, workflow or grant.
@@ -126,7 +124,7 @@ Result<ScopeTarget> latePlaceOf(Transaction &tx, const AccessRequest &request,
         !place.storeNames.contains(*request.clusterName) &&
         !fitsTodaysRules(tx, request, place, context))
         return unplaceable(request,
-                           u"The name %1 now means a store for which other rules apply."_s.arg(
+                           u"The name %1 now refers to a store with different rules."_s.arg(
                                core::quoted(*request.clusterName)));
     return place;
 }

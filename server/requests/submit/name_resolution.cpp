@@ -113,7 +113,8 @@ private:
     {
         return failure(
             ErrorCode::NotFound,
-            u"There is no secret %1 that you may request or list."_s.arg(core::quoted(m_text)));
+            u"The secret %1 does not exist, or you don't have permission to request or list it."_s
+                .arg(core::quoted(m_text)));
     }
 
     core::Failure severalReadings(const std::vector<domain::Location> &readings) const
@@ -125,7 +126,7 @@ private:
         names.removeDuplicates();
         names.sort();
         return failure(ErrorCode::ClusterAmbiguous,
-                       u"It is not certain which secret %1 means. Write %2."_s.arg(
+                       u"The secret name %1 is ambiguous. Use %2."_s.arg(
                            core::quoted(m_text), core::alternatives(names.mid(0, maxNamed))));
     }
 
@@ -285,12 +286,13 @@ Result<api::ResolvedSecret> resolveSecretName(const UnitOfWork &unitOfWork,
 {
     if (!call.actor.holdsSomewhere(model::permissions::secretRequest) &&
         !call.actor.holdsSomewhere(model::permissions::secretList))
-        return failure(ErrorCode::NotFound, u"You may not request or list any secret."_s);
+        return failure(ErrorCode::NotFound,
+                       u"You don't have permission to request or list any secrets."_s);
     const auto parts = api::readSecretName(text);
     if (!parts)
         return failure(parts);
     if (parts->path.isEmpty())
-        return failure(ErrorCode::InvalidTarget, u"The name has no path."_s);
+        return failure(ErrorCode::InvalidTarget, u"The secret name must include a path."_s);
     return unitOfWork.read([&](Transaction &tx) {
         api::SecretNames names = parts->store ? storage::secret_names::loadCalled(tx, *parts->store)
                                               : storage::secret_names::load(tx);

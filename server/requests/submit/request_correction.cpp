@@ -83,13 +83,13 @@ Result<std::vector<SecretWrap>> RequestCorrection::findKept(Transaction &tx,
         });
         if (same == stored.end())
             return failure(core::ErrorCode::InvalidValue,
-                           u"The corrected request has no value for %1. Enter one."_s.arg(
+                           u"The request you are correcting has no value for %1. Enter one."_s.arg(
                                core::quoted(value.keyName)),
                            value.pointer);
         kept.push_back(storage::wraps::find(tx, same->id).value());
         // Inside an enclosing transaction, the request can end between two statements.
         if (kept.back().shreddedAt)
-            return failure(core::ErrorCode::NotPending, u"This request has just ended."_s);
+            return failure(core::ErrorCode::NotPending, u"This request was just closed."_s);
     }
     return kept;
 }
@@ -134,9 +134,10 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
         // person could send the value to a secret that they can read.
         if (keptKeys.isEmpty() && storage::secret_identity::mainIdOf(
                                       tx, corrected->secretId.value()) != correction.secretId)
-            return failure(core::ErrorCode::InvalidValue,
-                           u"A value cannot move to another secret. Enter it again."_s,
-                           value.pointer);
+            return failure(
+                core::ErrorCode::InvalidValue,
+                u"A value cannot be carried over to a different secret. Enter it again."_s,
+                value.pointer);
         keptKeys.append(value.keyName);
     }
     auto metadata = m_stop.end(tx, *corrected, domain::RequestStatus::Cancelled);

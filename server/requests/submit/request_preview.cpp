@@ -123,7 +123,7 @@ void addRules(Transaction &tx, const domain::ScopeTarget &place, api::RequestTyp
     QString goal;
     if (const auto project =
             place.projectId ? storage::projects::find(tx, *place.projectId) : std::nullopt)
-        goal = u"goes to %1 and "_s.arg(
+        goal = u"belongs to %1 and "_s.arg(
             core::quoted(QString(project->name + u'/' + place.environment.value_or(QString()))));
     const QString needed = domain::approvalText(rules);
     preview.approvalText = u"This request %1needs %2%3"_s.arg(
@@ -155,7 +155,8 @@ Result<void> checkTypeOfDraft(const api::RequestDraft &draft)
                        api::unknownName<api::RequestType>(u"type", draft.type.text()), u"/type"_s);
     if (draft.deletesSecret.value_or(false) &&
         (draft.type != api::RequestType::Patch || !draft.targetKeys.isEmpty()))
-        return failure(ErrorCode::InvalidValue, u"A delete has the type “patch”, and no keys."_s,
+        return failure(ErrorCode::InvalidValue,
+                       u"A delete request must have the type “patch” and no keys."_s,
                        u"/deletes_secret"_s);
     return {};
 }

@@ -168,13 +168,13 @@ Result<ScopeTarget> chosenPlace(const NamedSecret &named, const Location &sent,
     const QStringList names = quotedNames(covered);
     QStringList sentences{
         std::ranges::count(candidates, domain::Holding::Has, &domain::StoreCandidate::holding) > 1
-            ? u"Several stores have this secret."_s
-            : u"There are several stores of this type."_s};
+            ? u"This secret exists in more than one store."_s
+            : u"There is more than one store of this type."_s};
     if (!names.isEmpty())
-        sentences.append(u"Name the store: %1."_s.arg(core::alternatives(names)));
+        sentences.append(u"Specify the store: %1."_s.arg(core::alternatives(names)));
     if (std::ranges::any_of(covered, [](const StoreFacts *one) { return one->name.isEmpty(); }))
-        sentences.append(u"For the store without a name, choose the secret from the list, or give "
-                         "sbctl an empty --store."_s);
+        sentences.append(u"To use the unnamed store, choose the secret from the list, or pass an "
+                         u"empty --store to sbctl."_s);
     return failure(ErrorCode::ClusterAmbiguous, sentences.join(u' '), u"/cluster_name"_s);
 }
 
@@ -220,7 +220,7 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
 {
     Given given{.sent = named.location};
     if (named.wantsUnnamedStore && given.sent.clusterName)
-        return failure(ErrorCode::InvalidValue, u"must be left out with “unnamed_store”"_s,
+        return failure(ErrorCode::InvalidValue, u"cannot be combined with “unnamed_store”"_s,
                        u"/cluster_name"_s);
     const QString &type = given.sent.providerType;
     if (const auto first = named.firstRequestId
@@ -231,9 +231,9 @@ Result<Given> givenFor(storage::Transaction &tx, const NamedSecret &named)
         if (!named.wantsUnnamedStore &&
             (!given.sent.clusterName || given.sent.clusterName == first->clusterName)) {
             if (first->isStoreForgotten)
-                return failure(ErrorCode::WrongState,
-                               u"The store of the earlier request was forgotten. Make a new "
-                               "request."_s);
+                return failure(
+                    ErrorCode::WrongState,
+                    u"The earlier request's store has been forgotten. Create a new request."_s);
             given.storeId = first->storeId;
             given.sent.clusterName = first->clusterName;
             given.isNameOutdated = first->storeId && !first->isNameCurrent;
@@ -258,9 +258,10 @@ Result<ScopeTarget> barePlace(const NamedSecret &named, const Given &given,
     if (given.sent.clusterName || context.stores.empty())
         return ScopeTarget{.location = given.sent};
     if (given.isLost)
-        return failure(ErrorCode::ClusterAmbiguous,
-                       u"The earlier request named no store, and it is not known which store it "
-                       "has reached. It cannot be undone or repeated. Make a new request."_s);
+        return failure(
+            ErrorCode::ClusterAmbiguous,
+            u"The earlier request cannot be undone or repeated because it did not specify a store, "
+            u"and the store it used is unknown. Create a new request."_s);
     return chosenPlace(named, given.sent, context, isCovered);
 }
 
@@ -353,13 +354,13 @@ Result<SecretPlace> findPlace(storage::Transaction &tx, const NamedSecret &named
         return failure(core::Error{.code = ErrorCode::MissingPermission});
     if (missesUnnamedStore(tx, named, context))
         return failure(ErrorCode::ClusterAmbiguous,
-                       u"This type has no store without a name. Name the store."_s,
+                       u"There is no unnamed store of this type. Specify the store."_s,
                        u"/cluster_name"_s);
     if (missesStoreNameOfRule(tx, named, *bare, context))
         return failure(ErrorCode::ClusterAmbiguous,
-                       u"A policy or target for this secret names a store that does not exist, and "
-                       "the store of this request has no name. An administrator must give it that "
-                       "name with “sbctl store rename”, or correct the rule."_s,
+                       u"A policy or target for this secret refers to a store that does not exist, "
+                       u"and this request's store has no name. An administrator must give the "
+                       u"store that name with “sbctl store rename” or correct the rule."_s,
                        u"/cluster_name"_s);
     if (!target)
         return withCandidates(target.error(), places);

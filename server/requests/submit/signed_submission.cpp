@@ -48,10 +48,9 @@ Result<void> checkOrderTime(const lock::Order &order, core::Timestamp now)
     constexpr std::int64_t maxSkewSeconds = 300;
     if (order.until > now && order.made <= now.plusSeconds(maxSkewSeconds))
         return {};
-    return failure(
-        ErrorCode::InvalidValue,
-        u"The order has ended, or is from the future. Check the clock of your machine."_s,
-        orderPointer);
+    return failure(ErrorCode::InvalidValue,
+                   u"The order has expired or is dated in the future. Check your system clock."_s,
+                   orderPointer);
 }
 
 } // namespace
@@ -65,8 +64,8 @@ Result<domain::AccessRequest> SignedSubmission::submit(const domain::CallContext
     if (const auto inTime = checkOrderTime(*order, core::SystemClock().now()); !inTime)
         return failure(inTime);
     if (order->undo.isEmpty() == sent.undoesId.has_value())
-        return failure(ErrorCode::InvalidValue, u"is required for an undo, and only for that"_s,
-                       u"/undoes_id"_s);
+        return failure(ErrorCode::InvalidValue,
+                       u"is required for an undo and not allowed otherwise"_s, u"/undoes_id"_s);
     const auto target = m_unitOfWork.read(call, [&](Transaction &tx) {
         return checkSignature(tx, call.actor, *order, sent.signatures.front(), lock::Role::Request);
     });
@@ -104,8 +103,8 @@ Result<void> SignedSubmission::addUndone(const domain::CallContext &call, const 
         const auto undone = lock::orderFrom(request ? request->order.toUtf8() : QByteArray());
         if (undone && lock::idOf(*undone) == order.undo && undone->secret == order.secret)
             return {};
-        return failure(ErrorCode::InvalidValue,
-                       u"must be the request of the order that is to be undone"_s, u"/undoes_id"_s);
+        return failure(ErrorCode::InvalidValue, u"must be the request for the order being undone"_s,
+                       u"/undoes_id"_s);
     });
 }
 

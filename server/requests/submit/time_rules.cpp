@@ -15,11 +15,12 @@ using core::failure;
 core::Result<void> checkDueAt(const api::AccessRequest &request, core::Timestamp now)
 {
     if (request.dueAt && !request.isPatch())
-        return failure(ErrorCode::InvalidValue, u"Only a change can set a due date."_s,
+        return failure(ErrorCode::InvalidValue, u"Only change requests can set a due date."_s,
                        u"/due_at"_s);
     if (request.dueAt && *request.dueAt <= request.notBefore.value_or(now))
         return failure(ErrorCode::InvalidValue,
-                       u"The due date must come after the change. Name a later one, or none."_s,
+                       u"The due date must be after the change takes effect. Choose a later date, "
+                       u"or omit it."_s,
                        u"/due_at"_s);
     return {};
 }
@@ -33,12 +34,13 @@ core::Result<void> checkNotBefore(const api::AccessRequest &request, core::Times
     if (!request.notBefore)
         return {};
     if (!request.isPatch())
-        return refuse(u"Only a change can wait for a time."_s);
+        return refuse(u"Only changes can be scheduled."_s);
     if (*request.notBefore <= now)
-        return refuse(u"This time has passed. Name a later one, or none."_s);
+        return refuse(u"This time is in the past. Choose a later time, or omit it."_s);
     if (*request.notBefore > now.plusSeconds(maxDaysAhead * secondsOfDay))
         return refuse(
-            u"A change can wait for at most %1 days. Name an earlier time."_s.arg(maxDaysAhead));
+            u"A change can be scheduled up to %1 days ahead. Choose an earlier time."_s.arg(
+                maxDaysAhead));
     return {};
 }
 
@@ -52,9 +54,10 @@ core::Result<void> checkRightLasts(const AccessRequest &request, const Caller &r
     });
     if (checkMayRequest(then, placeOf(request)))
         return {};
-    return failure(ErrorCode::InvalidValue,
-                   u"Your role for this secret ends before that time. Name an earlier one."_s,
-                   u"/not_before"_s);
+    return failure(
+        ErrorCode::InvalidValue,
+        u"Your role for this secret expires before the scheduled time. Choose an earlier time."_s,
+        u"/not_before"_s);
 }
 
 } // namespace sb::domain

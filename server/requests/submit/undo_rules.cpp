@@ -21,46 +21,47 @@ namespace {
 QString whyNoRestore(const AccessRequest &deletion)
 {
     if (deletion.status == RequestStatus::Approved)
-        return u"No agent has reported a result of this delete yet. Withdraw the request, or undo "
-               "it when it has ended."_s;
+        return u"No agent has reported a result for this deletion yet. Withdraw the request, or "
+               u"undo it once it has finished."_s;
     if (!mayHaveDeleted(deletion))
-        return u"This request has deleted nothing, so there is nothing to undo."_s;
+        return u"This request did not delete anything, so there is nothing to undo."_s;
     if (deletion.undo)
-        return u"This delete was already undone."_s;
+        return u"This deletion has already been undone."_s;
     return {};
 }
 
 QString whyNoUndo(const AccessRequest &request)
 {
     if (!request.isPatch())
-        return u"This request reads values, so there is nothing to undo."_s;
+        return u"This is a read request, so there is nothing to undo."_s;
     if (request.restoresSecret)
-        return u"A restore cannot be undone. Request a delete of the secret instead."_s;
+        return u"A restore cannot be undone. Create a request to delete the secret instead."_s;
     if (request.laterDeleteId && request.deletesSecret)
-        return u"The request %1 has deleted a secret of this name again, and only that delete can be undone. If you want an earlier secret back, restore it in the store."_s
-            .arg(core::toText(*request.laterDeleteId));
+        return u"Request %1 later deleted a secret with the same name, and only that deletion can "
+               u"be undone. To get an earlier secret back, restore it directly in the store."_s.arg(
+                   core::toText(*request.laterDeleteId));
     if (request.laterDeleteId)
-        return u"A later request has deleted the secret. Undo that delete first: %1."_s.arg(
+        return u"A later request deleted the secret. Undo that request first: %1."_s.arg(
             core::toText(*request.laterDeleteId));
     if (request.deletesSecret)
         return whyNoRestore(request);
     if (request.status != RequestStatus::Executed)
         return u"Only an executed change can be undone."_s;
     if (!api::factsOf(request.targetProviderType).keepsVersions)
-        return u"A store of the type “%1” keeps no earlier versions, so the change cannot be "
-               "undone. Request the previous values instead."_s.arg(request.targetProviderType);
+        return u"Stores of type “%1” do not keep earlier versions, so the change cannot be undone. "
+               u"Request a change back to the previous values instead."_s.arg(
+                   request.targetProviderType);
     // In a cloud store, an empty `versionBefore` means that the secret did not exist. Vault has the
     // version 0 for that, so there an empty text means that no version was recorded.
     if (request.versionAfter.isEmpty() ||
         (request.versionBefore.isEmpty() && request.targetProviderType == "vault"_L1))
-        return u"The agent has recorded no version for this change, so it cannot be undone. "
-               u"Request "
-               "the previous values instead."_s;
+        return u"The agent did not record a version for this change, so it cannot be undone. "
+               u"Request a change back to the previous values instead."_s;
     if (request.versionBefore.isEmpty() && api::isOfWholeSecret(request))
-        return u"This request has created the secret, so there is no previous value. Request "
-               "another value, or delete the secret."_s;
+        return u"This request created the secret, so there is no previous value. Request a change "
+               u"to a different value, or delete the secret."_s;
     if (request.versionBefore == request.versionAfter)
-        return u"This request has changed nothing, so there is nothing to undo."_s;
+        return u"This request did not change anything, so there is nothing to undo."_s;
     return {};
 }
 
@@ -76,11 +77,11 @@ core::Result<void> checkNameIsFree(const AccessRequest &deletion)
 {
     if (deletion.liveVersion.isEmpty() || deletion.liveVersion == deletedVersionOf(deletion))
         return {};
-    return core::failure(
-        core::ErrorCode::WrongState,
-        u"The secret was written again after a delete, and a restore never replaces a secret. So "
-        "neither that delete nor an earlier change can be undone. The delete has destroyed no "
-        "value: ask the store's operator for the deleted version, and request a change."_s);
+    return core::failure(core::ErrorCode::WrongState,
+                         u"The secret was recreated after it was deleted. A restore never replaces "
+                         u"an existing secret, so you cannot undo the deletion or any earlier "
+                         u"change. The deletion did not destroy any values: ask the store's "
+                         u"operator for the deleted version, then request a change."_s);
 }
 
 core::Result<void> checkCanBeUndone(const AccessRequest &request)
@@ -95,9 +96,9 @@ core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &acto
     if (auto can = checkCanBeUndone(request); !can)
         return can;
     if (!holdsFor(actor, model::permissions::secretRequest, placeOf(request)))
-        return core::failure(core::ErrorCode::MissingPermission,
-                             u"You need the permission secret.request to undo a change of this "
-                             "secret."_s);
+        return core::failure(
+            core::ErrorCode::MissingPermission,
+            u"You need the permission secret.request to undo a change to this secret."_s);
     return {};
 }
 

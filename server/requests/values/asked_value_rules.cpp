@@ -18,7 +18,7 @@ core::Result<void> checkAsk(const api::ValueAsk &ask, const QString &pointer)
 {
     if (!ask.email.isEmpty() && !checkExistingEmail(ask.email, pointer))
         return failure(ErrorCode::InvalidValue,
-                       u"Name the colleague by their e-mail address, such as ana@example.org."_s,
+                       u"Enter your colleague's email address, such as ana@example.org."_s,
                        pointer);
     if (ask.note.size() > api::maxAskNoteLength || !checkJustification(ask.note, false, pointer))
         return failure(ErrorCode::InvalidValue,
@@ -45,7 +45,7 @@ core::Result<void> checkHasValues(const api::AccessRequest &request)
     if (!request.lacksValues())
         return {};
     return failure(ErrorCode::WrongState,
-                   u"Nobody can approve this request yet. It waits for a value from %1."_s.arg(
+                   u"This request cannot be approved yet. It is waiting for a value from %1."_s.arg(
                        api::missingSuppliers(request.askedValues)));
 }
 
@@ -84,7 +84,8 @@ core::Result<void> checkEntered(const api::AccessRequest &request, const QString
     // Numbers would tell the size of the other values.
     if (!api::validateStoreSize(store, values).isEmpty())
         return failure(ErrorCode::InvalidValue,
-                       u"The value is too large for the secret. Tell the requester."_s, pointer);
+                       u"The value is too large for the secret. Let the requester know."_s,
+                       pointer);
     return {};
 }
 

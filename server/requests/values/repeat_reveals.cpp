@@ -43,8 +43,8 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
     }
     if (wanted.accessRequestId)
         return failure(core::ErrorCode::WrongState,
-                       u"This access has ended, or the secret was deleted or now belongs to "
-                       "another environment. Create a new request."_s);
+                       u"Access has ended, or the secret was deleted or now belongs to a different "
+                       u"environment. Create a new request."_s);
     if (const auto allowed = domain::checkRequestedDuration(wanted); !allowed)
         return failure(allowed);
     return wanted;

@@ -25,8 +25,8 @@ Result<void> checkHasLinks(const AskCapabilities &means, const QString &pointer)
     if (!means.pagesUrl.isEmpty())
         return {};
     return failure(ErrorCode::InvalidValue,
-                   u"This server cannot make links. Ask a colleague for the value, or an operator "
-                   "for SB_PUBLIC_URL and SB_WEB."_s,
+                   u"This server cannot create links. Ask a colleague for the value, or ask an "
+                   u"operator to set SB_PUBLIC_URL and SB_WEB."_s,
                    pointer);
 }
 
@@ -47,16 +47,18 @@ Result<api::AskedValue> RequestAsks::askedOf(Transaction &tx, const domain::Acce
     if (!found || !found->user.enabled || found->user.isService())
         return auditedRefusal(
             failure(ErrorCode::InvalidValue,
-                    u"Nobody with the address %1 can sign in here. %2."_s.arg(
-                        core::quoted(asked.email), pasted.isEmpty() ? u"Check it, or use a link"_s
-                                                                    : QString(u"It "_s + pasted)),
+                    u"No one with the email address %1 can sign in to this server. %2."_s.arg(
+                        core::quoted(asked.email), pasted.isEmpty()
+                                                       ? u"Check the address, or use a link"_s
+                                                       : QString(u"It "_s + pasted)),
                     value.pointer)
                 .value(),
             u"request.submit"_s, requestResource(request.id), request.id);
     if (found->user.id == request.requesterId)
-        return failure(ErrorCode::InvalidValue,
-                       u"This is your own address. Enter the value, or name a colleague."_s,
-                       value.pointer);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"This is your own email address. Enter the value yourself, or specify a colleague."_s,
+            value.pointer);
     asked.userId = found->user.id;
     return asked;
 }

@@ -33,10 +33,11 @@ Result<Submission> TimedAccess::prepareRepeatReveal(Transaction &tx,
         allowed = domain::checkAccessRuns(first);
     for (const QString &key : keys) {
         if (allowed && !first.targetKeys.isEmpty() && !first.targetKeys.contains(key))
-            allowed = failure(core::ErrorCode::InvalidValue,
-                              u"The access is not for the key %1. Create a request for it."_s.arg(
-                                  core::quoted(key)),
-                              u"/target_keys"_s);
+            allowed =
+                failure(core::ErrorCode::InvalidValue,
+                        u"Your access does not cover the key %1. Create a request for it."_s.arg(
+                            core::quoted(key)),
+                        u"/target_keys"_s);
     }
     if (!allowed)
         return auditedRefusal(allowed.error(), u"request.reveal_again"_s, requestResource(id), id);
@@ -80,7 +81,7 @@ Result<AccessRequest> TimedAccess::end(const domain::CallContext &call, const QU
                                        call.actor.id == first.requesterId ? AccessEnder::Requester
                                                                           : AccessEnder::Approver);
         if (events.empty())
-            return failure(core::ErrorCode::WrongState, u"This access has just ended."_s);
+            return failure(core::ErrorCode::WrongState, u"Timed access has just ended."_s);
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);

@@ -24,17 +24,19 @@ core::Result<void> checkRequestedDuration(const AccessRequest &request)
     if (!request.accessSeconds)
         return {};
     if (request.isPatch())
-        return refuse(u"Only a request to read can ask for access for some time."_s);
+        return refuse(u"Timed access is only available for read requests."_s);
     const qint64 most = request.snapshot.maxAccessSeconds;
     const QString workflow = core::quoted(request.snapshot.workflowName);
     if (most == 0)
         return refuse(
-            u"The workflow %1 allows one reveal only. Ask without a duration."_s.arg(workflow));
+            u"The workflow %1 allows only a single reveal. Submit the request without a duration."_s
+                .arg(workflow));
     if (*request.accessSeconds > most)
-        return refuse(u"The workflow %1 allows access for at most %2. Ask for that or less."_s.arg(
-            workflow, api::accessLengthText(most)));
+        return refuse(
+            u"The workflow %1 allows access for up to %2. Choose a shorter duration."_s.arg(
+                workflow, api::accessLengthText(most)));
     if (*request.accessSeconds < api::minAccessSeconds)
-        return refuse(u"Access lasts at least 1 minute."_s);
+        return refuse(u"Access must last at least 1 minute."_s);
     return {};
 }
 
@@ -78,20 +80,20 @@ core::Result<void> checkAccessRuns(const AccessRequest &request)
     if (request.accessIsRunning.value_or(false))
         return {};
     if (request.accessEndsAt || request.accessRequestId)
-        return refuse(u"This access has ended. Seeing the values again needs a new request."_s);
+        return refuse(u"Access has ended. To see the values again, create a new request."_s);
     if (!request.accessSeconds)
-        return refuse(u"This request did not ask for access for some time."_s);
+        return refuse(u"This request does not include timed access."_s);
     if (!mayTransition(request.type, request.status, RequestStatus::Rejected))
-        return refuse(u"This request has ended, and its access has never started."_s);
-    return refuse(
-        u"This access has not started. It starts with the first reveal. To prevent that, reject or withdraw the request."_s);
+        return refuse(u"This request was closed before access started."_s);
+    return refuse(u"Access does not start until the first reveal. To prevent it from starting, "
+                  u"reject or withdraw the request."_s);
 }
 
 core::Result<void> checkMayRevealAgain(const AccessRequest &request, const Caller &actor)
 {
     if (actor.id != request.requesterId)
         return core::failure(core::ErrorCode::Forbidden,
-                             u"Only the requester can use an access."_s);
+                             u"Only the requester can use timed access."_s);
     return checkMayRequest(actor, placeOf(request));
 }
 
@@ -103,7 +105,7 @@ core::Result<void> checkMayEndAccess(const AccessRequest &request, const Caller 
         return {};
     return core::failure(
         core::ErrorCode::Forbidden,
-        u"Only the requester and those who may vote or manage users can end an access."_s);
+        u"Only the requester, approvers and people who can manage users can end timed access."_s);
 }
 
 } // namespace sb::domain

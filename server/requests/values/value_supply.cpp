@@ -32,16 +32,15 @@ namespace {
 
 core::Failure deadLink()
 {
-    return failure(ErrorCode::NotFound,
-                   u"This link does not work. It may be incomplete, used or expired. Ask its "
-                   "sender for a new one."_s);
+    return failure(ErrorCode::NotFound, u"This link is not valid. It may be incomplete, expired or "
+                                        u"already used. Ask the sender for a new one."_s);
 }
 
 core::Failure notAsked()
 {
     return failure(ErrorCode::NotFound,
-                   u"No request waits for this value from you. It may have been entered already, "
-                   "or the request has ended."_s);
+                   u"No request is waiting for this value from you. It may already have been "
+                   u"entered, or the request may be closed."_s);
 }
 
 } // namespace
@@ -101,7 +100,8 @@ Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, con
         if (!end)
             return failure(
                 ErrorCode::WrongState,
-                u"This request does not wait for %1 from a link."_s.arg(core::quoted(keyName)));
+                u"This request is not waiting for %1 to be entered through a link."_s.arg(
+                    core::quoted(keyName)));
         return Audited<api::ValueLink>({.id = requestId, .keyName = keyName, .expiresAt = *end},
                                        requestEvent(action, requestId, {{u"key_name"_s, keyName}}));
     });
@@ -185,10 +185,10 @@ Result<AccessRequest> ValueSupply::claim(Transaction &tx, const domain::CallCont
     const qint64 bytes =
         domain::countedBytes(*request, offer.keyName, static_cast<qint64>(value.size()));
     if (!hasRoomFor(tx, request->requesterId, bytes))
-        return failure(core::Error{
-            .code = ErrorCode::RateLimited,
-            .message = u"The requester's open requests hold too many values. Try again later."_s,
-            .retryAfterSeconds = secondsUntilRoom});
+        return failure(core::Error{.code = ErrorCode::RateLimited,
+                                   .message = u"The requester has reached the storage limit for "
+                                              u"values in open requests. Try again later."_s,
+                                   .retryAfterSeconds = secondsUntilRoom});
     return std::move(*request);
 }
 

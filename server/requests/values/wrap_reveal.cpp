@@ -59,10 +59,9 @@ Result<std::vector<SecretWrap>> WrapReveal::list(const domain::CallContext &call
         if (!request)
             return failure(request);
         if (request->requesterId != call.actor.id)
-            return auditedRefusal(
-                {.code = ErrorCode::Forbidden,
-                 .message = u"Only the requester can list the values of a request."_s},
-                u"wrap.list"_s, requestResource(requestId), requestId);
+            return auditedRefusal({.code = ErrorCode::Forbidden,
+                                   .message = u"Only the requester can list a request's values."_s},
+                                  u"wrap.list"_s, requestResource(requestId), requestId);
         if (const auto carried = domain::checkActsAsRequester(call.actor); !carried)
             return auditedRefusal(carried.error(), u"wrap.list"_s, requestResource(requestId),
                                   requestId);

@@ -9,13 +9,13 @@ namespace {
 core::Failure fetched()
 {
     return core::failure(core::ErrorCode::WrapConsumed,
-                         u"This value was already fetched. It can be fetched once."_s);
+                         u"This value has already been fetched. It can only be fetched once."_s);
 }
 
 core::Failure revealed()
 {
     return core::failure(core::ErrorCode::WrapConsumed,
-                         u"This value was already revealed. It can be revealed once."_s);
+                         u"This value has already been revealed. It can only be revealed once."_s);
 }
 
 core::Failure expired()
@@ -59,17 +59,17 @@ core::Result<RevealKind> checkMayReveal(const SecretWrap &wrap, const AccessRequ
 {
     if (request.type != RequestType::Read)
         return core::failure(core::ErrorCode::NotFound,
-                             u"Only requests to read a secret have values to reveal."_s);
+                             u"Only read requests have values to reveal."_s);
     if (wrap.requestId != request.id || wrap.supersededAt)
         return core::failure(core::ErrorCode::NotFound,
                              u"This request has no value with this ID."_s);
     if (request.requesterId != userId)
         return core::failure(core::ErrorCode::Forbidden,
-                             u"Only the requester can reveal the values of a request."_s);
+                             u"Only the requester can reveal a request's values."_s);
     if (request.status == RequestStatus::Pending || request.status == RequestStatus::Approved)
-        return core::failure(
-            core::ErrorCode::NotReady,
-            u"The values are not available yet. Reveal them after the request is executed."_s);
+        return core::failure(core::ErrorCode::NotReady,
+                             u"The values are not available yet. You can reveal them once the "
+                             u"request has been executed."_s);
     const bool isGone =
         request.status != RequestStatus::Executed || wrap.expired || wrap.shreddedAt;
     if (wrap.consumedAt) {

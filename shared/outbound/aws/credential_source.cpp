@@ -43,7 +43,7 @@ SecretBytes secretOf(const QString &text)
 
 core::Failure noCredentials(const QString &why)
 {
-    return failure(ErrorCode::Unavailable, u"There are no AWS credentials: "_s + why);
+    return failure(ErrorCode::Unavailable, u"No AWS credentials available: "_s + why);
 }
 
 Result<QByteArray> tokenFrom(const QString &path)
@@ -74,7 +74,7 @@ QString localRefusalText(const HttpsResponse &response, const QByteArray &sentTo
             return refusalText(response.status, message->toText().toUtf8(), sentToken);
     }
     // The body of a success may be credentials in a form that we cannot read.
-    return response.status == 200 ? u"the response has none"_s
+    return response.status == 200 ? u"the response did not include credentials"_s
                                   : refusalText(response.status, response.body, sentToken);
 }
 
@@ -122,7 +122,7 @@ Result<Credentials> fromXml(HttpsResponse &response, const QByteArray &sentToken
     }
     core::wipe(response.body);
     if (response.status != 200 || made.accessKeyId.isEmpty() || made.secretAccessKey.isEmpty())
-        return noCredentials(u"STS responded with the "_s +
+        return noCredentials(u"STS returned "_s +
                              refusalText(response.status, errorParts.join(": "), sentToken));
     return made;
 }
@@ -225,7 +225,7 @@ Result<Credentials> CredentialSource::get(Clock::time_point until)
     if (old && (!fetching.try_lock() || Clock::now() < m_restUntil))
         return std::move(*old);
     if (!old && !fetching.try_lock_until(until))
-        return noCredentials(u"they did not arrive in time"_s);
+        return noCredentials(u"timed out waiting for them"_s);
     // Another thread may have renewed the credentials in the meantime.
     if (auto good = kept(renewBefore))
         return std::move(*good);
@@ -271,7 +271,7 @@ Result<Credentials> CredentialSource::fetch(Clock::time_point until)
     if (!found)
         return failure(ErrorCode::Unavailable, found.error().message);
     if (std::exchange(m_origin, origin) != origin)
-        qCInfo(credentialsLog, "The AWS credentials come from %s.", qUtf8Printable(origin));
+        qCInfo(credentialsLog, "Using AWS credentials from %s.", qUtf8Printable(origin));
     return found;
 }
 
@@ -299,8 +299,7 @@ Result<Credentials> CredentialSource::find(Clock::time_point until, QString &ori
     // earlier setup.
     if (ofFile || ofFile.error().code != ErrorCode::NotFound || from.isProfileNamed)
         return ofFile;
-    origin =
-        from.containerUrl.isEmpty() ? u"the role of the machine"_s : u"the role of the container"_s;
+    origin = from.containerUrl.isEmpty() ? u"the machine's role"_s : u"the container's role"_s;
     auto others = ofSurroundings(until);
     if (others || !QFile::exists(from.sharedFile))
         return others;
@@ -373,7 +372,7 @@ Result<Credentials> CredentialSource::ofProfile(const QString &name, const Profi
 {
     const auto lacks = [&](const QString &what) {
         return failure(ErrorCode::NotFound,
-                       u"There are no AWS credentials: the profile %1 in %2 "_s.arg(
+                       u"No AWS credentials available: the profile %1 in %2 "_s.arg(
                            name, m_settings.credentials.sharedFile) +
                            what);
     };
@@ -388,7 +387,7 @@ Result<Credentials> CredentialSource::ofProfile(const QString &name, const Profi
         return ofProgram(program, until);
     if (!profile.secret(u"sso_start_url"_s).isEmpty() ||
         !profile.secret(u"sso_session"_s).isEmpty())
-        return lacks(u"needs a login by a person (SSO)"_s);
+        return lacks(u"requires an interactive login (SSO)"_s);
     return lacks(u"has no keys"_s);
 }
 
@@ -406,7 +405,7 @@ Result<Credentials> CredentialSource::ofRole(const QString &name, const Profile 
     if (const QString file = profile.text(u"web_identity_token_file"_s); !file.isEmpty())
         return ofWebIdentity({.tokenFile = file, .roleArn = role, .sessionName = session}, until);
     if (!profile.secret(u"mfa_serial"_s).isEmpty())
-        return bad(u"needs a code from a person (mfa_serial)"_s);
+        return bad(u"requires an interactive MFA code (mfa_serial)"_s);
     const QString source = profile.text(u"source_profile"_s);
     const QString place = profile.text(u"credential_source"_s);
     auto base = [&]() -> Result<Credentials> {
@@ -459,7 +458,7 @@ Result<Credentials> CredentialSource::ofMachine(Clock::time_point until) const
         url.setPath(u"/latest/"_s + path);
         return localRequest(url, until);
     };
-    const QString source = u"metadata service of the machine"_s;
+    const QString source = u"instance metadata service"_s;
     const auto failed = [&](const QString &why) { return noCredentials(source + u": "_s + why); };
     HttpsRequest session = place(u"api/token"_s);
     session.headers = {{"X-aws-ec2-metadata-token-ttl-seconds", "300"}};

@@ -73,7 +73,7 @@ void readSection(std::string_view content, const QString &section, Profile &prof
 
 core::Failure unreadable(const QString &why)
 {
-    return failure(ErrorCode::Unavailable, u"There are no AWS credentials: "_s + why);
+    return failure(ErrorCode::Unavailable, u"No AWS credentials available: "_s + why);
 }
 
 /// The file usually has no secrets, so other users may read it. Only its keys need protection.

@@ -49,7 +49,7 @@ Result<QJsonObject> objectIn(const QUrl &url, const QByteArray &body)
 {
     const auto document = codec::JsonDocument::parseObject(body);
     if (!document)
-        return providerFault(url, u"The answer is no JSON object."_s);
+        return providerFault(url, u"The response is not a JSON object."_s);
     return document->root().toQJson().toObject();
 }
 
@@ -64,7 +64,7 @@ core::Failure tokenFault(const QUrl &url, const HttpsResponse &response)
 {
     const QJsonObject json = objectIn(url, response.body).value_or(QJsonObject());
     const QString error = json.value("error"_L1).toString();
-    QString text = u"The provider answered %1"_s.arg(response.status);
+    QString text = u"The provider returned %1"_s.arg(response.status);
     if (!error.isEmpty())
         text += u' ' + core::quoted(error) + u' ' +
                 core::quoted(json.value("error_description"_L1).toString());
@@ -95,7 +95,7 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
 {
     const auto parsed = codec::JsonDocument::parseObject(document);
     if (!parsed)
-        return failure(ErrorCode::InvalidValue, u"The answer is no JSON object."_s);
+        return failure(ErrorCode::InvalidValue, u"The response is not a JSON object."_s);
     const QJsonObject root = parsed->root().toQJson().toObject();
     const QString named = root.value("issuer"_L1).toString();
     const bool isForLogins = use == Use::Logins;
@@ -103,13 +103,12 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
     if (isForLogins && named.contains(u'{'))
         return failure(
             ErrorCode::InvalidValue,
-            u"This address is for the people of many companies. Set SB_OIDC_ISSUER to the "
-            "address with the ID of your tenant: %1"_s.arg(
-                QString(named).replace("{tenantid}"_L1, "TENANT-ID"_L1)));
+            u"This is a multi-tenant URL. Set SB_OIDC_ISSUER to the URL that contains your tenant "
+            u"ID: %1"_s.arg(QString(named).replace("{tenantid}"_L1, "TENANT-ID"_L1)));
     if (named != issuer)
         return failure(
             ErrorCode::InvalidValue,
-            u"The provider calls itself %1. Set %2 to exactly this value."_s.arg(
+            u"The provider identifies itself as %1. Set %2 to exactly this value."_s.arg(
                 core::quoted(named), isForLogins ? u"SB_OIDC_ISSUER"_s : u"the issuer"_s));
     const bool mayBePlain = issuer.startsWith("http://"_L1);
     QString fault;
@@ -121,7 +120,7 @@ Result<Metadata> metadataFrom(const QByteArray &document, const QString &issuer,
         if (!isRequired && (text.isEmpty() || !isForLogins))
             return {};
         if (!isPlain && !outbound::checkHttpsUrl(url) && fault.isEmpty())
-            fault = u"%1 is no https URL."_s.arg(name);
+            fault = u"%1 is not an https URL."_s.arg(name);
         return url;
     };
     Metadata metadata{.authorization = urlOf("authorization_endpoint"_L1, isForLogins),
@@ -164,7 +163,7 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
         // Without an earlier answer, everybody would wait for a provider that is away.
         if (!old && kept.waiting >= maxWaiting)
             return failure(ErrorCode::Unavailable,
-                           u"The identity provider has not answered yet."_s);
+                           u"The identity provider has not responded yet."_s);
         kept.tried = started;
         ++kept.waiting;
     }
@@ -174,7 +173,7 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
     });
     auto fetched = std::forward<Fetch>(fetch)();
     if (!fetched && old) {
-        qCWarning(providerLog, "%s An earlier answer is used.",
+        qCWarning(providerLog, "%s Using a cached response.",
                   qUtf8Printable(fetched.error().message));
         return *old;
     }
@@ -202,7 +201,7 @@ Result<QByteArray> Provider::fetch(const QUrl &url) const
     if (!response)
         return providerFault(url, response.error().message, response.error().code);
     if (response->status != 200)
-        return providerFault(url, u"The provider answered %1."_s.arg(response->status),
+        return providerFault(url, u"The provider returned %1."_s.arg(response->status),
                              response->status >= 500 ? ErrorCode::Unavailable
                                                      : ErrorCode::InvalidValue);
     return response->body;
@@ -234,7 +233,7 @@ Result<QByteArray> Provider::keysOfAge(std::chrono::seconds freshFor) const
         auto response = fetch(known->keys);
         // A maintenance page must not replace good keys.
         if (response && !QJsonDocument::fromJson(*response).object().value("keys"_L1).isArray())
-            return providerFault(known->keys, u"The answer is no key set."_s);
+            return providerFault(known->keys, u"The response is not a valid key set."_s);
         return response;
     });
 }
@@ -311,7 +310,7 @@ Result<codec::JsonDocument> Provider::askForTokens(QByteArray &form) const
     auto document = codec::JsonDocument::parseObject(response->body);
     core::wipe(response->body);
     if (!document)
-        return providerFault(known->token, u"The answer is no JSON object."_s);
+        return providerFault(known->token, u"The response is not a JSON object."_s);
     return document;
 }
 
@@ -328,8 +327,9 @@ Result<Tokens> Provider::exchange(const CodeExchange &exchange) const
     auto accessToken = reader.secret(u"access_token");
     auto refreshToken = reader.secret(u"refresh_token");
     if (!idToken)
-        return failure(ErrorCode::InvalidValue,
-                       u"The provider sent no ID token. SB_OIDC_SCOPES must have openid."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The provider did not send an ID token. SB_OIDC_SCOPES must include openid."_s);
     Tokens tokens{.idToken = std::move(*idToken)};
     if (accessToken)
         tokens.accessToken = std::move(*accessToken);
@@ -364,11 +364,11 @@ Result<void> Provider::tryClient(const LoginRequest &request) const
     if (!shown)
         return providerFault(page, shown.error().message, shown.error().code);
     if (shown->status >= 500)
-        return providerFault(page, u"The provider answered %1."_s.arg(shown->status),
+        return providerFault(page, u"The provider returned %1."_s.arg(shown->status),
                              ErrorCode::Unavailable);
     if (shown->status >= 400)
         return providerFault(page,
-                             u"The provider rejects the client %1 or its redirect URL %2."_s.arg(
+                             u"The provider rejected the client %1 or its redirect URL %2."_s.arg(
                                  core::quoted(m_settings.clientId), request.redirectUrl),
                              ErrorCode::Unauthenticated);
     const QUrlQuery back(QUrl::fromEncoded(shown->header("location").value_or(QByteArray())));
@@ -377,7 +377,7 @@ Result<void> Provider::tryClient(const LoginRequest &request) const
     if (error == "invalid_scope"_L1 || error == "unauthorized_client"_L1 ||
         error == "invalid_request"_L1)
         return providerFault(
-            page, u"The provider answered %1 %2"_s.arg(
+            page, u"The provider returned %1 %2"_s.arg(
                       core::quoted(error),
                       core::quoted(back.queryItemValue(u"error_description"_s, QUrl::FullyDecoded)
                                        .replace(u'+', u' '))));
@@ -404,7 +404,7 @@ Result<QJsonObject> Provider::userInfo(const core::SecretBytes &accessToken) con
     if (!response)
         return providerFault(known->userInfo, response.error().message, response.error().code);
     if (response->status != 200)
-        return providerFault(known->userInfo, u"The provider answered %1."_s.arg(response->status));
+        return providerFault(known->userInfo, u"The provider returned %1."_s.arg(response->status));
     return objectIn(known->userInfo, response->body);
 }
 

@@ -38,13 +38,13 @@ QString wordsFor(Refusal refusal, int status)
     case Refusal::Upgrading:
         return u"Vault is upgrading this mount to KV version 2."_s;
     case Refusal::TooLarge:
-        return u"The secret is too large for Vault. By default, all its keys together can have 1 "
-               "MiB."_s;
+        return u"The secret is too large for Vault. The default limit is 1 MiB, including all its "
+               u"keys."_s;
     case Refusal::TooManyKeys:
-        return u"The secret has too many keys for Vault. Raise max_request_json_strings of Vault's "
-               "listener."_s;
+        return u"The secret has too many keys for Vault. Increase max_request_json_strings on "
+               u"Vault's listener."_s;
     case Refusal::Denied:
-        return u"The policy in Vault does not allow this (403)."_s;
+        return u"The Vault policy does not allow this (403)."_s;
     case Refusal::Away:
         if (status == 307)
             return u"This Vault node is a standby (307). If this persists, use the active node's address."_s;
@@ -52,7 +52,7 @@ QString wordsFor(Refusal refusal, int status)
     case Refusal::Final:
         break;
     }
-    return u"Vault responded with the status %1."_s.arg(status);
+    return u"Vault returned status %1."_s.arg(status);
 }
 
 } // namespace sb::vault

@@ -52,7 +52,7 @@ core::Failure refused(const Response &response)
 
 core::Failure invalidResponse()
 {
-    return failure(ErrorCode::Unavailable, u"The response of Vault is not valid."_s);
+    return failure(ErrorCode::Unavailable, u"Vault returned an invalid response."_s);
 }
 
 /// Applies `read` to an object member of the response. Returns `without` if there is no such
@@ -78,7 +78,7 @@ Session::Session(Credentials credentials, const QString &nameSpace, std::functio
     : m_credentials(std::move(credentials)),
       m_namespaceHint(
           nameSpace.isEmpty()
-              ? u" If you use a namespace, as HCP Vault always does, set %1NAMESPACE."_s.arg(
+              ? u" If you use a namespace (HCP Vault always does), set %1NAMESPACE."_s.arg(
                     m_credentials.settings)
               : QString()),
       m_connect(std::move(connect)), m_retryPause(retryPause), m_now(std::move(now)),
@@ -133,12 +133,12 @@ Result<void> Session::check(const SecretBytes &token, const QString &alsoOpen, c
         return refused(*response);
     if (!m_credentials.isGivenToken())
         return failure(ErrorCode::StoreDown,
-                       u"Vault rejects the token that it has just issued (403)."_s);
+                       u"Vault rejected a token that it had just issued (403)."_s);
     const bool hasFile = !m_credentials.tokenFile.isEmpty();
     return failure(
         ErrorCode::StoreDown,
-        u"Vault rejects the token in %1TOKEN%2 (403), because it has expired or was revoked. "
-        "Replace it."_s.arg(m_credentials.settings, hasFile ? u"_FILE"_s : QString()));
+        u"Vault rejected the token in %1TOKEN%2 (403) because it has expired or was revoked. "
+        u"Replace it."_s.arg(m_credentials.settings, hasFile ? u"_FILE"_s : QString()));
 }
 
 bool Session::isSecretIdRefused() const
@@ -228,7 +228,7 @@ Result<void> Session::logIn(const Send &send, const std::stop_token &stop)
         pause = secretIdPauses.at(std::min(failed.refusals++, secretIdPauses.size() - 1));
         const auto then =
             core::Timestamp::fromSeconds(core::SystemClock().now().seconds() + pause.count());
-        failed.error.message += u" The next try is at %1, or when the secret ID changes."_s.arg(
+        failed.error.message += u" Retrying at %1, or as soon as the secret ID changes."_s.arg(
             QString::fromLatin1(core::toTextTs(then)));
     }
     failed.nextTry = m_now() + pause;
@@ -264,15 +264,15 @@ Result<void> Session::takeLogin(const Result<Response> &response)
 QString Session::loginRefused(int status) const
 {
     if (!m_credentials.appRoleId.isEmpty() && status == 403)
-        return u"Vault rejects the login with %1APPROLE_ROLE_ID (403). Wrong secret IDs may have "
-               "locked the role: see “vault read sys/locked-users”. Also check "
-               "%1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings);
+        return u"Vault rejected the login with %1APPROLE_ROLE_ID (403). Incorrect secret IDs may "
+               u"have locked the role: see “vault read sys/locked-users”. Also check "
+               u"%1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings);
     if (!m_credentials.appRoleId.isEmpty())
-        return u"Vault rejects the login with %1APPROLE_ROLE_ID (%2). Check the role ID, the "
-               "secret ID and %1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings)
+        return u"Vault rejected the login with %1APPROLE_ROLE_ID (%2). Check the role ID, the "
+               u"secret ID and %1APPROLE_MOUNT_PATH."_s.arg(m_credentials.settings)
                    .arg(status);
-    return u"Vault rejects the login with %1KUBERNETES_ROLE (%2). Check the role, its service "
-           "account and %1KUBERNETES_MOUNT_PATH."_s.arg(m_credentials.settings)
+    return u"Vault rejected the login with %1KUBERNETES_ROLE (%2). Check the role, its service "
+           u"account and %1KUBERNETES_MOUNT_PATH."_s.arg(m_credentials.settings)
                .arg(status);
 }
 
@@ -342,10 +342,11 @@ void Session::keepAlive(const std::stop_token &stop)
             const bool isDenied = life.error().code == ErrorCode::Forbidden;
             warnIfChanged(
                 isDenied
-                    ? u"Vault does not let the token in %1 read its own data (403). It has expired "
-                      "or was revoked, or its policy lacks auth/token/lookup-self."_s.arg(setting)
-                    : u"The token in %1 cannot be renewed now: %2"_s.arg(setting,
-                                                                         life.error().message));
+                    ? u"Vault does not allow the token in %1 to look itself up (403). It has "
+                      u"expired or was revoked, or its policy is missing auth/token/lookup-self."_s
+                          .arg(setting)
+                    : u"The token in %1 cannot be renewed right now: %2"_s.arg(
+                          setting, life.error().message));
             if (!isDenied)
                 pause = m_retryPause;
         }

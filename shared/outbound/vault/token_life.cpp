@@ -83,8 +83,8 @@ QString warningOf(const TokenLife &life, const QString &setting, Timestamp now)
                              : day;
     const QString why =
         life.isRenewable ? u"even if it is renewed"_s : u"because it cannot be renewed"_s;
-    return u"The token in %1 expires on %2, %3. Replace it before. A token created with -period "
-           u"does not expire."_s.arg(setting, when, why);
+    return u"The token in %1 expires on %2, %3. Replace it before then. A token created with "
+           u"-period does not expire."_s.arg(setting, when, why);
 }
 
 } // namespace sb::vault

@@ -57,24 +57,25 @@ private Q_SLOTS:
     {
         const SbctlRun disabled = admin(u"user disable cem@example.org"_s);
         QCOMPARE(disabled.out, "disabled\n"_ba);
-        VERIFY_MATCH(disabled.ending(), u"^0 .*Warning: Rule .*nobody can approve"_s);
+        VERIFY_MATCH(disabled.ending(), u"^0 .*Warning: Rule .*no one can approve"_s);
         test::Terminal list = atTerminal(u"grant list --role shop"_s);
         QVERIFY2(list.has("ENABLED") && list.has(" no\r"), list.shown());
         test::Terminal enabling = atTerminal(u"user enable cem@example.org"_s);
-        QVERIFY2(enabling.has("holds the role “shop” in folder shop/"), enabling.shown());
+        QVERIFY2(enabling.has("has the role “shop” in folder shop/"), enabling.shown());
     }
 
     void anEndWithoutTheScopeAsksOrWarns()
     {
         const QString line = u"grant add cem@example.org shop --until 2097-01-10"_s;
         test::Terminal declined = atTerminal(line);
-        for (const char *question : {"instead of everywhere?", "Make this change?"}) {
+        for (const char *question : {"instead of applying it everywhere?", "Make this change?"}) {
             QVERIFY2(declined.has(question), declined.shown());
             declined.type("n\n");
         }
         QCOMPARE(declined.exitCode(), 1);
         test::Terminal taken = atTerminal(line);
-        QVERIFY2(taken.has("secret_ref_prefix=shop/ instead of everywhere?"), taken.shown());
+        QVERIFY2(taken.has("secret_ref_prefix=shop/ instead of applying it everywhere?"),
+                 taken.shown());
         taken.type("\n");
         QVERIFY2(taken.has("store eu until the end of Thu 2097-01-10"), taken.shown());
         QCOMPARE(grantsOf(u"cem"_s).size(), 1);
@@ -82,16 +83,16 @@ private Q_SLOTS:
         const SbctlRun script = admin(line);
         QCOMPARE(script.exitCode, 0);
         QCOMPARE(script.error.count("Warning: "), 2);
-        VERIFY_MATCH(script.ending(), u"now holds the role “shop” everywhere until"_s);
+        VERIFY_MATCH(script.ending(), u"now has the role “shop” everywhere until"_s);
         QCOMPARE(grantsOf(u"cem"_s).size(), 2);
     }
 
     void anInvitationWithAFoldersRoleAsksOrWarns()
     {
         VERIFY_MATCH(admin(u"user invite eve@example.org --role shop"_s).ending(),
-                     u"^0 .*Warning: .*but this grant holds everywhere"_s);
+                     u"^0 .*Warning: .*but this grant applies everywhere"_s);
         test::Terminal asked = atTerminal(u"user invite fay@example.org --role shop"_s);
-        QVERIFY2(asked.has("instead of everywhere?"), asked.shown());
+        QVERIFY2(asked.has("instead of applying it everywhere?"), asked.shown());
         asked.type("y\n");
         QVERIFY2(asked.has("fay@example.org (shop): https://"), asked.shown());
         QCOMPARE(asked.exitCode(), 0);
@@ -129,11 +130,11 @@ private Q_SLOTS:
         const SbctlRun removed = admin(u"grant remove ada@example.org approver"_s);
         QCOMPARE(removed.out, "removed\n"_ba);
         VERIFY_MATCH(removed.ending(),
-                     u"still holds the role “approver” everywhere, through the group “leads”"_s);
+                     u"still has the role “approver” everywhere, through the group “leads”"_s);
 
         const QString warning = u"a password and roles from groups: “ada@example.org”"_s;
         const SbctlRun report = admin(u"report access -o csv"_s);
-        VERIFY_MATCH(report.ending(), u"^0 .*Everybody in the group “leads”"_s);
+        VERIFY_MATCH(report.ending(), u"^0 .*Everyone in the group “leads”"_s);
         VERIFY_MATCH(report.ending(), warning);
         QVERIFY(!report.out.contains("password"));
         VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out), u"warn +accounts: .*"_s + warning);

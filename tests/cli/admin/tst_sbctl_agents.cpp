@@ -82,18 +82,18 @@ private Q_SLOTS:
     {
         const QString line = u"agent create bao --provider openbao"_s;
         QCOMPARE(runWithPrompt(line, "For OpenBao, use “vault”", ""), 1);
-        QCOMPARE(runWithPrompt(line, "no such type", "y"), 0);
+        QCOMPARE(runWithPrompt(line, "not a known store type", "y"), 0);
         VERIFY_MATCH(piped(u"agent create newer --provider newer"_s).ending(),
-                     u"^0 .*no such type"_s);
+                     u"^0 .*not a known store type"_s);
     }
 
     void revokingAsksFirst()
     {
         for (const QString &name : {u"asked"_s, u"unasked"_s})
             QCOMPARE(piped(u"agent create "_s + name).exitCode, 0);
-        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never connect again", ""), 1);
+        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never be able to connect again", ""), 1);
         QVERIFY(!piped(u"agent list"_s).out.contains("revoked"));
-        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never connect again", "y"), 0);
+        QCOMPARE(runWithPrompt(u"agent revoke asked"_s, "never be able to connect again", "y"), 0);
         VERIFY_MATCH(shown(u"agent revoke unasked --yes"_s), u"Revoked agent"_s);
         QCOMPARE(piped(u"agent list"_s).out.count("revoked"), 2);
     }

@@ -92,15 +92,15 @@ void TestSbctlCoverage::showsTheRowsAndTheirGaps()
 {
     const SbctlRun table = admin(u"coverage"_s);
     VERIFY_MATCH(QString::fromUtf8(table.out),
-                 u"^FOLDER +SECRETS +ENVIRONMENT +CHANGE +READ +NOTE\n"
-                 "eu:crm/prod/ +4 +none +1 approver +1 approver +Looks like production.\n$"_s);
+                 u"^FOLDER +SECRETS +ENVIRONMENT +CHANGE +READ +NOTE\neu:crm/prod/ +4 +none +1 "
+                 u"approver +1 approver +This appears to be production.\n$"_s);
     VERIFY_MATCH(table.ending(), u"(?s)^0 .*Not listed: the vault store “us”"_s);
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"coverage"_s), u"eu:crm/prod/ +4 +none"_s);
     const auto narrow = atTerminal(u"coverage"_s);
     QCOMPARE(narrow->exitCode(), 0);
-    QCOMPARE(narrow->lines().mid(0, 3),
-             (QStringList{u"eu:crm/prod/  4 secrets, no environment"_s,
-                          u"  change and read: 1 approver"_s, u"  Looks like production."_s}));
+    QCOMPARE(narrow->lines().mid(0, 3), (QStringList{u"eu:crm/prod/  4 secrets, no environment"_s,
+                                                     u"  change and read: 1 approver"_s,
+                                                     u"  This appears to be production."_s}));
     QVERIFY(admin(u"coverage -o csv"_s).out.contains("\r\neu:crm/prod/,4,,1 approver,1,standard,"));
     QCOMPARE(admin(u"coverage -o json"_s).json()[u"rows"][0][u"secrets"].toInt(), 4);
 
@@ -196,7 +196,7 @@ void TestSbctlCoverage::aTerminalShowsWhatAPathCovers()
     QVERIFY(!admin(u"environment list"_s).out.contains("secret/crm"));
 
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, line + u"crm/test/"_s),
-                 u"Covers no known secret yet"_s);
+                 u"Does not cover any known secrets yet"_s);
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, line + u"crm/prod/"_s),
                  u"(?s)Covers 4 secrets: .*eu:crm/prod/api, .* and 1 more.*Updated the targets"_s);
 }
@@ -216,9 +216,9 @@ void TestSbctlCoverage::aLossOfChangesAndReadsIsReportedOnce()
     QCOMPARE(protectCrm().exitCode, 0);
     const QString wide = u"wide --min-approvers 2 --emergency-role admin --max-access 8h"_s;
     QCOMPARE(admin(u"workflow create "_s + wide).exitCode, 0);
-    VERIFY_MATCH(
-        admin(u"policy update production --workflow wide"_s).ending(),
-        u"eu:crm/prod/ lets “admin” approve in an emergency, and allows a longer access for reads\\."_s);
+    VERIFY_MATCH(admin(u"policy update production --workflow wide"_s).ending(),
+                 u"eu:crm/prod/ lets “admin” approve in an emergency, and allows longer access for "
+                 u"reads\\."_s);
 }
 
 void TestSbctlCoverage::aFileHasOneEffect()
@@ -235,7 +235,7 @@ void TestSbctlCoverage::aFileHasOneEffect()
     // Without the right to try the change, nobody knows.
     VERIFY_MATCH(
         m_fixture->runLine(u"developer"_s, u"diff -f - --fail-if-weaker"_s, mistypedFile).ending(),
-        u"(?s)^8 .*cannot tell"_s);
+        u"(?s)^8 .*cannot determine"_s);
 
     // A second policy takes over what the first one loses.
     const QByteArray moved = mistypedFile.chopped(1) +

@@ -35,19 +35,21 @@ private Q_SLOTS:
     void halfARuleIsNoProtection()
     {
         addRule("min_approvers: 2", "crm/prod/, type: patch");
-        VERIFY_MATCH(outputOf(u"coverage"_s), u"Looks like production. Reads have no rule"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s),
+                     u"This appears to be production. Reads have no rule"_s);
         VERIFY_MATCH(outputOf(u"doctor"_s),
                      u"warn +rules: .* needs 2 approvers, and a read needs 1 approver"_s);
         addRule("min_approvers: 2", "crm/prod/, type: read");
-        VERIFY_MATCH(outputOf(u"coverage"_s), u"Looks like production. Changes have no rule"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s),
+                     u"This appears to be production. Changes have no rule"_s);
     }
 
     void theCoverageNamesSelfApprovalAndEmergencies()
     {
         addRule("allow_self_approval: true, emergency_role: admin", "crm/prod/");
-        VERIFY_MATCH(
-            outputOf(u"coverage"_s),
-            u"  Approvers can approve their own requests. In an emergency, the role “admin” can approve requests.\n"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s),
+                     u"  Approvers can approve their own requests. In an emergency, anyone with "
+                     u"the role “admin” can approve requests.\n"_s);
         addRule("allow_self_approval: true", "crm/prod/, type: read");
         VERIFY_MATCH(outputOf(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
         addRule("allow_self_approval: true, min_approvers: 0", "crm/prod/");
@@ -58,7 +60,7 @@ private Q_SLOTS:
     {
         addRule("max_access_seconds: 28800", "crm/prod/");
         VERIFY_MATCH(outputOf(u"coverage"_s),
-                     u"An approved read can give access for up to 8 hours"_s);
+                     u"An approved read can grant access for up to 8 hours"_s);
         addRule("max_access_seconds: 28800", "crm/prod/, type: patch");
         QVERIFY(!outputOf(u"coverage"_s).contains(u"8 hours"));
     }
@@ -68,8 +70,9 @@ private Q_SLOTS:
         addRule("min_approvers: 0, justification_pattern: OPS", "crm/prod/ci/");
         const QString lax = outputOf(m_protect);
         VERIFY_MATCH(
-            lax, u"in crm/prod/ci/ still need no approval. These are FEWER .* needs no ticket"_s);
-        VERIFY_MATCH(lax, u"Saved.*, except where the rule “own” decides"_s);
+            lax,
+            u"in crm/prod/ci/ still need no approval. That is FEWER .* does not require a ticket"_s);
+        VERIFY_MATCH(lax, u"Saved.*, except where the rule “own” applies"_s);
         addRule("min_approvers: 3", "crm/prod/ci/");
         VERIFY_MATCH(outputOf(m_protect), u"still need 3 approvers.\n"_s);
     }
@@ -78,14 +81,14 @@ private Q_SLOTS:
     {
         addRule("allow_self_approval: true, justification_pattern: OPS", "crm/prod/pay/");
         VERIFY_MATCH(outputOf(m_protect + u" -o json"_s),
-                     uR"("warnings": \[[^\]]*“own” keeps its part of the folder)"_s);
+                     uR"("warnings": \[[^\]]*“own” still applies to its part of the folder)"_s);
     }
 
     void protectNamesTheEndOfAGrant()
     {
         prepare(m_protect);
         sql("UPDATE user_roles SET ends_at = '2097-01-10Z' WHERE scope <> '{}'");
-        VERIFY_MATCH(outputOf(m_protect), u"cem@example.org” now holds .* until .*2097-01-"_s);
+        VERIFY_MATCH(outputOf(m_protect), u"cem@example.org” now has .* until .*2097-01-"_s);
     }
 
     void protectSaysWhomAGroupKeepsIn()
@@ -95,8 +98,8 @@ private Q_SLOTS:
         prepare(m_protect);
         const QString protect = u"protect eu:crm/prod/ --dry-run --approver-group "_s;
         VERIFY_MATCH(outputOf(protect + u"leads"_s),
-                     u"“cem@example.org” still holds the role .*, through the group “leads”"_s);
-        QVERIFY(!outputOf(protect + u"others"_s).contains(u"still holds"));
+                     u"“cem@example.org” still has the role .*, through the group “leads”"_s);
+        QVERIFY(!outputOf(protect + u"others"_s).contains(u"still has"));
     }
 
     void doctorMissesTheLastApprover()
@@ -105,7 +108,7 @@ private Q_SLOTS:
         VERIFY_MATCH(outputOf(u"doctor"_s), u"ok +approvers: "_s);
         prepare(u"user disable cem@example.org"_s);
         VERIFY_MATCH(outputOf(u"doctor"_s),
-                     u"warn +approvers: +Rule “eu:crm/prod”: .*nobody can approve"_s);
+                     u"warn +approvers: +Rule “eu:crm/prod”: .*no one can approve"_s);
     }
 
     void doctorNamesTokensInUseThatEndSoon()
@@ -118,8 +121,8 @@ private Q_SLOTS:
             prepare(u"token create %1 --token-file \"%2\""_s.arg(token, folder.filePath(token)));
         sql("UPDATE api_tokens SET last_used_at = now() WHERE name <> 'idle'");
         const QString found = outputOf(u"doctor"_s);
-        VERIFY_MATCH(found, u"warn +tokens: .*“export” of ci@example.org expires in 1. days"_s);
-        VERIFY_MATCH(found, u"warn +tokens: .*“own” of admin@"_s);
+        VERIFY_MATCH(found, u"warn +tokens: .*“export” for ci@example.org expires in 1. days"_s);
+        VERIFY_MATCH(found, u"warn +tokens: .*“own” for admin@"_s);
         QCOMPARE(found.count(u"tokens:"_s), 2);
     }
 

@@ -113,7 +113,7 @@ void TestSbctlIdentity::passwords()
         QVERIFY2(prompt.has(question), prompt.shown());
         prompt.type("password1234\n");
     }
-    QVERIFY2(prompt.exitCode() > 0 && prompt.has("harder to guess"), prompt.shown());
+    QVERIFY2(prompt.exitCode() > 0 && prompt.has("too easy to guess"), prompt.shown());
     const SbctlRun scripted = m_fixture->runLine(u"bob"_s, u"passwd --password-stdin"_s,
                                                  "another password\npassword1234\n");
     QCOMPARE(scripted.exitCode, 0);
@@ -179,7 +179,7 @@ void TestSbctlIdentity::roles()
     QCOMPARE(admin({u"role"_s, u"delete"_s, u"writers"_s}).exitCode, 0);
     const SbctlRun gone = admin({u"role"_s, u"show"_s, u"audtor"_s});
     QCOMPARE(gone.exitCode, 5);
-    QVERIFY2(gone.error.contains("There is no role “audtor”. Did you mean “auditor”?"),
+    QVERIFY2(gone.error.contains("Could not find role “audtor”. Did you mean “auditor”?"),
              gone.error.constData());
     QCOMPARE(admin({u"role"_s, u"delete"_s, u"admin"_s}).exitCode, 6);
     const SbctlRun unknown =
@@ -280,7 +280,7 @@ void TestSbctlIdentity::tokens()
             .at(0)
             .toObject();
     QCOMPARE(shown.value("all_permissions"_L1), QJsonValue(false));
-    QVERIFY(own.error.contains("keeps these permissions"));
+    QVERIFY(own.error.contains("has these permissions and won't gain any"));
     QVERIFY(own.error.contains("secret.request"));
     QCOMPARE(admin({u"token"_s, u"list"_s, u"developer@secret-broker.dev"_s}).exitCode, 4);
     const auto revoke = [&](const QStringList &which) {

@@ -26,7 +26,7 @@ private Q_SLOTS:
             u"admin"_s, u"user invite ben@example.org , admin@secret-broker.dev Ben@example.org "
                         "eve@example.org --role developer"_s);
         // One person's refusal does not stop the others.
-        VERIFY_MATCH(run.ending(), u"^6 .*admin@secret-broker.dev has an account already"_s);
+        VERIFY_MATCH(run.ending(), u"^6 .*admin@secret-broker.dev already has an account"_s);
         VERIFY_MATCH(run.ending(), u"Not invited: “admin@secret-broker.dev”\\.\\s*$"_s);
         const QString line =
             uR"(@example.org \(developer\): https://sb.example.org/invitation#[\w-]{43}\n)"_s;
@@ -63,12 +63,12 @@ private Q_SLOTS:
                 fixture.runLine(u"admin"_s, u"user invite %1@example.org"_s.arg(name));
             return u"%1 %2"_s.arg(QString::number(run.exitCode), QString::fromUtf8(run.out));
         };
-        QCOMPARE(invite(u"ben"_s), u"0 ben@example.org (no role): The mail was sent.\n"_s);
+        QCOMPARE(invite(u"ben"_s), u"0 ben@example.org (no role): The email was sent.\n"_s);
         QCOMPARE(mail.mails().size(), std::size_t{1});
         mail.recipientReply = "550 5.1.1 no such mailbox";
         VERIFY_MATCH(invite(u"eve"_s), u"^1 .*could not be sent.*no such mailbox"_s);
         mail.recipientReply = "451 4.3.0 busy";
-        VERIFY_MATCH(invite(u"kim"_s), u"^7 .*tries again.*busy"_s);
+        VERIFY_MATCH(invite(u"kim"_s), u"^7 .*will retry.*busy"_s);
     }
 };
 

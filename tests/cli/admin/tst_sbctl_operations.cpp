@@ -64,9 +64,10 @@ void TestSbctlOperations::doctorAsksForOneNameOfAStore()
         INSERT INTO agents (name, secret_hash, stores)
         VALUES ('v1', sha256('1'), '[{"provider_type":"vault","cluster_name":"eu"}]'),
                ('v2', sha256('2'), '[{"provider_type":"vault"}]'))");
-    QVERIFY2(two.contains(u"The agents for vault report 2 stores: one without a name (v2) and “eu” "
-                          "(v1). Give the agents of one store the same SB_CLUSTER_NAME."),
-             qPrintable(two));
+    QVERIFY2(
+        two.contains(u"The vault agents report 2 stores: an unnamed store (v2) and “eu” (v1). Use "
+                     u"the same SB_CLUSTER_NAME for all agents that serve the same store."),
+        qPrintable(two));
     QVERIFY2(two.contains(u"create each agent with --store."), qPrintable(two));
     QVERIFY(afterwards(R"(UPDATE agents SET scope = '{"cluster":"us"}' WHERE name = 'v2')")
                 .contains(u"“eu” (v1) and “us” (v2)"));
@@ -80,7 +81,7 @@ void TestSbctlOperations::doctorMissesTheLogin()
 {
     const SbctlRun run = m_fixture->run(u"nobody"_s, {u"doctor"_s});
     QCOMPARE(run.exitCode, 0);
-    QVERIFY2(run.out.contains("without a login"), run.out.constData());
+    QVERIFY2(run.out.contains("Not checked: you are not logged in"), run.out.constData());
 }
 
 void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
@@ -95,7 +96,7 @@ void TestSbctlOperations::doctorAsksOnlyWhatTheUserMaySee()
     const SbctlRun run = m_fixture->run(u"nobody"_s, {u"doctor"_s});
     m_fixture->variables.clear();
     QCOMPARE(run.exitCode, 0);
-    QVERIFY2(run.out.contains("you may not list agents"), run.out.constData());
+    QVERIFY2(run.out.contains("you don't have permission to list agents"), run.out.constData());
     // The server audits each rejected call.
     const SbctlRun trail =
         m_fixture->run(u"admin"_s, {u"audit"_s, u"--limit"_s, u"1000"_s, u"-o"_s, u"json"_s});
@@ -147,7 +148,7 @@ void TestSbctlOperations::kmsLeavesWhatCannotBeOpened()
     QCOMPARE(moved.exitCode, 1);
     QCOMPARE(moved.json().toObject().value("failed"_L1).toInt(), 1);
     QCOMPARE(moved.json().toObject().value("remaining"_L1).toInt(), 1);
-    QVERIFY2(moved.error.contains("cannot be decrypted"), moved.error.constData());
+    QVERIFY2(moved.error.contains("could not be decrypted"), moved.error.constData());
     QVERIFY2(!moved.error.contains("Run the command again"), moved.error.constData());
 }
 

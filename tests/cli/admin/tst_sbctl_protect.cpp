@@ -93,7 +93,7 @@ private Q_SLOTS:
         QCOMPARE(tried.exitCode, 0);
         VERIFY_MATCH(QString::fromUtf8(tried.out), u"Create the role “shop/prod approvers”"_s);
         VERIFY_MATCH(QString::fromUtf8(tried.out + tried.error),
-                     u"too few others are left to approve"_s);
+                     u"won't be enough people left to approve"_s);
         QVERIFY(!exported().contains(u"shop"_s));
 
         const SbctlRun saved = run(protect + u"--anyway --approvals 2 --production"_s);
@@ -141,9 +141,8 @@ private Q_SLOTS:
         QVERIFY(!site.exported(u"--grants"_s).contains("cluster_name: eu"));
 
         const QString removed = site.unprotect(u"west:shop/prod/"_s);
-        VERIFY_MATCH(
-            removed,
-            u"^0 .*Delete the workflow.*Revoke the role from the group.*A grant to approver@\\S+ stays"_s);
+        VERIFY_MATCH(removed, u"^0 .*Delete the workflow.*Revoke the role from the group.*A grant "
+                              u"to approver@\\S+ is kept"_s);
         QVERIFY2(!removed.contains(u"--environment"), qUtf8Printable(removed));
     }
 
@@ -165,17 +164,17 @@ private Q_SLOTS:
         VERIFY_MATCH(replace("eu:shop", "west:shop"), u"^0 "_s);
         VERIFY_MATCH(
             site.unprotect(u"west:shop/prod/"_s),
-            u"^0 .*Delete the policy “eu:shop/prod”.*another protection, “west:shop/prod”"_s);
+            u"^0 .*Delete the policy “eu:shop/prod”.*also protected by “west:shop/prod”"_s);
         VERIFY_MATCH(site.protect(u"west:shop/prod/"_s), u"^0 .*Grant the role"_s);
 
         // Switching to another store is an edit, and a later rename doesn't undo that.
         VERIFY_MATCH(replace("cluster_name: west", "cluster_name: us"), u"^0 "_s);
         VERIFY_MATCH(site.admin(u"store rename vault us east --yes"_s), u"^0 "_s);
         VERIFY_MATCH(replace("cluster_name: us", "cluster_name: east"), u"^0 "_s);
-        VERIFY_MATCH(site.unprotect(u"east:shop/prod/"_s), u"^6 .*policy .* changed by hand"_s);
+        VERIFY_MATCH(site.unprotect(u"east:shop/prod/"_s), u"^6 .*policy .* changed manually"_s);
         VERIFY_MATCH(site.admin(u"policy delete west:shop/prod --yes"_s), u"^0 "_s);
         VERIFY_MATCH(site.unprotect(u"east:shop/prod/ --environment"_s),
-                     u"^6 .*environment .* by hand"_s);
+                     u"^6 .*environment .* manually"_s);
     }
 
     void asksBeforeItOutranksThePolicyForProduction()

@@ -42,15 +42,15 @@ private Q_SLOTS:
 
     void aRuleBelowThatForProductionNeverDecides()
     {
-        expect(createForCrm(u"late"_s), "Rules that rank higher, such as “production”");
+        expect(createForCrm(u"late"_s), "Earlier rules, such as “production”");
         expect(u"policy lint"_s, "shadowed", 1);
     }
 
     void aRuleThatCouldDecideInAnotherMountGetsANote()
     {
         sql("UPDATE environment_targets SET kv_mount = 'secret'");
-        const QByteArray note = "The rule “late” decides for no known secret. The rule "
-                                "“production” comes first for 4 secrets.";
+        const QByteArray note = "The rule “late” applies to no known secrets. The rule "
+                                "“production” takes precedence for 4 secrets.";
         expect(createForCrm(u"late"_s, u"standard"_s), note);
         expect(u"policy lint"_s, note);
     }
@@ -58,28 +58,29 @@ private Q_SLOTS:
     void aRuleForEmptyEnvironmentsGetsANote()
     {
         sql("UPDATE environment_targets SET secret_ref_prefix = 'later/' || secret_ref_prefix");
-        expect(u"policy lint"_s, "The rule “production” decides for no known secret.");
+        expect(u"policy lint"_s, "The rule “production” applies to no known secrets.");
     }
 
     void aRuleThatRequestersCanLeaveSaysSo()
     {
         sql("DELETE FROM environment_targets");
-        expect(createForCrm(u"late"_s),
-               "decides for 4 secrets. The rule “production” comes first if a request names");
+        expect(
+            createForCrm(u"late"_s),
+            "applies to 4 secrets. The rule “production” takes precedence if a request specifies");
     }
 
     void anApproverOfAnotherProjectDoesNotCount()
     {
-        expect(createForCrm(u"crm --priority 300"_s), "nobody can approve");
-        expect(u"policy lint"_s, "nobody can approve", 1);
+        expect(createForCrm(u"crm --priority 300"_s), "no one can approve");
+        expect(u"policy lint"_s, "no one can approve", 1);
         QVERIFY(!outputOf(u"policy approvers crm"_s).contains("Sue"));
         expect(u"policy approvers production"_s, "Sue");
     }
 
     void aRuleForSeveralProjectsNamesThoseWithoutApprovers()
     {
-        const QByteArray note = "Too few people can approve in “crm/prod”. There, the rule "
-                                "“production” needs 1 of security.";
+        const QByteArray note = "Too few people can approve in “crm/prod”, where the rule "
+                                "“production” requires 1 of security.";
         expect(u"policy lint"_s, note);
         QVERIFY(outputOf(u"doctor"_s).contains(note));
         expect(u"grant add cem@example.org security --scope project=crm"_s);
@@ -107,13 +108,13 @@ private Q_SLOTS:
     void productionWithoutTheUsualTicketIsNamed()
     {
         const QByteArray note =
-            "The default rule needs a ticket and a fresh login, but production in “crm/prod”, "
-            "“shop/prod” does not. Edit the workflow “careful”, too.";
+            "The default rule requires a ticket and a recent login, but the rule for production in "
+            "“crm/prod”, “shop/prod” does not. Update the workflow “careful” to match.";
         const QString stricter = u" --justification-pattern OPS --fresh-login 15m"_s;
         expect(u"workflow update standard"_s + stricter, note);
         expect(u"policy lint"_s, note);
         expect(u"workflow update careful"_s + stricter);
-        QVERIFY(!outputOf(u"policy lint"_s).contains("The default rule needs"));
+        QVERIFY(!outputOf(u"policy lint"_s).contains("The default rule requires"));
     }
 
 private:

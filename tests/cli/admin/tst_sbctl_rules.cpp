@@ -111,13 +111,13 @@ void TestSbctlRules::policies()
                                  u"--match"_s, u"secret_ref_prefix=web"_s, u"--match"_s,
                                  u"type=patch"_s, u"--priority"_s, u"7"_s, u"-o"_s, u"json"_s});
     QVERIFY2(made.exitCode == 0, made.error.constData());
-    QVERIFY2(made.error.contains("End it with a slash"), made.error.constData());
+    QVERIFY2(made.error.contains("Add a trailing slash"), made.error.constData());
     QCOMPARE(made.json().toObject().value("selector"_L1).toObject(),
              (QJsonObject{{u"secret_ref_prefix"_s, u"web"_s}, {u"type"_s, u"patch"_s}}));
     const SbctlRun updated = admin({u"policy"_s, u"update"_s, u"web"_s, u"--name"_s, u"shop"_s,
                                     u"--match"_s, u"secret_ref_prefix=shop"_s});
     QVERIFY2(updated.exitCode == 0, updated.error.constData());
-    QVERIFY2(updated.error.contains("End it with a slash"), updated.error.constData());
+    QVERIFY2(updated.error.contains("Add a trailing slash"), updated.error.constData());
     const QJsonObject after = shown({u"policy"_s, u"show"_s, u"shop"_s});
     QCOMPARE(after.value("priority"_L1), QJsonValue(7));
     QCOMPARE(after.value("selector"_L1).toObject(),
@@ -165,13 +165,13 @@ void TestSbctlRules::aSlashIsNoAdviceWhereNamesHaveNone()
     }
     QCOMPARE(run(u"policy lint"_s).exitCode, 0);
 
-    const QString why = u"No name in a store of the type %1 can begin with “prod-/”"_s.arg(type);
+    const QString why = u"Names in %1 stores cannot start with “prod-/”"_s.arg(type);
     for (const QString &line : rulesWith(u"dead"_s, u"prod-/"_s))
         VERIFY_MATCH(run(line).ending(), u"^0 .*"_s + why);
     const SbctlRun lint = run(u"policy lint"_s);
     QCOMPARE(lint.exitCode, 1);
-    for (const QString &rule :
-         {u"This rule"_s, u"A target of “shop/live”"_s, u"A grant of the role “developer”"_s})
+    for (const QString &rule : {u"This rule"_s, u"One of the targets for “shop/live”"_s,
+                                u"A grant of the role “developer”"_s})
         VERIFY_MATCH(QString::fromUtf8(lint.out), u"never_matches.*%1.*%2"_s.arg(rule, why));
 
     const SbctlRun whole = run(
@@ -303,7 +303,7 @@ void TestSbctlRules::gainsOfReachAreNotes()
     QVERIFY2(noted.error.contains("The policy “mounted” (kv_mount “kv”) now also applies"),
              noted.error.constData());
     VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"policy lint"_s),
-                 u"(?s)Found no mistakes\\..*Note: The policy “mounted”"_s);
+                 u"(?s)No problems found\\..*Note: The policy “mounted”"_s);
     test::runSql(database, "UPDATE stores SET is_forgotten = true, default_mount = NULL, "
                            "default_mount_since = NULL WHERE provider_type = 'vault'");
     QCOMPARE(admin({u"policy"_s, u"delete"_s, u"mounted"_s}).exitCode, 0);

@@ -208,7 +208,7 @@ private Q_SLOTS:
         QCOMPARE(second.ending(), u"0 "_s);
         QCOMPARE(second.out, QByteArray());
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit mirror "_s + m_copy),
-                     u"^The copy has all events since .*Nothing differs"_s);
+                     u"^The copy contains all events since .*No differences found"_s);
         QCOMPARE(copied(), u"old middle last slow early"_s);
         QVERIFY(content().startsWith(first) && content().contains(R"("action":"auth.login")"));
     }
@@ -325,7 +325,7 @@ private Q_SLOTS:
 
     void acceptingCoversOnlyWhatWasShown()
     {
-        VERIFY_MATCH(mirror(u"--accept nothing"_s).ending(), u"(?s)^0 .*Nothing was accepted"_s);
+        VERIFY_MATCH(mirror(u"--accept nothing"_s).ending(), u"(?s)^0 .*Nothing to accept"_s);
         tamper(deletion("old") + edit("last", "status = 'success'"));
         QCOMPARE(found(), u"1, changed last, missing old"_s);
         tamper(deletion("middle"));
@@ -347,8 +347,8 @@ private Q_SLOTS:
         const SbctlRun run = mirror();
         VERIFY_MATCH(QString::fromUtf8(run.out),
                      uR"(^changed    [-\d]+ [:\d]+  [-\w]{36}  test by developer@\S+ on last
-    metadata was null, and is now {"a":"\\u202e"}
-    status was "denied", and is now "success"
+    metadata changed from null to {"a":"\\u202e"}
+    status changed from "denied" to "success"
 backdated  .* on a\\u001b\[2J\\u000ab
 $)"_s);
         VERIFY_MATCH(run.ending(), u"^1 .*: 1 changed, 1 backdated\\. .*--accept REASON"_s);
@@ -365,7 +365,7 @@ $)"_s);
         const SbctlRun held = mirror();
         holder.closeWriteChannel();
         QVERIFY(holder.waitForFinished(deadlineMs));
-        VERIFY_MATCH(held.ending(), u"(?s)^7 .*open transaction.*not complete"_s);
+        VERIFY_MATCH(held.ending(), u"(?s)^7 .*open PostgreSQL transaction.*is incomplete"_s);
         tamper({});
         QCOMPARE(found(), u"0"_s);
         QCOMPARE(copied(), u"old middle last held"_s);
@@ -379,12 +379,12 @@ $)"_s);
         const QByteArray d = lineOf(u"d"_s).chopped(2);
         QTest::newRow("cut") << QByteArray(c + d) << u"middle of a line"_s;
         QTest::newRow("endless") << QByteArray(c + QByteArray(17 << 20, ' ')) << u"16 MiB"_s;
-        QTest::newRow("no JSON") << QByteArray("<html>\n" + c) << u"no audit event"_s;
+        QTest::newRow("no JSON") << QByteArray("<html>\n" + c) << u"not a valid audit event"_s;
         QTest::newRow("no time") << QByteArray(lineOf(u"d"_s).replace("Z\"", "\"") + c)
-                                 << u"no audit event"_s;
+                                 << u"not a valid audit event"_s;
         QTest::newRow("too deep for the copy")
             << QByteArray(d + ",\"x\":" + QByteArray(1023, '[') + QByteArray(1023, ']') + "}\n" + c)
-            << u"no audit event"_s;
+            << u"not a valid audit event"_s;
     }
 
     void aBadExportIsNotCompleteAndMissesNothing()
@@ -394,7 +394,7 @@ $)"_s);
         lie({.body = lineOf(u"a"_s)});
         QCOMPARE(found(), u"0"_s);
         lie({.body = body});
-        VERIFY_MATCH(mirror().ending(), u"(?s)^7 .*%1.*not complete"_s.arg(message));
+        VERIFY_MATCH(mirror().ending(), u"(?s)^7 .*%1.*is incomplete"_s.arg(message));
         QCOMPARE(copied(), u"a c"_s);
         lie({.cut = true});
         QCOMPARE(found(), u"7"_s);
@@ -444,7 +444,8 @@ $)"_s);
         shell.start(u"bash"_s, {u"-c"_s, uR"(trap '' XFSZ; ulimit -f 1; "$0" audit mirror "$1")"_s,
                                 programPath(u"sbctl"_s), m_copy});
         QVERIFY(shell.waitForFinished(deadlineMs));
-        VERIFY_MATCH(QString::fromUtf8(shell.readAllStandardError()), u"copy cannot be written"_s);
+        VERIFY_MATCH(QString::fromUtf8(shell.readAllStandardError()),
+                     u"copy could not be written"_s);
         QCOMPARE(shell.exitCode(), 1);
         QCOMPARE(found(), u"0"_s);
         QCOMPARE(copied(), u"old middle last"_s);
@@ -485,11 +486,11 @@ $)"_s);
         QTest::newRow("an export") << lineOf(u"a"_s) << u"^2 .*is not a copy"_s;
         QTest::newRow("half a first line") << ours << u"^2 .*is not a copy"_s;
         QTest::newRow("another server") << QByteArray(head(u"https://other.example"_s) + "\n{")
-                                        << u"^2 .*is the copy of https://other.example, not of"_s;
+                                        << u"^2 .*was copied from https://other.example, not "_s;
         for (const char *line : {"{", R"({"type":"event"})", R"({"type":"missing"})",
                                  R"({"type":"checked"})", R"({"type":"newer"})"})
             QTest::newRow(line) << QByteArray(ours + '\n' + line + "\n{")
-                                << u"^1 .*Line 2 of .* is damaged"_s;
+                                << u"^1 .*Line 2 of .* is corrupted"_s;
     }
 
     void anotherFileStaysAsItIs()
@@ -505,19 +506,19 @@ $)"_s);
     {
         for (const QString &days : {u"0"_s, u"30d"_s, u"36501"_s})
             VERIFY_MATCH(mirror(u"--days "_s + days).ending(), u"^2 .*from 1 to 36500"_s);
-        VERIFY_MATCH(mirror(u"--accept \" \""_s).ending(), u"^2 .*needs a reason"_s);
+        VERIFY_MATCH(mirror(u"--accept \" \""_s).ending(), u"^2 .*requires a reason"_s);
         m_fixture->login(u"developer"_s);
         QCOMPARE(m_fixture->runLine(u"developer"_s, u"audit mirror "_s + m_copy).exitCode, 4);
         QVERIFY(!QFile::exists(m_copy));
         QCOMPARE(found(), u"0"_s);
         QVERIFY(QFile::setPermissions(m_copy, QFile::permissions(m_copy) | QFile::WriteOther));
-        VERIFY_MATCH(mirror().ending(), u"^2 .*changed by other users"_s);
+        VERIFY_MATCH(mirror().ending(), u"^2 .*writable by other users"_s);
         m_copy = m_dir->path();
         VERIFY_MATCH(mirror().ending(), u"^2 .*not a regular file"_s);
         m_copy = m_dir->filePath(u"nowhere/copy"_s);
-        VERIFY_MATCH(mirror().ending(), u"^1 .*its directory exists"_s);
+        VERIFY_MATCH(mirror().ending(), u"^1 .*the directory exists"_s);
         m_copy = u"-"_s;
-        VERIFY_MATCH(mirror().ending(), u"^2 .*Name a file"_s);
+        VERIFY_MATCH(mirror().ending(), u"^2 .*Specify a file"_s);
     }
 
     void aRealArchiveAndRestoreNeedAccepting()

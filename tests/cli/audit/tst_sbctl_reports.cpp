@@ -99,7 +99,8 @@ private Q_SLOTS:
                 uR"(workflow update standard --justification-pattern OPS-[0-9]+ --justification-hint "Name the ticket")"_s)
                 .exitCode,
             0);
-        VERIFY_MATCH(ask(u"because"_s).ending(), u"^1 .*no ticket number. Name the ticket\\."_s);
+        VERIFY_MATCH(ask(u"because"_s).ending(),
+                     u"^1 .*must include a ticket number. Name the ticket\\."_s);
         QCOMPARE(ask(u"=1+1, for OPS-12"_s).exitCode, 0);
         const QString csv = QString::fromUtf8(auditor(u"report requests --since 1h -o csv"_s).out);
         VERIFY_MATCH(
@@ -190,7 +191,7 @@ private Q_SLOTS:
         environment.insert(u"SB_SERVER"_s, server.url().toString());
         Terminal terminal(programPath(u"sbctl"_s), {u"report"_s, u"known-values"_s}, environment);
         QVERIFY2(terminal.exitCode() == 1 &&
-                     terminal.has("PASSWORD of shop/production/db is unclear for ada@example.org: "
+                     terminal.has("PASSWORD in shop/production/db is unclear for ada@example.org: "
                                   "undo of an archived change"),
                  terminal.shown());
     }

@@ -111,12 +111,12 @@ grants:
     void reportsBothLocationsOfADuplicateObject()
     {
         QCOMPARE(errorsOf({{u"a"_s, "roles:\n  - name: r"}, {u"b"_s, "roles: [{name: r}]"}}),
-                 (QStringList{u"b:1: role “r”: This is already in a:2."_s}));
+                 (QStringList{u"b:1: role “r”: This is already defined in a:2."_s}));
         QCOMPARE(errorsOf({{u"a"_s, "grants:\n  - role: r\n    users: [a@x,\n     A@X]"}}),
-                 (QStringList{u"a:4: grant “r to a@x”: This is already in a:3."_s}));
+                 (QStringList{u"a:4: grant “r to a@x”: This is already defined in a:3."_s}));
         QCOMPARE(
             errorsOf({{u"a"_s, "projects: [{name: p, environments: [{name: e},\n{name: e}]}]"}}),
-            (QStringList{u"a:2: environment “p/e”: This is already in a:1."_s}));
+            (QStringList{u"a:2: environment “p/e”: This is already defined in a:1."_s}));
         const QByteArray mapping = "gitops_mappings: [{endpoint: e, application_name: a, selector: "
                                    "{environment: x}}]";
         QCOMPARE(errorsOf({{u"a"_s, mapping}, {u"b"_s, mapping}}).size(), 1);
@@ -160,16 +160,17 @@ grants:
 
     void reportsAllErrorsWithTheirLocations()
     {
-        QCOMPARE(errorsOf({{u"a"_s, "roles: [{name: r}]\nrolls: []"},
-                           {u"b"_s, "workflows:\n  - min_approvers: two"},
-                           {u"c"_s, "a: 1\n b: 2"},
-                           {u"d"_s, "[]"}}),
-                 (QStringList{u"a:2: Unknown key “rolls”. Did you mean “roles”?"_s,
-                              u"b:2: “name” is missing."_s,
-                              u"b:2: “min_approvers” must be a whole number."_s,
-                              u"c:2:3: This is not valid YAML: illegal map value."_s,
-                              u"d: The file must have sections. Use roles, workflows, policies, "
-                              "projects, gitops_mappings, grants, group_roles or stores."_s}));
+        QCOMPARE(
+            errorsOf({{u"a"_s, "roles: [{name: r}]\nrolls: []"},
+                      {u"b"_s, "workflows:\n  - min_approvers: two"},
+                      {u"c"_s, "a: 1\n b: 2"},
+                      {u"d"_s, "[]"}}),
+            (QStringList{u"a:2: Unknown key “rolls”. Did you mean “roles”?"_s,
+                         u"b:2: “name” is missing."_s,
+                         u"b:2: “min_approvers” must be a whole number."_s,
+                         u"c:2:3: This is not valid YAML: illegal map value."_s,
+                         u"d: The file must contain sections, such as roles, workflows, policies, "
+                         u"projects, gitops_mappings, grants, group_roles or stores."_s}));
     }
 
 private:

@@ -232,7 +232,7 @@ void TestSbctlConfig::typesOfEnvironments()
         "projects: [{name: shop, environments: [{name: live, type: prod, targets: "
         "[{provider_type: file, secret_ref_prefix: live/}]}]}]\n";
     const SbctlRun bare = with(production, {u"diff"_s});
-    QVERIFY2(bare.error.contains("No rule is for production in “shop/live”"),
+    QVERIFY2(bare.error.contains("No rule covers production in “shop/live”"),
              bare.error.constData());
     const QByteArray file =
         production +
@@ -297,10 +297,10 @@ grants:
     prepare({{u"user"_s, u"add"_s, u"ann@example.org"_s}});
     const QByteArray unknown = foundIn(file);
     QVERIFY2(unknown.startsWith("2 sbctl: standard input:7: grant “shop-approver to "
-                                "ben@example.org”: There is no user “ben@example.org”.\n"),
+                                "ben@example.org”: User “ben@example.org” not found.\n"),
              unknown.constData());
     QVERIFY(foundIn(QByteArray(file).replace("ann@", "anne@"))
-                .contains("There is no user “anne@example.org”. Did you mean “ann@example.org”?"));
+                .contains("User “anne@example.org” not found. Did you mean “ann@example.org”?"));
     prepare({{u"user"_s, u"add"_s, u"ben@example.org"_s}});
     const SbctlRun applied = apply(file);
     QVERIFY2(applied.exitCode == 0, applied.error.constData());
@@ -480,7 +480,7 @@ void TestSbctlConfig::aTooLargePlanGoesStepByStep()
     const SbctlRun applied = apply(file);
     test::runSql(database, "DROP FUNCTION outlast_trial() CASCADE");
     QCOMPARE(applied.exitCode, 0);
-    QVERIFY2(applied.error.contains("cannot save so many changes"), applied.error.constData());
+    QVERIFY2(applied.error.contains("cannot save this many changes"), applied.error.constData());
     QCOMPARE(exported().count("name: part-"), 3);
 }
 
@@ -513,7 +513,7 @@ void TestSbctlConfig::namesTheRequestsThatKeepTheirRules()
             .toString();
     QVERIFY(!id.isEmpty());
     const SbctlRun applied = apply(shopFile);
-    QVERIFY2(applied.error.count("1 open request keeps its former rules: " +
+    QVERIFY2(applied.error.count("1 open request will keep its previous rules: " +
                                  id.first(8).toLatin1()) == 1,
              applied.error.constData());
     prepare({{u"reject"_s, id, u"--reason"_s, u"x"_s}});
@@ -533,7 +533,7 @@ void TestSbctlConfig::findsWhatTheServerWouldRefuse()
           "14: “type” must be dev, staging, uat, prod or other.\n");
     // Encoding of an editor on Windows.
     check("two of the shop", "two of Z\xfcrich",
-          "7:26: The text is not UTF-8. It may be saved as Windows-1252.\n");
+          "7:26: The text is not UTF-8. It may have been saved as Windows-1252.\n");
     // Only the server knows these rules.
     check("name: dev", "name: d\u200bev", "13: environment “shop/d�ev”: name must ");
     check("name: dev", "name: " + QByteArray(201, 'x'), "13: environment “shop/xxx");
@@ -556,7 +556,7 @@ void TestSbctlConfig::findsWhatTheServerWouldRefuse()
 
     QCOMPARE(apply(QByteArray(shopFile).replace("type: prod", "type: PROD")).exitCode, 0);
     const QByteArray stillUsed = foundIn("workflows: []", {u"--prune"_s});
-    QVERIFY2(stillUsed.startsWith("2 sbctl: workflow “strict”: This cannot be deleted, because it "
+    QVERIFY2(stillUsed.startsWith("2 sbctl: workflow “strict”: This cannot be deleted because it "
                                   "is in use: policy production.\n"),
              stillUsed.constData());
 }
@@ -648,7 +648,7 @@ void TestSbctlConfig::severalFiles()
     write(u"3.yaml"_s, "roles: [{name: shop-approver}]");
     const SbctlRun twice = m_fixture->run(u"admin"_s, {u"diff"_s, u"-f"_s, folder.path()});
     QCOMPARE(twice.exitCode, 2);
-    QVERIFY2(twice.error.contains("3.yaml:1: role “shop-approver”: This is already in ") &&
+    QVERIFY2(twice.error.contains("3.yaml:1: role “shop-approver”: This is already defined in ") &&
                  twice.error.contains("1.yaml:3."),
              twice.error.constData());
 }

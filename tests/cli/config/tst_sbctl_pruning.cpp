@@ -114,18 +114,18 @@ private Q_SLOTS:
               "grants: [{role: devs, users: [kim@example.org], scope: {project: shop}}]\n"
               "gitops_mappings: [{endpoint: main, application_name: web, selector: {project: shop, "
               "environment: dev}}]");
-        const QString place = u"the environment “shop/dev”, which gets deleted."_s;
+        const QString place = u"the environment “shop/dev”, which is being deleted."_s;
         QCOMPARE(lossesOf(QByteArray(devsOfShop).replace("name: dev,", "name: development,")),
                  (QStringList{doraLoses + u" for new requests in "_s + place,
-                              u"The watch of the environment “shop/dev” ends with it."_s,
-                              u"The GitOps mapping of “web” depends on "_s + place}));
+                              u"This will also stop monitoring the environment “shop/dev”."_s,
+                              u"The GitOps mapping for “web” depends on "_s + place}));
         QCOMPARE(lossesOf("projects: [{name: shop}]").filter(u"kim@"_s).size(), 1);
     }
 
     void anArchivedProjectNamesItsPeople()
     {
         const QStringList expected{
-            doraLoses + u" for new requests in the project “shop”, which gets archived."_s};
+            doraLoses + u" for new requests in the project “shop”, which is being archived."_s};
         QCOMPARE(lossesOf("projects: []"), expected);
         QCOMPARE(lossesOf(devsOfShop + "    status: archived\n"), expected);
     }
@@ -182,11 +182,11 @@ private Q_SLOTS:
         const QString prune = u"apply --yes --prune -f -"_s;
         const QString moved = admin(prune, wide + "]").ending();
         VERIFY_MATCH(moved, u"^0 "_s);
-        QVERIFY2(!moved.contains(u"Grants add up"), qPrintable(moved));
+        QVERIFY2(!moved.contains(u"Grants are additive"), qPrintable(moved));
 
         // Dora is not in the group that loses the role.
         apply("group_roles: [{role: devs, groups: [team]}]");
-        const QString addsUp = u"also holds the role “devs” everywhere.* Grants add up"_s;
+        const QString addsUp = u"also has the role “devs” everywhere.* Grants are additive"_s;
         VERIFY_MATCH(admin(prune, wide + narrow + "]\ngroup_roles: []").ending(), addsUp);
         const QByteArray third =
             "grants: [{role: devs, users: [dora@example.org], scope: {environment: dev}}]";
@@ -195,9 +195,10 @@ private Q_SLOTS:
 
     void aRemovedPermissionNamesTheHolders()
     {
-        QCOMPARE(lossesOf(QByteArray(devsOfShop).replace("secret.request, ", "")),
-                 QStringList{
-                     u"“dora@example.org” no longer gets secret.request from the role “devs”."_s});
+        QCOMPARE(
+            lossesOf(QByteArray(devsOfShop).replace("secret.request, ", "")),
+            QStringList{
+                u"“dora@example.org” no longer receives secret.request from the role “devs”."_s});
         QCOMPARE(
             lossesOf(QByteArray(devsOfShop).replace("secret.list", "secret.list, secret.approve")),
             QStringList());
@@ -240,7 +241,7 @@ private Q_SLOTS:
     {
         VERIFY_MATCH(
             m_fixture->runLine(u"developer"_s, u"diff --prune -f -"_s, "roles: []").ending(),
-            u"has not checked who loses access"_s);
+            u"did not check who would lose access"_s);
         apply("roles: [{name: editor, permissions: [project.edit]}]\n"
               "grants: [{role: editor, users: [developer@secret-broker.dev]}]");
         const SbctlRun result =
@@ -319,7 +320,7 @@ private Q_SLOTS:
         VERIFY_MATCH(diff(file), u"^0 .*"_s + warning);
         apply("grants: [{role: devs, users: [developer@secret-broker.dev]}]");
         VERIFY_MATCH(m_fixture->runLine(u"developer"_s, u"diff -f -"_s, file).ending(),
-                     u"^0 .*priority 100 may not rank in the order listed"_s);
+                     u"^0 .*priority 100 may not be evaluated in the order listed"_s);
         const SbctlRun lint = admin(u"policy lint"_s);
         QVERIFY(lint.error.contains("Rules “reads” and “shop” overlap") &&
                 !lint.out.contains("overlap"));

@@ -53,7 +53,7 @@ private Q_SLOTS:
     void aFileCreatesAWatchedEnvironment()
     {
         const SbctlRun applied = admin(u"apply --yes -f -"_s, watched());
-        QVERIFY2(applied.exitCode == 0 && !applied.error.contains("has checked"),
+        QVERIFY2(applied.exitCode == 0 && !applied.error.contains("The server checked"),
                  applied.error.constData());
         QVERIFY2(applied.out.contains("webhook:https") && !applied.out.contains("hidden-token"),
                  applied.out.constData());
@@ -102,7 +102,8 @@ private Q_SLOTS:
     {
         const QString set = u"environment set-watch shop/prod "_s;
         VERIFY_MATCH(shown(set + u"--max-age 90d --outside-changes"_s),
-                     u"due 90 days after.*outside are reported. Nobody gets a message"_s);
+                     u"due for rotation 90 days after.*Outside changes are reported. No one will "
+                     u"be notified"_s);
         VERIFY_MATCH(shown(set + u"--notify email:shop@example.org"_s),
                      u"90 days.*are reported.*1 channel"_s);
         VERIFY_MATCH(shown(u"environment list"_s), u"prod +90 days +yes"_s);
@@ -113,7 +114,7 @@ private Q_SLOTS:
             QCOMPARE(admin(set + wrong).exitCode, 2);
         QCOMPARE(m_fixture->runLine(u"developer"_s, set + u"--off"_s).exitCode, 4);
         QCOMPARE(watch()[u"max_age_seconds"], 90 * 86'400);
-        VERIFY_MATCH(shown(set + u"--off"_s), u"“shop/prod” is not watched"_s);
+        VERIFY_MATCH(shown(set + u"--off"_s), u"“shop/prod” is not monitored"_s);
         QVERIFY(watch().isUndefined());
     }
 };

@@ -174,7 +174,7 @@ private Q_SLOTS:
             examine(u"GREETING='I am' sh -c 'echo $GREETING lost >&2; echo $SB_AGENT_SECRET'"_s);
         QCOMPARE(verdict.exitCode, 1);
         QVERIFY2(verdict.error.contains("I am lost"), verdict.error.constData());
-        QVERIFY2(verdict.error.contains("a line with a value"), verdict.error.constData());
+        QVERIFY2(verdict.error.contains("line contains a value"), verdict.error.constData());
         QCOMPARE(verdict.error.count('\n'), 3);
     }
 
@@ -216,36 +216,35 @@ namespace {
 const std::vector<Fault> &allFaults()
 {
     static const std::vector<Fault> faults{
-        {"refuses a value whose hash is another", R"(!= response["content_hash"])", "== 0"},
-        {"refuses a value in the clear", R"(    if "value" in response: raise)",
+        {"refuses a value with a mismatched hash", R"(!= response["content_hash"])", "== 0"},
+        {"refuses an unencrypted value", R"(    if "value" in response: raise)",
          R"(    if "value" in response: return base64.b64decode(response["value"]).decode()
     if 0: raise)"},
-        {"keeps the keys that were not named", " | new\n", " and new or new\n"},
-        {"tells exactly which keys are unchanged", "old.get(key) == new[key]", "False"},
-        {"reads no more than was asked for", R"((job.get("target_keys") or bundle))", "bundle"},
+        {"preserves keys that were not specified", " | new\n", " and new or new\n"},
+        {"reports exactly which keys are unchanged", "old.get(key) == new[key]", "False"},
+        {"reads only the requested keys", R"((job.get("target_keys") or bundle))", "bundle"},
         {"stays inside its root", R"(raise ValueError("the name of the secret is not valid"))",
          "pass"},
-        {"broke no rule of the protocol", R"(dek, nonce = call("POST", "/dek"), os.urandom(12))",
+        {"does not violate the protocol", R"(dek, nonce = call("POST", "/dek"), os.urandom(12))",
          R"(dek, nonce = call("POST", "/dek"), bytes(12))"},
-        {"tells which secrets there are", R"({"secret_ref": r})", R"({"secret_ref": "x" + r})"},
-        {"tells no value and no secret, neither in errors nor in its output",
-         "    return value.decode()", "    print(value, flush=True); return value.decode()"},
-        {"gives up a claim that it lost", "== 409: return  #",
+        {"reports which secrets exist", R"({"secret_ref": r})", R"({"secret_ref": "x" + r})"},
+        {"does not leak values or its secret in errors or output", "    return value.decode()",
+         "    print(value, flush=True); return value.decode()"},
+        {"abandons a job after losing its claim", "== 409: return  #",
          R"(== 409: return call("POST", path + "/complete", outcome, X_Claim_Id=claim)  #)"},
-        {"asks for a value again after 503", R"(insist(lambda: call("GET", )",
+        {"retries fetching a value after a 503", R"(insist(lambda: call("GET", )",
          R"((lambda do: do())(lambda: call("GET", )"},
-        {"repeats a completion that was not answered",
+        {"retries a completion that got no response",
          R"(insist(lambda: call("POST", path + "/complete")",
          R"((lambda do: do())(lambda: call("POST", path + "/complete")"},
-        {"keeps a job while its store is away", "return f\"SB_FILE_ROOT: {fault.strerror}\"",
+        {"keeps a job while its store is unavailable", "return f\"SB_FILE_ROOT: {fault.strerror}\"",
          "return None"},
-        {"records the version before it writes",
+        {"records the version before writing",
          R"(f"/jobs/{claimed['id']}/write", {"version": before})", R"("/heartbeat", {})"},
         {"does not write again if the secret has changed since", R"(earlier["version"] != before)",
          "0"},
-        {"makes it as long as wanted, from the wanted characters", R"(range(spec["length"]))",
-         "range(9)"},
-        {"goes on after 503", "    except Exception as fault: print",
+        {"uses the requested length and characters", R"(range(spec["length"]))", "range(9)"},
+        {"continues after a 503", "    except Exception as fault: print",
          "    except KeyError as fault: print"},
     };
     return faults;

@@ -149,25 +149,25 @@ void TestCommandLine::refuses_data()
     row("user create x@y", u"Unknown command “user create”. Did you mean “sbctl user add”?"_s);
     row("audit exprt", u"Unknown command “audit exprt”. Did you mean “sbctl audit export”?"_s);
     row("token fly", u"Unknown command “token fly”. Use token list, create or revoke."_s);
-    row("bicycle", u"Unknown command “bicycle”. “sbctl help --all” lists all commands."_s);
+    row("bicycle", u"Unknown command “bicycle”. Run “sbctl help --all” to see all commands."_s);
     row("job list --statsu x",
         u"“sbctl job list” has no option “--statsu”. Did you mean “--status”?"_s);
     row("--halp", u"“sbctl” has no option “--halp”. Did you mean “--help”?"_s);
-    row("job list --zebra",
-        u"“sbctl job list” has no option “--zebra”. “sbctl job list --help” lists its options."_s);
+    row("job list --zebra", u"“sbctl job list” has no option “--zebra”. Run “sbctl job list "
+                            u"--help” to see its options."_s);
     row("policy simulate vault db --type pach",
         u"Unknown value “pach” for --type. Did you mean “patch”? Use patch or read."_s);
     row("job list -limit 5", u"“sbctl job list” has no option “-limit”. Did you mean “--limit”?"_s);
-    row("job list --limit", u"--limit needs a value: --limit N"_s);
-    row("user add a@b --service=yes", u"--service takes no value."_s);
-    row("job list --limit 1 --limit 2", u"--limit can be given only once."_s);
-    row("role show", u"The argument <role> is missing.\nUsage: sbctl role show <role>"_s);
+    row("job list --limit", u"--limit requires a value: --limit N"_s);
+    row("user add a@b --service=yes", u"--service does not take a value."_s);
+    row("job list --limit 1 --limit 2", u"--limit can only be specified once."_s);
+    row("role show", u"Missing argument <role>.\nUsage: sbctl role show <role>"_s);
     // A password that was typed by mistake must not get into a log.
     row("change db PASSWORD -hunter2",
-        u"“sbctl change” has no such option. “sbctl change --help” lists its options."_s);
+        u"“sbctl change” has no such option. Run “sbctl change --help” to see its options."_s);
     row("read db --reasn x", u"“sbctl read” has no such option. Did you mean “--reason”?"_s);
     row("user set-password me hunter2",
-        u"There are too many arguments.\nUsage: sbctl user set-password <user> [options]"_s);
+        u"Too many arguments.\nUsage: sbctl user set-password <user> [options]"_s);
 }
 
 void TestCommandLine::refuses()
@@ -203,7 +203,7 @@ void TestCommandLine::readsFormerNames()
     QCOMPARE(parsed("token create me x --days 30").invocation.value(u"--valid"_s), u"30d"_s);
     QCOMPARE(parsed("token create me x --days=2w").invocation.value(u"--valid"_s), u"2w"_s);
     QCOMPARE(errorOf(u"token create me x --days 3 --valid 3d"_s),
-             u"--valid can be given only once."_s);
+             u"--valid can only be specified once."_s);
     for (const cli::FormerCommand &former : cli::formerCommands())
         QVERIFY(!cli::fullHelpText().contains(u"\n  "_s + former.words.join(u' ') + u' '));
 }

@@ -81,7 +81,8 @@ const std::vector<Use> pathUses{
      "vault crm/prod/api --also @ --generate PASSWORD --reason x"},
     {Kind::Path, "--also SECRET", "request read", "vault crm/prod/api --also @ --reason x"},
     {Kind::Path, "--secret PATH", "request correct", "READ --secret @"},
-    {Kind::Path, "--secret PATH", "value enter", "CHANGE --secret @", "No such value"},
+    {Kind::Path, "--secret PATH", "value enter", "CHANGE --secret @",
+     "You haven't been asked for that value"},
     {Kind::Prefix, "<folder>", "protect", "@ --approver approver@secret-broker.dev --dry-run",
      "policy “crm/prod”"},
     {Kind::Prefix, "<folder>", "unprotect", "@", "“crm/prod/” has no protection"},
@@ -251,10 +252,10 @@ struct Habit
 
 std::vector<Habit> habitsOf(Kind kind)
 {
-    const QString slash = u"|must not (begin|have|contain)|is not the name of a secret"_s;
+    const QString slash = u"|must not (begin|have|contain)|is not a valid secret name"_s;
     const QString path = u"“crm/prod/db”"_s;
     const QString folder = u"“crm/prod/”"_s;
-    const QString bare = u"one bare e-mail address"_s;
+    const QString bare = u"a single plain email address"_s;
     const QString asVault = kind == Kind::Path ? path : QString();
     const QString asList = kind == Kind::Addresses ? u"^0 "_s : bare;
     switch (kind) {
@@ -288,7 +289,7 @@ std::vector<Habit> habitsOf(Kind kind)
     case Kind::Mount:
         return {{"secret/data", "^[1-6]|^125"}, {"/secret", "^[1-6]|^125"}};
     case Kind::Key:
-        return {{"PASSWORD=hunter2", "^(2|125) .*remove it from the history"}};
+        return {{"PASSWORD=hunter2", "^(2|125) .*remove it from your shell history"}};
     case Kind::Address:
     case Kind::Addresses:
         break;
@@ -296,7 +297,7 @@ std::vector<Habit> habitsOf(Kind kind)
     const QString known = kind == Kind::Addresses ? u"NEW"_s : u"approver@secret-broker.dev"_s;
     return {{known + u',', asList},
             {known + u';', asList},
-            {known + u", "_s + known, asList + u"|must be an e-mail|by their e-mail"_s},
+            {known + u", "_s + known, asList + u"|must be an email|colleague's email"_s},
             {u'<' + known + u'>', bare},
             {u"mailto:"_s + known, bare}};
 }
@@ -451,7 +452,8 @@ private Q_SLOTS:
             };
             const bool isUsual =
                 run.exitCode == usual.exitCode && sqlValue(countSecrets) == secrets &&
-                !says(u"Did you mean|There is no secret"_s) &&
+                !says(u"Did you mean|Could not find secret|The secret \\S+ does not exist( yet|, "
+                      u"or)"_s) &&
                 run.out.contains("crm/prod/db") == usual.out.contains("crm/prod/db");
             if (!says(use.alsoAccepted) &&
                 (says(u"hunter2"_s) ||
@@ -504,8 +506,8 @@ private Q_SLOTS:
             developer(u"request read vault crm/prod/db --key cn=admin --reason x"_s);
         m_fixture->variables.clear();
         for (const QString &output : std::as_const(outputs))
-            VERIFY_MATCH(output, u"(?s)^2 (?!.*hunter2).*remove it from the history"_s);
-        VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A name with “=”"_s);
+            VERIFY_MATCH(output, u"(?s)^2 (?!.*hunter2).*remove it from your shell history"_s);
+        VERIFY_MATCH(literal.ending(), u"^0 sbctl: Warning: A key name contains “=”"_s);
     }
 
     void theServerWarnsOfAValueInAKey()
@@ -521,21 +523,21 @@ private Q_SLOTS:
     void aFolderHasNoWildcards()
     {
         const QString protect = u"protect --approver approver@secret-broker.dev --anyway "_s;
-        VERIFY_MATCH(admin(protect + u"*/prod/"_s).ending(), u"^1 .*no wildcards"_s);
+        VERIFY_MATCH(admin(protect + u"*/prod/"_s).ending(), u"^1 .*don't support wildcards"_s);
         VERIFY_MATCH(admin(protect + u"crm/prod/*"_s).ending(),
                      u"^1 .*“crm/prod/” \\(2 secrets\\)\\? \\("_s);
-        VERIFY_MATCH(admin(protect + u"/new/"_s).ending(),
-                     u"^1 sbctl: The path of a folder .*“new/”"_s);
+        VERIFY_MATCH(admin(protect + u"/new/"_s).ending(), u"^1 sbctl: The folder path .*“new/”"_s);
         VERIFY_MATCH(admin(protect + u"--dry-run secret/data/crm/prod/"_s).ending(),
-                     u"(?s)^0 (?!.*Covers no)"_s);
+                     u"(?s)^0 (?!.*(Covers no|Does not cover any))"_s);
     }
 
     void eachCauseHasItsSentence()
     {
         for (const auto &[line, expected] :
              {std::pair("change crm/prd/db PASSWORD",
-                        "^2 .*no secret “crm/prd/db”. Did you mean “crm/prod/db”\\?\n[^-]*$"),
-              std::pair("read crm/unread PASSWORD", "^2 .*No agent has answered, so the keys"),
+                        "^2 .*No agent has reported the secret “crm/prd/db”. Did you mean "
+                        "“crm/prod/db”\\?\n[^-]*$"),
+              std::pair("read crm/unread PASSWORD", "^2 .*No agent has responded, so the keys"),
               std::pair("read crm/prod/db PASWORD", "^2 .*Its keys are PASSWORD and cn=admin\\."),
               std::pair("show prod", "^5 .*Did you mean “crm/prod/api” or “crm/prod/db”\\?"),
               std::pair("secrets set crm/prod/db A=b", "^2 .*mean “sbctl change NAME \\[KEY"),
@@ -543,7 +545,7 @@ private Q_SLOTS:
               std::pair("secrets delete crm/prod/db", "^2 .*sbctl delete NAME"),
               std::pair("secrets list", "^2 .*mean “sbctl secrets "),
               std::pair("read crm/prod/db PASSWORD",
-                        "^1 .*must not be blank. Give it with --reason")})
+                        "^1 .*must not be blank. Specify it with --reason")})
             VERIFY_MATCH(developer(Text(line)).ending(), Text(expected));
     }
 
@@ -554,12 +556,12 @@ private Q_SLOTS:
             SELECT id, name, provider_type, 'mail/list', '{"kvMount": "secret"}', 'keys', 'DELETE_TOKEN', 1, now() FROM stores)");
         for (const QString &word : {u"list"_s, u"delete"_s}) {
             const SbctlRun run = developer(u"secrets "_s + word);
-            VERIFY_MATCH(run.ending(), u"(?s)^0 .*Did you mean “sbctl .*This is a search"_s);
+            VERIFY_MATCH(run.ending(), u"(?s)^0 .*Did you mean “sbctl .*Searching for “"_s);
             QVERIFY(run.out.contains("mail/list"));
             QCOMPARE(run.out, developer(u"secrets --search "_s + word).out);
         }
         QCOMPARE(developer(u"secrets delete mail/list"_s).exitCode, 2);
-        VERIFY_MATCH(developer(u"secrets get"_s).ending(), u"(?s)^2 .*finds no secret"_s);
+        VERIFY_MATCH(developer(u"secrets get"_s).ending(), u"(?s)^2 .*No secrets match"_s);
     }
 
     void aNearMissGetsASuggestion_data()
@@ -570,7 +572,7 @@ private Q_SLOTS:
         QTest::newRow("change data/crm/prod/db --generate PASSWORD --reason x") << suggestion;
         QTest::newRow("copy crm/prod/db crm/stage/ --reason x") << u"(?s)^1 .*“crm/stage/db”"_s;
         QTest::newRow("mapping add main team/checkout --prefix crm/") << u"^1 .*--namespace"_s;
-        QTest::newRow("store show eu") << u"^5 .*type first: vault “eu”"_s;
+        QTest::newRow("store show eu") << u"^5 .*type before the name: vault “eu”"_s;
     }
 
     void aNearMissGetsASuggestion()
@@ -591,7 +593,7 @@ private Q_SLOTS:
                 m_fixture->environmentOf(m_developer));
         };
         const auto asking = captured(u"crm/prod/db"_s);
-        QVERIFY2(asking->hasNext("Reason, for the approvers: "), asking->shown());
+        QVERIFY2(asking->hasNext("Reason (shown to approvers): "), asking->shown());
         asking->type("typed aside\n");
         QVERIFY2(asking->hasNext("Requested") && asking->hasNext("got []"), asking->shown());
         QCOMPARE(

@@ -184,7 +184,7 @@ private Q_SLOTS:
         const Run ended = run(server, {u"read"_s, u"eu:db"_s, u"--reason"_s, u"x"_s});
         QVERIFY2(ended.exitCode == 0, ended.error.constData());
         QCOMPARE(ended.out, "K=v\n"_ba);
-        QVERIFY2(ended.error.contains("may be from before that change"), ended.error.constData());
+        QVERIFY2(ended.error.contains("These values may be outdated"), ended.error.constData());
         int fetches = 0;
         for (const ScriptedRequest &each : server.requests())
             fetches += each.target == path ? 1 : 0;
@@ -220,8 +220,7 @@ private Q_SLOTS:
         QVERIFY2(revealed.exitCode == 0, revealed.error.constData());
         QCOMPARE(revealed.out, "K=v\n"_ba);
         const QRegularExpression notice(
-            u"^sbctl: The server does not answer\\. sbctl tries again until (\\d\\d:\\d\\d:\\d\\d)"
-            u"\\.\n$"_s);
+            u"^sbctl: The server is not responding\\. Retrying until (\\d\\d:\\d\\d:\\d\\d)\\.\n$"_s);
         const auto match = notice.match(QString::fromUtf8(revealed.error));
         QVERIFY2(match.hasMatch(), revealed.error.constData());
         const int ahead = start.secsTo(QTime::fromString(match.captured(1), u"HH:mm:ss"_s));
@@ -292,7 +291,7 @@ private Q_SLOTS:
         writeFile(m_dir.path(), u"token"_s, "sbt_a\nsbt_b\n");
         const Run refused = run(server, command);
         QCOMPARE(refused.exitCode, 3);
-        QVERIFY2(refused.error.contains("This is not a token"), refused.error.constData());
+        QVERIFY2(refused.error.contains("This is not a valid token"), refused.error.constData());
         QCOMPARE(server.requests().size(), 1U);
     }
 
@@ -305,7 +304,7 @@ private Q_SLOTS:
         });
         const Run refused = run(server, {u"request"_s, u"gitops"_s, u"D68D"_s});
         QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.error.contains("The IDs of 2 requests begin with “D68D”") &&
+        QVERIFY2(refused.error.contains("2 requests have IDs that start with “D68D”") &&
                      refused.error.contains("000000000001  patch  shop/db"),
                  refused.error.constData());
         const auto asked = server.requests();
@@ -347,10 +346,10 @@ private Q_SLOTS:
             "FAIL  readiness:     kms: sealed");
         row("no database", "/readyz",
             {.status = 503, .body = R"({"status":"not_ready","failures":{"postgres":"is away"}})"},
-            1, "Not checked without the database");
+            1, "Not checked: the database is unavailable");
         row("a sweeper that fails", "/metrics",
             {.body = goodRuns + R"(sb_sweeper_runs_total{outcome="failure",task="wraps"} 3)"}, 1,
-            "FAIL  sweepers:      Tasks that never succeeded: wraps.");
+            "FAIL  sweepers:      These tasks have never succeeded: wraps.");
         row("certificate files of no use", "/metrics", {.body = "sb_tls_reload_failing 1\n"}, 1,
             "FAIL  certificate:");
         row("metrics elsewhere", "/metrics", {.status = 404}, 0, "-     sweepers:");
@@ -359,7 +358,7 @@ private Q_SLOTS:
                  R"([{"id":"00000000-0000-4000-8000-000000000002","name":"edge","status":"stale"}])"},
             0, "warn  agents:        edge is offline");
         row("only agents that have never connected", "nothing", {}, 0,
-            "warn  agents:        No agent is online");
+            "warn  agents:        No agents are online");
     }
 
     void theDoctorFinds()

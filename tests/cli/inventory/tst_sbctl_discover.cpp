@@ -55,7 +55,7 @@ private Q_SLOTS:
     {
         Terminal terminal(programPath(u"sbctl"_s), discovery(),
                           m_fixture->environmentOf(u"admin"_s));
-        QVERIFY2(terminal.has("The discovery waits"), terminal.shown());
+        QVERIFY2(terminal.has("Discovery is waiting to start"), terminal.shown());
         m_fixture->programs.startAgent();
         QVERIFY2(terminal.has("Found 0 secrets."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
@@ -95,7 +95,7 @@ private Q_SLOTS:
                 return std::nullopt;
             return ScriptedResponse{.status = 403, .body = R"({"errors":["permission denied"]})"};
         });
-        VERIFY_MATCH(admin(words).ending(), u"^1 .*The discovery has failed. .*403"_s);
+        VERIFY_MATCH(admin(words).ending(), u"^1 .*Discovery failed. .*403"_s);
     }
 
     void waitingNeedsTheRightToSeeJobs()
@@ -114,7 +114,7 @@ private Q_SLOTS:
         QCOMPARE(refused.exitCode, 4);
         QVERIFY2(refused.out.isEmpty() && refused.error.contains("agent.list"),
                  refused.error.constData());
-        QVERIFY2(terminal.has("Only users with the permission agent.list"), terminal.shown());
+        QVERIFY2(terminal.has("Only users with the agent.list permission"), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);
     }
 };

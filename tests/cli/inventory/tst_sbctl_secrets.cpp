@@ -105,12 +105,12 @@ private Q_SLOTS:
     void aMisspeltKeyIsQuestionedBeforeItsValue()
     {
         const auto refused = open(u"developer"_s, u"request patch file shop/db --key DB_PASWORD"_s);
-        QVERIFY2(refused->has("no key “DB_PASWORD”. It is one letter from “DB_PASSWORD”.") &&
-                     refused->has("Request it anyway?"),
+        QVERIFY2(refused->has("no key “DB_PASWORD”. Did you mean “DB_PASSWORD”?") &&
+                     refused->has("Submit the request anyway?"),
                  refused->shown());
         refused->type("\n");
         QCOMPARE(refused->exitCode(), 1);
-        QVERIFY(!refused->has("Value of", 0));
+        QVERIFY(!refused->has("Value for", 0));
         const auto read =
             open(u"developer"_s, u"request read file shop/db --key TOKEN --justification x"_s);
         QVERIFY2(read->has("no key “TOKEN”.") && read->has("anyway?"), read->shown());
@@ -126,7 +126,7 @@ private Q_SLOTS:
     {
         const QString change = u"change --generate K --reason x "_s;
         VERIFY_MATCH(developer(change + u"shop/db --store typo"_s).ending(),
-                     u"^1 sbctl: There is no store “typo”\\. \\(invalid_target\\)"_s);
+                     u"^1 sbctl: Unknown store “typo”\\. \\(invalid_target\\)"_s);
         VERIFY_MATCH(developer(change + u"typo:shop/db"_s).ending(), u"“typo”.* as %3A"_s);
     }
 
@@ -134,10 +134,10 @@ private Q_SLOTS:
     {
         const auto form = open(u"developer"_s, u"request"_s);
         for (const auto &[question, typedAnswer] :
-             {std::pair("What do you need?", "\n"),
+             {std::pair("What do you want to do?", "\n"),
               {"Secret:", "shop/db"},
-              {"Another secret: shop/db", "\n"},
-              {"Keys of the secret: DB_PASSWORD, DB_URL, DB_USER", ""},
+              {"Other secret: shop/db", "\n"},
+              {"Keys in this secret: DB_PASSWORD, DB_URL, DB_USER", ""},
               {"Key (", "db_url\n"},
               {"Use this key anyway?", "\n"},
               {"Key (", "DB_URL\n"},
@@ -153,7 +153,7 @@ private Q_SLOTS:
     {
         const SbctlRun made =
             developer(u"request patch file shop/db --generate db_user --justification x"_s);
-        VERIFY_MATCH(made.ending(), u"^0 .*no key “db_user”. It is like “DB_USER”"_s);
+        VERIFY_MATCH(made.ending(), u"^0 .*no key “db_user”. The name is the same as “DB_USER”"_s);
         VERIFY_MATCH(QString::fromUtf8(made.out), u"key changes: +db_user +new"_s);
         VERIFY_MATCH(
             developer(u"request read file shop/tls --also shop/db --key NONE --justification x"_s)
@@ -205,11 +205,11 @@ private Q_SLOTS:
             u"patch file shop/db --generate DB_URL --generate DB_PASWORD --remove DB_USER"_s);
         const QString waiting = m_fixture->shownBy(u"approver"_s, u"request show "_s + id);
         for (const QString &line :
-             {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +one letter from “DB_PASSWORD”"_s,
-              u"  DB_USER +removed"_s, u"  1 other key stays."_s, u"store: +file, cli-site"_s})
+             {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +did you mean “DB_PASSWORD”\\?"_s,
+              u"  DB_USER +removed"_s, u"  1 key unchanged."_s, u"store: +file, cli-site"_s})
             VERIFY_MATCH(waiting, line);
         const auto refused = open(u"approver"_s, u"request approve "_s + id);
-        QVERIFY2(refused->has("one letter from") && refused->has("Approve it anyway?"),
+        QVERIFY2(refused->has("Did you mean") && refused->has("Approve it anyway?"),
                  refused->shown());
         QCOMPARE(QByteArray(refused->shown()).count(id.first(8).toLatin1()), 1);
         refused->type("\n");
@@ -217,7 +217,7 @@ private Q_SLOTS:
         VERIFY_MATCH(m_fixture->shownBy(u"approver"_s, u"request approve --yes "_s + id),
                      u"DB_URL +replaced"_s);
         for (const QString &command : {u"request watch "_s, u"request show "_s})
-            VERIFY_MATCH(shown(command + id), u"DB_USER +removed\n  1 other key stayed."_s);
+            VERIFY_MATCH(shown(command + id), u"DB_USER +removed\n  1 key unchanged."_s);
     }
 
     void aSecretShowsItsKeysRequestsAndHistory()
@@ -230,7 +230,7 @@ private Q_SLOTS:
         for (
             const QString &part :
             {u"store: +cli-site"_s, u"secret: +shop/db\n(state: .*\n)?\n*Keys\n"_s,
-             u"a request needs: +1 approval"_s, u"You see only your own requests."_s,
+             u"requests need: +1 approval"_s, u"You can only see your own requests."_s,
              u"  DB_URL +last set by a request"_s, u"Open requests\n"_s + waiting.first(8),
              u"Running accesses\n"_s + access.first(8),
              u"History\n.* saw “DB_URL”.\n +Revealed on .*\n +Request %1. Approved by .*\n +Reason: rotation"_s
@@ -258,7 +258,7 @@ private Q_SLOTS:
             QCOMPARE(admin(command + u" --since 2099-01-01 -o json"_s).out.trimmed(), "[\n]"_ba);
         }
         VERIFY_MATCH(developer(u"secret history shop/tls"_s).ending(),
-                     u"You see only your own requests."_s);
+                     u"You can only see your own requests."_s);
         const QString timeline = shown(u"request timeline "_s + id).simplified();
         QVERIFY2(timeline.contains(u"created the request."_s) && !timeline.contains(u"job."_s),
                  qPrintable(timeline));
@@ -267,7 +267,7 @@ private Q_SLOTS:
         const QString trail = m_fixture->shownBy(u"admin"_s, u"audit"_s).simplified();
         QVERIFY2(trail.contains(u"approved a read of"_s) && !trail.contains(u"started the job"_s) &&
                      trail.contains(u"Request %1."_s.arg(id.first(8))) &&
-                     trail.contains(u"leaves out the agents' routine steps."_s),
+                     trail.contains(u"omits routine agent steps."_s),
                  qPrintable(trail));
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action job.claim"_s),
                      u"started the job"_s);
@@ -309,7 +309,7 @@ private Q_SLOTS:
         runSql(PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()),
                "UPDATE secrets SET key_names = NULL WHERE secret_ref = 'shop/odd'");
         VERIFY_MATCH(developer(u"secret list --search db_url"_s).ending(),
-                     u"Total: 1. The keys of [0-9]+ secrets? are not known."_s);
+                     u"Total: 1. Keys are unknown for [0-9]+ secrets?."_s);
     }
 
     void dueDatesAreSetAndListed()
@@ -333,7 +333,7 @@ private Q_SLOTS:
         QCOMPARE(admin(set + u"--never"_s).exitCode, 0);
         QCOMPARE(secret(u"shop/tls"_s)[u"due_source"], u"never"_s);
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, set + u"--by-rule"_s),
-                     u"Neither its store nor"_s);
+                     u"Neither the secret's store nor"_s);
         QCOMPARE(secret(u"shop/tls"_s)[u"due_source"], u"none"_s);
     }
 
@@ -372,7 +372,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(u"secret list"_s), u"1 changed outside.\n+SECRET"_s);
         QCOMPARE(developer(u"secret acknowledge shop/db"_s).exitCode, 4);
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"secret acknowledge shop/db"_s).simplified(),
-                     u"was in order."_s);
+                     u"marked this as expected on "_s);
         QCOMPARE(listed(u"--changed-outside"_s), QStringList());
         VERIFY_MATCH(admin(u"secret acknowledge shop/db"_s).ending(), u"^1 .*is not marked"_s);
         QCOMPARE(admin(u"secret set-watch --on shop/tls"_s).exitCode, 0);
@@ -389,7 +389,7 @@ private Q_SLOTS:
                 id.toLatin1() + '\'';
             runSql(PostgresFixture::ownerUrl(m_fixture->programs.databaseUrl()), passed);
             const SbctlRun ran = developer(command.arg(id));
-            QVERIFY2(ran.exitCode == 0 && ran.error.contains("may be from before that change"),
+            QVERIFY2(ran.exitCode == 0 && ran.error.contains("These values may be outdated"),
                      ran.error.constData());
         }
     }
@@ -399,8 +399,8 @@ private Q_SLOTS:
     {
         QCOMPARE(admin(u"environment set-watch shop/prod --max-age 20d"_s).exitCode, 0);
         const QString page = shown(u"secret show shop/db"_s).simplified();
-        VERIFY_MATCH(
-            page, u"changed: .* or earlier. The value may be older. due: Due on .* or earlier:"_s);
+        VERIFY_MATCH(page, u"changed: .* or earlier. The value's exact age is unknown. due: Due on "
+                           u".* or earlier:"_s);
         VERIFY_MATCH(shown(u"secret list --prefix shop/db"_s), u"in (19|20) days or earlier"_s);
     }
 
@@ -426,13 +426,14 @@ private Q_SLOTS:
         QCOMPARE(admin(u"job discover vault --wait"_s).exitCode, 0);
         QVERIFY2(events->has("discovery.upsert  store without a name  "), events->shown());
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"audit --action discovery.upsert"_s),
-                     u"store with"_s);
+                     u"the unnamed store"_s);
         for (const auto &[path, why] : {std::pair(u"kv/shop/db"_s, "To change the existing secret"),
-                                        std::pair(u"shop/a%41"_s, "A name in Vault must not")}) {
+                                        std::pair(u"shop/a%41"_s, "A Vault name must not")}) {
             const auto refused = open(u"developer"_s, u"request patch vault --key K "_s + path);
             QVERIFY2(refused->has(why), refused->shown());
             QCOMPARE(refused->exitCode(), 1);
-            QVERIFY2(!refused->has("anyway?", 0) && !refused->has("Value of", 0), refused->shown());
+            QVERIFY2(!refused->has("anyway?", 0) && !refused->has("Value for", 0),
+                     refused->shown());
         }
         const QString change = carryOut(u"patch vault shop/db --generate K"_s);
         const auto own = open(u"developer"_s, u"events --last-id "_s + position);
@@ -448,7 +449,7 @@ private Q_SLOTS:
                        : std::nullopt;
         });
         const QString undo = carryOut(u"undo "_s + change);
-        const QString undoneBy = u"on 20.* by Developer, with request "_s + undo.first(8);
+        const QString undoneBy = u"on 20.* by Developer, in request "_s + undo.first(8);
         VERIFY_MATCH(shown(u"request show "_s + change),
                      u"status: +undone, .*\nundone: +"_s + undoneBy);
         const QByteArray piped = developer(u"request show "_s + change).out;
@@ -460,8 +461,7 @@ private Q_SLOTS:
         for (const QString &command :
              {u"secret show "_s, u"secret set-due --never "_s, u"audit --secret "_s}) {
             const QString refusal = admin(command + u"shop/db"_s).ending();
-            VERIFY_MATCH(refusal,
-                         u"^2 sbctl: 2 secrets have the name “shop/db”. Use the whole name"_s);
+            VERIFY_MATCH(refusal, u"^2 sbctl: 2 secrets are named “shop/db”. Use the full name"_s);
             VERIFY_MATCH(refusal, id + u"  vault  kv  vault:(kv//)?shop/db"_s);
         }
     }

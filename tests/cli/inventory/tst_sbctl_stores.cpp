@@ -100,7 +100,8 @@ private Q_SLOTS:
 
     void theDiscoveryIsSwitched()
     {
-        VERIFY_MATCH(shown(u"store set-discovery vault eu --off"_s), u"vault “eu” is off"_s);
+        VERIFY_MATCH(shown(u"store set-discovery vault eu --off"_s),
+                     u"is off for store vault “eu”"_s);
         QCOMPARE(store(u"vault eu"_s)[u"auto_discover"], false);
         QCOMPARE(admin(u"store set-discovery vault eu"_s).exitCode, 2);
         QCOMPARE(
@@ -115,12 +116,13 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(set + u"--interval 6h"_s), uR"(is on\. It runs every 6 h\.)"_s);
         const SbctlRun piped = admin(u"store list"_s);
         VERIFY_MATCH(QString::fromUtf8(piped.out), uR"(kv\s+(yes|true))"_s);
-        VERIFY_MATCH(piped.ending(), u"^0 .*HOURLY .*Some stores have another interval"_s);
+        VERIFY_MATCH(piped.ending(), u"^0 .*HOURLY .*Some stores use a different interval"_s);
         QCOMPARE(admin(set + u"--off"_s).exitCode, 0);
         VERIFY_MATCH(shown(u"store list"_s), uR"(vault +eu +\d +0 +kv +off)"_s);
         VERIFY_MATCH(shown(set + u"--on"_s), u"every 6 h"_s);
         for (const QString &wrong : {u"2d"_s, u"30s"_s, u"often"_s})
-            VERIFY_MATCH(admin(set + u"--interval "_s + wrong).ending(), u"^2 .*from 1m to 24h"_s);
+            VERIFY_MATCH(admin(set + u"--interval "_s + wrong).ending(),
+                         u"^2 .*between 1m and 24h"_s);
         QCOMPARE(admin(set + u"--off --interval 6h"_s).exitCode, 2);
         VERIFY_MATCH(shown(set + u"--interval 0"_s), u"every 1 h"_s);
         QCOMPARE(admin(u"store list"_s).ending(), u"0 "_s);
@@ -189,11 +191,12 @@ private Q_SLOTS:
         const QString before = shown(u"doctor"_s);
         VERIFY_MATCH(
             before,
-            uR"(warn +agents: +plain is online, but its jobs for vault \(no name\) wait: Vault is sealed)"_s);
-        VERIFY_MATCH(before, u"warn +agents: +3 online, 1 with a problem"_s);
+            uR"(warn +agents: +plain is online, but its jobs for vault \(no name\) are waiting: Vault is sealed)"_s);
+        VERIFY_MATCH(before, u"warn +agents: +3 online, 1 with problems"_s);
         report(u"plain"_s, R"({"provider_type":"vault","default_mount":"kv"})");
         VERIFY_MATCH(shown(u"doctor"_s), u"ok +agents: +3 online"_s);
-        VERIFY_MATCH(shown(u"doctor"_s), u"warn +stores: +vault “eu”: No discovery has finished"_s);
+        VERIFY_MATCH(shown(u"doctor"_s),
+                     u"warn +stores: +vault “eu”: Discovery has not completed"_s);
         VERIFY_MATCH(shown(u"store list"_s), u"vault +eu .* unchecked"_s);
         VERIFY_MATCH(shown(u"agent list"_s), u"plain +online"_s);
     }
@@ -204,7 +207,7 @@ private Q_SLOTS:
         report(u"plain"_s, unnamed, R"(,"abilities":["versions","generate","orders"])");
         sendAs(u"plain"_s, "PUT", u"lock"_s,
                QJsonDocument(QJsonObject{{u"lock"_s, lockFor({u"ana"_s})}}).toJson());
-        const QString locks = u"The agent “plain” locks “kv/prod/”"_s;
+        const QString locks = u"Agent “plain” locks “kv/prod/”"_s;
         VERIFY_MATCH(shown(u"store list"_s), uR"(\nvault \(no name\): )"_s + locks);
         VERIFY_MATCH(QString::fromUtf8(admin(u"store list"_s).out), locks);
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
@@ -247,7 +250,7 @@ private Q_SLOTS:
     {
         VERIFY_MATCH(admin(u"store forget file"_s).ending(), u"^6 .*“local” still serves"_s);
         QCOMPARE(admin(u"agent revoke local"_s).exitCode, 0);
-        VERIFY_MATCH(shown(u"store forget file"_s), u"Forgot store file “here”"_s);
+        VERIFY_MATCH(shown(u"store forget file"_s), u"Store file “here” has been forgotten"_s);
         QCOMPARE(admin(u"store show file"_s).exitCode, 5);
     }
 
@@ -261,8 +264,9 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(u"store show aws-sm one"_s), uR"(name: +two\n(.*\n)*aliases: +one)"_s);
         VERIFY_MATCH(admin(u"store drop-alias aws-sm one"_s).ending(), u"“cloud” still reports"_s);
         reportAs("three");
-        VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out),
-                     u"cloud: It gets no jobs for its aws-sm store “three”, .* the store “two”"_s);
+        VERIFY_MATCH(
+            QString::fromUtf8(admin(u"doctor"_s).out),
+            u"cloud: It receives no jobs for its aws-sm store “three” because .* the store “two”"_s);
         report(u"cloud"_s, R"({"provider_type":"aws-sm","cluster_name":"two"},
                               {"provider_type":"aws-sm","cluster_name":"three"})");
         reportAs("three");
@@ -289,7 +293,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"apply --yes -f -"_s, off).ending(), u"0 "_s);
         QCOMPARE(store(u"gcp-sm new"_s)[u"auto_discover"], false);
         const QByteArray both = off + "- {provider_type: gcp-sm, name: new, auto_discover: true}";
-        VERIFY_MATCH(admin(u"diff -f -"_s, both).ending(), u"^2 .*:2: .*under two of its names"_s);
+        VERIFY_MATCH(admin(u"diff -f -"_s, both).ending(), u"^2 .*:2: .*under two names"_s);
     }
 
     void exportWarnsAboutAliases_data()

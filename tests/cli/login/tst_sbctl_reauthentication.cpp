@@ -35,7 +35,7 @@ private Q_SLOTS:
 
         Terminal terminal(programPath(u"sbctl"_s), approve, fixture.environmentOf(u"approver"_s),
                           100);
-        QVERIFY2(terminal.has("Password of approver@secret-broker.dev: "), terminal.shown());
+        QVERIFY2(terminal.has("Password for approver@secret-broker.dev: "), terminal.shown());
         terminal.type(fixture.passwordOf(u"approver"_s).toUtf8() + '\n');
         QVERIFY2(terminal.has("Approved."), terminal.shown());
         QCOMPARE(terminal.exitCode(), 0);

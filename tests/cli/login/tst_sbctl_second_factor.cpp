@@ -50,14 +50,14 @@ private:
     {
         const auto terminal = open({u"second-factor"_s, u"enable"_s});
         typeAtPrompt(*terminal, "Your password: ", password());
-        if (!terminal->hasNext("Or type this key into the app: ") ||
-            !terminal->has("Code that the app shows: "))
+        if (!terminal->hasNext("Or enter this key in the app: ") ||
+            !terminal->has("Code from the app: "))
             qFatal("no key in: %s", terminal->shown());
-        static const QRegularExpression key(u"into the app: ([A-Z2-7 ]+)"_s);
+        static const QRegularExpression key(u"key in the app: ([A-Z2-7 ]+)"_s);
         const QString shown = QString::fromUtf8(terminal->shown());
         Enabled enabled{.app = AuthenticatorApp(key.match(shown).captured(1).trimmed())};
-        typeAtPrompt(*terminal, "Code that the app shows: ", "000000");
-        typeAtPrompt(*terminal, "Code that the app shows: ", enabled.app.code());
+        typeAtPrompt(*terminal, "Code from the app: ", "000000");
+        typeAtPrompt(*terminal, "Code from the app: ", enabled.app.code());
         if (terminal->exitCode() != 0)
             qFatal("not enabled: %s", terminal->shown());
         static const QRegularExpression code(u"^  ([0-9A-Z]{4}(?:-[0-9A-Z]{4}){3})$"_s);
@@ -91,12 +91,12 @@ private Q_SLOTS:
 
         {
             const auto login = open({u"login"_s, email});
-            typeAtPrompt(*login, "Password of developer@secret-broker.dev: ", password());
-            typeAtPrompt(*login, "or a recovery code: ", "000000");
-            typeAtPrompt(*login, "or a recovery code: ", enabled.app.code(1));
+            typeAtPrompt(*login, "Password for developer@secret-broker.dev: ", password());
+            typeAtPrompt(*login, "or recovery code: ", "000000");
+            typeAtPrompt(*login, "or recovery code: ", enabled.app.code(1));
             QVERIFY2(login->has("Logged in as " + email.toLatin1()), login->shown());
             QCOMPARE(login->exitCode(), 0);
-            QVERIFY2(login->has("This code is wrong", 0), login->shown());
+            QVERIFY2(login->has("This code is incorrect", 0), login->shown());
             QVERIFY(!login->has(enabled.app.code(1), 0));
         }
         // Scripts send both.
@@ -109,13 +109,13 @@ private Q_SLOTS:
 
         const auto addKey = open({u"second-factor"_s, u"add-key"_s});
         typeAtPrompt(*addKey, "Your password: ", password());
-        typeAtPrompt(*addKey, "or a recovery code: ", enabled.recoveryCodes.at(2));
+        typeAtPrompt(*addKey, "or recovery code: ", enabled.recoveryCodes.at(2));
         QVERIFY2(addKey->has("https://broker.example/security-key#"), addKey->shown());
         QCOMPARE(addKey->exitCode(), 0);
 
         const auto disable = open({u"second-factor"_s, u"disable"_s});
         typeAtPrompt(*disable, "Your password: ", password());
-        typeAtPrompt(*disable, "or a recovery code: ", enabled.recoveryCodes.at(1));
+        typeAtPrompt(*disable, "or recovery code: ", enabled.recoveryCodes.at(1));
         QVERIFY2(disable->exitCode() == 0, disable->shown());
         m_fixture->login(developer);
     }

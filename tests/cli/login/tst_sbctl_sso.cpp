@@ -113,7 +113,7 @@ private Q_SLOTS:
     {
         const auto sbctl = startLogin();
         const VisitedPage page = browse(openedAddress());
-        QVERIFY2(page.text.contains("continue in the program"), page.text.constData());
+        QVERIFY2(page.text.contains("return to the app"), page.text.constData());
         // Nothing secret stays in the history.
         QVERIFY2(page.address.endsWith("/api/v1/auth/oidc/result?outcome=ok"),
                  page.address.constData());
@@ -169,7 +169,7 @@ private Q_SLOTS:
     {
         Terminal terminal(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s, u"--no-browser"_s},
                           environment(), 1000);
-        QVERIFY2(terminal.has("Code from the last page: "), terminal.shown());
+        QVERIFY2(terminal.has("Code shown on the final page: "), terminal.shown());
         static const QRegularExpression link(u"http\\S+/auth/oidc/start\\S+"_s);
         const VisitedPage page =
             browse(link.match(QString::fromUtf8(terminal.shown())).captured().toLatin1());
@@ -194,7 +194,8 @@ private Q_SLOTS:
         sbctl.start(programPath(u"sbctl"_s), {u"login"_s, u"--sso"_s});
         QVERIFY(sbctl.waitForFinished(deadlineMs));
         QCOMPARE(sbctl.exitCode(), 1);
-        QVERIFY(sbctl.readAllStandardError().contains("has no login with an identity provider"));
+        QVERIFY(sbctl.readAllStandardError().contains(
+            "does not support login through an identity provider"));
     }
 
     void untrustedProxyIsLoggedOnce()
@@ -216,7 +217,7 @@ private Q_SLOTS:
         QVERIFY(hasEnded(*sbctl));
         QCOMPARE(sbctl->exitCode(), 0);
         const QByteArray log = m_programs->logs();
-        QVERIFY2(log.contains("because the user info failed"), log.constData());
+        QVERIFY2(log.contains("because the user info request failed"), log.constData());
     }
 
     void logNamesTheReasonAndNoSecret()
@@ -230,7 +231,7 @@ private Q_SLOTS:
         const QByteArray requestId = id.match(QString::fromUtf8(page.text)).captured(1).toLatin1();
         QVERIFY2(!requestId.isEmpty(), page.text.constData());
         const QByteArray log = m_programs->logs();
-        QVERIFY(log.contains("The token is for the client “shop”, not for “secret-broker”."));
+        QVERIFY(log.contains("The token is for client “shop”, not “secret-broker”."));
         QVERIFY(log.contains("Request ID: " + requestId));
         for (const QByteArray &secret :
              {ScriptedProvider::clientSecret, "code-1"_ba, "code_verifier"_ba, "eyJ"_ba})

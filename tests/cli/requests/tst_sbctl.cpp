@@ -198,7 +198,7 @@ void TestSbctl::oddKeysAreRevealed()
     // This check comes before the only reveal.
     const SbctlRun refused = m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"-o"_s, u"env"_s});
     QCOMPARE(refused.exitCode, 2);
-    QVERIFY2(refused.error.contains("cannot be the name of a variable"), refused.error.constData());
+    QVERIFY2(refused.error.contains("is not a valid variable name"), refused.error.constData());
     const SbctlRun rest = m_fixture->run(u"developer"_s, {u"reveal"_s, id});
     QCOMPARE(rest.out, "\"a\\nb\\u001b[2J\"=odd\n"_ba);
 }
@@ -218,7 +218,7 @@ void TestSbctl::accessLastsForSomeHours()
     const QString ask =
         u"request read file cli-hours --key A --justification move -o json --for "_s;
     const SbctlRun tooLong = own(ask + u"5h"_s);
-    QVERIFY2(tooLong.error.contains("at most 4 hours"), tooLong.error.constData());
+    QVERIFY2(tooLong.error.contains("up to 4 hours"), tooLong.error.constData());
     const QString id = idFrom(own(ask + u"2h"_s));
     QCOMPARE(run(u"approver"_s, u"request approve "_s + id).exitCode, 0);
     QCOMPARE(own(u"request watch "_s + id).exitCode, 0);
@@ -229,7 +229,7 @@ void TestSbctl::accessLastsForSomeHours()
     QCOMPARE(same.json()[u"access_request_id"], id);
     QCOMPARE(own(u"request watch "_s + idFrom(same)).exitCode, 0);
     QCOMPARE(run(u"approver"_s, u"request list --running -o json"_s).json()[0][u"id"], id);
-    QVERIFY(own(u"reveal --key B "_s + id).error.contains("The access is not for the key"));
+    QVERIFY(own(u"reveal --key B "_s + id).error.contains("Your access does not cover the key"));
     QCOMPARE(run(u"approver"_s, u"request end-access "_s + id).exitCode, 0);
     for (const QString &each : {id, idFrom(same)}) {
         const SbctlRun late = own(u"reveal "_s + each);
@@ -271,7 +271,7 @@ void TestSbctl::revealIntoAFile()
     const SbctlRun again =
         m_fixture->run(u"developer"_s, {u"reveal"_s, id, u"--key"_s, u"A"_s, u"--out"_s, out});
     QCOMPARE(again.exitCode, 6);
-    QVERIFY2(again.error.contains("revealed already"), again.error.constData());
+    QVERIFY2(again.error.contains("already been revealed"), again.error.constData());
     QVERIFY(written.seek(0));
     QCOMPARE(written.readAll(), "alpha"_ba);
     QCOMPARE(QFile(out).size(), 5);

@@ -90,7 +90,7 @@ private Q_SLOTS:
                                .object()[u"id"]
                                .toString();
         const SbctlRun asked = tried(developer, u"request comment --text Which? "_s + id.first(8));
-        QVERIFY2(asked.exitCode == 0 && asked.error.contains("Nobody gets a message"),
+        QVERIFY2(asked.exitCode == 0 && asked.error.contains("No one will be notified"),
                  asked.error.constData());
         piped(u"admin"_s, u"request comment --text Live. "_s + id);
         QVERIFY(seen(developer, u"request comments "_s + id.first(8)).contains("| Live."));
@@ -98,7 +98,7 @@ private Q_SLOTS:
         QVERIFY(piped(u"admin"_s, u"request show "_s + id).contains("Declined by developer@"));
 
         const QString withoutReason = u"request redact --part rejection "_s + id;
-        QVERIFY(tried(u"admin"_s, withoutReason).error.contains("only remove your own texts"));
+        QVERIFY(tried(u"admin"_s, withoutReason).error.contains("remove only text that you wrote"));
         piped(u"admin"_s, u"request redact "_s + id);
         QVERIFY(piped(u"admin"_s, u"request show "_s + id).contains("Removed by an administrator"));
         const QString comment =
@@ -118,7 +118,7 @@ private Q_SLOTS:
         const QString id = submit(u"patch file hours/a --ask K=admin@secret-broker.dev"_s);
         const SbctlRun entered =
             m_fixture->run(admin, {u"value"_s, u"enter"_s, id, u"--stdin"_s}, "v");
-        QVERIFY2(entered.exitCode == 0 && entered.error.contains("has an approved access"),
+        QVERIFY2(entered.exitCode == 0 && entered.error.contains("has been granted timed access"),
                  entered.error.constData());
     }
 
@@ -130,14 +130,14 @@ private Q_SLOTS:
              {u"request approve "_s, u"request emergency --reason outage "_s}) {
             Terminal terminal(programPath(u"sbctl"_s), QString(step + older).split(u' '),
                               m_fixture->environmentOf(u"approver"_s), 120);
-            QVERIFY2(terminal.hasNext("would overwrite it") && terminal.hasNext("anyway?"),
+            QVERIFY2(terminal.hasNext("would overwrite that change") && terminal.hasNext("anyway?"),
                      terminal.shown());
             terminal.type("\n");
             QCOMPARE(terminal.exitCode(), 1);
         }
         QCOMPARE(statusOf(older), u"pending"_s);
         const SbctlRun scripted = tried(u"approver"_s, u"request approve "_s + older);
-        QVERIFY2(scripted.exitCode == 0 && scripted.error.contains("would overwrite it"),
+        QVERIFY2(scripted.exitCode == 0 && scripted.error.contains("would overwrite that change"),
                  scripted.error.constData());
     }
 
@@ -260,8 +260,8 @@ private Q_SLOTS:
         const QString grant = u"grant add ana@example.org auditor"_s;
         piped(admin, grant);
         const QString until = grant + u" --until 2097-01-10"_s;
-        QVERIFY(tried(admin, until).error.contains("had no end"));
-        QVERIFY(!tried(admin, until).error.contains("had no end"));
+        QVERIFY(tried(admin, until).error.contains("had no expiration"));
+        QVERIFY(!tried(admin, until).error.contains("had no expiration"));
         const QByteArray listed = seen(admin, u"grant list --user ana@example.org"_s);
         QVERIFY2(listed.contains("2097-01-10"), listed.constData());
     }
@@ -308,7 +308,8 @@ private Q_SLOTS:
         const QByteArray shown = seen(admin, u"request show "_s + voted);
         QVERIFY2(shown.contains("Approved (no longer counts)"), shown.constData());
         const QByteArray output = seen(admin, u"request approve --yes "_s + waiting);
-        QVERIFY2(output.contains("It has all approvals") && output.contains("until it is enabled"),
+        QVERIFY2(output.contains("All required approvals have been received") &&
+                     output.contains("account is re-enabled"),
                  output.constData());
     }
 };

@@ -163,7 +163,7 @@ private Q_SLOTS:
     void namedKeysAreCopiedAndOthersStay()
     {
         VERIFY_MATCH(copy(u"shop/db shop/cache PORT --not-before \"in 2h\" --due 90d"_s).ending(),
-                     u"(?s)^0 .*“PORT” looks like.*if the destination's key has it"_s);
+                     u"(?s)^0 .*“PORT” looks like.*If the destination key already has that type"_s);
         QVERIFY(newest()[u"not_before"].isString() && newest()[u"due_at"].isString());
         QCOMPARE(developer(u"request cancel "_s + newestId()).exitCode, 0);
         VERIFY_MATCH(copy(u"shop/db shop/cache USER --as DB_USER"_s).ending(), u"^0 "_s);
@@ -177,7 +177,7 @@ private Q_SLOTS:
         const QString before = count("access_requests");
         for (const auto &[words, expected] :
              {std::pair("shop/db shop/new --reason x --not-before \"in 60d\"",
-                        "^1 .*at most 30 days"),
+                        "^1 .*up to 30 days"),
               std::pair("shop/db shop/new --reason x --due 2020-01-01", "^1 .*due date"),
               std::pair("shop/db ticket/db --reason x", "^1 .*OPS"),
               std::pair("shop/db shop/db", "^2 .*the same secret"),
@@ -187,7 +187,7 @@ private Q_SLOTS:
               std::pair("shop/db shop/new USER --as value --whole-value", "^2 .*in aws-sm"),
               std::pair("shop/many shop/new", "^2 .*101 keys"),
               std::pair("live/db shop/new", "^2 .*“shop/new” is not.*--anyway"),
-              std::pair("shop/db strict/db", "^2 .*Give the reason"),
+              std::pair("shop/db strict/db", "^2 .*Specify a reason"),
               std::pair("shop/db shop/.hidden", "^[12] "),
               std::pair("shop/db shop/new --request=", "^2 .*is empty")})
             VERIFY_MATCH(developer(u"copy --timeout 1s "_s + QString::fromUtf8(words)).ending(),
@@ -205,8 +205,9 @@ private Q_SLOTS:
         VERIFY_MATCH(
             copy(u"shop/grows shop/new"_s, [&] { store(u"shop/grows"_s, stored(u"shop/many"_s)); })
                 .ending(),
-            u"(?s)^2 .*101 keys.*is withdrawn"_s);
-        VERIFY_MATCH(copy(u"shop/odd shop/new"_s).ending(), u"(?s)^6 .*Skipped.*Name the keys"_s);
+            u"(?s)^2 .*101 keys.*was withdrawn"_s);
+        VERIFY_MATCH(copy(u"shop/odd shop/new"_s).ending(),
+                     u"(?s)^6 .*Skipped.*Specify the keys"_s);
         QCOMPARE(developer(u"request read file shop/db --reason x"_s).exitCode, 0);
         carryOutNewest();
         // As if the read had passed a change that no agent can take.
@@ -215,7 +216,7 @@ private Q_SLOTS:
                    newestId().toUtf8() + '\'');
         VERIFY_MATCH(
             developer(u"copy shop/db shop/new --reason x --request "_s + newestId()).ending(),
-            u"(?s)^6 .*after that change"_s);
+            u"(?s)^6 .*once that change has been written"_s);
         QCOMPARE(reveals(), before);
     }
 
@@ -225,12 +226,12 @@ private Q_SLOTS:
         const QString option = u" --reason x --request "_s + newestId();
         carryOutNewest();
         VERIFY_MATCH(developer(u"copy shop/old shop/other USER"_s + option).ending(),
-                     u"(?s)^2 .*The request reads “shop/db”"_s);
+                     u"(?s)^2 .*This request is for “shop/db”"_s);
         VERIFY_MATCH(developer(u"copy shop/db shop/other"_s + option).ending(),
-                     u"(?s)^2 .*reads only USER"_s);
+                     u"(?s)^2 .*covers only USER"_s);
         VERIFY_MATCH(developer(u"copy shop/db shop/other USER"_s + option).ending(), u"^0 "_s);
         VERIFY_MATCH(developer(u"copy shop/db shop/other USER"_s + option).ending(),
-                     u"(?s)^6 .*revealed already"_s);
+                     u"(?s)^6 .*already been revealed"_s);
         carryOutNewest();
         QCOMPARE(stored(u"shop/other"_s), QJsonObject({{u"USER"_s, u"shop"_s}}));
     }
@@ -259,9 +260,9 @@ private Q_SLOTS:
     {
         store(u"shop/fresh"_s, {{u"USER"_s, u"shop"_s}});
         VERIFY_MATCH(developer(u"delete shop/fresh --reason x"_s).ending(),
-                     u"^5 .*No agent has seen"_s);
+                     u"^5 .*No agent has reported"_s);
         VERIFY_MATCH(copy(u"shop/fresh shop/fresher"_s).ending(),
-                     u"(?s)^0 .*when an agent last looked"_s);
+                     u"(?s)^0 .*when an agent last checked"_s);
     }
 
     void aCopyDistinguishesAMissingSourceFromOtherFailures()
@@ -277,7 +278,7 @@ private Q_SLOTS:
     {
         VERIFY_MATCH(developer(u"delete arn:aws:secretsmanager:eu-west-1:1:secret:shop/db-a1B2c3"_s)
                          .ending(),
-                     u"^1 .*This is an ARN. Give the name"_s);
+                     u"^1 .*This is an ARN. Use the name"_s);
     }
 
     void lostInnerFieldsGetANote()
@@ -286,8 +287,9 @@ private Q_SLOTS:
         store(u"shop/whole"_s, {{u"DB"_s, QJsonObject{{u"user"_s, 2}, {u"host"_s, 3}}}});
         QCOMPARE(copy(u"shop/part shop/whole"_s).exitCode, 0);
         carryOutNewest();
-        QCOMPARE(developer(u"request show -o json "_s + newestId()).json()[u"note"].toString(),
-                 u"Inner fields are gone, because a value replaces the whole object: “DB”."_s);
+        QCOMPARE(
+            developer(u"request show -o json "_s + newestId()).json()[u"note"].toString(),
+            u"Nested fields were removed because the new value replaces the whole object: “DB”."_s);
     }
 
     void aRuleFromAfterTheReadCostsNoReveal()
@@ -296,7 +298,7 @@ private Q_SLOTS:
         const SbctlRun run = copy(u"shop/db strict/db USER"_s, [&] {
             admin(u"workflow update strict --justification-pattern OPS-[0-9]+"_s);
         });
-        VERIFY_MATCH(run.ending(), u"(?s)^1 .*is withdrawn"_s);
+        VERIFY_MATCH(run.ending(), u"(?s)^1 .*was withdrawn"_s);
         QCOMPARE(reveals(), before);
     }
 
@@ -316,7 +318,7 @@ private Q_SLOTS:
             admin(u"workflow update strict --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
             0);
         carryOutNewest();
-        QVERIFY2(terminal.hasNext("for the approvers:"), terminal.shown());
+        QVERIFY2(terminal.hasNext("(shown to approvers):"), terminal.shown());
         QCOMPARE(developer(u"change shop/other --generate USER --reason x"_s).exitCode, 0);
         carryOutNewest();
         terminal.type("NEW-1\n");
@@ -337,9 +339,9 @@ private Q_SLOTS:
             admin(u"workflow update ticket --justification-pattern NEW-[0-9]+ --yes"_s).exitCode,
             0);
         carryOutNewest();
-        QVERIFY2(terminal.hasNext("for the approvers:"), terminal.shown());
+        QVERIFY2(terminal.hasNext("(shown to approvers):"), terminal.shown());
         terminal.type("\x03");
-        QVERIFY2(terminal.hasNext("is withdrawn"), terminal.shown());
+        QVERIFY2(terminal.hasNext("was withdrawn"), terminal.shown());
         QCOMPARE(newest()[u"status"].toString(), u"cancelled"_s);
     }
 
@@ -363,7 +365,7 @@ private Q_SLOTS:
             m_fixture->environmentOf(m_developer));
         QVERIFY2(terminal.hasNext("looks like") && terminal.hasNext("[y/N]"), terminal.shown());
         terminal.type("\n");
-        QVERIFY2(terminal.has("The reveal is used up"), terminal.shown());
+        QVERIFY2(terminal.has("The values have already been revealed"), terminal.shown());
         QCOMPARE(terminal.exitCode(), 1);
         QCOMPARE(newestId(), id);
     }
@@ -386,7 +388,8 @@ private Q_SLOTS:
         for (const QString &option : {QString(), u"--yes"_s})
             VERIFY_MATCH(approver(u"approve %1 %2"_s.arg(id, option)).ending(),
                          u"(?s)^2 .*DELETE shop/old.*add --delete"_s);
-        VERIFY_MATCH(approver(u"approve %1 %1 --yes"_s.arg(id)).ending(), u"(?s)^2 .*one by one"_s);
+        VERIFY_MATCH(approver(u"approve %1 %1 --yes"_s.arg(id)).ending(),
+                     u"(?s)^2 .*reviewed individually"_s);
         VERIFY_MATCH(developer(u"request correct %1 --reason other"_s.arg(id)).ending(),
                      u"(?s)^1 .*cannot be corrected"_s);
         QCOMPARE(newest()[u"approve_count"].toInt(), 0);
@@ -399,17 +402,18 @@ private Q_SLOTS:
         VERIFY_MATCH(developer(u"read shop/old USER"_s).ending(), u"^2"_s + undo);
         for (const QString &line : {u"read shop/old %1"_s, u"read shop/old --key USER %1"_s,
                                     u"run --secret shop/old --key USER %1 -- true"_s})
-            VERIFY_MATCH(developer(line.arg(u"--reason x --timeout 1s"_s)).ending(),
-                         u"(?s)^(?!.*no key).*has deleted this secret.*sbctl show"_s);
+            VERIFY_MATCH(
+                developer(line.arg(u"--reason x --timeout 1s"_s)).ending(),
+                u"(?s)^(?!.*no key).*An earlier request deleted this secret.*sbctl show"_s);
         VERIFY_MATCH(developer(u"show shop/old"_s).ending(), u"sbctl request undo "_s + id);
         VERIFY_MATCH(developer(u"undelete shop/old"_s).ending(), u"^2 .*sbctl request undo"_s);
         VERIFY_MATCH(developer(u"change shop/old --remove USER"_s).ending(),
-                     u"Removing a key fails"_s);
+                     u"Removing a key will fail"_s);
 
         VERIFY_MATCH(m_fixture->shownBy(m_developer, u"request undo --reason needed "_s + id),
                      u": restore shop/old"_s);
         VERIFY_MATCH(approver(u"approve --delete "_s + newestId()).ending(),
-                     u"^2 .*deletes no secret"_s);
+                     u"^2 .*does not delete a secret"_s);
         carryOutNewest();
         QCOMPARE(stored(u"shop/old"_s), m_values);
         const QByteArray report = admin(u"report requests -o csv"_s).out;
@@ -426,7 +430,7 @@ private Q_SLOTS:
                               m_fixture->environmentOf(person));
             if (terminal.has(question))
                 terminal.type(typed);
-            if (person == m_developer && typed == "y\n" && terminal.has("for the approvers:"))
+            if (person == m_developer && typed == "y\n" && terminal.has("(shown to approvers):"))
                 terminal.type("retired\n");
             const int code = terminal.exitCode();
             return u"%1 %2"_s.arg(code).arg(terminal.lines().join(u' '));
@@ -439,14 +443,14 @@ private Q_SLOTS:
         QCOMPARE(newest()[u"justification"].toString(), u"retired"_s);
         const QString id = newestId();
         VERIFY_MATCH(m_fixture->shownBy(m_approver, u"inbox"_s), u"delete the secret shop/older"_s);
-        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this delete? [y/N]", "\n"),
-                     u"^1 .*asks to DELETE.*renamed.*Nothing was decided"_s);
-        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this delete? [y/N]", "y\n"),
+        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this deletion? [y/N]", "\n"),
+                     u"^1 .*wants to DELETE.*renamed.*No vote was cast"_s);
+        VERIFY_MATCH(runWithPrompt(m_approver, u"approve "_s + id, "this deletion? [y/N]", "y\n"),
                      u"^0 "_s);
         QCOMPARE(developer(u"request watch "_s + id).exitCode, 0);
         QVERIFY(!QFile::exists(m_fixture->programs.filePath(u"shop/older"_s)));
         VERIFY_MATCH(
-            runWithPrompt(m_developer, u"request undo "_s + id, "for the approvers:", "back\n"),
+            runWithPrompt(m_developer, u"request undo "_s + id, "(shown to approvers):", "back\n"),
             u"^0 .*restore shop/older"_s);
     }
 

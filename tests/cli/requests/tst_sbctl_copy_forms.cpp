@@ -316,7 +316,7 @@ private Q_SLOTS:
             m_stores->put(type, unseen.name(), sources.front());
             for (const Crossing &crossing : {known, unseen})
                 VERIFY_MATCH(copy(crossing, u"--key TEXT --as value"_s).ending(),
-                             u"loses any keys"_s);
+                             u"any keys in .* will be lost"_s);
         }
     }
 
@@ -380,7 +380,8 @@ private Q_SLOTS:
         if (run.exitCode != 0 || value(status) != u"executed") {
             QCOMPARE(after, before);
             if (crossing.to == aws && !before.isEmpty())
-                QVERIFY2(!run.error.contains("arrives as SecretBinary"), diagnostics.constData());
+                QVERIFY2(!run.error.contains("will be stored as SecretBinary"),
+                         diagnostics.constData());
             const bool isNoText = QJsonDocument(source).toJson().contains("ÿ");
             QVERIFY2(isNoText || (needsOption && !before.isEmpty()) ||
                          (source.size() > 1 && !crossing.destination.takesKeys()),

@@ -103,7 +103,7 @@ private Q_SLOTS:
               std::pair("secret set shop/db", "mean “sbctl change "),
               std::pair("secret get shop/db", "mean “sbctl read "),
               std::pair("approve", "Usage: sbctl approve <request>"),
-              std::pair("inbox", "No request waits for you")})
+              std::pair("inbox", "No requests are waiting for you")})
             VERIFY_MATCH(endOf(open(m_approver, QString::fromUtf8(guess))),
                          QString::fromUtf8(expected));
         const QString found = endOf(open(m_developer, u"secrets stripe"_s));
@@ -117,7 +117,7 @@ private Q_SLOTS:
              {u"change shop/db PASSWORD hunter2"_s, u"change shop/db PASSWORD=hunter2"_s,
               u"change shop/db --key PASSWORD=hunter2"_s, u"read shop/db hunter2"_s}) {
             const QString output = endOf(open(m_developer, line));
-            QVERIFY2(output.contains(u"not a known key"_s) && output.endsWith(u"exit 2"_s) &&
+            QVERIFY2(output.contains(u"a known key"_s) && output.endsWith(u"exit 2"_s) &&
                          !output.contains(u"hunter2"_s),
                      qPrintable(output));
         }
@@ -128,7 +128,7 @@ private Q_SLOTS:
     {
         const auto change = open(m_developer, u"change shop/db --reason x"_s);
         QVERIFY2(typeAtPrompt(*change, "Key to change: ", "hunter2") &&
-                     typeAtPrompt(*change, "Use it as a name? [y/N] ", "") &&
+                     typeAtPrompt(*change, "Use it as a key name? [y/N] ", "") &&
                      typeAtPrompt(*change, "Key to change: ", ""),
                  change->shown());
         QCOMPARE(change->exitCode(), 1);
@@ -138,21 +138,21 @@ private Q_SLOTS:
     void aValueIsChangedAndRead()
     {
         const auto change = open(m_developer, u"change shop/db PASSWORD"_s);
-        QVERIFY2(typeAtPrompt(*change, "Value of PASSWORD: ", "new-valeu") &&
+        QVERIFY2(typeAtPrompt(*change, "Value for PASSWORD: ", "new-valeu") &&
                      typeAtPrompt(*change, "again: ", "new-value") &&
-                     change->hasNext("The two entries differ. Try again.") &&
-                     typeAtPrompt(*change, "Value of PASSWORD: ", "new-value") &&
+                     change->hasNext("The entries do not match. Try again.") &&
+                     typeAtPrompt(*change, "Value for PASSWORD: ", "new-value") &&
                      typeAtPrompt(*change, "again: ", "new-value") &&
-                     typeAtPrompt(*change, "Reason, for the approvers: ", "rotation"),
+                     typeAtPrompt(*change, "Reason (shown to approvers): ", "rotation"),
                  change->shown());
         VERIFY_MATCH(endOf(change), u"exit 0$"_s);
         VERIFY_MATCH(endOf(open(m_approver, u"show "_s + newestId())),
-                     u"asks to change 1 key of shop/db\\."_s);
+                     u"wants to change 1 key in shop/db\\."_s);
         VERIFY_MATCH(endOf(open(m_approver, u"approve "_s + newestId())), u"exit 0$"_s);
         QCOMPARE(m_fixture->runLine(m_developer, u"request watch"_s).exitCode, 0);
 
         const auto read = open(m_developer, u"read shop/db PASSWORD"_s);
-        QVERIFY2(typeAtPrompt(*read, "Reason, for the approvers: ", "check") &&
+        QVERIFY2(typeAtPrompt(*read, "Reason (shown to approvers): ", "check") &&
                      read->has("Pending"),
                  read->shown());
         QCOMPARE(m_fixture->runLine(m_approver, u"approve "_s + newestId()).exitCode, 0);
@@ -167,7 +167,7 @@ private Q_SLOTS:
         const qsizetype before = requests().size();
         for (const QString &start : {u"change"_s, u"request patch file"_s}) {
             const auto refused = open(m_developer, start + u" shop/bd --generate K --reason x"_s);
-            QVERIFY2(refused->hasNext("creates the secret “shop/bd”") &&
+            QVERIFY2(refused->hasNext("will create the secret “shop/bd”") &&
                          typeAtPrompt(*refused, "[y/N] ", ""),
                      refused->shown());
             QCOMPARE(refused->exitCode(), 1);
@@ -175,15 +175,15 @@ private Q_SLOTS:
         QCOMPARE(requests().size(), before);
         VERIFY_MATCH(
             m_fixture->runLine(m_developer, u"change shop/bd --generate K --reason x"_s).ending(),
-            u"(?s)^0 .*creates the secret"_s);
+            u"(?s)^0 .*will create the secret"_s);
         const auto vote = open(m_approver, u"approve "_s + newestId());
-        QVERIFY2(vote->hasNext("No agent has seen this secret") &&
+        QVERIFY2(vote->hasNext("No agent has reported this secret") &&
                      typeAtPrompt(*vote, "[y/N] ", ""),
                  vote->shown());
         QCOMPARE(vote->exitCode(), 1);
         QCOMPARE(requests().at(0)[u"status"].toString(), u"pending"_s);
         const auto rejection = open(m_approver, u"reject "_s + newestId());
-        QVERIFY2(typeAtPrompt(*rejection, "Reason, for the requester: ", "misspelt"),
+        QVERIFY2(typeAtPrompt(*rejection, "Reason (shown to the requester): ", "misspelt"),
                  rejection->shown());
         QCOMPARE(rejection->exitCode(), 0);
         QCOMPARE(requests().at(0)[u"reject_reason"].toString(), u"misspelt"_s);
@@ -194,15 +194,16 @@ private Q_SLOTS:
         for (const QString &secrets : {u"shop/new"_s, u"shop/one --also shop/two"_s}) {
             const auto change =
                 open(m_developer, u"change %1 --generate K --reason x"_s.arg(secrets));
-            QVERIFY2(change->hasNext("No agent has seen") && typeAtPrompt(*change, "[y/N] ", "y"),
+            QVERIFY2(change->hasNext("No agent has reported") &&
+                         typeAtPrompt(*change, "[y/N] ", "y"),
                      change->shown());
             const QString after = endOf(change).section(u"[y/N]"_s, 1);
-            QVERIFY2(after.endsWith(u"exit 0"_s) && !after.contains(u"No agent has seen"_s),
+            QVERIFY2(after.endsWith(u"exit 0"_s) && !after.contains(u"No agent has reported"_s),
                      change->shown());
         }
         VERIFY_MATCH(
             endOf(open(m_developer, u"change shop/unasked --generate K --reason x --yes"_s)),
-            u"(?s)Requested .*No agent has seen"_s);
+            u"(?s)Requested .*No agent has reported"_s);
         for (const QJsonValue &request : requests()) {
             if (request[u"status"] == u"pending"_s)
                 QCOMPARE(
@@ -226,7 +227,7 @@ private Q_SLOTS:
         QCOMPARE(inbox->exitCode(), 0);
         const QStringList lines = inbox->lines();
         for (qsizetype at = 0; at < names.size(); ++at) {
-            QVERIFY2(lines.value(3 * at).contains(u"remove 1 key of "_s + names[at]),
+            QVERIFY2(lines.value(3 * at).contains(u"remove 1 key in "_s + names[at]),
                      inbox->shown());
             QVERIFY2(lines.value(3 * at + 1).contains(u"(developer@secret-broker.dev)"_s),
                      inbox->shown());
@@ -237,7 +238,7 @@ private Q_SLOTS:
         }
         for (const QString &line : lines)
             QVERIFY2(line.size() <= 80, inbox->shown());
-        QVERIFY2(inbox->has("2 requests wait for you.", 0), inbox->shown());
+        QVERIFY2(inbox->has("2 requests are waiting for you.", 0), inbox->shown());
         QCOMPARE(m_fixture->runLine(m_approver, u"inbox"_s).out,
                  m_fixture->runLine(m_approver, u"request list --inbox"_s).out);
     }
@@ -247,10 +248,10 @@ private Q_SLOTS:
         const auto list = open(m_developer, u"request list"_s);
         const QString output = endOf(list);
         for (const QString &row :
-             {u"^[0-9a-f]{8}: remove 1 key of shop/db \\[pending\\] \\[removal\\]"_s,
-              u": remove 1 key of "_s + m_longName, u": change 1 key of shop/bd \\[rejected\\]\n"_s,
-              u": change 1 key of shop/db \\[executed\\]\n"
-              "  Developer \\(developer@secret-broker.dev\\), [^:]+: “rotation”\n"_s})
+             {u"^[0-9a-f]{8}: remove 1 key in shop/db \\[pending\\] \\[removal\\]"_s,
+              u": remove 1 key in "_s + m_longName, u": change 1 key in shop/bd \\[rejected\\]\n"_s,
+              u": change 1 key in shop/db \\[executed\\]\n  Developer "
+              u"\\(developer@secret-broker.dev\\), [^:]+: “rotation”\n"_s})
             VERIFY_MATCH(output, row);
         for (const QString &row : list->rows())
             QVERIFY2(row.size() <= 80, list->shown());
@@ -266,7 +267,7 @@ private Q_SLOTS:
         const QString output = endOf(open(m_approver, u"show "_s + newestId()));
         VERIFY_MATCH(
             output,
-            u"^Developer asks to change 1 key of shop/typo\\..*\nwarning: +No agent has seen"_s);
+            u"^Developer wants to change 1 key in shop/typo\\..*\nwarning: +No agent has reported"_s);
         QVERIFY2(output.count(QRegularExpression(u"\n[a-z ]+:  "_s)) <= 12 &&
                      !output.contains(u"patch"_s),
                  qPrintable(output));
@@ -331,7 +332,7 @@ private Q_SLOTS:
         QVERIFY2(typeAtPrompt(*login,
                               "secret-broker.dev: ", m_fixture->passwordOf(m_developer).toUtf8()),
                  login->shown());
-        VERIFY_MATCH(endOf(login), u"(?s)From now on.*exit 0$"_s);
+        VERIFY_MATCH(endOf(login), u"(?s)sbctl will now use.*exit 0$"_s);
         VERIFY_MATCH(endOf(openIn(environment, u"whoami"_s)),
                      u"(?s)Plain HTTP would send.*exit 2$"_s);
         VERIFY_MATCH(endOf(openIn(environment, u"whoami --insecure-transport"_s)),
@@ -352,10 +353,10 @@ private Q_SLOTS:
         QVERIFY2(output.simplified().startsWith(u"server: "_s + m_fixture->server) &&
                      output.endsWith(u"exit 0"_s),
                  qPrintable(output));
-        VERIFY_MATCH(endOf(openIn(environment, u"inbox"_s)), u"^No request waits"_s);
+        VERIFY_MATCH(endOf(openIn(environment, u"inbox"_s)), u"^No requests are waiting"_s);
         const auto again = openIn(environment, u"login developer@secret-broker.dev"_s);
-        QVERIFY2(again->hasNext("You log in to " + m_fixture->server.toUtf8()) &&
-                     again->hasNext("Password of"),
+        QVERIFY2(again->hasNext("Logging in to " + m_fixture->server.toUtf8()) &&
+                     again->hasNext("Password for"),
                  again->shown());
 
         // These end before any call, so none of them reaches the default server.
@@ -363,19 +364,19 @@ private Q_SLOTS:
         withoutAuthorities.insert(u"SB_CA_FILE"_s, m_fixture->programs.filePath(u"missing"_s));
         const QString ofScript =
             endOf(openIn(withoutAuthorities, u"login a@example.org --password-stdin"_s));
-        QVERIFY2(ofScript.endsWith(u"exit 2"_s) && !ofScript.contains(u"You log in to"_s),
+        QVERIFY2(ofScript.endsWith(u"exit 2"_s) && !ofScript.contains(u"Logging in to"_s),
                  qPrintable(ofScript));
         QProcess script;
         script.setProcessEnvironment(environment);
         script.start(programPath(u"sbctl"_s), {u"request"_s, u"reject"_s, u"abcd"_s});
         QVERIFY(script.waitForFinished(deadlineMs));
         VERIFY_MATCH(QString::fromUtf8(script.readAllStandardError()),
-                     u"^sbctl: Give the reason"_s);
+                     u"^sbctl: Specify a reason"_s);
         for (const QString &name : {u"SB_SERVER"_s, u"SB_TOKEN_FILE"_s, u"SB_SERVICE_ACCOUNT"_s}) {
             QProcessEnvironment other = environment;
             other.insert(name, m_fixture->server);
             VERIFY_MATCH(endOf(openIn(other, u"request reject abcd"_s)),
-                         u"^sbctl: Give the reason"_s);
+                         u"^sbctl: Specify a reason"_s);
         }
     }
 };

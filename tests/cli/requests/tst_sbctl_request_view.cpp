@@ -99,7 +99,8 @@ private Q_SLOTS:
         const QString show = u"request show "_s + id;
         const QByteArray first = seen(u"approver"_s, show);
         QVERIFY2(first.contains("shop/live (production)"), first.constData());
-        QVERIFY2(first.contains("First request of Developer for this project."), first.constData());
+        QVERIFY2(first.contains("This is Developer's first request in this project."),
+                 first.constData());
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s, 110).contains("[Production]"));
         QVERIFY2(first.contains("1 approval is needed.") &&
                      first.contains("If you approve, 1 value will be written immediately."),
@@ -124,8 +125,8 @@ private Q_SLOTS:
         const QString id = submit(u"read file db"_s);
         const QString show = u"request show "_s + id;
         const QByteArray asked = seen(u"approver"_s, show);
-        QVERIFY2(asked.contains("Last changed through Secret Broker"), asked.constData());
-        QVERIFY(!asked.contains("First request"));
+        QVERIFY2(asked.contains("Secret last updated through Secret Broker"), asked.constData());
+        QVERIFY(!asked.contains("first request in this project"));
         piped(u"approver"_s, u"request comment %1 --text Why?"_s.arg(id));
         QVERIFY(seen(u"developer"_s, u"inbox"_s).contains("Your request for db has a comment"));
         carryOut(id);
@@ -134,7 +135,8 @@ private Q_SLOTS:
             QVERIFY(!piped(u"developer"_s, command).contains("ready to reveal"));
             QVERIFY(!seen(u"developer"_s, command + u" -o json"_s).contains("ready to reveal"));
         }
-        const QByteArray task = "Your values of db are ready: sbctl reveal " + id.left(8).toUtf8();
+        const QByteArray task =
+            "Your values from db are ready. To see them, run: sbctl reveal " + id.left(8).toUtf8();
         QVERIFY(seen(u"developer"_s, u"inbox"_s).contains(task));
         QVERIFY(!seen(u"approver"_s, u"inbox"_s).contains(task));
         piped(u"developer"_s, u"reveal "_s + id);
@@ -155,9 +157,10 @@ private Q_SLOTS:
         const QString production = submit(u"read file db"_s);
         const QString reject = u"request reject --reason no -o json %1 %2"_s.arg(second, first);
         for (const auto &[more, expectedError] :
-             {std::pair(u""_s, "confirm this list with --yes"),
-              std::pair(u" --yes "_s + production, "production are decided one by one"),
-              std::pair(u" --alike"_s, "Name one request")}) {
+             {std::pair(u""_s, "Pass --yes to confirm this list"),
+              std::pair(u" --yes "_s + production,
+                        "Production requests must be reviewed individually"),
+              std::pair(u" --alike"_s, "Specify either one request")}) {
             const SbctlRun refused = tried(u"approver"_s, reject + more);
             QCOMPARE(refused.exitCode, 2);
             QVERIFY2(refused.error.contains(expectedError), refused.error.constData());
@@ -186,9 +189,9 @@ private Q_SLOTS:
                           {u"request"_s, u"approve"_s, ids[2].first(8), u"--alike"_s},
                           m_fixture->environmentOf(u"approver"_s), 120);
         for (const char *text :
-             {"for shop/test:", "change USER of test/a", "USER (32 letters and digits)",
-              "change USER of test/d", "USER (8 characters of 0123456789)", "TOKEN: entered by",
-              "If you approve, ", "changes the same key", "In total: 5 changes.",
+             {"for shop/test:", "change USER in test/a", "USER (32 letters and digits)",
+              "change USER in test/d", "USER (8 characters from 0123456789)", "TOKEN: entered by",
+              "If you approve, ", "changes the same key", "Total: 5 changes.",
               "Approve these 5 requests? [y/N]"})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QCOMPARE(QByteArray(terminal.shown()).count("TOKEN: entered by"), 1);
@@ -197,7 +200,7 @@ private Q_SLOTS:
         terminal.type("y\n");
         QCOMPARE(terminal.exitCode(), 6);
         for (const char *text :
-             {"Not approved: ", "for test/b", "change USER of test/c", "You have approved 4 of 5."})
+             {"Not approved: ", "for test/b", "change USER in test/c", "You approved 4 of 5."})
             QVERIFY2(terminal.hasNext(text), terminal.shown());
         QVERIFY(statusOf(twice) != u"pending"_s);
         QCOMPARE(statusOf(late), u"pending"_s);
@@ -244,18 +247,18 @@ private Q_SLOTS:
             "tulip");
         const QString first = asked.json()[u"id"].toString();
         QVERIFY(seen(u"approver"_s, u"request comment %1 --text Why?"_s.arg(first))
-                    .contains("no vote"));
+                    .contains("does not count as a vote"));
         const QByteArray shown = seen(u"developer"_s, u"request show "_s + first);
         QVERIFY2(shown.contains("  | Why?") && shown.contains("not before"), shown.constData());
         QVERIFY(seen(u"developer"_s, u"request list"_s).contains("[not before "));
         QVERIFY(piped(u"developer"_s, u"request comments "_s + first).contains("Why?"));
         QVERIFY(seen(u"approver"_s, u"request approve --yes "_s + first)
-                    .contains("An agent writes 3 values on "));
+                    .contains("3 values will be written on "));
         const QString correct = u"request correct %1 "_s.arg(first);
         for (const auto &[options, why] :
-             {std::pair(u"--secret mine"_s, "cannot move to another secret"),
+             {std::pair(u"--secret mine"_s, "cannot be carried over to a different secret"),
               std::pair(u"--not-before 22"_s, "Enter a time such as"),
-              std::pair(u"--not-before 31d"_s, "at most 30 days"),
+              std::pair(u"--not-before 31d"_s, "up to 30 days"),
               std::pair(u"--without NONE"_s, "has no key")}) {
             const SbctlRun refused =
                 m_fixture->run(u"developer"_s, QString(correct + options).split(u' '));
@@ -286,7 +289,7 @@ private Q_SLOTS:
         const QString first = request(u"patch file gone --remove OLD"_s);
         const QString id = request(u"correct %1 --generate NEW"_s.arg(first));
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
-        QVERIFY2(shown.contains("asks to change 1 key and remove 1 key") &&
+        QVERIFY2(shown.contains("wants to change 1 key and remove 1 key") &&
                      shown.contains("OLD  removed"),
                  shown.constData());
         carryOut(id);
@@ -295,7 +298,7 @@ private Q_SLOTS:
         QCOMPARE(QJsonDocument::fromJson(file.readAll()).object().keys(),
                  (QStringList{u"NEW"_s, u"STAYS"_s}));
         const SbctlRun refused = m_fixture->run(u"developer"_s, {u"request"_s, u"undo"_s, id});
-        QVERIFY2(refused.exitCode != 0 && refused.error.contains("keeps no earlier versions"),
+        QVERIFY2(refused.exitCode != 0 && refused.error.contains("do not keep earlier versions"),
                  refused.error.constData());
     }
 
@@ -307,7 +310,7 @@ private Q_SLOTS:
                                      u"request end-access "_s, u"request comment  --text x"_s,
                                      u"value link "_s, u"value enter  --stdin"_s, u"reveal "_s}) {
             const SbctlRun refused = m_fixture->run(u"developer"_s, words.split(u' '), "v");
-            QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> is empty"),
+            QVERIFY2(refused.exitCode == 2 && refused.error.contains("<request> argument is empty"),
                      qPrintable(words));
         }
         QCOMPARE(statusOf(id), u"pending"_s);
@@ -337,17 +340,17 @@ private Q_SLOTS:
         const SbctlRun made = m_fixture->run(
             admin,
             u"workflow create night --emergency-role oncall --remind-after 4h"_s.split(u' '));
-        QVERIFY2(made.error.contains("nobody has the role “oncall”") &&
+        QVERIFY2(made.error.contains("no one has the role “oncall”") &&
                      made.error.contains("SB_SMTP_URL"),
                  made.error.constData());
         piped(admin, u"policy create night --workflow night --match secret_ref_prefix=night/"_s);
         const QString grant =
             u"grant add %1 oncall"_s.arg(m_fixture->programs.loginOf(developer).first);
         QVERIFY(m_fixture->run(admin, QString(grant + u" --until 2001-01-10"_s).split(u' '))
-                    .error.contains("has passed"));
+                    .error.contains("is in the past"));
         QVERIFY(seen(admin, grant + u" --until 2097-01-10"_s)
                     .contains("until the end of Thu 2097-01-10"));
-        QVERIFY(seen(admin, grant).contains("keeps its end"));
+        QVERIFY(seen(admin, grant).contains("expiration is unchanged"));
 
         const QByteArray file = piped(admin, u"export --grants"_s);
         QVERIFY2(file.contains("until: ") && file.contains("emergency_role: oncall"),
@@ -377,14 +380,14 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(m_fixture->programs.filePath(u"night/key"_s)));
         QVERIFY(seen(u"approver"_s, u"request list --inbox"_s).contains("to review"));
         QVERIFY(seen(u"approver"_s, u"request show "_s + id)
-                    .contains("approved without votes: “outage”"));
+                    .contains("gave emergency approval without a vote: “outage”"));
         piped(u"approver"_s, u"request review %1 --comment needed"_s.arg(id));
         QVERIFY(!piped(admin, u"request list --to-review"_s).contains("night/key"));
         piped(
             admin,
             u"workflow update night --emergency-role none --remind-after 0 --approver-role admin"_s);
         QVERIFY(m_fixture->run(admin, {u"policy"_s, u"lint"_s})
-                    .error.contains("can approve the requests of the rule “night”"));
+                    .error.contains("can approve requests under the rule “night”"));
         piped(admin, u"role delete oncall"_s);
     }
 
@@ -415,8 +418,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                  file.constData());
         const QString simulate = u"policy simulate file test/hours/a --type read --for "_s;
         const QByteArray tooLong = seen(admin, simulate + u"5h"_s);
-        QVERIFY2(tooLong.contains("does not allow access for this time") &&
-                     tooLong.contains("4 hours"),
+        QVERIFY2(tooLong.contains("longer than the workflow allows") && tooLong.contains("4 hours"),
                  tooLong.constData());
         QVERIFY(!piped(admin, simulate + u"4h"_s).contains("access_not_allowed"));
 
@@ -446,7 +448,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                      204);
             const QByteArray warned = seen(approver, words + change + u" --yes"_s);
             QVERIFY2(warned.contains("OLD (remove)") &&
-                         warned.contains("A value came through a link"),
+                         warned.contains("A value was entered through a link"),
                      warned.constData());
         }
     }
@@ -489,7 +491,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(shows(seen(u"approver"_s, u"request approve --yes "_s + id),
                       "1 more approval is needed from “security”."));
         QVERIFY(shows(seen(u"developer"_s, u"request show "_s + id),
-                      "1 of “security”: open. Can approve: "));
+                      "1 of “security”: pending. Eligible approvers: "));
         QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
         piped(admin, u"request approve "_s + id);
         piped(u"developer"_s, u"request watch "_s + id);
@@ -511,13 +513,14 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
                  QStringList{u"K"_s});
         const SbctlRun entered = m_fixture->run(
             u"admin"_s, {u"value"_s, u"enter"_s, first.first(8), u"--stdin"_s}, "one\ntwo\n");
-        QVERIFY2(entered.exitCode == 0 && entered.error.contains("asks for “K” of pay"),
+        QVERIFY2(entered.exitCode == 0 &&
+                     entered.error.contains("needs a value from you for “K” in pay"),
                  entered.error.constData());
         // It keeps the value that is there, and asks again for the other.
         const QString id = submit(u"correct "_s + first);
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + id);
         QVERIFY2(shown.contains("K: entered by ") &&
-                     shown.contains("L: waits for somebody with a link"),
+                     shown.contains("L: waiting for someone with a link"),
                  shown.constData());
         const QByteArray link = piped(u"developer"_s, u"value link "_s + id).trimmed();
         QVERIFY(link.startsWith("https://broker.example.org/enter#"));

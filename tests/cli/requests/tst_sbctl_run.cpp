@@ -203,7 +203,7 @@ private Q_SLOTS:
             ::kill(static_cast<pid_t>(process->processId()), number);
             const SbctlRun ended = endOf(*process);
             QCOMPARE(ended.exitCode, -number);
-            QVERIFY2(ended.error.contains("is withdrawn") && ended.out.isEmpty(),
+            QVERIFY2(ended.error.contains("was withdrawn") && ended.out.isEmpty(),
                      ended.error.constData());
             QCOMPARE(newestStatus(), u"cancelled"_s);
         }
@@ -217,7 +217,8 @@ private Q_SLOTS:
         m_fixture->runLine(u"developer"_s, u"request read file db --justification test"_s);
         const QString existing = u"run --request "_s + newestId();
         const SbctlRun late = m_fixture->runLine(u"developer"_s, existing + rest);
-        QVERIFY2(late.exitCode == 125 && late.error.contains("stays open"), late.error.constData());
+        QVERIFY2(late.exitCode == 125 && late.error.contains("is still open"),
+                 late.error.constData());
 
         // Neither a missing command nor a missing key uses up a value.
         decide();
@@ -227,7 +228,7 @@ private Q_SLOTS:
         const QString right = existing + u" --key USER -- printenv USER"_s;
         QCOMPARE(m_fixture->runLine(u"developer"_s, right).out, "shop\n");
         const SbctlRun again = m_fixture->runLine(u"developer"_s, right);
-        QVERIFY2(again.exitCode == 125 && again.error.contains("revealed already"),
+        QVERIFY2(again.exitCode == 125 && again.error.contains("already been revealed"),
                  again.error.constData());
     }
 
@@ -273,11 +274,11 @@ private Q_SLOTS:
     {
         const QString before = newestId();
         for (const auto &[words, why] : std::vector<std::pair<QString, const char *>>{
-                 {u"--secret db --key USER --secret mail --key USER"_s, "named twice"},
+                 {u"--secret db --key USER --secret mail --key USER"_s, "specified twice"},
                  {u"--key A --secret db --secret mail --key B"_s, "after its --secret"},
-                 {u"--secret db --secret mail --key B"_s, "Each --secret needs"},
+                 {u"--secret db --secret mail --key B"_s, "Each --secret must be followed by"},
                  {u"--secret db --key A --secret nowhere:mail --key B"_s, "nowhere"},
-                 {u"file db --secret mail --key B"_s, "without further arguments"}}) {
+                 {u"file db --secret mail --key B"_s, "and no other arguments"}}) {
             const SbctlRun refused =
                 m_fixture->runLine(u"developer"_s, u"run --reason test %1 -- echo"_s.arg(words));
             QVERIFY2(refused.exitCode == 125 && refused.error.contains(why),
@@ -296,15 +297,15 @@ private Q_SLOTS:
                  {u"--key USER -- "_s + m_dir.path(), "not executable"},
                  {u"--key USER psql -h db"_s, "after --"},
                  {u"--key USER --"_s, "after --"},
-                 {u"-- echo"_s, "Name the keys"},
+                 {u"-- echo"_s, "Specify the keys"},
                  {u"--key PATH -- echo"_s, "which code runs"},
                  {u"--env LD_PRELOAD=USER -- echo"_s, "which code runs"},
                  {u"--env bash_env=USER -- echo"_s, "which code runs"},
-                 {u"--key other-key -- echo"_s, "cannot be the name"},
-                 {u"--env USER -- echo"_s, "A key is missing"},
-                 {u"--key USER --env USER=PASSWORD -- echo"_s, "named twice"},
-                 {u"--key USER --timeout soon -- echo"_s, "needs a duration"},
-                 {u"--key USER --request 1 -- echo"_s, "Leave out the secret"},
+                 {u"--key other-key -- echo"_s, "not a valid shell variable name"},
+                 {u"--env USER -- echo"_s, "Missing key"},
+                 {u"--key USER --env USER=PASSWORD -- echo"_s, "specified twice"},
+                 {u"--key USER --timeout soon -- echo"_s, "must be a duration"},
+                 {u"--key USER --request 1 -- echo"_s, "Omit the secret"},
                  {u"--key USER --request= -- echo"_s, "is empty"},
                  {u"--kye USER -- echo"_s, "no option"}}) {
             const SbctlRun refused = m_fixture->runLine(u"developer"_s, m_new + words);
@@ -341,14 +342,14 @@ private Q_SLOTS:
         QVERIFY(real.open(QIODevice::ReadOnly));
         const QString before = newestId();
         for (const auto &[content, why] : std::vector<std::pair<QByteArray, const char *>>{
-                 {"#!/bin/sh\r\necho\r\n", "line ends of Windows"},
-                 {"#!/bin/sh -e\r\necho\r\n", "line ends of Windows"},
-                 {"#!/usr/bin/env python3\r\n", "line ends of Windows"},
-                 {"#!/usr/bin/python3 -u\r\n", "line ends of Windows"},
-                 {"#!/usr/bin/perl \r\n", "line ends of Windows"},
-                 {"#!/usr/bin/awk -f\r\n", "line ends of Windows"},
-                 {"#!/usr/bin/env -S bash -e\r\n", "line ends of Windows"},
-                 {"echo\r\n", "line ends of Windows"},
+                 {"#!/bin/sh\r\necho\r\n", "Windows line endings"},
+                 {"#!/bin/sh -e\r\necho\r\n", "Windows line endings"},
+                 {"#!/usr/bin/env python3\r\n", "Windows line endings"},
+                 {"#!/usr/bin/python3 -u\r\n", "Windows line endings"},
+                 {"#!/usr/bin/perl \r\n", "Windows line endings"},
+                 {"#!/usr/bin/awk -f\r\n", "Windows line endings"},
+                 {"#!/usr/bin/env -S bash -e\r\n", "Windows line endings"},
+                 {"echo\r\n", "Windows line endings"},
                  {"\xef\xbb\xbf#!/bin/sh\n", "byte order mark"},
                  {"#!/no/such/sh\n", "interpreter “/no/such/sh”"},
                  {"#!/usr/bin/env no-such-sh\n", "interpreter “no-such-sh”"},
@@ -368,12 +369,13 @@ private Q_SLOTS:
             QVERIFY2(ended.exitCode == 125 && ended.out.isEmpty() && ended.error.contains(why),
                      qPrintable(ended.ending()));
         };
-        check(approved(m_new + u"--key USER --key GONE"_s, {u"echo"_s}), "no key “GONE”");
+        check(approved(m_new + u"--key USER --key GONE"_s, {u"echo"_s}),
+              "did not find the key “GONE”");
         QCOMPARE(newestStatus(), u"cancelled"_s);
         check(approved(m_new + u"--key NUL"_s, {u"echo"_s}), "NUL byte");
         const QString broken = program("a program for another system\0"_ba);
         check(approved(m_new + u"--key USER"_s, {QDir::current().relativeFilePath(broken)}),
-              "cannot be started");
+              "could not be started");
         const auto process = waiting(m_new + u"--key USER"_s, {u"echo"_s});
         decide(u"reject"_s, R"({"reason":"not today"})");
         check(endOf(*process), "not today");
@@ -398,7 +400,7 @@ private Q_SLOTS:
                     .out.contains("second token"));
         const QString show = u"request show "_s + newestId();
         QVERIFY(m_fixture->runLine(u"admin"_s, show).out.contains("started by “octocat”"));
-        QVERIFY(m_fixture->shownBy(u"admin"_s, show).contains(u"pipeline of “acme/shop”"));
+        QVERIFY(m_fixture->shownBy(u"admin"_s, show).contains(u"pipeline in “acme/shop”"));
     }
 
     void eventsOutlastALogin()
@@ -428,14 +430,14 @@ private Q_SLOTS:
         };
         m_fixture->variables[u"SB_SERVICE_ACCOUNT"_s] = u"ci@example.org"_s;
         QVERIFY(endingOf().startsWith(
-            u"3 sbctl: SB_SERVICE_ACCOUNT is set, but there is no ID token."));
+            u"3 sbctl: SB_SERVICE_ACCOUNT is set, but no ID token was found."));
         QVERIFY(endingOf(u"logout"_s).startsWith(u"2 sbctl: SB_SERVICE_ACCOUNT is set"));
 
         // GitHub signs for the address that sbctl calls, which is not this server's public one.
         m_fixture->variables[u"ACTIONS_ID_TOKEN_REQUEST_URL"_s] =
             m_issuer.issuer() + u"/token?v=2"_s;
         m_fixture->variables[u"ACTIONS_ID_TOKEN_REQUEST_TOKEN"_s] = u"wrong"_s;
-        QVERIFY2(endingOf().startsWith(u"3 sbctl: GitHub Actions gave no ID token"),
+        QVERIFY2(endingOf().startsWith(u"3 sbctl: GitHub Actions did not provide an ID token"),
                  qPrintable(endingOf()));
         m_fixture->variables[u"ACTIONS_ID_TOKEN_REQUEST_TOKEN"_s] =
             QString::fromLatin1(PipelineIssuer::jobSecret);
@@ -446,8 +448,8 @@ private Q_SLOTS:
                 .call("GET", u"/api/v1/audit-events?action=auth.trust_login"_s, u"admin"_s)
                 .json()[0];
         QCOMPARE(refusal[u"metadata"][u"reason"].toString(),
-                 u"The token's claim “aud” is “%1”. It must be “%2”."_s.arg(m_fixture->server,
-                                                                            m_audience));
+                 u"The token's “aud” claim is “%1”, but must be “%2”."_s.arg(m_fixture->server,
+                                                                             m_audience));
 
         m_fixture->variables[u"SB_ID_TOKEN"_s] =
             QString::fromLatin1(m_issuer.token(m_audience, {{u"ref"_s, u"refs/tags/v1"_s}}));
@@ -472,8 +474,8 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->runLine(u"pipeline"_s, u"whoami"_s).ending(), u"0 "_s);
         refusals = 100;
         QCOMPARE(m_fixture->runLine(u"pipeline"_s, u"whoami"_s).ending().trimmed(),
-                 u"3 sbctl: GitHub Actions gave no ID token: Its response has the status 403. "
-                 "GitHub says: “Job is pending”"_s);
+                 u"3 sbctl: GitHub Actions did not provide an ID token: It responded with status "
+                 u"403. GitHub's response: “Job is pending”"_s);
     }
 
     void doctorNamesATrustThatAcceptsOutsiders()
@@ -483,8 +485,9 @@ private Q_SLOTS:
         runSql(m_fixture->programs.databaseUrl(),
                "UPDATE user_trusts SET refuses_outsiders = DEFAULT");
         const QByteArray found = findings();
-        QVERIFY2(found.contains("The trust “deploy” of ci@example.org accepts runs that outsiders"),
-                 found.constData());
+        QVERIFY2(
+            found.contains("The trust “deploy” for ci@example.org accepts runs that outsiders"),
+            found.constData());
     }
 
     void keysAndTokenMayComeFromPowerShell()
@@ -513,10 +516,10 @@ private Q_SLOTS:
             return m_fixture->runLine(u"admin"_s, line);
         };
         const QString add = u"trust add ci@example.org cluster --issuer kubernetes --claim "_s;
-        QVERIFY(admin(add + u"sub"_s).ending().startsWith(u"2 sbctl: “sub” is no claim."));
+        QVERIFY(admin(add + u"sub"_s).ending().startsWith(u"2 sbctl: “sub” is not a valid claim."));
         const QString withKeys = add + u"sub=pod --permission secret.list --keys-file "_s;
         QVERIFY(admin(withKeys + writeFile(m_dir.path(), u"keys"_s, "{}"))
-                    .error.contains("no key set"));
+                    .error.contains("not a valid key set"));
         const SbctlRun made =
             admin(withKeys + writeFile(m_dir.path(), u"keys"_s, m_issuer.keySet()));
         QVERIFY2(made.exitCode == 0 && made.error.contains("role: secret.list."),

@@ -118,7 +118,7 @@ private Q_SLOTS:
     void aDoubtfulEnvFileRequestsNothing()
     {
         for (const auto &[lines, why] : {std::pair("A=1\nB=canary#1\n", ".env: Line 2: The #"),
-                                         std::pair("A=1\ncanary\n", "Line 2: The = is missing"),
+                                         std::pair("A=1\ncanary\n", "Line 2: Missing “=”"),
                                          std::pair("A=1\nB=\n", "--allow-empty"),
                                          std::pair("# canary\n", "has no KEY=value lines")}) {
             const SbctlRun refused = request(u"patch file env --env-file "_s + envFile(lines));
@@ -132,7 +132,7 @@ private Q_SLOTS:
     {
         store(u"db"_s, {{u"PASSWORD"_s, u"old"_s}});
         const QString id = idOf(request(u"patch file db --value-stdin PASWORD"_s, "new"));
-        const QByteArray note = "Check this: Added, because the secret had no such key: “PASWORD”.";
+        const QByteArray note = "Needs attention: Added as new keys: “PASWORD”.";
         const SbctlRun piped = carryOut(id);
         QCOMPARE(piped.exitCode, 0);
         QVERIFY2(piped.error.contains(note), piped.error.constData());
@@ -147,7 +147,8 @@ private Q_SLOTS:
         const QString id = idOf(request(u"patch file brand/new --value-stdin PASSWORD"_s, "new"));
         QCOMPARE(carryOut(id).exitCode, 0);
         const QByteArray shown = atTerminal(u"developer"_s, u"request watch "_s + id);
-        QVERIFY2(shown.contains("created") && !shown.contains("Check this"), shown.constData());
+        QVERIFY2(shown.contains("created") && !shown.contains("Needs attention"),
+                 shown.constData());
     }
 
     void approversSeeThatTheWholeSecretIsReplaced()
@@ -157,7 +158,7 @@ private Q_SLOTS:
         const QString id = idOf(request(u"correct "_s + idOf(made)));
         const QByteArray shown = atTerminal(u"approver"_s, u"request show "_s + id);
         QVERIFY2(shown.contains("value (whole secret)") &&
-                     shown.simplified().contains("None of its keys stays"),
+                     shown.simplified().contains("None of its existing keys will be kept"),
                  shown.constData());
         const SbctlRun piped = m_fixture->run(u"approver"_s, {u"request"_s, u"show"_s, id});
         QVERIFY2(piped.out.contains("whole value"), piped.out.constData());
@@ -171,7 +172,8 @@ private Q_SLOTS:
              {std::pair("aws-sm a --whole-value --generate K", "the key “value”"),
               std::pair("aws-sm a --whole-value --remove value", "the key “value”"),
               std::pair("aws-sm a --whole-value --generate value --generate K", "no other key"),
-              std::pair("vault a --whole-value --generate value", "cannot be the whole secret"),
+              std::pair("vault a --whole-value --generate value",
+                        "does not support secrets that consist of a single value"),
               std::pair("aws-sm a --value-stdin value --generate K", "base64"),
               std::pair("vault a --value-stdin K", "base64"),
               std::pair("file a.json/b --generate K", "end with .json")}) {
@@ -202,7 +204,7 @@ private Q_SLOTS:
             {{u"A"_s, uR"(Tr0ub4$dor"x\1 ü)"_s}, {u"B"_s, u"a\x1b[2Jb"_s}, {u"C"_s, u"blank "_s}});
         const QByteArray shown = atTerminal(u"developer"_s, u"reveal "_s + id);
         for (const char *part : {R"(A=Tr0ub4$dor"x\1 ü)", "B=\"a\\u001b[2Jb\"", R"(C="blank ")",
-                                 "value of B has", "value of C has"})
+                                 "value of B contains", "value of C contains"})
             QVERIFY2(shown.contains(part), shown.constData());
         QVERIFY2(!shown.contains("value of A"), shown.constData());
     }

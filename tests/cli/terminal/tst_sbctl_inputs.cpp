@@ -148,13 +148,13 @@ private Q_SLOTS:
     void anOlderServerGetsNoPartOfAFile_data()
     {
         QTest::addColumn<QByteArray>("text");
-        QTest::newRow("several approver roles")
+        QTest::newRow("multiple approver roles")
             << "workflows: [{name: w, further_groups: [{role: r}]}]"_ba;
         QTest::newRow("emergencies") << "workflows: [{name: w, emergency_role: r}]"_ba;
         QTest::newRow("reminders") << "workflows: [{name: w, remind_after_seconds: 4h}]"_ba;
-        QTest::newRow("rules for a type")
+        QTest::newRow("rules based on environment type")
             << "policies: [{name: p, workflow: standard, selector: {environment_type: prod}}]"_ba;
-        QTest::newRow("roles that end")
+        QTest::newRow("expiring grants")
             << "grants: [{users: [a@example.org], role: r, until: 2097-01-10T00:00:00Z}]"_ba;
     }
 
@@ -164,7 +164,7 @@ private Q_SLOTS:
         const ScriptedHttpServer server(oldResponse);
         const QString file = writeFile(m_dir.path(), u"new.yaml"_s, "roles: [{name: r}]\n" + text);
         const Run refused = run(server, {u"apply"_s, u"--yes"_s, u"-f"_s, file});
-        QVERIFY2(refused.error.contains("too old for "_ba + QTest::currentDataTag()),
+        QVERIFY2(refused.error.contains("too old to support "_ba + QTest::currentDataTag()),
                  refused.error.constData());
         QCOMPARE(refused.exitCode, 1);
         for (const ScriptedRequest &asked : server.requests())
@@ -177,27 +177,27 @@ private Q_SLOTS:
         const auto row = [](const char *command, const char *feature) {
             QTest::newRow(command) << QByteArray(feature);
         };
-        row("workflow create w --further-group ID", "several approver roles");
+        row("workflow create w --further-group ID", "multiple approver roles");
         row("workflow create w --emergency-role ID", "emergencies");
         row("workflow create w --remind-after 4h", "reminders");
-        row("workflow update standard --max-access 4h", "access for some hours");
-        row("policy simulate file a --type read --for 4h", "access for some hours");
+        row("workflow update standard --max-access 4h", "timed access");
+        row("policy simulate file a --type read --for 4h", "timed access");
         row("policy create p --workflow standard --match environment_type=prod",
-            "rules for a type of environment");
-        row("environment set-type ID --type prod", "changing the type of an environment");
-        row("grant add ID ID --until 14d", "roles that end");
+            "rules based on environment type");
+        row("environment set-type ID --type prod", "changing an environment's type");
+        row("grant add ID ID --until 14d", "expiring grants");
         row("value list", "asking others for a value");
-        row("request list --running", "access for some hours");
+        row("request list --running", "timed access");
         row("request list --inbox --to-review", "emergencies");
         row("request comment ID --text Why?", "comments");
         row("request comments ID", "comments");
         row("request emergency ID --reason Down", "emergencies");
         row("request review ID --comment Fine", "emergencies");
-        row("request end-access ID", "access for some hours");
+        row("request end-access ID", "timed access");
         row("request correct ID --key K", "corrections");
         row("request undo ID", "undoing a change");
-        row("request read file a --for 4h", "access for some hours");
-        row("request patch file a --generate K --not-before 2h", "changes at a later time");
+        row("request read file a --for 4h", "timed access");
+        row("request patch file a --generate K --not-before 2h", "scheduled changes");
         row("request patch file a --remove K", "removing keys");
         row("request patch file a --ask K=ana@example.org", "asking others for a value");
     }
@@ -207,7 +207,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, feature);
         const ScriptedHttpServer server(refusingNewer);
         const Run refused = run(server, wordsOf(QTest::currentDataTag()));
-        QCOMPARE(refused.error, "sbctl: This server is too old for " + feature +
+        QCOMPARE(refused.error, "sbctl: This server is too old to support " + feature +
                                     ". Upgrade it to version 0.3.0 or later.\n");
         QCOMPARE(refused.exitCode, 1);
         QVERIFY(versionCalls(server) <= 1);
@@ -231,7 +231,8 @@ private Q_SLOTS:
         const QString file = writeFile(
             m_dir.path(), u"watch.yaml"_s,
             "projects: [{name: a, environments: [{name: b, watch: {outside_changes: true}}]}]");
-        QVERIFY(run(server, {u"diff"_s, u"-f"_s, file}).error.contains("too old for due dates"));
+        QVERIFY(
+            run(server, {u"diff"_s, u"-f"_s, file}).error.contains("too old to support due dates"));
     }
 
     void anOlderServerStillShowsASecret()
@@ -243,7 +244,8 @@ private Q_SLOTS:
         });
         const Run shown = run(server, wordsOf("secret show ID"));
         QCOMPARE(shown.exitCode, 0);
-        QVERIFY2(shown.out.contains("a/b") && shown.error.contains("too old for the keys"),
+        QVERIFY2(shown.out.contains("a/b") &&
+                     shown.error.contains("too old to support viewing a secret's keys"),
                  (shown.out + shown.error).constData());
     }
 
@@ -408,7 +410,7 @@ private Q_SLOTS:
                        : oldResponse(asked);
         });
         const Run linted = run(server, {u"policy"_s, u"lint"_s});
-        QVERIFY2(linted.error.contains("Could not check which rules"), linted.error.constData());
+        QVERIFY2(linted.error.contains("Could not check for rules"), linted.error.constData());
         QCOMPARE(linted.exitCode, 0);
     }
 
@@ -460,7 +462,7 @@ private Q_SLOTS:
                  asked.front().target.constData());
         const Run refused = run(server, {u"user"_s, u"unlock"_s, u"ada\t@example.org"_s});
         QCOMPARE(refused.exitCode, 5);
-        QVERIFY2(refused.error.contains("There is no user “ada\\u0009@example.org”"),
+        QVERIFY2(refused.error.contains("Could not find user “ada\\u0009@example.org”"),
                  refused.error.constData());
     }
 

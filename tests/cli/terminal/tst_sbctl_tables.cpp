@@ -304,7 +304,7 @@ void TestSbctlTables::namesReplaceIds()
     // Permissions are words, and `show` keeps the keys that people type.
     QVERIFY(hasLine({u"role"_s, u"list"_s}, {u"HOLDERS"_s}));
     QVERIFY(hasLine({u"role"_s, u"list"_s},
-                    {u"approver"_s, u" 2 "_s, u"approve requests, see the names of secrets"_s}));
+                    {u"approver"_s, u" 2 "_s, u"approve requests, see secret names"_s}));
     QVERIFY(hasLine({u"role"_s, u"show"_s, u"approver"_s}, {u"stores:"_s, u"see agents"_s}));
     QVERIFY(hasLine({u"role"_s, u"show"_s, u"approver"_s}, {u"secret.approve"_s}));
     QVERIFY(!admin({u"role"_s, u"show"_s, u"approver"_s}).out.contains("holders"));

@@ -83,7 +83,7 @@ private Q_SLOTS:
     {
         const QByteArray password = m_fixture->passwordOf(u"developer"_s).toUtf8();
         const auto terminal = open(u"developer"_s, {u"login"_s, u"developer@secret-broker.dev"_s});
-        QVERIFY2(terminal->has("Password of developer@secret-broker.dev: "), terminal->shown());
+        QVERIFY2(terminal->has("Password for developer@secret-broker.dev: "), terminal->shown());
         terminal->type(password + '\n');
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY(!QByteArray(terminal->shown()).contains(password));
@@ -110,9 +110,9 @@ private Q_SLOTS:
     void aValueIsTyped()
     {
         const auto terminal = openPatch();
-        QVERIFY2(terminal->has("Value of K: "), terminal->shown());
+        QVERIFY2(terminal->has("Value for K: "), terminal->shown());
         terminal->type("a typed \xc3\xa4 value\n");
-        QVERIFY2(terminal->has("Value of K again: "), terminal->shown());
+        QVERIFY2(terminal->has("Value for K again: "), terminal->shown());
         terminal->type("a typed \xc3\xa4 value\n");
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY(!terminal->has("typed \xc3\xa4", 0));
@@ -145,7 +145,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, expectedError);
         const qsizetype before = requests().size();
         const auto terminal = openPatch();
-        QVERIFY2(terminal->has("Value of K: "), terminal->shown());
+        QVERIFY2(terminal->has("Value for K: "), terminal->shown());
         terminal->type(typed);
         QCOMPARE(terminal->exitCode(), 2);
         QVERIFY2(terminal->has(expectedError, 0), terminal->shown());
@@ -158,11 +158,11 @@ private Q_SLOTS:
         const qsizetype before = requests().size();
         const auto terminal = openPatch();
         for (int attempt = 0; attempt < 3; ++attempt) {
-            QVERIFY2(terminal->hasNext("Value of K: "), terminal->shown());
+            QVERIFY2(terminal->hasNext("Value for K: "), terminal->shown());
             terminal->type("one\n");
-            QVERIFY2(terminal->hasNext("Value of K again: "), terminal->shown());
+            QVERIFY2(terminal->hasNext("Value for K again: "), terminal->shown());
             terminal->type("onr\n");
-            QVERIFY2(terminal->hasNext("The two entries differ"), terminal->shown());
+            QVERIFY2(terminal->hasNext("The entries do not match"), terminal->shown());
         }
         QCOMPARE(terminal->exitCode(), 2);
         QCOMPARE(requests().size(), before);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         const SbctlRun allowed = patch(fromStdin + QStringList{u"--allow-empty"_s});
         QVERIFY2(allowed.exitCode == 0, allowed.error.constData());
         const auto terminal = openPatch({u"--allow-empty"_s});
-        QVERIFY2(terminal->has("Value of K: "), terminal->shown());
+        QVERIFY2(terminal->has("Value for K: "), terminal->shown());
         terminal->type("\n");
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
     }
@@ -199,12 +199,12 @@ private Q_SLOTS:
             patch({u"--value-file"_s, u"K=1="_s + file.fileName(), u"-o"_s, u"json"_s});
         QVERIFY2(made.exitCode == 0, made.error.constData());
         QCOMPARE(made.json()[u"target_keys"], QJsonValue(QJsonArray{u"K=1"_s}));
-        QCOMPARE(made.error, "sbctl: Warning: A name with “=” is not a known key. It may contain a "
-                             "value, and names of keys are not secret.\n"
-                             "sbctl: Check the value of K=1: ends with a line break\n"_ba);
+        QCOMPARE(
+            made.error,
+            "sbctl: Warning: A key name contains “=” and does not match a known key. Make sure it doesn't include a value, because key names are not kept secret.\nsbctl: Check the value of K=1: ends with a line break\n"_ba);
         const SbctlRun lost = patch({u"--value-file"_s, u"K=no=such"_s});
         QCOMPARE(lost.exitCode, 2);
-        QVERIFY2(lost.error.contains("names for “K”: No such file") &&
+        QVERIFY2(lost.error.contains("file for “K”: No such file") &&
                      !lost.error.contains("no=such"),
                  lost.error.constData());
     }
@@ -227,7 +227,7 @@ private Q_SLOTS:
     void anInterruptBringsTheEchoBack()
     {
         const auto terminal = openPatch();
-        QVERIFY2(terminal->has("Value of K: "), terminal->shown());
+        QVERIFY2(terminal->has("Value for K: "), terminal->shown());
         QVERIFY(!terminal->hasEcho());
         terminal->type("half\x03");
         QCOMPARE(terminal->exitCode(), -1);
@@ -239,7 +239,7 @@ private Q_SLOTS:
     {
         const SbctlRun unasked = m_fixture->run(u"developer"_s, {u"reveal"_s});
         QCOMPARE(unasked.exitCode, 2);
-        QVERIFY2(unasked.error.contains("Name the request"), unasked.error.constData());
+        QVERIFY2(unasked.error.contains("Specify a request"), unasked.error.constData());
         QFile file(m_fixture->programs.filePath(u"asked-first"_s));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(R"({"A":"canary"})");
@@ -323,25 +323,26 @@ private Q_SLOTS:
 
         // The second one of the three is found by a part of its name.
         const auto terminal = open(u"developer"_s, {u"request"_s});
-        typeAtPrompts(*terminal, {{"What do you need?", "2\n"},
+        typeAtPrompts(*terminal, {{"What do you want to do?", "2\n"},
                                   {"ask-users", "PAYM"},
                                   {"Secret: PAYM", "\n"},
                                   {"Secret: ask-payments", ""},
                                   {"Key:", "PASSWORD\n"},
-                                  {"Value of PASSWORD: ", "a new one\n"},
-                                  {"Value of PASSWORD again: ", "a new one\n"},
+                                  {"Value for PASSWORD: ", "a new one\n"},
+                                  {"Value for PASSWORD again: ", "a new one\n"},
                                   {"Another key", "\n"},
                                   {"Reason", "rotation\n"},
                                   {"Environment: shop/prod", ""},
-                                  {"Send the request?", "\n"}});
+                                  {"Submit the request?", "\n"}});
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         QVERIFY2(terminal->has("1 approval is needed", 0), terminal->shown());
         QVERIFY(!terminal->has("a new one", 0));
         const QJsonValue made = requests().at(0);
         QVERIFY(terminal->has(
             "Next: sbctl request watch " + made[u"id"].toString().first(8).toLatin1(), 0));
-        QVERIFY(terminal->has(
-            "An approver runs: sbctl approve " + made[u"id"].toString().first(8).toLatin1(), 0));
+        QVERIFY(terminal->has("Ask an approver to run: sbctl approve " +
+                                  made[u"id"].toString().first(8).toLatin1(),
+                              0));
         QCOMPARE(made[u"type"], u"patch"_s);
         QCOMPARE(made[u"justification"], u"rotation"_s);
         QCOMPARE(made[u"location"][u"effective_ref"], u"ask-payments"_s);
@@ -352,21 +353,21 @@ private Q_SLOTS:
     void anotherSecretCanBeNamed()
     {
         const auto terminal = open(u"developer"_s, {u"request"_s});
-        typeAtPrompts(*terminal, {{"What do you need?", "\n"},
+        typeAtPrompts(*terminal, {{"What do you want to do?", "\n"},
                                   {"Secret:", "new/one"},
-                                  {"Another secret: new/one", "\n"},
-                                  {"Type of the secret store:", "fil\n"},
-                                  {"Name of the store", "\n"},
+                                  {"Other secret: new/one", "\n"},
+                                  {"Store type:", "fil\n"},
+                                  {"Store name (", "\n"},
                                   {"Key (", "A\n"},
                                   {"Another key", "B\n"},
                                   {"Another key", "\n"},
                                   {"Reason", "\n"},
-                                  {"Send the request?", "y\n"},
+                                  {"Submit the request?", "y\n"},
                                   // This workflow requires a reason.
                                   {"The reason must not be blank", ""},
                                   {"Reason", "to look\n"},
                                   {"Reason:      to look", ""},
-                                  {"Send the request?", "y\n"}});
+                                  {"Submit the request?", "y\n"}});
         QVERIFY2(terminal->exitCode() == 0, terminal->shown());
         const QJsonValue made = requests().at(0);
         QCOMPARE(made[u"type"], u"read"_s);
@@ -379,8 +380,8 @@ private Q_SLOTS:
     {
         const auto terminal = open(u"approver"_s, {u"request"_s});
         QCOMPARE(terminal->exitCode(), 4);
-        QVERIFY2(terminal->has("permission secret.request", 0), terminal->shown());
-        QVERIFY(!terminal->has("What do you need?", 0));
+        QVERIFY2(terminal->has("secret.request permission", 0), terminal->shown());
+        QVERIFY(!terminal->has("What do you want to do?", 0));
     }
 
     void aFormCanBeLeftAnywhere_data()
@@ -399,9 +400,12 @@ private Q_SLOTS:
     {
         QFETCH(int, completedPrompts);
         QFETCH(QByteArray, key);
-        const TypedAnswers typedAnswers{
-            {"What do you need?", "2\n"}, {"Secret:", "ask-o\n"}, {"Key:", "K\n"},
-            {"Value of K: ", "x\n"},      {"Reason", "none\n"},   {"Send the request?", ""}};
+        const TypedAnswers typedAnswers{{"What do you want to do?", "2\n"},
+                                        {"Secret:", "ask-o\n"},
+                                        {"Key:", "K\n"},
+                                        {"Value for K: ", "x\n"},
+                                        {"Reason", "none\n"},
+                                        {"Submit the request?", ""}};
         const qsizetype before = requests().size();
         const auto terminal = open(u"developer"_s, {u"request"_s});
         for (int at = 0; at < completedPrompts; ++at) {

@@ -32,7 +32,7 @@ PROMISES = {
 }
 
 # The words with which sbctl reports that a person has a role beside the grant at hand, and that a folder's role leaves its folder.
-HOLDS_OTHERWISE = r"(still|also|already) holds?|no effect while a group gives"
+HOLDS_OTHERWISE = r"(still|also) (has|have|holds?)\b|no effect while the user has the role"
 BEYOND_FOLDER = rf"Warning:.* meant for .*{SHOP}"
 
 
@@ -210,7 +210,8 @@ def check_grant(model, grant, result):
         outlasts = model.grants.get(grant) and not model.grants.get(other) and reach & folders
         if other.role == grant.role and (outlasts or folders < reach):
             require(has_line(result, HOLDS_OTHERWISE), "limit", f"The answer is silent about {other}, which stays.")
-            require(other.scope == grant.scope or has_line(result, grant.holder, "Grants add up"), "limit", f"Nothing warns that {other} adds to it.")
+            require(other.scope == grant.scope or has_line(result, grant.holder, "Grants are additive"), "limit",
+                    f"Nothing warns that {other} adds to it.")
     if grant.role == FOLDER_ROLE and folders - {SHOP}:
         require(has_line(result, BEYOND_FOLDER), "limit", f"The role of {SHOP} now lets {grant.holder} approve elsewhere, without a warning.")
 
@@ -220,7 +221,7 @@ def check_removal(model, grant, result):
     has_warned = has_line(result, HOLDS_OTHERWISE, person.name)
     for other in sorted(model.due(person)):
         overlaps = model.folders_in(other.scope) & model.folders_in(grant.scope)
-        if other.role == grant.role and (overlaps or has_line(result, "no longer holds")):
+        if other.role == grant.role and (overlaps or has_line(result, "no longer has the role")):
             require(has_warned, "removal", f"The answer does not say that {person.name} keeps {other}.")
     require(not has_warned or any(other.role == grant.role for other in model.excused(person)), "removal",
             f"Nothing gives {person.name} the role any more, but the answer says so.")

@@ -97,7 +97,7 @@ def lint_knows_reach(scene, rule, findings, notes):
     require(not (dead and decided), "shadow", f"“{name}” decides {next(iter(decided), None)}, but the lint says: {dead}")
     require(dead or not is_useless(scene, rule), "shadow", f"“{name}” decides no request, and the lint does not say so.")
     known = [str(way) for way in decided if way.secret in KNOWN_SECRETS]
-    has_note = any(re.search("no known secret|Covers nothing", each["detail"]) for each in notes)
+    has_note = any(re.search("(cover any|to no) known secrets|Covers nothing", each["detail"]) for each in notes)
     require(not (has_note and known), "note", f"“{name}” has that note, but decides {known}.")
     # The secrets of an archived project keep their rule, although no request can show that.
     require(has_note or known or not decided or not rule["selector"] or scene.model.is_archived, "note",
@@ -106,7 +106,8 @@ def lint_knows_reach(scene, rule, findings, notes):
 
 def check_rule(scene, name, result):
     rule = next(each for each in scene.trials.rules.values() if each["name"] == name)
-    require(not is_useless(scene, rule) or has_line(result, "Warning", f"“{name}”", "rank higher|matches no request|never decides"), "shadow",
+    is_dead = "Earlier rules, such as|does not match any requests|never applies"
+    require(not is_useless(scene, rule) or has_line(result, "Warning", f"“{name}”", is_dead), "shadow",
             f"“{name}” decides no request, and the answer does not say so.")
 
 
@@ -120,13 +121,13 @@ def lint_knows_shortages(name, decided, shortages):
                 f"All have voted, and no request of “{name}” is approved. The lint finds enough approvers. The votes on {votes}.")
     if trials[0].workflow.get("emergency_role_id"):
         able = sorted({person for trial in trials for person in trial.in_emergency})
-        require(any("in an emergency" in text for text in shortages) != bool(able), "shortage",
+        require(any("emergency approval" in text for text in shortages) != bool(able), "shortage",
                 f"In an emergency, {able or 'nobody'} can approve for “{name}”. The lint says: {shortages}")
 
 
 def notes_know_shortages(name, decided, notes):
     """A rule can have enough approvers in one environment, and too few in another."""
-    places = "".join(each["detail"].split(". ")[0] for each in notes if each["detail"].startswith("Too few people"))
+    places = "".join(each["detail"].split(", where the rule ")[0] for each in notes if each["detail"].startswith("Too few people"))
     for environment in sorted({trial.environment for way, trial in decided.items() if trial.environment and not way.project}):
         approved = {trial.is_approved for trial in decided.values() if trial.environment == environment}
         is_named = f"“{environment}”" in places

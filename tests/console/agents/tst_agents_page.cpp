@@ -52,7 +52,7 @@ private Q_SLOTS:
             ->setValue(std::chrono::hours(2));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
         const QByteArray shown = test::shownOnce(dialog);
-        QCOMPARE(dialog->windowTitle(), u"Start the agent “warehouse”"_s);
+        QCOMPARE(dialog->windowTitle(), u"Start agent “warehouse”"_s);
         QCOMPARE(
             fixture.broker.count("agents WHERE scope_providers = '{file}' AND enrollment_until "
                                  "BETWEEN now() + interval '1 h' AND now() + interval '2 h'"),
@@ -92,12 +92,12 @@ private Q_SLOTS:
         QVERIFY(report(R"(,"trouble":"SB_FILE_ROOT is gone.")"));
         QTRY_COMPARE(
             state->text(),
-            u"warehouse has connected, but its store has a problem. SB_FILE_ROOT is gone."_s);
+            u"warehouse is connected, but its store has a problem. SB_FILE_ROOT is gone."_s);
         QVERIFY(report({}));
-        QTRY_VERIFY(state->text().contains(u"Its store is not checked yet."));
+        QTRY_VERIFY(state->text().contains(u"Its store has not been checked yet."));
         fixture.broker.sql("UPDATE stores SET last_discovery_at = now()");
         QTRY_COMPARE(state->text(),
-                     u"warehouse has connected, and its store works. No secrets found."_s);
+                     u"warehouse is connected, and its store is working. No secrets found."_s);
         const auto *file = dialog->findChild<console::SecretReveal *>();
         QVERIFY(file->mapTo(dialog.data(), file->rect().topRight()).x() < dialog->width());
         QCOMPARE(file->findChild<console::ChipLabel *>()->text(), u"used"_s);
@@ -131,7 +131,8 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         test::press(fixture.page<console::ObjectPage>(u"stores"_s), u"replaceSecret"_s);
         auto *dialog = fixture.dialog<console::OnceDialog>();
-        ConsoleFixture::child<QComboBox>(dialog, u"grace_seconds"_s)->setCurrentText(u"At once"_s);
+        ConsoleFixture::child<QComboBox>(dialog, u"grace_seconds"_s)
+            ->setCurrentText(u"Immediately"_s);
         test::clickOn(dialog, u"send"_s);
         const QByteArray shown = test::shownOnce(dialog);
         const QByteArray secret = secretOfIdentity(shown);
@@ -330,7 +331,7 @@ private Q_SLOTS:
         const QString effect = ConsoleFixture::child<console::Banner>(
                                    fixture.dialog<console::RevokeAgentDialog>(), u"consequence"_s)
                                    ->text();
-        QVERIFY2(effect.startsWith(u"This is the only agent of “us”."_s), qPrintable(effect));
+        QVERIFY2(effect.startsWith(u"This is the only agent for “us”."_s), qPrintable(effect));
     }
 
     void everyTypeOfStoreHasAName()
@@ -353,10 +354,10 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
         test::chooseRow(page, u"Vault · us-1"_s);
         const QString agents = test::sectionIn(page, u"agents"_s);
-        QVERIFY2(agents.contains(u"Vault is sealed., online, 1 store in trouble"_s),
+        QVERIFY2(agents.contains(u"Vault is sealed., online, problems with 1 store"_s),
                  qPrintable(agents));
         QVERIFY(test::detailIn(page, u"Agent"_s)
-                    .contains(u"Vault · eu-1\nVault · us-1 is in trouble: Vault is sealed."_s));
+                    .contains(u"Vault · eu-1\nVault · us-1 has a problem: Vault is sealed."_s));
     }
 
     void aReadOnlyUserIsOfferedNoActions()

@@ -61,18 +61,18 @@ private Q_SLOTS:
         // An environment without secrets can be avoided, so the dialog warns.
         QVERIFY2(test::effectIn(targets).startsWith(u"“prod” has no secrets."_s),
                  qPrintable(test::effectIn(targets)));
-        QCOMPARE(targets->windowTitle(), u"Edit secret paths of “prod” in “shop”"_s);
+        QCOMPARE(targets->windowTitle(), u"Edit secret paths for “prod” in “shop”"_s);
         typeInto(targets, u"path"_s, u"shop//"_s);
         clickOn(targets, u"send"_s);
         auto *fault = ConsoleFixture::child<QLabel>(targets, u"fault-targets"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
-        QVERIFY2(fault->text().startsWith(u"Line 1, Path: "_s), qPrintable(fault->text()));
+        QVERIFY2(fault->text().startsWith(u"Row 1, Path: "_s), qPrintable(fault->text()));
         typeInto(targets, u"path"_s, u"shop/"_s);
         QVERIFY(!fault->isVisible());
         typeInto(targets, u"cluster"_s, u"eu-1"_s);
         clickOn(targets, u"addTarget"_s);
         targets->findChildren<QLineEdit *>(u"path"_s).last()->setText(u"web/"_s);
-        QVERIFY2(test::effectIn(targets).contains(u"belongs to “prod”"_s),
+        QVERIFY2(test::effectIn(targets).contains(u"assigned to “prod”"_s),
                  qPrintable(test::effectIn(targets)));
         clickOn(targets, u"send"_s);
         waitUntilClosed(targets.data());
@@ -90,7 +90,7 @@ private Q_SLOTS:
         auto *newStage = ConsoleFixture::child<QComboBox>(edit, u"type"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return newStage->isEnabled(); }));
         newStage->setCurrentText(u"Staging"_s);
-        QVERIFY2(test::effectIn(edit).contains(u"production no longer apply"_s),
+        QVERIFY2(test::effectIn(edit).contains(u"production will no longer apply"_s),
                  qPrintable(test::effectIn(edit)));
         clickOn(edit, u"send"_s);
         waitUntilClosed(edit.data());
@@ -208,7 +208,7 @@ private Q_SLOTS:
         QTest::newRow("found") << QByteArray(R"({"status":"succeeded","note":"22 secrets found."})")
                                << u"22 secrets found."_s;
         QTest::newRow("failed") << QByteArray(R"({"status":"failed","error":"No cluster."})")
-                                << u"The discovery failed: No cluster."_s;
+                                << u"Discovery failed: No cluster."_s;
     }
 
     void theNoticeFollowsTheDiscovery()

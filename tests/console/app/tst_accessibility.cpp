@@ -289,7 +289,7 @@ private Q_SLOTS:
         auto *email = ConsoleFixture::child<QLineEdit>(dialog.get(), u"email"_s);
         const QString hint = email->accessibleDescription();
         test::clickOn(dialog.get(), u"send"_s);
-        QVERIFY2(email->accessibleDescription().contains(u"Enter an e-mail"_s),
+        QVERIFY2(email->accessibleDescription().contains(u"Enter an email"_s),
                  qPrintable(email->accessibleDescription()));
         email->setText(u"new@example.org"_s);
         test::clickOn(dialog.get(), u"send"_s);

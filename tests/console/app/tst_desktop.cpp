@@ -269,11 +269,11 @@ private Q_SLOTS:
         fixture.signIn(u"approver"_s);
         fixture.window().resize(1366, 768);
         test::press(fixture.page<console::Page>(u"overview"_s), u"reviews"_s,
-                    u"1 emergency waits for its review"_s);
+                    u"1 emergency approval needs review"_s);
         auto *list = qobject_cast<console::InboxPage *>(fixture.window().currentPage());
         QVERIFY(list && ConsoleFixture::waitFor([&] {
                     return list->panel().filter().rowCount() == 1 &&
-                           list->detail().outcome().contains(u"Nobody has reviewed it yet."_s);
+                           list->detail().outcome().contains(u"Not reviewed yet."_s);
                 }));
         const auto *outcome = ConsoleFixture::child<console::Banner>(list, u"outcome"_s);
         QCOMPARE(outcome->property("tone").toString(), u"bad"_s);

@@ -172,7 +172,8 @@ private Q_SLOTS:
 
         fixture.session().signOut();
         fixture.signIn(u"admin"_s);
-        test::press(fixture.window().currentPage(), u"waiting"_s, u"1 request waits for you"_s);
+        test::press(fixture.window().currentPage(), u"waiting"_s,
+                    u"1 request is waiting for you"_s);
         auto *inbox = fixture.page<console::TablePage>(u"inbox"_s);
         test::chooseRow(inbox, u"shop/prod/db"_s);
         const auto *approve = ConsoleFixture::child<QPushButton>(inbox, u"approve"_s);

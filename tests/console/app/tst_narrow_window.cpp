@@ -253,7 +253,8 @@ private Q_SLOTS:
         test::clickOn(&simulator, u"send"_s);
         const auto *verdict = ConsoleFixture::child<Banner>(&simulator, u"verdict"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
-            return simulator.verdict().contains(u"You are the requester"_s) && isWhole(*verdict);
+            return simulator.verdict().contains(u"assumes you are the requester"_s) &&
+                   isWhole(*verdict);
         }));
     }
 };

@@ -264,7 +264,7 @@ private Q_SLOTS:
         test::typeInto(palette, u"words"_s, u"xyzzy"_s);
         const auto *nothing = ConsoleFixture::child<QLabel>(palette, u"nothing"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
-            return nothing->isVisible() && nothing->text() == u"Nothing matches “xyzzy”."_s;
+            return nothing->isVisible() && nothing->text() == u"No results for “xyzzy”."_s;
         }));
     }
 
@@ -309,7 +309,7 @@ private Q_SLOTS:
         fixture.proxy.spoilNothing();
         fixture.session().retryNow();
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return dialog->problem() == u"The server responds again. Try again."_s; }));
+            [&] { return dialog->problem() == u"The server is back online. Try again."_s; }));
     }
 
     void aMissingPermissionIsExplainedOnce()
@@ -325,17 +325,16 @@ private Q_SLOTS:
         QObject context;
         fixture.session().audit().list({}, {}, &context, note);
         QVERIFY(ConsoleFixture::waitFor([&] { return texts.size() == 1; }));
-        QCOMPARE(texts.back(), u"You need a role without a scope that lets you read the audit "
-                               "trail. Ask an administrator."_s);
+        QCOMPARE(texts.back(), u"You need a role, granted without a scope, that lets you read the "
+                               u"audit trail. Ask an administrator."_s);
         client::RequestDraft draft;
         draft.targetProviderType = u"file"_s;
         draft.targetSecretRef = u"payroll/db"_s;
         fixture.session().requests().submitRead(draft, {}, client::IdempotencyKey().text(),
                                                 &context, note);
         QVERIFY(ConsoleFixture::waitFor([&] { return texts.size() == 2; }));
-        QCOMPARE(texts.back(),
-                 u"To read all keys of the file secret “payroll/db”, you need a role that lets you "
-                 "request changes and reads. Ask an administrator."_s);
+        QCOMPARE(texts.back(), u"To read all keys in the file secret “payroll/db”, you need a role "
+                               u"that lets you request changes and reads. Ask an administrator."_s);
     }
 };
 

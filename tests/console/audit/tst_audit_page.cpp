@@ -172,8 +172,8 @@ private Q_SLOTS:
         const QString detail = detailOf(page);
         for (const QString &part :
              {u"<b>x</b> protected the folder crm/prod/"_s, u"admin@example.org · "_s,
-              u"%1 events of one call"_s.arg(events), u"Created the role “crm/prod approvers”"_s,
-              u"Approve requests, see the names of secrets."_s})
+              u"%1 events from one call"_s.arg(events), u"Created the role “crm/prod approvers”"_s,
+              u"Approve requests, see secret names."_s})
             QVERIFY2(detail.contains(part), qPrintable(part + u" in "_s + detail));
         static const QRegularExpression code(uR"([0-9a-f]{8}|\w_\w|secret\.\w|Priority)"_s);
         QVERIFY2(!detail.contains(code), qPrintable(detail));
@@ -268,7 +268,7 @@ private Q_SLOTS:
         vault.discover();
         console::AuditPage *page = openPage(fixture);
         QVERIFY(!actionsIn(page).contains(u"job.claim"_s));
-        optionOf(page, u"&Hide the steps of jobs"_s)->trigger();
+        optionOf(page, u"&Hide job steps"_s)->trigger();
         QTRY_VERIFY(actionsIn(page).contains(u"job.claim"_s));
     }
 
@@ -294,7 +294,7 @@ private Q_SLOTS:
         fixture.broker.addUser(u"rita"_s, {u"requests"_s});
         fixture.signIn(u"tom"_s);
         auto *page = fixture.page<console::AuditPage>(u"audit"_s);
-        test::chooseRow(page, u"asked to change 1 key of app/db"_s);
+        test::chooseRow(page, u"requested to change 1 key in app/db"_s);
         QCOMPARE(page->heading().tabs().count(), 2);
         test::settle(fixture.session());
         QCOMPARE(fixture.broker.count("audit_events WHERE status = 'denied'"), 0);
@@ -317,9 +317,9 @@ private Q_SLOTS:
         test::chooseRow(page, u"denied"_s);
         QVERIFY(!open->isVisible());
         QVERIFY2(spokenRow(page).contains(u"Denied"_s), qPrintable(spokenRow(page)));
-        QVERIFY2(detailOf(page).contains(u"to read the key “K” of the file secret “payroll/db”."_s),
+        QVERIFY2(detailOf(page).contains(u"to read the key “K” in the file secret “payroll/db”."_s),
                  qPrintable(detailOf(page)));
-        test::chooseRow(page, u"approved a change of app/db"_s);
+        test::chooseRow(page, u"approved a change to app/db"_s);
         QVERIFY(open->isVisible());
         QCOMPARE(test::factIn(page, u"Approvals"_s), u"1 of 1"_s);
         QVERIFY(test::factIn(page, u"Requester"_s).contains(u"developer@example.org"_s));
@@ -341,7 +341,7 @@ private Q_SLOTS:
         const QStringList lines = exportOf(page);
         QCOMPARE(lines.size(), 2);
         QVERIFY(lines[0].endsWith(u",Correlation ID,ID,Event"));
-        QVERIFY2(lines[1].endsWith(u",'=1+1 (developer@example.org) saw K of app/db."),
+        QVERIFY2(lines[1].endsWith(u",'=1+1 (developer@example.org) revealed K in app/db."),
                  qPrintable(lines[1]));
     }
 

@@ -42,7 +42,7 @@ private Q_SLOTS:
         console::ObjectPage *page = openReport(fixture, 0);
         QVERIFY(getsRows(page, fixture.broker.count("user_roles")));
         test::chooseRow(page, u"approver@example.org"_s);
-        QVERIFY(test::factIn(page, u"May"_s).contains(u"approve requests"));
+        QVERIFY(test::factIn(page, u"Allowed to"_s).contains(u"approve requests"));
         test::chooseRow(page, u"nina@"_s);
         QCOMPARE(test::factIn(page, u"Scope"_s), u"Folder a, b/ in store eu"_s);
         // Its own event, like any other, makes the window refresh the page.
@@ -80,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(getsRows(page, 1));
         QVERIFY(!note->isVisible());
         from(u"July"_s);
-        QVERIFY(note->isVisible() && note->text().contains(u"This is no date"));
+        QVERIFY(note->isVisible() && note->text().contains(u"Enter a date like"));
     }
 
     void theTrailIsFilteredByASecret()

@@ -97,10 +97,10 @@ private Q_SLOTS:
         test::setCondition(policy, u"environment"_s, u"prod"_s);
         ConsoleFixture::child<QSpinBox>(policy, u"min_approvers"_s)->setValue(2);
         chooseEntry(policy, u"approver_role_id"_s, u"security"_s);
-        QVERIFY(waitForEffect(policy, u"Nobody has the role “security” yet."_s));
+        QVERIFY(waitForEffect(policy, u"No one has the “security” role yet."_s));
         grantFromWarning(fixture, policy, u"bea"_s);
-        QVERIFY(waitForEffect(policy, u"Only 1 user has the role “security”."_s));
-        QVERIFY(test::ruleIn(policy).endsWith(u"needs 2 of security."_s));
+        QVERIFY(waitForEffect(policy, u"Only 1 user has the “security” role."_s));
+        QVERIFY(test::ruleIn(policy).endsWith(u"needs 2 approvals from security."_s));
         QCOMPARE(ConsoleFixture::child<QPushButton>(policy, u"send"_s)->text(), u"&Save anyway"_s);
         grantFromWarning(fixture, policy, u"zoe"_s);
         QTRY_VERIFY(ConsoleFixture::child<QWidget>(policy, u"effect"_s)->isHidden());
@@ -131,7 +131,7 @@ private Q_SLOTS:
             fixture.session(), names, {bea, u"bea@example.org"_s}, {role, u"approver"_s}));
         dialog->show();
         typeInto(dialog.get(), u"ends_at"_s, u"14d"_s);
-        QVERIFY(waitForEffect(dialog.get(), u"already has this role without an end"_s));
+        QVERIFY(waitForEffect(dialog.get(), u"already has this role permanently"_s));
     }
 
     void aPolicyNamesARoleThatIsNewerThanItsPage()
@@ -147,9 +147,9 @@ private Q_SLOTS:
         QCOMPARE(fixture.broker.post(u"/api/v1/workflows"_s, u"admin"_s, body).status, 201);
         clickOn(page, u"newPolicy"_s);
         auto *policy = fixture.dialog<FormDialog>(u"editPolicyDialog"_s);
-        chooseEntry(policy, u"workflow_id"_s, u"w (1 of security)"_s);
+        chooseEntry(policy, u"workflow_id"_s, u"w (1 approval from security)"_s);
         test::setCondition(policy, u"secret_ref_prefix"_s, u"shop/"_s);
-        QVERIFY(test::ruleIn(policy).endsWith(u"needs 1 of security."_s));
+        QVERIFY(test::ruleIn(policy).endsWith(u"needs 1 approval from security."_s));
     }
 
     void withAMailServerANewWorkflowNotifiesPeople()
@@ -185,7 +185,7 @@ private Q_SLOTS:
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-notification_channels"_s)
                     ->text()
-                    .contains(u"b@example.org” must be one bare e-mail address"_s));
+                    .contains(u"b@example.org” must be a single plain email address"_s));
         typeInto(dialog, u"channelAddress"_s, u"https://hooks.example.org/a,b"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-notification_channels"_s)
@@ -259,7 +259,7 @@ private Q_SLOTS:
         QCOMPARE(role->currentText(), u"developer"_s);
         clickOn(dialog, u"changeScope"_s);
         typePart(test::boundIn(dialog, u"project_id"_s), u"shop"_s, u"sh"_s);
-        QVERIFY(waitForEffect(dialog, u"only for secrets of the project “shop”"_s));
+        QVERIFY(waitForEffect(dialog, u"only for secrets in the project “shop”"_s));
         QVERIFY(!effectIn(dialog).contains(u"approve"_s));
         // A whole address means one person only.
         typePart(user, u"joann@example.org"_s, u"ann@example.org"_s);
@@ -296,7 +296,7 @@ private Q_SLOTS:
         auto *page = fixture.page<console::ObjectPage>(u"users"_s);
         for (const auto &[who, known] :
              {std::pair(u"approver@"_s, u"knows 1 value that is in use."_s),
-              std::pair(u"developer@"_s, u"knows no value that is in use."_s)}) {
+              std::pair(u"developer@"_s, u"knows no values that are in use."_s)}) {
             test::chooseRow(page, who);
             test::press(page, u"disableUser"_s);
             const QPointer<console::ConfirmDialog> confirm =
@@ -336,7 +336,7 @@ private Q_SLOTS:
         test::press(page, u"disableUser"_s);
         const QPointer<console::ConfirmDialog> confirm = fixture.dialog<console::ConfirmDialog>();
         const auto *note = ConsoleFixture::child<console::Banner>(confirm, u"knownValues"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] { return !note->text().contains(u"looks for"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return !note->text().contains(u"Looking for"_s); }));
         QCOMPARE(note->text(), u"developer@example.org knows 2 values that are in use."_s);
         QVERIFY(note->findChild<QPushButton *>()->isVisible());
         clickOn(confirm, u"send"_s);

@@ -92,7 +92,7 @@ private Q_SLOTS:
         ConsoleFixture::click(reveal);
         dialog->reject();
         QVERIFY(dialog->isVisible());
-        QVERIFY2(dialog->problem().contains(u"on its way"_s), qPrintable(dialog->problem()));
+        QVERIFY2(dialog->problem().contains(u"still loading"_s), qPrintable(dialog->problem()));
         QVERIFY(ConsoleFixture::waitFor([&] {
             return dialog->findChild<console::SecretReveal *>()->lines().value().view() ==
                    "value of A";

@@ -209,10 +209,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("state");
         QTest::addColumn<QString>("title");
-        QTest::newRow("applied") << u"applied"_s << u"shop uses the new values"_s;
+        QTest::newRow("applied") << u"applied"_s << u"shop is using the new values"_s;
         QTest::newRow("failed") << u"failed"_s << u"The rollout of shop failed"_s;
         QTest::newRow("unproven") << u"applied_unverified"_s
-                                  << u"It is not known whether shop uses the new values"_s;
+                                  << u"Could not confirm whether shop is using the new values"_s;
     }
 
     void theEndOfARolloutIsDescribed()

@@ -114,7 +114,7 @@ private Q_SLOTS:
         save(form);
         QCOMPARE(granted("dora", "scope"), granted("ben", "scope"));
         QCOMPARE(granted("dora", "round(extract(epoch FROM ends_at - now()) / 86400)"), u"14"_s);
-        QVERIFY(m_fixture->window().currentPage()->notice().contains(u"now holds"));
+        QVERIFY(m_fixture->window().currentPage()->notice().contains(u"now has"));
     }
 
     void aGroupGetsTheSameScope()
@@ -165,7 +165,7 @@ private Q_SLOTS:
         test::settle(m_fixture->session());
         test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm"_s);
         const QString previewText = ConsoleFixture::awaitPreview(form);
-        for (const QString &part : {u"is meant for"_s, u"Grants add up"_s, u"Covers"_s})
+        for (const QString &part : {u"is meant for"_s, u"Grants are additive"_s, u"Covers"_s})
             QVERIFY2(previewText.contains(part), qPrintable(previewText));
         QVERIFY(!test::effectIn(form).contains(u"wider"));
     }

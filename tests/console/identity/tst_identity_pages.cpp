@@ -128,7 +128,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-group_name"_s)->isVisible());
         test::typeInto(dialog, u"group_name"_s, u" Shop-Leads "_s);
         const QString effect = test::effectIn(dialog);
-        QVERIFY2(effect.startsWith(u"Everybody in the group can "_s) &&
+        QVERIFY2(effect.startsWith(u"Everyone in the group can "_s) &&
                      effect.contains(u"approve requests"_s) && effect.contains(u"everywhere"_s),
                  qPrintable(effect));
         clickOn(dialog, u"send"_s);

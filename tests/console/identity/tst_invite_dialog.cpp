@@ -95,7 +95,7 @@ private Q_SLOTS:
         auto *dialog = invitePasted(
             fixture,
             u"Ben Okafor <ben@example.org>; \"Mendes, Carla\" <carla@example.org>\ndora@example.org"_s);
-        QCOMPARE(dialog->windowTitle(), u"3 people are invited"_s);
+        QCOMPARE(dialog->windowTitle(), u"3 people invited"_s);
         const QString effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s)->text();
         QVERIFY2(effect.startsWith(u"Each person can "_s) && effect.contains(u"everywhere"_s),
                  qPrintable(effect));
@@ -134,8 +134,8 @@ private Q_SLOTS:
                 .arg(QChar(0x202e)));
         const auto rows = dialog->findChildren<console::SecretReveal *>();
         QCOMPARE(rows.size(), 2);
-        QCOMPARE(ConsoleFixture::child<QLabel>(dialog, u"status"_s)->text().right(27),
-                 u"2 links are not copied yet."_s);
+        QCOMPARE(ConsoleFixture::child<QLabel>(dialog, u"status"_s)->text().right(23),
+                 u"2 links not copied yet."_s);
         const QString refused =
             ConsoleFixture::child<console::Banner>(dialog, u"refused"_s)->text();
         QVERIFY2(refused.contains(u"developer@"_s) && refused.contains(u"max@"_s),
@@ -152,7 +152,7 @@ private Q_SLOTS:
         auto *dialog = invitePasted(fixture, u"ben@example.org, dora.example.org"_s);
         QVERIFY(ConsoleFixture::child<QLabel>(dialog, u"fault-email"_s)
                     ->text()
-                    .startsWith(u"“dora.example.org” is not an address."_s));
+                    .startsWith(u"“dora.example.org” is not a valid email address."_s));
         QCOMPARE(fixture.broker.count("invitations"), 0);
     }
 };

@@ -86,8 +86,7 @@ private Q_SLOTS:
         permissions->boxOf(u"secret.list"_s)->setChecked(true);
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
-        QTRY_COMPARE(page->notice(),
-                     u"The role “release” was changed. This affects no user so far."_s);
+        QTRY_COMPARE(page->notice(), u"Role “release” updated. This affects no users yet."_s);
         const QString id = fixture.broker.value("SELECT id" + where);
         QCOMPARE(fixture.broker.get(u"/api/v1/roles/"_s + id, u"admin"_s)
                      .object()
@@ -104,8 +103,7 @@ private Q_SLOTS:
         clickOn(confirm, u"send"_s);
         waitUntilClosed(confirm);
         QCOMPARE(fixture.broker.value("SELECT count(*)" + where), u"0"_s);
-        QTRY_COMPARE(page->notice(),
-                     u"The role “release” was removed. This affects no user so far."_s);
+        QTRY_COMPARE(page->notice(), u"Role “release” removed. This affects no users yet."_s);
     }
 
     void aConcurrentChangeIsReported()
@@ -184,11 +182,11 @@ private Q_SLOTS:
         const auto mounts = [&] {
             return test::boundIn(dialog, u"kv_mount"_s)->lineEdit()->placeholderText();
         };
-        QCOMPARE(mounts(), u"KV mounts of this project"_s);
+        QCOMPARE(mounts(), u"This project's KV mounts"_s);
         project->clearEditText();
         QCOMPARE(mounts(), u"Any KV mount"_s);
         test::boundIn(dialog, u"provider_type"_s)->setEditText(u"vault"_s);
-        QCOMPARE(mounts(), u"Only requests that name no KV mount"_s);
+        QCOMPARE(mounts(), u"Only requests without a KV mount"_s);
         // A misspelled environment would grant a role that never applies, so the list offers all.
         QComboBox *environment = test::boundIn(dialog, u"environment"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return environment->findText(u"prod"_s) >= 0; }));
@@ -360,7 +358,7 @@ private Q_SLOTS:
         fixture.broker.addUser(u"hal"_s, {u"helpdesk"_s});
         fixture.signIn(u"hal"_s);
         const QString notice = noticeOfNewRobot(fixture);
-        QVERIFY2(notice.contains(u"Ask an administrator to grant a role next."_s),
+        QVERIFY2(notice.contains(u"Next, ask an administrator to grant a role."_s),
                  qPrintable(notice));
     }
 
@@ -438,10 +436,10 @@ private Q_SLOTS:
             clickOn(form, u"send"_s);
         };
         send(u"project_id"_s);
-        QVERIFY(fault->text().contains(u"is no claim"));
+        QVERIFY(fault->text().contains(u"is not a valid claim"));
         send(u"ref=main"_s);
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return fault->text().contains(u"Name your pipeline"); }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return fault->text().contains(u"identify your pipeline"); }));
         send(u"project_id=42\n\n ref = main\nref=next\n"_s);
         waitUntilClosed(form);
         QTRY_VERIFY(

@@ -64,23 +64,24 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         TablePage *page = openRow(fixture, u"roles"_s, u"security"_s);
         const QString rows = test::rowsIn(page).join(u'\n');
-        VERIFY_HAS(rows, u"No permissions. Named in 1 rule"_s);
-        QVERIFY(rows.indexOf(u"team-leads") < rows.indexOf(u"Built in"));
+        VERIFY_HAS(rows, u"No permissions. Used in 1 rule"_s);
+        QVERIFY(rows.indexOf(u"team-leads") < rows.indexOf(u"Built-in roles"));
         VERIFY_HAS(test::selectedRowIn(page), u"2 people"_s);
         const QString content = test::detailTextIn(page);
-        VERIFY_HAS(content, u"2 people can approve requests and see the names of secrets."_s);
+        VERIFY_HAS(content, u"2 people can approve requests and see secret names."_s);
         VERIFY_HAS(sectionIn(page, u"holders"_s), u"samira@example.org"_s);
-        VERIFY_HAS(content, u"everywhere, no end"_s);
-        VERIFY_HAS(
-            sectionIn(page, u"rules"_s),
-            u"A request in every production environment needs 1 of team-leads and 1 of security."_s);
+        VERIFY_HAS(content, u"everywhere, no end date"_s);
+        VERIFY_HAS(sectionIn(page, u"rules"_s),
+                   u"A request in every production environment needs 1 approval from team-leads "
+                   u"and 1 approval from security."_s);
         static const QRegularExpression code(
             uR"([0-9a-f]{8}-[0-9a-f]{4}|\b[a-z]+\.(approve|list|edit)\b|_id\b)"_s);
         QVERIFY2(!QString(content + rows).contains(code), qPrintable(content + rows));
         VERIFY_HAS(test::detailIn(page, u"Permissions"_s), u"secret.approve"_s);
 
         openRow(fixture, u"roles"_s, u"on-call"_s);
-        VERIFY_HAS(sectionIn(page, u"rules"_s), u"In an emergency, 1 of on-call is enough."_s);
+        VERIFY_HAS(sectionIn(page, u"rules"_s),
+                   u"In an emergency, 1 approval from on-call is enough."_s);
         test::followLink(page, u"every production environment"_s);
         QCOMPARE(fixture.window().currentPage()->info().id, u"policies"_s);
 
@@ -98,15 +99,15 @@ private Q_SLOTS:
         QTest::addColumn<bool>("isScoped");
         QTest::addColumn<QString>("sentence");
         QTest::newRow("all") << model::allPermissions() << false
-                             << u"Does everything, everywhere"_s;
+                             << u"Can do everything, everywhere"_s;
         QTest::newRow("all, scoped")
             << model::allPermissions() << true
             << u"Approves requests, requests changes and reads and manages projects in X"_s;
         QTest::newRow("void") << QStringList{u"audit.read"_s} << true << u"Counts as “r” in X"_s;
         QTest::newRow("only names")
-            << QStringList{u"secret.list"_s} << true << u"Sees the names of secrets in X"_s;
+            << QStringList{u"secret.list"_s} << true << u"Sees secret names in X"_s;
         QTest::newRow("many") << u"user.edit role.edit audit.read agent.mint"_s.split(u' ') << false
-                              << u"Manages users, edits roles and does 2 more things in X"_s;
+                              << u"Manages users, edits roles and does 2 other things in X"_s;
     }
 
     void aGrantIsASentence()
@@ -134,11 +135,14 @@ private Q_SLOTS:
             QCOMPARE(fixture.window().pageInfo(u"roles"_s) != nullptr, edits || grants || manages);
             if (edits || grants || manages) {
                 TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
-                VERIFY_HAS(sectionIn(page, u"holders"_s), edits    ? u"You may not see"_s
-                                                          : grants ? leaId
-                                                                   : u"lea@example.org"_s);
+                VERIFY_HAS(sectionIn(page, u"holders"_s),
+                           edits    ? u"You do not have permission to see"_s
+                           : grants ? leaId
+                                    : u"lea@example.org"_s);
                 QCOMPARE(test::selectedRowIn(page).contains(u"1 person"), !edits);
-                QCOMPARE(sectionIn(page, u"groups"_s).contains(u"You may not see"), !manages);
+                QCOMPARE(
+                    sectionIn(page, u"groups"_s).contains(u"You do not have permission to see"),
+                    !manages);
                 for (const QString &name : {u"newRole"_s, u"editRole"_s, u"deleteRole"_s})
                     QCOMPARE(test::offers(page, name), edits);
                 for (const QString &name : {u"grantRole"_s, u"setGrantEnd"_s, u"revokeGrant"_s})
@@ -150,7 +154,7 @@ private Q_SLOTS:
             if (manages) {
                 TablePage *page = openRow(fixture, u"users"_s, u"lea@"_s);
                 VERIFY_HAS(sectionIn(page, u"userRoles"_s), u"Approves requests everywhere"_s);
-                VERIFY_HAS(sectionIn(page, u"known"_s), u"You may not see"_s);
+                VERIFY_HAS(sectionIn(page, u"known"_s), u"You do not have permission to see"_s);
                 QVERIFY(!test::offers(page, u"revokeGrant"_s));
             }
             fixture.session().signOut();
@@ -177,13 +181,14 @@ private Q_SLOTS:
         VERIFY_HAS(test::detailTextIn(page), u"<b>x</b>"_s);
         press(page, u"setGrantEnd"_s, leaId);
         auto *form = fixture.dialog<console::EditDialogBase>();
-        QCOMPARE(form->windowTitle(), u"Set the end of “<b>x</b>” for %1"_s.arg(leaId));
+        QCOMPARE(form->windowTitle(),
+                 u"Set the end date of the “<b>x</b>” role for %1"_s.arg(leaId));
         test::typeInto(form, u"ends_at"_s, u"2097-01-10"_s);
         sendDialog(form);
         QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"until the end of Thu 2097-01-10"));
         press(page, u"revokeGrant"_s);
         sendDialog(fixture.dialog<console::ConfirmDialog>());
-        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"No user has this role."));
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"No users have this role."));
         QTRY_VERIFY(test::selectedRowIn(page).contains(u"nobody"));
     }
 
@@ -201,7 +206,7 @@ private Q_SLOTS:
         sendDialog(fixture.dialog<console::ConfirmDialog>());
         auto *message = fixture.dialog<QMessageBox>(u"accessWarning"_s);
         VERIFY_HAS(message->text(),
-                   u"still holds the role “leads” everywhere, through the group “heads”"_s);
+                   u"still has the role “leads” everywhere, through the group “heads”"_s);
         message->reject();
         QTRY_VERIFY(!test::offers(page, u"revokeGrant"_s));
     }
@@ -214,7 +219,7 @@ private Q_SLOTS:
                            "FROM roles WHERE name = 'leads')");
         fixture.signIn(u"admin"_s);
         TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
-        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"kept from a former group"));
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"retained from a former group"));
         press(page, u"revokeGrant"_s);
         sendDialog(fixture.dialog<console::ConfirmDialog>());
         QCOMPARE(fixture.broker.count("user_roles WHERE from_group"), 0);
@@ -236,7 +241,7 @@ private Q_SLOTS:
         test::boundIn(form, u"environment"_s)->clearEditText();
         ConsoleFixture::awaitPreview(form);
         const auto *preview = ConsoleFixture::child<console::Banner>(form, u"preview"_s);
-        QTRY_VERIFY(preview->text().contains(u"Grants add up"));
+        QTRY_VERIFY(preview->text().contains(u"Grants are additive"));
         preview->findChild<QPushButton *>()->click();
         QCOMPARE(test::boundIn(form, u"environment"_s)->currentText(), u"prod"_s);
         form->reject();
@@ -260,7 +265,7 @@ private Q_SLOTS:
         for (auto call = calls.begin() + before; call != calls.end(); ++call)
             QVERIFY2(call->target.endsWith("&limit=8"), call->target.constData());
         QCOMPARE(fixture.proxy.requests("GET /api/v1/users?").size(), usersBefore);
-        test::followLink(page, u"Show all holders…"_s);
+        test::followLink(page, u"Show all members…"_s);
         console::TablePanel &list =
             test::listIn(fixture.dialog<QDialog>(u"holdersDialog"_s), u"grants"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return list.filter().rowCount() == 2101; }));

@@ -129,7 +129,7 @@ private Q_SLOTS:
         QTest::keyClick(&page->panel().view(), Qt::Key_Down);
         QCOMPARE(test::selectedRowIn(page), u"shop/prod, Production, db"_s);
         SB_TRY_CONTAINS(keysOn(page), u"prod · this secret, dev, staging"_s);
-        SB_TRY_CONTAINS(keysOn(page), u"REPLICA, yes: present, not known, not known"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"REPLICA, yes: present, unknown, unknown"_s);
         page->refreshAll();
         test::settle(fixture.session());
         QCOMPARE(fixture.broker.count("sync_jobs"), jobs);
@@ -155,7 +155,8 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(u"shop/prod/db"_s));
         SB_TRY_CONTAINS(keysOn(page), u"prod · this secret, dev, staging, test\n"_s);
-        SB_TRY_CONTAINS(keysOn(page), u"Other environments have 4 secrets with this name."_s);
+        SB_TRY_CONTAINS(keysOn(page),
+                        u"There are 4 secrets with this name in other environments."_s);
     }
 
     void aDifferenceStandsAboveTheFold()
@@ -185,7 +186,7 @@ private Q_SLOTS:
             "secrets");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = shownPage(fixture);
-        SB_TRY_CONTAINS(keysOn(page), u"not known"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"unknown"_s);
         test::settle(fixture.session());
         // A held key has one detail on its way.
         const auto calls = [&] { return fixture.proxy.requests("GET /api/v1/secrets/").size(); };
@@ -226,7 +227,7 @@ private Q_SLOTS:
             fixture.signIn(permission);
             console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
             SB_TRY_CONTAINS(sectionIn(page, u"history"_s),
-                            u"No executed request that you may see"_s);
+                            u"There are no executed requests that you have access to"_s);
             QStringList offered = u"newSecret read change editWatch"_s.split(u' ');
             offered.removeIf([&](const QString &name) { return !test::offers(page, name); });
             QCOMPARE(offered.join(u' '), buttons);
@@ -277,10 +278,9 @@ private Q_SLOTS:
         QTest::keyClick(ConsoleFixture::child<QLineEdit>(palette, u"words"_s), Qt::Key_Return);
         QTRY_COMPARE(fixture.window().currentPage()->info().id, u"secrets"_s);
         console::TablePage *page = shownPage(fixture);
-        for (
-            const QString &text :
-            {u"developer@example.org may still reveal “DB_PASSWORD”. A reveal is possible until "_s,
-             u"Approved by approver"_s})
+        for (const QString &text :
+             {u"developer@example.org can still reveal “DB_PASSWORD”. Available until "_s,
+              u"Approved by approver"_s})
             SB_TRY_CONTAINS(sectionIn(page, u"history"_s), text);
         press(page, u"wholeHistory"_s);
         auto *whole = fixture.dialog<QDialog>(u"secretHistoryDialog"_s);
@@ -303,7 +303,7 @@ private Q_SLOTS:
         const QString open = vault.submit(database, R"({"target_keys":["DB_USER"]})");
         fixture.signIn(u"developer"_s);
         console::TablePage *page = openSecret(fixture, vault.argumentOf(database));
-        SB_TRY_CONTAINS(detailTextIn(page), u"asks to read 1 key. 0 of 1 approvals."_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"wants to read 1 key (0 of 1 approvals)."_s);
         press(page, u"showRequest"_s);
         QCOMPARE(
             core::toText(fixture.window().findChild<console::InboxPage *>()->detail().shownId()),
@@ -311,9 +311,9 @@ private Q_SLOTS:
 
         fixture.window().showPage(u"secrets"_s, vault.argumentOf(u"mail/relay"_s));
         QVERIFY(!detailTextIn(page).contains(u"DB_USER"_s) &&
-                !detailTextIn(page).contains(u"asks to"_s));
+                !detailTextIn(page).contains(u"wants to"_s));
         // A link looks up the keys.
-        SB_TRY_CONTAINS(keysOn(page), u"An agent is asked"_s);
+        SB_TRY_CONTAINS(keysOn(page), u"Waiting for an agent to look"_s);
         QCOMPARE(vault.work(), 1);
         SB_TRY_CONTAINS(keysOn(page), u"TOKEN"_s);
 
@@ -352,7 +352,7 @@ private Q_SLOTS:
             u"[\"DB_PASSWORD\"] 32"_s);
         press(page, u"undo"_s);
         sendAndExecute(fixture.dialog<console::UndoDialog>());
-        SB_TRY_CONTAINS(sectionIn(page, u"history"_s), u" undid a change of “DB_PASSWORD”."_s);
+        SB_TRY_CONTAINS(sectionIn(page, u"history"_s), u" undid a change to “DB_PASSWORD”."_s);
         SB_TRY_CONTAINS(sectionIn(page, u"history"_s),
                         u" changed “DB_PASSWORD”. Undone just now."_s);
     }
@@ -409,7 +409,7 @@ private Q_SLOTS:
         edit([](QWidget *form) {
             ConsoleFixture::child<QCheckBox>(form, u"outside_changes"_s)->click();
         });
-        SB_TRY_CONTAINS(detailTextIn(page), u"Changes outside are ignored"_s);
+        SB_TRY_CONTAINS(detailTextIn(page), u"Outside changes are ignored"_s);
         QCOMPARE(fixture.broker.count(
                      "audit_events WHERE action IN ('secret.due.set', 'secret.watch.set')"),
                  2);
@@ -420,7 +420,7 @@ private Q_SLOTS:
         QTRY_COMPARE(textsIn(page->panel(), u"ref"_s), QStringList{database});
         QVERIFY(rowsIn(page).first().endsWith(u" days overdue"_s));
         QTabBar &tabs = page->heading().tabs();
-        QCOMPARE(tabs.tabText(tabs.currentIndex()), u"Due in 30 days"_s);
+        QCOMPARE(tabs.tabText(tabs.currentIndex()), u"Due within 30 days"_s);
         QTRY_COMPARE(tabs.tabText(2), u"Changed outside 1"_s);
         tabs.setCurrentIndex(2);
         QTRY_COMPARE(rowsIn(page), QStringList{u"mail, relay, changed outside"_s});
@@ -429,7 +429,7 @@ private Q_SLOTS:
         edit([](QWidget *form) { choose(form, u"never_due"_s, u"Never"_s); });
         SB_TRY_CONTAINS(detailTextIn(page), u"Never due"_s);
         edit([](QWidget *form) {
-            choose(form, u"never_due"_s, u"By its store or its environment"_s);
+            choose(form, u"never_due"_s, u"Set by its store or environment"_s);
         });
         QVERIFY(!detailTextIn(page).contains(u"due"_s, Qt::CaseInsensitive));
     }
@@ -440,8 +440,9 @@ private Q_SLOTS:
         test::PlayedVault vault = shopIn(fixture);
         vault.execute(database, R"({"key_values":{"DB_USER":"v"}})");
         fixture.signIn(u"admin"_s);
-        for (const auto &[id, row] : {std::pair(u"jobs"_s, u"change"_s),
-                                      std::pair(u"audit"_s, u"asked an agent for the keys"_s)}) {
+        for (const auto &[id, row] :
+             {std::pair(u"jobs"_s, u"change"_s),
+              std::pair(u"audit"_s, u"asked an agent to list the keys"_s)}) {
             openSecret(fixture, vault.argumentOf(u"mail/relay"_s));
             auto *list = fixture.page<console::TablePage>(id);
             if (id == "audit"_L1)
@@ -474,7 +475,7 @@ private Q_SLOTS:
         auto *list = fixture.page<console::TablePage>(u"secrets"_s);
         test::typeInto(list, u"quickFilter"_s, u"shop"_s);
         QTRY_COMPARE(textsIn(list->panel(), u"ref"_s), QStringList{database});
-        SB_TRY_CONTAINS(keysOn(list), u"too old for the keys and the history"_s);
+        SB_TRY_CONTAINS(keysOn(list), u"too old to support viewing a secret's keys and history"_s);
         QVERIFY(test::offers(list, u"read"_s));
         list->open(core::toText(QUuid::createUuid()) + u" mail/relay"_s);
         press(list, u"searchSecret"_s);
@@ -482,7 +483,7 @@ private Q_SLOTS:
         auto *stores = fixture.page<console::TablePage>(u"stores"_s);
         QTRY_VERIFY(ConsoleFixture::child<console::Banner>(stores, u"tooOld"_s)
                         ->text()
-                        .contains(u"too old for the list of stores"_s));
+                        .contains(u"too old to support listing stores"_s));
     }
 };
 

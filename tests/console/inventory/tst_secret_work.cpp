@@ -63,15 +63,15 @@ private Q_SLOTS:
         test::PlayedVault vault = overdueShopIn(fixture);
         fixture.signIn(u"admin"_s);
         test::press(fixture.page<console::Page>(u"overview"_s), u"overdue"_s,
-                    u"Longest: shop/7, by 70 days. 1 has a change waiting."_s);
+                    u"Most overdue: shop/7, by 70 days. 1 has a pending change."_s);
         auto *page = qobject_cast<console::TablePage *>(fixture.window().currentPage());
         QVERIFY(page);
         QTRY_COMPARE(page->panel().filter().rowCount(), 7);
         QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
-                     u"7 overdue, 1 of them has a change waiting."_s);
+                     u"7 overdue, 1 of which has a pending change."_s);
         QCOMPARE(page->heading().tabs().tabText(1), u"Overdue 7"_s);
         QCOMPARE(test::rowsIn(page).first(), u"shop/7, 70 days overdue"_s);
-        QCOMPARE(test::rowsIn(page).last(), u"shop/1, 10 days overdue, change waits"_s);
+        QCOMPARE(test::rowsIn(page).last(), u"shop/1, 10 days overdue, change pending"_s);
 
         pressActionOf(bannerOf(page, u"listNote"_s));
         auto *form = fixture.dialog<console::ChangeSeveralDialog>();
@@ -106,7 +106,7 @@ private Q_SLOTS:
                 R"(access_requests WHERE effective_ref = 'shop/2' AND target_keys = '["USER"]')"),
             1);
         QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
-                     u"7 overdue, 7 of them have a change waiting."_s);
+                     u"7 overdue, 7 of which have a pending change."_s);
     }
 
     void theListIsOrderedByDateFilteredAndExported()
@@ -116,7 +116,7 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         QTRY_COMPARE(page->heading().tabs().tabText(0), u"All 8"_s);
-        test::chooseOption(page, u"&Order by due date"_s);
+        test::chooseOption(page, u"S&ort by due date"_s);
         QTRY_COMPARE(test::rowsIn(page).value(0), u"shop/7, 70 days overdue"_s);
         QCOMPARE(test::rowsIn(page).last(), u"mail/relay"_s);
         fixture.broker.sql("UPDATE secrets SET status = 'missing' WHERE secret_ref = 'mail/relay'");
@@ -185,10 +185,9 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         auto *page = fixture.page<console::TablePage>(u"secrets"_s);
         test::typeInto(page, u"quickFilter"_s, u"password"_s);
-        QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(),
-                     u"The keys of 2 secrets are not known."_s);
+        QTRY_COMPARE(bannerOf(page, u"listNote"_s).text(), u"Keys are unknown for 2 secrets."_s);
         QTRY_VERIFY(
-            test::sectionIn(page, u"history"_s).contains(u"You see only your own requests."_s));
+            test::sectionIn(page, u"history"_s).contains(u"You can only see your own requests."_s));
     }
 
     void tickedKeysPresetChangeAndRead()

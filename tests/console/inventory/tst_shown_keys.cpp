@@ -24,7 +24,7 @@ using test::factIn;
 namespace {
 
 const QString database = u"shop/db"_s;
-const QString misspelt = u"DB_PASWORD: new, one letter from “DB_PASSWORD”"_s;
+const QString misspelt = u"DB_PASWORD: new, one letter away from “DB_PASSWORD”"_s;
 
 /// The server knows the secret, but not its keys.
 test::PlayedVault shopIn(ConsoleFixture &fixture)
@@ -63,8 +63,9 @@ QStringList rowsOfKeys(const QWidget *form)
 /// Plays the agent until the form has the keys.
 bool offersKeys(QWidget *form, test::PlayedVault &vault)
 {
-    return ConsoleFixture::waitFor(
-               [&] { return factIn(form, u"Key check"_s).contains(u"An agent is asked"_s); }) &&
+    return ConsoleFixture::waitFor([&] {
+               return factIn(form, u"Key check"_s).contains(u"Waiting for an agent to look"_s);
+           }) &&
            vault.work() == 1 &&
            ConsoleFixture::waitFor([&] { return rowsOfKeys(form).size() == 4; });
 }
@@ -106,7 +107,7 @@ private Q_SLOTS:
             QVERIFY(test::cardIn(view).endsWith(u"\nOLD, removed\nDB_USER, replaced"_s));
             QVERIFY(ConsoleFixture::child<console::Banner>(view, u"warnings"_s)
                         ->text()
-                        .contains(u"Check its spelling"_s));
+                        .contains(u"Check the spelling"_s));
         }
     }
 
@@ -167,7 +168,7 @@ private Q_SLOTS:
         auto *page = fixture.allRequests();
         page->open(change);
         QTRY_COMPARE(test::cardIn(page), u"DB_USER, replaced\nPORT, new"_s);
-        QCOMPARE(factIn(page, u"Key check"_s), u"3 other keys stayed."_s);
+        QCOMPARE(factIn(page, u"Key check"_s), u"3 keys unchanged."_s);
         const auto *link = ConsoleFixture::child<QPushButton>(page, u"itsUndo"_s);
         QVERIFY(!link->isVisible());
 
@@ -180,7 +181,7 @@ private Q_SLOTS:
         fixture.broker.approve(undo);
         QCOMPARE(vault.work(), 1);
         QVERIFY(ConsoleFixture::waitFor([&] { return link->isVisible(); }));
-        QTRY_VERIFY(page->detail().outcome().contains(u"That was undone"_s));
+        QTRY_VERIFY(page->detail().outcome().contains(u"Undone on"_s));
         QCOMPARE(console::statusOf(page->detail().request()).text, u"undone"_s);
         clickOn(page, u"itsUndo"_s);
         QCOMPARE(core::toText(page->detail().shownId()), undo);
@@ -242,7 +243,7 @@ private Q_SLOTS:
 
         // The keys of one secret say nothing about another.
         test::typeInto(form, u"secret"_s, u"shop/other"_s);
-        QTRY_VERIFY(warningsIn(form).startsWith(u"No agent has seen this secret."_s));
+        QTRY_VERIFY(warningsIn(form).startsWith(u"No agent has reported this secret."_s));
         QCOMPARE(rowsOfKeys(form), QStringList{u"DB_PASSWORD Enter"_s});
     }
 

@@ -50,7 +50,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("title");
         QTest::newRow("named") << u"eu-1"_s << u"Vault · eu-1"_s;
-        QTest::newRow("without a name") << QString() << u"Vault without a name"_s;
+        QTest::newRow("without a name") << QString() << u"Vault (unnamed)"_s;
     }
 
     void discoverNowReachesThisStoreAndShowsTheResult()
@@ -123,7 +123,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *overview = fixture.page<console::Page>(u"overview"_s);
         QTRY_VERIFY(
-            test::sectionIn(overview, u"attention"_s).contains(u"The store eu-1 does not work"_s));
+            test::sectionIn(overview, u"attention"_s).contains(u"Store eu-1 is not working"_s));
 
         auto *secrets = fixture.page<console::TablePage>(u"secrets"_s);
         QVERIFY(ConsoleFixture::waitFor([&] {
@@ -133,7 +133,7 @@ private Q_SLOTS:
         }));
 
         auto *page = fixture.page<console::ObjectPage>(u"stores"_s);
-        test::chooseRow(page, u"discovery fails"_s);
+        test::chooseRow(page, u"discovery failing"_s);
         vault.write(u"shop/db"_s, {});
         vault.discover();
         page->refreshAll();
@@ -156,7 +156,7 @@ private Q_SLOTS:
         test::typeInto(form, u"name"_s, u"frankfurt"_s);
         clickOn(form, u"send"_s);
         test::waitUntilClosed(form);
-        QTRY_COMPARE(detailIn(page, u"Former names"_s), u"eu-1"_s);
+        QTRY_COMPARE(detailIn(page, u"Previous names"_s), u"eu-1"_s);
     }
 
     void anAddedAgentWaitsAndThenStandsInItsStore()
@@ -173,7 +173,7 @@ private Q_SLOTS:
         QVERIFY(ConsoleFixture::waitFor([&] {
             return test::selectedRowIn(page).startsWith(u"Not connected yet, <b>x</b>, never"_s);
         }));
-        QVERIFY(detailContains(page, u"May serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
+        QVERIFY(detailContains(page, u"Can serve Vault in eu-1"_s) && !offers(page, u"addAgent"_s));
         QVERIFY(test::stepsIn(form).contains(u"SB_VAULT_KV_MOUNT=kv"_s));
         // A link to an agent leads to its store.
         fixture.window().showPage(u"agents"_s, vault.agentId());
@@ -209,7 +209,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         auto *page = fixture.page<console::ObjectPage>(u"projects"_s);
         test::chooseRow(page, u"shop"_s);
-        const auto shown = [&] { return test::detailTextIn(page).section(u"Watch"_s, -1); };
+        const auto shown = [&] { return test::detailTextIn(page).section(u"Monitoring"_s, -1); };
         QTRY_VERIFY(shown().contains(u"None"_s));
         const auto edit = [&](const std::function<void(QWidget *)> &change) {
             test::press(page, u"editWatch"_s);

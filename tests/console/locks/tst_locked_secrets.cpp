@@ -154,7 +154,8 @@ private Q_SLOTS:
         const QString ref = newRef();
         SubmitRequestDialog *form = fixture().openForm(ref);
         SB_TRY_CONTAINS(bannerIn(form, u"lock"_s),
-                        u"Locked. You sign this request for vault eu kv/"_s + ref);
+                        u"This secret is locked. You will sign this request for vault eu kv/"_s +
+                            ref);
         LockedFixture::enterValue(form, "new-canary-0815");
         checkLayout(form, u"form"_s);
         const QString id = fixture().send(form);
@@ -169,13 +170,13 @@ private Q_SLOTS:
 
         auto *undo = openBy<UndoDialog>(id, u"undo"_s);
         SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s),
-                        u"Change PASSWORD of vault eu kv/"_s + ref);
+                        u"Change PASSWORD in vault eu kv/"_s + ref);
         LockedFixture::child<QPlainTextEdit>(undo, u"justification"_s)->setPlainText(u"Outage"_s);
         checkLayout(undo, u"undo"_s);
         const QString first = fixture().send(undo);
         undo = openBy<UndoDialog>(first, u"again"_s);
         SB_TRY_CONTAINS(orderIn(undo, u"undoneOrder"_s),
-                        u"Change PASSWORD of vault eu kv/"_s + ref);
+                        u"Change PASSWORD in vault eu kv/"_s + ref);
         fixture().execute(fixture().send(undo));
         QCOMPARE(fixture().statusOf(first), u"cancelled"_s);
         QCOMPARE(fixture().valueInVault(ref), u"old-canary-4711"_s);
@@ -225,7 +226,7 @@ private Q_SLOTS:
 
         const QString undo = fixture().submitAsCarl(ref, id);
         auto *emergency = openBy<console::EmergencyDialog>(undo, u"emergency"_s);
-        SB_TRY_CONTAINS(orderIn(emergency), u"Undo a change of"_s);
+        SB_TRY_CONTAINS(orderIn(emergency), u"Undo a change to"_s);
         QCOMPARE(orderIn(emergency, u"undoneOrder"_s), lock::linesOf(order).join(u'\n'));
         LockedFixture::child<QPlainTextEdit>(emergency, u"text"_s)->setPlainText(u"Outage"_s);
         checkLayout(emergency, u"emergency"_s);
@@ -250,7 +251,8 @@ private Q_SLOTS:
         // The earlier order must not pass for one with the new value.
         fixture().proxy.spoilNothing();
         QVERIFY(attempt("second") != first);
-        SB_TRY_CONTAINS(form->problem(), u"An earlier attempt has arrived with other content"_s);
+        SB_TRY_CONTAINS(form->problem(),
+                        u"already received a different version of this submission"_s);
         fixture().execute(fixture().send(form));
         QCOMPARE(fixture().valueInVault(ref), u"second"_s);
     }
@@ -308,7 +310,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("ref");
         QTest::addColumn<QString>("problem");
         QTest::newRow("damaged") << u"dev/db"_s << u"damaged.json"_s;
-        QTest::newRow("misspelt") << u"Prod/db"_s << u"close to the locked place"_s;
+        QTest::newRow("misspelt") << u"Prod/db"_s << u"similar to the locked location"_s;
     }
 
     void nothingIsSentAfterAnErrorOfTheLockFiles()
@@ -352,11 +354,11 @@ private Q_SLOTS:
         fixture().falsify(
             shown, copyOf("order_text, signatures, target_secret_ref, effective_ref", other));
         Q_EMIT fixture().session().refreshDue();
-        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"The order has changed"_s);
+        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"The order changed"_s);
         checkLayout(dialog, u"approve-changed"_s);
         QVERIFY(!buttonOf(dialog).isVisible());
         Q_EMIT buttonOf(dialog).clicked();
-        SB_TRY_CONTAINS(dialog->problem(), u"The order has changed"_s);
+        SB_TRY_CONTAINS(dialog->problem(), u"The order changed"_s);
         QCOMPARE(fixture().calls("POST /api/v1/requests/"), 0U);
     }
 
@@ -364,7 +366,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("lie");
         QTest::addColumn<QString>("refusal");
-        QTest::newRow("other keys") << R"(target_keys = '["NOTE"]')"_ba << u"in its keys"_s;
+        QTest::newRow("other keys") << R"(target_keys = '["NOTE"]')"_ba << u"(mismatched keys)"_s;
         QTest::newRow("no order") << noOrder << u"has no signed order"_s;
         QTest::newRow("other order")
             << "order_text = replace(order_text, 'OPS-7', 'OPS-8')"_ba << u"signature"_s;
@@ -391,7 +393,7 @@ private Q_SLOTS:
                                    DecideRequestDialog::Decision::Approve);
         dialog.show();
         SB_TRY_CONTAINS(bannerIn(&dialog, u"orderRefusal"_s),
-                        u"Nobody can approve their own order"_s);
+                        u"Requesters cannot approve their own orders"_s);
     }
 
     void undoOfAnotherOrderIsNotSigned()
@@ -401,7 +403,7 @@ private Q_SLOTS:
         const QString undo = fixture().submitAsCarl(ref, change);
         fixture().falsify(change, "order_text = replace(order_text, 'PASSWORD', 'NOTE')");
         auto *dialog = openBy<DecideRequestDialog>(undo, u"approve"_s);
-        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"order that is to be undone"_s);
+        SB_TRY_CONTAINS(bannerIn(dialog, u"orderRefusal"_s), u"order being undone"_s);
         QVERIFY(!buttonOf(dialog).isVisible());
     }
 
@@ -415,7 +417,7 @@ private Q_SLOTS:
         dialog.show();
         // No event has been processed yet, so no response has arrived.
         Q_EMIT buttonOf(&dialog).clicked();
-        SB_TRY_CONTAINS(dialog.problem(), u"The change to undo has not arrived yet"_s);
+        SB_TRY_CONTAINS(dialog.problem(), u"The change you are undoing is still loading"_s);
         QCOMPARE(fixture().statusOf(undo.id.toString(QUuid::WithoutBraces)), u"pending"_s);
     }
 
@@ -424,7 +426,7 @@ private Q_SLOTS:
         const QString change = changeByCarl(newRef());
         fixture().falsify(change, R"(target_keys = '["NOTE"]')");
         auto *undo = openBy<UndoDialog>(change, u"undo"_s);
-        SB_TRY_CONTAINS(bannerIn(undo, u"orderRefusal"_s), u"in its keys"_s);
+        SB_TRY_CONTAINS(bannerIn(undo, u"orderRefusal"_s), u"(mismatched keys)"_s);
         QVERIFY(!buttonOf(undo).isVisible());
     }
 
@@ -543,7 +545,7 @@ private Q_SLOTS:
         unverified.status = api::RequestStatus::Approved;
         unverified.progressText = lock::confirmedText.toString();
         SB_TRY_CONTAINS(console::progressText(unverified, true).text,
-                        u"The server says: "_s + unverified.progressText);
+                        u"Reported by the server: "_s + unverified.progressText);
     }
 
     void changeWithoutAnOrderIsNotGreen()
@@ -601,7 +603,8 @@ private Q_SLOTS:
         fixture().falsify(id, lie);
         auto *dialog = openBy<RevealDialog>(id, u"reveal"_s);
         QVERIFY(!dialog->findChild<QPushButton *>(u"reveal-PASSWORD"_s));
-        SB_TRY_CONTAINS(dialog->problem(), u"this machine has no order"_s);
+        SB_TRY_CONTAINS(dialog->problem(),
+                        u"this machine does not have the request's signed order"_s);
         checkLayout(dialog, u"reveal-elsewhere"_s);
     }
 
@@ -617,7 +620,8 @@ private Q_SLOTS:
         console::RequestDetail &detail = fixture().open(id);
         detail.take(lie);
         test::ConsoleFixture::child<QPushButton>(&detail, u"reveal"_s)->click();
-        SB_TRY_CONTAINS(fixture().requests().notice(), u"A repeat reveal is not possible"_s);
+        SB_TRY_CONTAINS(fixture().requests().notice(),
+                        u"Revealing values again is not supported"_s);
     }
 
     void askedValueIsNotEntered()
@@ -632,7 +636,7 @@ private Q_SLOTS:
         LockedFixture::pressSend(&dialog);
         test::settle(fixture().session());
         QVERIFY(!fixture().hasReachedServer("asked-canary"));
-        SB_TRY_CONTAINS(problem, u"not possible for locked secrets"_s);
+        SB_TRY_CONTAINS(problem, u"not supported for locked secrets"_s);
     }
 
     void noKeyIsMadeWithoutAKeychain() { QCOMPARE(test::runInOwnSession({}, false), 0); }

@@ -242,7 +242,7 @@ private Q_SLOTS:
         fixture().proxy.spoilNothing();
         hurryToSend(form);
         QTest::keyClicks(form->findChildren<QLineEdit *>(u"value"_s).last(), u"-typed"_s);
-        SB_TRY_CONTAINS(form->problem(), u"you have changed the form"_s);
+        SB_TRY_CONTAINS(form->problem(), u"because the form changed"_s);
         QCOMPARE(fixture().calls(plainCall), 0U);
         fixture().send(form);
         QVERIFY(fixture().hasReachedServer("half-typed"));
@@ -283,7 +283,7 @@ private Q_SLOTS:
         SubmitRequestDialog *form = formWithLateSearch();
         addText(form, u"secret"_s, u"db"_s);
         addText(form, u"kvPrefix"_s, u"prod"_s);
-        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"Locked. You sign"_s);
+        SB_TRY_CONTAINS(bannerIn(form, u"lock"_s), u"This secret is locked. You will sign"_s);
         awaitSearches(1);
         expectSealed(form, "late-canary");
     }
@@ -319,7 +319,7 @@ private Q_SLOTS:
     {
         SubmitRequestDialog *form = formWithTyped(u"dev/own"_s);
         test::clickOn(form, u"anotherSecret"_s);
-        SB_TRY_CONTAINS(textsIn(form), u"A random value is different for each secret."_s);
+        SB_TRY_CONTAINS(textsIn(form), u"Random values will differ for each secret."_s);
         LockedFixture::child<QLineEdit>(form, u"secret"_s)->setText(u"dev/offered"_s);
         enterAndSend(form, "listed-canary");
         QVERIFY(!fixture().hasReachedServer("listed-canary"));
@@ -357,7 +357,7 @@ private Q_SLOTS:
         request.effectiveRef = u"prod/db"_s;
         console::ValueLinkBanner banner(fixture().session(), nullptr);
         banner.follow(request);
-        SB_TRY_CONTAINS(banner.text(), u"not possible for locked secrets"_s);
+        SB_TRY_CONTAINS(banner.text(), u"not supported for locked secrets"_s);
         request.effectiveRef = u"dev/db"_s;
         banner.follow(request);
         Q_EMIT banner.actionTriggered();
@@ -374,7 +374,7 @@ private Q_SLOTS:
                               {.status = 201, .body = QJsonDocument(earlier.source).toJson()});
         enterAndSend(form, "value");
         QVERIFY(form && form->isVisible());
-        SB_TRY_CONTAINS(form->problem(), u"the ID of an earlier one"_s);
+        SB_TRY_CONTAINS(form->problem(), u"the same ID as an earlier one"_s);
     }
 
     void longJustificationDoesNotHideWhatIsSigned()
@@ -389,7 +389,7 @@ private Q_SLOTS:
         area->ensureWidgetVisible(LockedFixture::child<QPlainTextEdit>(dialog, u"text"_s));
         checkLayout(dialog, u"emergency-long"_s);
         const auto isReadable = [](const console::TextBlock *block) {
-            return block->toPlainText().contains(u"Change PASSWORD of vault eu kv/prod/long"_s) &&
+            return block->toPlainText().contains(u"Change PASSWORD in vault eu kv/prod/long"_s) &&
                    block->visibleRegion().boundingRect().top() == 0 &&
                    !block->visibleRegion().isEmpty();
         };

@@ -131,14 +131,14 @@ private Q_SLOTS:
         QVERIFY2(dialog->problem().contains(u"differ"_s), qPrintable(dialog->problem()));
         type(dialog, u"approver@example.org"_s, u"approver@example.org"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return dialog->problem().contains(u"ust not be the e-mail"_s); }));
+            [&] { return dialog->problem().contains(u"ust not be the same as the email"_s); }));
         type(dialog, u"password1234"_s, u"password1234"_s);
-        QTRY_VERIFY(dialog->problem().contains(u"harder to guess"_s));
+        QTRY_VERIFY(dialog->problem().contains(u"too easy to guess"_s));
         QCOMPARE(current->text(), oldPassword());
         current->setText(u"wrong"_s);
         type(dialog, newPassword, newPassword);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return dialog->problem().contains(u"current password is wrong"_s); }));
+            [&] { return dialog->problem().contains(u"current password is incorrect"_s); }));
         QVERIFY(current->text().isEmpty());
         QCOMPARE(fixture.session().state(), Session::State::PasswordDue);
         current->setText(oldPassword());

@@ -33,7 +33,7 @@ private Q_SLOTS:
         password->setText(u"wrong"_s);
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(login, u"send"_s));
         QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
-        QCOMPARE(login->problem(), u"Login failed. Check the e-mail address and the password."_s);
+        QCOMPARE(login->problem(), u"Login failed. Check your email address and password."_s);
         QVERIFY(password->text().isEmpty());
         QVERIFY(!fixture.window().currentPage());
     }
@@ -62,8 +62,8 @@ private Q_SLOTS:
         test::typeInto(login, u"password"_s, u"p"_s);
         test::clickOn(login, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !login->problem().isEmpty(); }));
-        QCOMPARE(login->problem(),
-                 u"E-mail or password is wrong, or you can sign in only with Example Corp."_s);
+        QCOMPARE(login->problem(), u"Either your email or password is incorrect, or your account "
+                                   u"requires signing in with Example Corp."_s);
     }
 
     void theFirstStartAsksForTheAddressOnly()
@@ -106,11 +106,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("expectedError");
-        QTest::newRow("nothing") << QString() << u"Enter the address"_s;
-        QTest::newRow("words") << u"our server"_s << u"not an address"_s;
+        QTest::newRow("nothing") << QString() << u"Enter the server address"_s;
+        QTest::newRow("words") << u"our server"_s << u"Enter a valid address"_s;
         QTest::newRow("another scheme") << u"ftp://broker.example.org"_s << u"https://"_s;
         QTest::newRow("nobody there") << u"http://127.0.0.1:1"_s << u"did not respond"_s;
-        QTest::newRow("another server") << u"other"_s << u"another service has answered"_s;
+        QTest::newRow("another server") << u"other"_s << u"another service responded"_s;
     }
 
     void aWrongAddressIsReportedAtTheField()

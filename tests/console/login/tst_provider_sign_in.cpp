@@ -93,7 +93,7 @@ private Q_SLOTS:
         ConsoleFixture::click(begin);
         QVERIFY(!begin->isVisible());
         auto *again = ConsoleFixture::child<QPushButton>(login, u"send"_s);
-        QCOMPARE(again->text(), u"&Open the browser again"_s);
+        QCOMPARE(again->text(), u"&Open browser again"_s);
         const QUrl first = std::exchange(m_opened, {});
         ConsoleFixture::click(again);
         QCOMPARE(m_opened, first);
@@ -114,8 +114,8 @@ private Q_SLOTS:
         QCOMPARE(timeout->intervalAsDuration(), std::chrono::minutes(10));
         timeout->start(0);
         QVERIFY(ConsoleFixture::waitFor([&] { return begin->isVisible(); }));
-        QCOMPARE(login->problem(), u"Nobody signed in with the browser within 10 minutes. To try "
-                                   "again, choose “Sign in with Example Corp”."_s);
+        QCOMPARE(login->problem(), u"Browser sign-in timed out after 10 minutes. To try again, "
+                                   u"choose “Sign in with Example Corp”."_s);
         timeout->setInterval(std::chrono::minutes(10));
     }
 

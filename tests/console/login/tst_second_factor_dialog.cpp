@@ -112,7 +112,7 @@ private Q_SLOTS:
         enterCode(login, "000000");
         auto *fault = ConsoleFixture::child<QLabel>(login, u"fault-code"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
-        QVERIFY2(fault->text().contains(u"code is wrong"_s), qPrintable(fault->text()));
+        QVERIFY2(fault->text().contains(u"code is incorrect"_s), qPrintable(fault->text()));
         // This user has no security key.
         QVERIFY(!ConsoleFixture::child<QPushButton>(login, u"openKeyPage"_s)->isVisible());
         enterCode(login, factor.app.code());
@@ -172,7 +172,7 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(dialog->isVisible());
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return textIn(dialog).startsWith(u"Your second factor is disabled."_s); }));
+            [&] { return textIn(dialog).startsWith(u"Second factor disabled."_s); }));
         QCOMPARE(dialog->problem(), QString());
     }
 
@@ -242,7 +242,7 @@ private Q_SLOTS:
         typeInto(dialog, u"code"_s, QString::fromLatin1(app.code()));
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return textIn(dialog).startsWith(u"Your second factor is disabled."_s); }));
+            [&] { return textIn(dialog).startsWith(u"Second factor disabled."_s); }));
         QCOMPARE(fixture.broker.count("users WHERE second_factor"), 0);
         dialog->reject();
         test::waitUntilClosed(dialog.data());

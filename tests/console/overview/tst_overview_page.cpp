@@ -71,11 +71,11 @@ private Q_SLOTS:
         for (const console::Attention &line : attentionOf(facts, {}, now))
             titles.append(line.title);
         QCOMPARE(titles.join(u'|'),
-                 u"The store eu does not work|The store eu does not work|7 more stores have a "
-                 "problem|35 agents are offline|1 agent has never connected|7 requests have failed|"
-                 "2 emergencies wait for their review|The rules have a gap|1 secret was changed "
-                 "outside|6 secrets are overdue|The invitation of a@b is not sent|71 requests wait "
-                 "for other approvers"_s);
+                 u"Store eu is not working|Store eu is not working|7 more stores have problems|35 "
+                 u"agents are offline|1 agent has never connected|7 requests failed|2 emergency "
+                 u"approvals need review|There is a gap in your rules|1 secret was changed outside "
+                 u"Secret Broker|6 secrets are overdue|The invitation to a@b was not sent|71 "
+                 u"requests are waiting for other approvers"_s);
         QVERIFY(attentionOf(console::OverviewFacts(), {}, now).empty());
     }
 
@@ -99,19 +99,19 @@ private Q_SLOTS:
         const test::SampleCompany company(fixture.broker);
         fixture.broker.sql("UPDATE users SET display_name = '<b>x</b>' WHERE email LIKE 'dora@%'");
         console::Page *page = overviewOf(fixture, u"admin"_s);
-        QCOMPARE(
-            lackIn(sectionIn(page, u"attention"_s),
-                   {u"analytics/prod/ looks like production"_s,
-                    u"Another rule decides in place of “production”"_s, u"6 secrets are overdue"_s,
-                    u"Longest: crm/prod/database"_s, u"Nobody is told of requests in production"_s,
-                    u"4 requests wait for you"_s}),
-            QString());
-        QCOMPARE(verdictOf(page), u"5 things need attention"_s);
+        QCOMPARE(lackIn(sectionIn(page, u"attention"_s),
+                        {u"analytics/prod/ looks like production"_s,
+                         u"Another rule overrides “production”"_s, u"6 secrets are overdue"_s,
+                         u"Most overdue: crm/prod/database"_s,
+                         u"No one is notified about production requests"_s,
+                         u"4 requests are waiting for you"_s}),
+                 QString());
+        QCOMPARE(verdictOf(page), u"5 items need attention"_s);
         QCOMPARE(lackIn(sectionIn(page, u"coverage"_s),
                         {u"11 of 40"_s, u"11 own rule"_s, u"21 default rule"_s, u"8 default"_s}),
                  QString());
         QCOMPARE(lackIn(sectionIn(page, u"latest"_s),
-                        {u"<b>x</b> asks to change 2 keys of shop/prod/database"_s}),
+                        {u"<b>x</b> wants to change 2 keys in shop/prod/database"_s}),
                  QString());
         QCOMPARE(lackIn(sectionIn(page, u"stores"_s), {u"eu · 40 secrets"_s, u"1 agent online"_s}),
                  QString());
@@ -133,7 +133,7 @@ private Q_SLOTS:
                            "name = 'security')");
         QCOMPARE(lackIn(sectionIn(overviewOf(fixture, u"admin"_s), u"attention"_s),
                         {u"has too few approvers"_s,
-                         u"This rule needs 1 of “security”, but nobody can approve"_s}),
+                         u"This rule needs 1 approval from “security”, but nobody can approve"_s}),
                  QString());
     }
 
@@ -149,13 +149,13 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.sql("DELETE FROM users WHERE email <> 'admin@example.org'");
         console::Page *page = overviewOf(fixture, u"admin"_s);
-        QCOMPARE(verdictOf(page), u"3 things need attention"_s);
+        QCOMPARE(verdictOf(page), u"3 items need attention"_s);
         QCOMPARE(lackIn(sectionIn(page, u"attention"_s),
                         {u"Connect a store"_s, u"Invite people"_s, u"Protect a folder"_s}),
                  QString());
         fixture.broker.addUser(u"ben"_s);
         page->refreshAll();
-        QTRY_COMPARE(verdictOf(page), u"2 things need attention"_s);
+        QTRY_COMPARE(verdictOf(page), u"2 items need attention"_s);
     }
 
     void aButtonIsNotFilteredByWhatWasChosenBefore()
@@ -181,16 +181,16 @@ private Q_SLOTS:
     {
         test::ProxiedFixture fixture;
         console::Page *page = overviewOf(fixture, u"auditor"_s);
-        QCOMPARE(verdictOf(page), u"Nothing that you can see needs attention"_s);
+        QCOMPARE(verdictOf(page), u"Nothing you have access to needs attention"_s);
         for (const char *path : {"overview", "requests", "stores", "secrets", "coverage"}) {
             fixture.proxy.spoil("GET /api/v1/"_ba + path,
                                 {.status = 500, .body = R"({"error":"internal","message":"No."})"});
             page->refreshAll();
-            QTRY_COMPARE(verdictOf(page), u"Not everything could be checked"_s);
+            QTRY_COMPARE(verdictOf(page), u"Some checks could not be completed"_s);
             test::settle(fixture.session());
             fixture.proxy.spoilNothing();
-            test::press(page, u"retry"_s, u"could not be checked"_s);
-            QTRY_COMPARE(verdictOf(page), u"Nothing that you can see needs attention"_s);
+            test::press(page, u"retry"_s, u"Could not check"_s);
+            QTRY_COMPARE(verdictOf(page), u"Nothing you have access to needs attention"_s);
         }
 
         fixture.session().signOut();
@@ -212,11 +212,13 @@ private Q_SLOTS:
             fixture.broker.addUser(permission, {permission});
             console::Page *page = overviewOf(fixture, permission);
             const QString lines = sectionIn(page, u"attention"_s);
-            QVERIFY2(!lines.contains(u"could not"_s) && lines.contains(u"You may not check"_s),
+            QVERIFY2(!lines.contains(u"Could not"_s) &&
+                         lines.contains(u"You do not have permission to check"_s),
                      qPrintable(permission + lines));
             QCOMPARE(lines.contains(u"overdue"_s), permission == "secret.list"_L1);
             QCOMPARE(lines.contains(u"Another rule"_s), permission == "policy.edit"_L1);
-            QCOMPARE(sectionIn(page, u"stores"_s).contains(u"You may not see the stores."_s),
+            QCOMPARE(sectionIn(page, u"stores"_s)
+                         .contains(u"You do not have permission to view stores."_s),
                      permission != "agent.list"_L1);
             QVERIFY(!test::offers(page, u"connectStore"_s));
             fixture.session().signOut();
@@ -254,7 +256,8 @@ private Q_SLOTS:
         ConsoleFixture fixture;
         fixture.broker.submitPatch();
         console::Page *page = overviewOf(fixture, u"approver"_s);
-        QCOMPARE(lackIn(sectionIn(page, u"days"_s), {u"1 request in 14 days"_s, u"1 waiting"_s}),
+        QCOMPARE(lackIn(sectionIn(page, u"days"_s),
+                        {u"1 request in the last 14 days"_s, u"1 waiting"_s}),
                  QString());
         test::press(page, u"asTable"_s);
         fixture.restartConsole();

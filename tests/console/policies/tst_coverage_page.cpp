@@ -151,7 +151,7 @@ private Q_SLOTS:
                 test::setCondition(form, u"cluster_name"_s, store);
             ConsoleFixture::child<QPushButton>(form, u"send"_s)->click();
             const QString previewText = ConsoleFixture::awaitPreview(form);
-            QVERIFY2(previewText.startsWith(u"Covers no"_s),
+            QVERIFY2(previewText.startsWith(u"Covers nothing"_s),
                      qPrintable(path + u": "_s + previewText));
             QVERIFY2(!form->problem().isEmpty(), qPrintable(path));
             test::settle(shop.session());
@@ -252,9 +252,9 @@ private Q_SLOTS:
             test::typeInto(form, u"name"_s, u"shop"_s);
         for (int press = 0; press < 2; ++press) {
             clickOn(form, u"send"_s);
-            QTRY_VERIFY(form && form->problem().startsWith(u"Nothing is saved yet"_s));
+            QTRY_VERIFY(form && form->problem().startsWith(u"Not saved yet"_s));
         }
-        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"is not known"_s));
+        QVERIFY(ConsoleFixture::awaitPreview(form).contains(u"Could not determine the effect"_s));
         test::settle(shop.session());
         QVERIFY(proxy.requests("PUT ").empty() && proxy.requests("DELETE ").empty());
         QCOMPARE(proxy.requests("POST /api/v1/dry-run").at(0).header("prefer"),
@@ -388,8 +388,8 @@ private Q_SLOTS:
         folder->setCurrentIndex(offered());
         test::addChip(form.get(), u"approver@example.org"_s);
         const QString previewText = ConsoleFixture::awaitPreview(form.get());
-        QVERIFY2(previewText.contains(u"in eu-1: need 1 of"_s), qPrintable(previewText));
-        QVERIFY(form->findChild<console::ChangePreview *>()->details().contains(u"in every mount"));
+        QVERIFY2(previewText.contains(u"in eu-1: need 1 approval from"_s), qPrintable(previewText));
+        QVERIFY(form->findChild<console::ChangePreview *>()->details().contains(u"to every mount"));
     }
 
     void aFolderJoinsTheRuleForProduction()
@@ -399,9 +399,9 @@ private Q_SLOTS:
         shop.signIn(u"admin"_s);
         const std::unique_ptr<QDialog> form(console::protectFolder(shop.session(), u"crm/prod/"_s));
         form->show();
-        QCOMPARE(
-            ConsoleFixture::awaitPreview(form.get()),
-            u"Without own approvers, the folder will follow the rule “production”. Changes and reads in crm/prod/ need 2 approvers."_s);
+        QCOMPARE(ConsoleFixture::awaitPreview(form.get()),
+                 u"If you add no approvers, the folder will use the rule “production”. Changes and "
+                 u"reads in crm/prod/ need 2 approvers."_s);
         clickOn(form.get(), u"send"_s);
         test::waitUntilClosed(form.get());
         QCOMPARE(shop.broker.count("environments WHERE type = 'prod'"), 1);
@@ -432,8 +432,8 @@ private Q_SLOTS:
             0);
         test::addChip(form.get(), u"okafor"_s);
         QCOMPARE(ConsoleFixture::awaitPreview(form.get()),
-                 u"Changes and reads in crm/prod/ need 1 of crm/prod approvers (Ben Okafor).\n"
-                 "• The workflow lets approvers approve their own requests."_s);
+                 u"Changes and reads in crm/prod/ need 1 approval from crm/prod approvers (Ben "
+                 u"Okafor).\n• The workflow lets approvers approve their own requests."_s);
         clickOn(form.get(), u"send"_s);
         test::waitUntilClosed(form.get());
 
@@ -454,7 +454,7 @@ private Q_SLOTS:
         form->show();
         test::addChip(form.get(), u"approver@example.org"_s);
         QTRY_VERIFY(ConsoleFixture::awaitPreview(form.get())
-                        .contains(u"Check the store “eu-1” first. Its agents now report"));
+                        .contains(u"Check store “eu-1” first. Its agents now report"));
     }
 
     void theListOfChangesOutsideSaysWhatIsNotWatched()
@@ -462,11 +462,11 @@ private Q_SLOTS:
         CoveredShop shop;
         shop.signIn(u"admin"_s);
         auto *page = shop.page<console::TablePage>(u"secrets"_s);
-        QTRY_VERIFY(test::sectionIn(page, u"history"_s).contains(u"are not noticed"));
+        QTRY_VERIFY(test::sectionIn(page, u"history"_s).contains(u"are not detected"));
         page->heading().tabs().setCurrentIndex(2);
         QTRY_VERIFY(ConsoleFixture::child<console::Banner>(page, u"listNote"_s)
                         ->text()
-                        .contains(u"are not noticed"));
+                        .contains(u"are not detected"));
     }
 
     void approversAreChosenAndProductionIsPreset()

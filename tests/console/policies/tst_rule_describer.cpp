@@ -61,17 +61,19 @@ private Q_SLOTS:
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
         QCOMPARE(lacking(test::rowsIn(page).join(u'\n'),
                          {u"Folder crm/prod/"_s, u"weaker than rule 2"_s,
-                          u"Every production environment"_s, u"1 of team-leads and 1 of security"_s,
+                          u"Every production environment"_s,
+                          u"1 approval from team-leads and 1 approval from security"_s,
                           u"Everything else"_s, u"default"_s}),
                  QString());
         QCOMPARE(
             lacking(
                 detailTextOf(page, u"Every production"_s),
                 {u"Rule 2 · production"_s,
-                 u"A request in every production environment needs\n1 of team-leads and 1 of security."_s,
-                 u"It does not decide in “crm/prod”. Rule 1 comes first, and is less strict."_s,
-                 u"Nobody is told"_s, u"Ben Okafor"_s, u"Samira Haddad"_s, u"Emil Fischer"_s,
-                 u"Access lasts up to 8 hours."_s, u"billing/prod/"_s, u"shop/prod/"_s,
+                 u"A request in every production environment needs\n1 approval from team-leads and "
+                 u"1 approval from security."_s,
+                 u"This rule does not apply in “crm/prod”. Rule 1 comes first and is less strict."_s,
+                 u"No one is notified"_s, u"Ben Okafor"_s, u"Samira Haddad"_s, u"Emil Fischer"_s,
+                 u"Timed access lasts up to 8 hours."_s, u"billing/prod/"_s, u"shop/prod/"_s,
                  u"2 secrets"_s}),
             QString());
         QCOMPARE(test::detailIn(page, u"Priority"_s), u"200"_s);
@@ -116,8 +118,9 @@ private Q_SLOTS:
             const bool hasPolicies = permission == "policy.edit"_L1;
             QCOMPARE(lacking(detailTextOf(page, u"Every production"_s),
                              {u"team-leads"_s,
-                              hasPolicies ? u"Ben Okafor"_s : u"You may not see these people."_s,
-                              u"on-call"_s, u"You may not list secrets."_s}),
+                              hasPolicies ? u"Ben Okafor"_s
+                                          : u"You do not have permission to see who can approve."_s,
+                              u"on-call"_s, u"You do not have permission to list secrets."_s}),
                      QString());
             for (const QString &button :
                  {u"newPolicy"_s, u"editPolicy"_s, u"movePolicy"_s, u"testRequest"_s})
@@ -151,9 +154,10 @@ private Q_SLOTS:
                                {.status = 404, .body = R"({"error":"not_found"})"});
         console::ObjectPage *page = rulesFor(u"admin"_s);
         const QString content = detailTextOf(page, u"Folder shop/"_s);
-        QCOMPARE(lacking(content, {u"A request in folder shop/ needs\n1 of team-leads and"_s}),
+        QCOMPARE(lacking(content,
+                         {u"A request in folder shop/ needs\n1 approval from team-leads and"_s}),
                  QString());
-        QVERIFY(!content.contains(u"no known secret"_s));
+        QVERIFY(!content.contains(u"known secret"_s));
         QVERIFY(!page->findChild<console::Bar *>()->isVisible());
         // No policy is for all requests now.
         QCOMPARE(lacking(detailTextOf(page, u"Everything else"_s), {u"Rule 2 · standard"_s}),
@@ -167,8 +171,7 @@ private Q_SLOTS:
             SELECT 'off', 300, '{"secret_ref_prefix": "<i>/"}', false, id FROM workflow_definitions WHERE name = 'production')");
         console::ObjectPage *page = rulesFor(u"admin"_s);
         QCOMPARE(lacking(test::rowsIn(page).join(u'\n'),
-                         {u"Folder <i>/"_s, u"disabled"_s, u"Workflows that no rule uses"_s,
-                          u"<b>x</b>"_s}),
+                         {u"Folder <i>/"_s, u"disabled"_s, u"Unused workflows"_s, u"<b>x</b>"_s}),
                  QString());
         QCOMPARE(lacking(detailTextOf(page, u"<b>x"_s), {u"Unused workflow · <b>x</b>"_s}),
                  QString());
@@ -205,7 +208,7 @@ private Q_SLOTS:
         auto *form = m_fixture->dialog<console::FormDialog>();
         QTRY_VERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
                         ->text()
-                        .contains(u"sends no e-mails"_s));
+                        .contains(u"does not send email"_s));
         form->reject();
     }
 

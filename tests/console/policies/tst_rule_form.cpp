@@ -52,22 +52,23 @@ private Q_SLOTS:
         QCOMPARE(test::sectionIn(m_form, u"changes"_s), QString());
         part<QComboBox>(u"max_access_seconds"_s)->setCurrentText(u"1 day"_s);
         const QString warning = ConsoleFixture::awaitPreview(m_form);
-        QCOMPARE(warning, u"Weaker: it allows a longer access for reads."_s);
+        QCOMPARE(warning, u"Weaker: it allows longer access for reads."_s);
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
         QVERIFY(test::cardIn(m_form).contains(u"shop/prod/  2 secrets, weaker"_s));
         QTest::keyClick(m_form->focusWidget(), Qt::Key_Up);
         QCOMPARE(ConsoleFixture::awaitPreview(m_form),
                  u"Stricter: 3 approvals instead of 2. Also allows: longer read access."_s);
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save rule"_s);
-        QCOMPARE(
-            test::ruleIn(m_form),
-            u"A request in every production environment needs 2 of team-leads and 1 of security."_s);
+        QCOMPARE(test::ruleIn(m_form),
+                 u"A request in every production environment needs 2 approvals from team-leads and "
+                 u"1 approval from security."_s);
         const QString cards = test::cardIn(m_form);
-        QVERIFY2(cards.contains(u"Longest access, 8 hours → 1 day"_s) &&
+        QVERIFY2(cards.contains(u"Maximum access, 8 hours → 1 day"_s) &&
                      cards.contains(u"shop/prod/  2 secrets, changed"_s),
                  qPrintable(cards));
         const QString kept = test::sectionIn(m_form, u"kept"_s);
-        QVERIFY2(kept.contains(u"former rules"_s) && kept.contains(m_company->openChange.first(8)),
+        QVERIFY2(kept.contains(u"previous rules"_s) &&
+                     kept.contains(m_company->openChange.first(8)),
                  qPrintable(kept));
         test::settle(m_fixture->session());
         QCOMPARE(m_form->size(), size);
@@ -85,9 +86,10 @@ private Q_SLOTS:
         QVERIFY(part<QLabel>(u"fault-further_groups"_s)->isVisible());
         part<QComboBox>(u"groupRole1"_s)->setCurrentText(u"on-call"_s);
         ConsoleFixture::click(part<QToolButton>(u"removeGroup1"_s));
-        QVERIFY(test::ruleIn(m_form).endsWith(u"needs 1 of team-leads and 1 of on-call."_s));
+        QVERIFY(test::ruleIn(m_form).endsWith(
+            u"needs 1 approval from team-leads and 1 approval from on-call."_s));
         ConsoleFixture::click(part<QToolButton>(u"removeGroup0"_s));
-        QVERIFY(test::ruleIn(m_form).endsWith(u"needs 1 of on-call."_s));
+        QVERIFY(test::ruleIn(m_form).endsWith(u"needs 1 approval from on-call."_s));
         ConsoleFixture::click(part<QToolButton>(u"removeEmergency"_s));
         QVERIFY(test::cardIn(m_form).contains(u"In an emergency, on-call → nobody"_s));
     }
@@ -99,7 +101,7 @@ private Q_SLOTS:
         clickOn(m_form, u"send"_s);
         QVERIFY(part<QLabel>(u"fault-selector"_s)->isVisible());
         ConsoleFixture::click(part<QToolButton>(u"removeCondition"_s));
-        QCOMPARE(test::ruleIn(m_form), u"Every other request needs 1 approver."_s);
+        QCOMPARE(test::ruleIn(m_form), u"All other requests need 1 approver."_s);
         test::setCondition(m_form, u"secret_ref_prefix"_s, u"analytics/"_s);
         test::setCondition(m_form, u"type"_s, u"Read"_s);
         part<QSpinBox>(u"min_approvers"_s)->setValue(2);
@@ -116,19 +118,20 @@ private Q_SLOTS:
         part<QSpinBox>(u"min_approvers"_s)->setValue(2);
         QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
         const auto *note = part<console::Banner>(u"outranked"_s);
-        QVERIFY2(note->isVisible() && note->text().contains(u"The rule “production” comes first"),
+        QVERIFY2(note->isVisible() &&
+                     note->text().contains(u"The rule “production” takes precedence"),
                  qPrintable(note->text()));
-        QCOMPARE(test::ruleIn(m_form), u"Another rule decides there."_s);
+        QCOMPARE(test::ruleIn(m_form), u"Another rule applies to these requests."_s);
         QCOMPARE(test::sectionIn(m_form, u"terms"_s), QString());
         QCOMPARE(test::sectionIn(m_form, u"decided"_s), QString());
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save anyway"_s);
 
         note->findChild<QPushButton *>()->click();
-        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule decides"_s);
+        QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"Only where this rule applies"_s);
         QVERIFY(ConsoleFixture::awaitPreview(m_form).contains(u"Weaker: "));
         QVERIFY(note->isHidden());
         QCOMPARE(part<QLabel>(u"outcomeCaption"_s)->text(), u"After saving"_s);
-        QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"decides for 2 secrets."));
+        QVERIFY(test::sectionIn(m_form, u"decided"_s).endsWith(u"applies to 2 secrets."));
     }
 
     void aNoteFoldsNothingThatWeakensOrWidens()
@@ -148,7 +151,7 @@ private Q_SLOTS:
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
         test::chooseRow(page, u"Everything else"_s);
         QTRY_VERIFY(test::sectionIn(page, u"channels"_s).endsWith(u"hooks.example.org"_s));
-        const QString json = test::detailIn(page, u"JSON of the workflow"_s);
+        const QString json = test::detailIn(page, u"Workflow JSON"_s);
         QVERIFY2(json.contains(u"hooks.example.org"_s) && !json.contains(u"T1/"_s),
                  qPrintable(json));
     }
@@ -156,7 +159,7 @@ private Q_SLOTS:
     void theListOfFoldersCutsNoRequirement()
     {
         auto *page = m_fixture->page<console::TablePage>(u"coverage"_s);
-        test::chooseRow(page, u"1 of team-leads and 1 of security"_s);
+        test::chooseRow(page, u"1 approval from team-leads and 1 approval from security"_s);
         test::settle(m_fixture->session());
         const console::TableView &table = page->panel().view();
         QCOMPARE(table.shownColumns().size(), 5U);
@@ -194,7 +197,8 @@ private Q_SLOTS:
         QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
         part<console::Banner>(u"outranked"_s)->findChild<QPushButton *>()->click();
         const QString text = ConsoleFixture::awaitPreview(m_form);
-        QVERIFY2(text.contains(u"Different approvers: 2 of security instead of"), qPrintable(text));
+        QVERIFY2(text.contains(u"Different approvers: 2 approvals from security instead of"),
+                 qPrintable(text));
         QCOMPARE(toneOfPreview(*m_form), console::toneName(console::Tone::Info));
         QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Create rule"_s);
         clickOn(m_form, u"send"_s);

@@ -83,7 +83,7 @@ void moveTo(ConsoleFixture &fixture, const QString &place)
     press(fixture.page<console::ObjectPage>(u"policies"_s), u"movePolicy"_s);
     auto *form = fixture.dialog<console::FormDialog>(u"moveRuleDialog"_s);
     auto *places = ConsoleFixture::child<QComboBox>(form, u"place"_s);
-    QVERIFY(places->accessibleDescription().contains(u"“sbctl apply” resets it"_s));
+    QVERIFY(places->accessibleDescription().contains(u"“sbctl apply” will reset it"_s));
     places->setCurrentIndex(places->findText(place, Qt::MatchStartsWith));
     clickOn(form, u"send"_s);
     waitUntilClosed(form);
@@ -175,10 +175,11 @@ private Q_SLOTS:
                 ConsoleFixture::child<QToolButton>(dialog, u"removeGroup1"_s)->click();
             }
             const auto *effect = ConsoleFixture::child<console::Banner>(dialog, u"effect"_s);
-            QCOMPARE(effect->text(), u"Nobody has the role “security” yet."_s);
+            QCOMPARE(effect->text(), u"No one has the “security” role yet."_s);
             QCOMPARE(effect->isVisible(), isAdded);
-            QCOMPARE(test::ruleIn(dialog).endsWith(u"needs 1 approver and 2 of security."_s),
-                     isAdded);
+            QCOMPARE(
+                test::ruleIn(dialog).endsWith(u"needs 1 approver and 2 approvals from security."_s),
+                isAdded);
             clickOn(dialog, u"send"_s);
             waitUntilClosed(dialog.data());
             const QJsonValue groups = objectAt(fixture, path).value("further_groups"_L1);
@@ -212,9 +213,9 @@ private Q_SLOTS:
         QVERIFY(!fault->isVisible());
 
         workflow->setCurrentIndex(workflow->findText(u"at once (no approval)"_s));
-        QCOMPARE(test::ruleIn(dialog), u"Every other request needs no approval."_s);
+        QCOMPARE(test::ruleIn(dialog), u"All other requests need no approval."_s);
         QCOMPARE(test::effectIn(dialog),
-                 u"Values are written and revealed without anybody looking."_s);
+                 u"Values are written and revealed without anyone reviewing the request."_s);
         test::setCondition(dialog, u"environment"_s, u"dev"_s);
         QCOMPARE(test::ruleIn(dialog), u"A request in environment dev needs no approval."_s);
         // Only fields with choices have an arrow.
@@ -242,7 +243,7 @@ private Q_SLOTS:
         test::setCondition(dialog, u"environment"_s, u"prod"_s);
         test::setCondition(dialog, u"environment_type"_s, u"Production"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
+        QVERIFY(comesToDoubt(dialog, u"does not match any requests"_s));
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         const QString path =
@@ -265,7 +266,7 @@ private Q_SLOTS:
                 .status,
             204);
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
+        QVERIFY(comesToDoubt(dialog, u"does not match any requests"_s));
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->conflict().isEmpty(); }));
         QVERIFY2(dialog->conflict().contains(u"Priority: 100 → 70"_s),
@@ -274,7 +275,7 @@ private Q_SLOTS:
                  u"all of production"_s);
         // With their priority, it is another rule for the lint.
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"matches no request"_s));
+        QVERIFY(comesToDoubt(dialog, u"does not match any requests"_s));
         clickOn(dialog, u"send"_s);
         waitUntilClosed(dialog.data());
         QCOMPARE(objectAt(fixture, path).value("name"_L1).toString(), u"all of production"_s);
@@ -375,7 +376,7 @@ private Q_SLOTS:
         workflow->setCurrentIndex(workflow->findText(lax));
         test::setCondition(dialog, u"secret_ref_prefix"_s, u"billing/"_s);
         clickOn(dialog, u"send"_s);
-        QVERIFY(comesToDoubt(dialog, u"takes requests from the rule “strict”"_s));
+        QVERIFY(comesToDoubt(dialog, u"overrides “strict” for some requests"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(dialog, u"doubt"_s)
                     ->findChild<QPushButton *>()
                     ->isHidden());
@@ -468,7 +469,7 @@ private Q_SLOTS:
         QVERIFY2(simulator.verdict().contains(u"needs 2 approvers"_s),
                  qPrintable(simulator.verdict()));
         const QString tried = test::cardIn(&simulator);
-        QVERIFY2(tried.contains(u"vault shop, Decides\nfiles, Provider: Vault, not Files"_s),
+        QVERIFY2(tried.contains(u"vault shop, Applies\nfiles, Provider: Vault, not Files"_s),
                  qPrintable(tried));
         QCOMPARE(page->panel().view().currentSourceRow(), 0);
         // The result disappears when the form no longer describes the tested request.
@@ -491,7 +492,7 @@ private Q_SLOTS:
         QTest::keyClicks(&simulator.secret(), u"shop/database"_s);
         QTRY_COMPARE(simulator.findChild<QLineEdit *>(u"cluster"_s)->text(), u"eu-1"_s);
         clickOn(&simulator, u"send"_s);
-        QTRY_COMPARE(test::factIn(&simulator, u"Tested in"_s), u"Vault · eu-1 · kv"_s);
+        QTRY_COMPARE(test::factIn(&simulator, u"Tested location"_s), u"Vault · eu-1 · kv"_s);
     }
 
     void theSimulatorFindsTheStoreOfANewPath()

@@ -306,7 +306,7 @@ private Q_SLOTS:
         const auto form = crm.open(u"newPolicy"_s);
         setFolder(form, u"shop/"_s);
         clickOn(form, u"send"_s);
-        QTRY_VERIFY(form->problem().contains(u"too old for saving several changes"_s));
+        QTRY_VERIFY(form->problem().contains(u"too old to support saving multiple changes"_s));
     }
 };
 

@@ -96,7 +96,7 @@ private Q_SLOTS:
         QTRY_COMPARE(test::approversIn(inbox), u"sam"_s);
         QVERIFY(std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
                                     [](const console::TextBlock *step) {
-                                        return step->text() == u"Needs 1 of security"_s;
+                                        return step->text() == u"Needs 1 approval from security"_s;
                                     }));
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(inbox, u"approve"_s));
         auto *dialog = fixture.dialog<DecideRequestDialog>();
@@ -115,8 +115,9 @@ private Q_SLOTS:
         fixture.signIn(u"developer"_s);
         auto *page = fixture.allRequests();
         fixture.window().openRequest(id);
-        QVERIFY(ConsoleFixture::waitFor(
-            [&] { return page->detail().outcome().contains(u"have these keys changed? “K”"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] {
+            return page->detail().outcome().contains(u"whether these keys changed: “K”"_s);
+        }));
         const auto facts = page->detail().findChildren<console::TextBlock *>();
         QVERIFY(std::any_of(facts.begin(), facts.end(), [](const console::TextBlock *fact) {
             return fact->isVisible() && fact->toPlainText() == "3 before the change"_L1;
@@ -372,7 +373,7 @@ private Q_SLOTS:
             [&] { return stop->isVisible() && stop->text().startsWith(u"Sto"_s); }));
         ConsoleFixture::click(stop);
         auto *dialog = fixture.dialog<DecideRequestDialog>();
-        QVERIFY(effectIn(dialog).contains(u"is approved"_s));
+        QVERIFY(effectIn(dialog).contains(u"is already approved"_s));
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)->setPlainText(u"a typo"_s);
         QPushButton *send = waitForSend(dialog);
         // An agent fetches the value first. The server's error message must stay visible.

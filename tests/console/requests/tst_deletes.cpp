@@ -59,11 +59,11 @@ private Q_SLOTS:
         test::press(fixture.page<console::Page>(u"secrets"_s), u"deleteSecret"_s);
         auto *form = fixture.dialog<console::DeleteSecretDialog>();
         QTRY_VERIFY(test::effectIn(form).contains(u"needs 1"_s));
-        QVERIFY2(textsOf(form).contains(u"A delete revokes no value."_s),
+        QVERIFY2(textsOf(form).contains(u"Deleting a secret does not revoke its values."_s),
                  qPrintable(textsOf(form)));
-        QVERIFY(!textsOf(form).contains(u"An undo can"_s));
+        QVERIFY(!textsOf(form).contains(u"You can restore the secret"_s));
         QVERIFY(std::ranges::any_of(form->findChildren<console::Banner *>(), [](const auto *note) {
-            return note->details().contains(u"An undo can"_s);
+            return note->details().contains(u"You can restore the secret"_s);
         }));
         QTest::keyClicks(form->focusWidget(), u"retired"_s);
         test::clickOn(form, u"send"_s);
@@ -81,8 +81,8 @@ private Q_SLOTS:
         auto *dialog = fixture.dialog<console::DecideRequestDialog>();
         auto *send = ConsoleFixture::child<QPushButton>(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
-        QVERIFY2(textsOf(dialog).contains(u"asks to DELETE"_s), qPrintable(textsOf(dialog)));
-        QCOMPARE(send->text(), u"&Approve delete"_s);
+        QVERIFY2(textsOf(dialog).contains(u"wants to DELETE"_s), qPrintable(textsOf(dialog)));
+        QCOMPARE(send->text(), u"&Approve deletion"_s);
         send->click();
         QVERIFY(ConsoleFixture::waitFor([&] { return broker.statusOf(id) == u"executed"_s; }));
         QVERIFY(!secret.exists());
@@ -96,7 +96,7 @@ private Q_SLOTS:
         QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"again"_s)->isVisible());
         test::clickOn(page, u"undo"_s);
         auto *undo = fixture.dialog<console::UndoDialog>();
-        QVERIFY2(textsOf(undo).contains(u"The deleted secret comes back"_s),
+        QVERIFY2(textsOf(undo).contains(u"Restoring brings back the deleted secret"_s),
                  qPrintable(textsOf(undo)));
         QVERIFY(!undo->findChild<console::ScheduleField *>()->isVisible());
         undo->reject();

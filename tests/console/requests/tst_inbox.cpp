@@ -207,7 +207,7 @@ private Q_SLOTS:
 
         pressInList(inbox, Qt::Key_Down);
         QCOMPARE(factIn(inbox, u"Request"_s),
-                 u"developer asks to change 10 secrets in shop/staging"_s);
+                 u"developer wants to change 10 secrets in shop/staging"_s);
         const auto before = places();
         pressInList(inbox, Qt::Key_A, holdsShift ? Qt::ShiftModifier : Qt::NoModifier);
         const QPointer<QDialog> dialog = fixture.dialog<console::DecideBatchDialog>();
@@ -222,7 +222,7 @@ private Q_SLOTS:
         QCOMPARE(places(), before);
         vault.work();
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return inbox->notice() == u"Approved 10 requests. 10 are executed."_s; }));
+            [&] { return inbox->notice() == u"Approved 10 requests. 10 completed."_s; }));
         QCOMPARE(inbox->notices().shown().stay, console::Notice::Stay::UntilReplaced);
     }
 
@@ -374,9 +374,9 @@ private Q_SLOTS:
             201);
         InboxPage *inbox = inboxOfLaptop(fixture);
         QTRY_COMPARE(factIn(inbox, u"Request"_s),
-                     u"developer asks to change 1 key of shop/prod/service-0"_s);
+                     u"developer wants to change 1 key in shop/prod/service-0"_s);
         QCOMPARE(factIn(inbox, u"Ticket"_s), u"OPS-7"_s);
-        const QString pipeline = u"a pipeline of “acme/shop”"_s;
+        const QString pipeline = u"a pipeline in “acme/shop”"_s;
         QVERIFY(factIn(inbox, u"Pipeline"_s).contains(pipeline));
         clickOn(inbox, u"approve"_s);
         auto *vote = fixture.dialog<console::DecideRequestDialog>();
@@ -386,12 +386,11 @@ private Q_SLOTS:
             fixture.broker.post(path + u"/approve"_s, u"admin"_s, R"({"comment":"Yes"})").status,
             200);
         vault.work();
-        QVERIFY(
-            ConsoleFixture::waitFor([&] { return threadIn(inbox).contains(u"has written"_s); }));
+        QVERIFY(ConsoleFixture::waitFor([&] { return threadIn(inbox).contains(u"wrote"_s); }));
         // The events and the status come in two replies.
-        QTRY_COMPARE(
-            threadIn(inbox),
-            u"admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) approved.|Yes|The agent “eu-1” has written 1 value."_s);
+        QTRY_COMPARE(threadIn(inbox),
+                     u"admin (admin@example.org) commented.|<b>Now?|admin (admin@example.org) "
+                     u"approved.|Yes|Agent “eu-1” wrote 1 value."_s);
         QCOMPARE(factIn(inbox, u"ID"_s), QString());
         clickOn(inbox, u"details"_s);
         QCOMPARE(factIn(inbox, u"ID"_s), id);
@@ -412,14 +411,15 @@ private Q_SLOTS:
         auto *page = fixture.allRequests();
         const auto *remind = ConsoleFixture::child<QPushButton>(page, u"remind"_s);
         QTRY_VERIFY(remind->isVisible());
-        QVERIFY(factIn(page, u"In an emergency"_s).startsWith(u"carl can approve"_s));
+        QVERIFY(
+            factIn(page, u"In an emergency"_s).startsWith(u"carl can give emergency approval"_s));
         clickOn(page, u"remind"_s);
         QTRY_VERIFY(factIn(page, u"Reminder"_s).startsWith(u"You reminded the approvers"_s));
         QVERIFY(!remind->isVisible());
         clickOn(page, u"callEmergency"_s);
         QCOMPARE(fixture.broker.count("audit_events WHERE action = 'request.call_emergency'"), 0);
         clickOn(fixture.dialog<console::ConfirmDialog>(), u"send"_s);
-        QTRY_VERIFY(factIn(page, u"In an emergency"_s).contains(u"You called them"_s));
+        QTRY_VERIFY(factIn(page, u"In an emergency"_s).contains(u"You alerted them"_s));
     }
 
     void theSearchOpensLinksAndIds()
@@ -522,7 +522,7 @@ private Q_SLOTS:
         const auto *effect = ConsoleFixture::child<console::Banner>(&form, u"effect"_s);
         QTRY_COMPARE(effect->property("tone"), u"production"_s);
         QVERIFY2(effect->text().startsWith(
-                     u"Reads all keys. This request goes to “shop/prod” and needs 1 approval"_s),
+                     u"Reads all keys. This request belongs to “shop/prod” and needs 1 approval"_s),
                  qPrintable(effect->text()));
         const auto *hint = ConsoleFixture::child<QLabel>(&form, u"justificationHint"_s);
         QVERIFY(hint->isVisible() && hint->text() == u"Name the ticket."_s);
@@ -553,9 +553,9 @@ private Q_SLOTS:
             return ConsoleFixture::waitFor(
                 [&] { return effect->isVisible() && effect->text().startsWith(text); });
         };
-        QVERIFY(waitForText(u"This request goes to “shop/staging” and needs 1 approval"_s));
+        QVERIFY(waitForText(u"This request belongs to “shop/staging” and needs 1 approval"_s));
         ConsoleFixture::child<QComboBox>(&form, u"environment"_s)->setEditText(u"prod"_s);
-        QVERIFY(waitForText(u"This request goes to “shop/prod”"_s));
+        QVERIFY(waitForText(u"This request belongs to “shop/prod”"_s));
         QCOMPARE(form.findChild<console::ChipLabel *>()->text(), u"Production"_s);
     }
 };

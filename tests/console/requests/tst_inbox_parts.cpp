@@ -372,7 +372,7 @@ private Q_SLOTS:
         test::clickOn(inbox, u"approve"_s);
         for (QWidget *view :
              std::initializer_list<QWidget *>{inbox, fixture.dialog<DecideRequestDialog>()}) {
-            QCOMPARE(factIn(view, u"Request"_s), odd + u" asks to change 1 key of app/"_s + odd);
+            QCOMPARE(factIn(view, u"Request"_s), odd + u" wants to change 1 key in app/"_s + odd);
             QCOMPARE(factIn(view, u"Key"_s), odd);
             QCOMPARE(factIn(view, u"Reason"_s), odd);
             QCOMPARE(factIn(view, u"Author"_s), u"<b>x</b>'s reason (developer@example.org)"_s);
@@ -403,7 +403,7 @@ private Q_SLOTS:
         fixture.window().openRequest(QUuid::createUuid());
         Page *inbox = fixture.window().currentPage();
         QCOMPARE(factIn(inbox, u"Request"_s), u"Loading…"_s);
-        QTRY_COMPARE(factIn(inbox, u"Request"_s), u"The request could not be loaded"_s);
+        QTRY_COMPARE(factIn(inbox, u"Request"_s), u"Could not load the request"_s);
         QVERIFY(ConsoleFixture::child<Banner>(inbox, u"outcome"_s)->isVisible());
     }
 

@@ -192,7 +192,7 @@ private Q_SLOTS:
         pressSend(rejection, u"&Reject 2 requests"_s);
         QVERIFY(waitForLabel(rejection, u"fault-reason"_s, u"Enter a reason."_s));
         fixture.broker.approve(other);
-        QVERIFY(waitForLabel(rejection, u"result-"_s + other, u"Left out. Approved by"_s));
+        QVERIFY(waitForLabel(rejection, u"result-"_s + other, u"Skipped. Approved by"_s));
         ConsoleFixture::child<QPlainTextEdit>(rejection, u"reason"_s)->setPlainText(u"no"_s);
         pressSend(rejection, u"&Reject 1 request"_s);
         test::waitUntilClosed(rejection.data());
@@ -212,11 +212,11 @@ private Q_SLOTS:
         test::chooseRow(inbox, u"staging/stripe"_s);
         pressShiftWith(Qt::Key_A, inbox);
         const QPointer<DecideBatchDialog> dialog = fixture.dialog<DecideBatchDialog>();
-        expectInView(dialog, {u"In total: 12 changes, 1 read of all keys, 1 removal."_s,
-                              u"developer asks to read or change 14 secrets in shop/staging"_s,
+        expectInView(dialog, {u"Total: 12 changes, 1 read of all keys, 1 removal."_s,
+                              u"developer wants to read or change 14 secrets in shop/staging"_s,
                               u"developer@example.org"_s});
         ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + read)->click();
-        expectInView(dialog, {u"In total: 12 changes, 1 removal."_s});
+        expectInView(dialog, {u"Total: 12 changes, 1 removal."_s});
     }
 
     void aLongJustificationHidesNoRequest_data()
@@ -243,7 +243,7 @@ private Q_SLOTS:
         auto *dialog = fixture.dialog<DecideBatchDialog>();
         awaitButton(dialog, u"send"_s, u"&Approve 2 requests"_s);
         expectInView(dialog, {u"staging/stripe"_s, u"staging/payroll"_s, u"read 2 secrets"_s,
-                              first == second ? u"Reason"_s : u"below the requests"_s});
+                              first == second ? u"Reason"_s : u"below the list"_s});
         QVERIFY(std::ranges::any_of(
             dialog->findChildren<console::TextBlock *>(),
             [&](const console::TextBlock *text) { return text->toPlainText().endsWith(second); }));
@@ -265,9 +265,9 @@ private Q_SLOTS:
         };
         execute(ids[0]);
         QTRY_COMPARE(inbox->notice(),
-                     u"Approved 2 requests. 1 is executed. 1 is ready for an agent."_s);
+                     u"Approved 2 requests. 1 completed. 1 is ready for an agent."_s);
         execute(ids[1]);
-        QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 are executed."_s);
+        QTRY_COMPARE(inbox->notice(), u"Approved 2 requests. 2 completed."_s);
     }
 
     void everyConfirmationShowsWhatIsAsked()
@@ -291,8 +291,8 @@ private Q_SLOTS:
                     .status < 300);
         fixture.signIn(u"approver"_s);
         auto *inbox = fixture.page<console::InboxPage>(u"inbox"_s);
-        const QStringList ofRead{u"Access for 4 hours, from the first reveal."_s};
-        const QStringList ofChange{u"A value came through a link."_s, u"rotation"_s};
+        const QStringList ofRead{u"Access for 4 hours, starting at the first reveal."_s};
+        const QStringList ofChange{u"A value was entered through a link."_s, u"rotation"_s};
         const auto expect = [&](const QString &button, const QStringList &texts) {
             const auto *offer = ConsoleFixture::child<QPushButton>(inbox, button);
             QTRY_VERIFY(offer->isVisible() && offer->isEnabled());
@@ -317,7 +317,7 @@ private Q_SLOTS:
         clickOn(inbox, u"emergency"_s);
         auto *dialog = fixture.dialog<console::EmergencyDialog>();
         shop.request(u"staging/change"_s, {{u"key_values"_s, QJsonObject{{u"OLD"_s, u"v"_s}}}});
-        expectInView(dialog, {u"Another open request changes the same key."_s});
+        expectInView(dialog, {u"Another open request also changes the same key."_s});
     }
 
     void aVoteThatFailsHidesNoOther()
@@ -345,7 +345,7 @@ private Q_SLOTS:
         fixture.broker.sql("UPDATE sessions SET proven_at = now() - interval '1 hour'");
         pressSend(dialog, u"&Approve 5 requests"_s);
         fixture.dialog<console::ReauthenticationDialog>()->reject();
-        QVERIFY(waitForResult(u"good"_s, u"needs a recent sign-in"_s));
+        QVERIFY(waitForResult(u"good"_s, u"requires a recent sign-in"_s));
         QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
 
         fixture.broker.sql("UPDATE sessions SET proven_at = now()");
@@ -356,10 +356,10 @@ private Q_SLOTS:
         pressSend(dialog, u"&Approve 5 requests"_s);
         QVERIFY(waitForResult(u"good"_s, u"1 more approval is needed."_s));
         QVERIFY(waitForResult(u"gone"_s, u"Withdrawn"_s));
-        QVERIFY(waitForResult(u"voted"_s, u"somebody else has voted"_s));
+        QVERIFY(waitForResult(u"voted"_s, u"someone else voted"_s));
         QVERIFY(waitForResult(u"lost"_s, u"Approved the request"_s));
         QVERIFY(waitForResult(u"last"_s, u"Not sent yet."_s));
-        QVERIFY2(dialog->problem().startsWith(u"You have approved 2 requests."_s) &&
+        QVERIFY2(dialog->problem().startsWith(u"You approved 2 requests."_s) &&
                      dialog->problem().contains(u"staging/gone"_s),
                  qPrintable(dialog->problem()));
         pressSend(dialog, u"&Approve 2 requests"_s);
@@ -391,14 +391,14 @@ private Q_SLOTS:
         test::typeInto(dialog, u"value"_s, u"hidden"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(dialog, u"Request 3 &changes"_s);
-        QVERIFY(waitForLabel(dialog, u"result-shop/a"_s, u"unclear"_s));
+        QVERIFY(waitForLabel(dialog, u"result-shop/a"_s, u"may not have been created"_s));
         QVERIFY(waitForLabel(dialog, u"result-shop/b"_s, u"Not sent yet."_s));
         fixture.proxy.spoilNothing();
         pressSend(dialog, u"Request 3 &changes"_s);
         QVERIFY(waitForLabel(dialog, u"result-shop/b"_s, u"Request created."_s));
         QVERIFY(waitForLabel(dialog, u"result-../up"_s, u"No request was created."_s));
         QVERIFY2(dialog->problem().contains(u"../up"_s), qPrintable(dialog->problem()));
-        QCOMPARE(page->notice(), u"Created 2 requests. 2 wait for approvers."_s);
+        QCOMPARE(page->notice(), u"Created 2 requests. 2 are waiting for approval."_s);
         ConsoleFixture::click(ConsoleFixture::child<QToolButton>(dialog, u"remove-../up"_s));
         test::typeInto(dialog, u"secret"_s, u"shop/c"_s);
         pressSend(dialog, u"Request &change"_s);
@@ -418,13 +418,13 @@ private Q_SLOTS:
         clickOn(second, u"anotherSecret"_s);
         fixture.proxy.spoil("POST /api/v1/requests", {.status = 504});
         pressSend(second, u"Re&quest read"_s);
-        QVERIFY(waitForLabel(second, u"result-shop/d"_s, u"unclear"_s));
+        QVERIFY(waitForLabel(second, u"result-shop/d"_s, u"may not have been created"_s));
         fixture.proxy.spoilNothing();
         ConsoleFixture::child<QPlainTextEdit>(second, u"justification"_s)->setPlainText(u"other"_s);
         pressSend(second, u"Re&quest read"_s);
         QTRY_COMPARE(ConsoleFixture::child<QLabel>(second, u"result-shop/d"_s)->text(),
-                     u"An earlier attempt has arrived with other content. Check its result before "
-                     "you send this too."_s);
+                     u"The server already received a different version of this submission. Check "
+                     u"whether it went through before you try again."_s);
         QCOMPARE(fixture.broker.count("access_requests WHERE effective_ref = 'shop/d'"), 1);
     }
 
@@ -468,7 +468,7 @@ private Q_SLOTS:
                               "errors":[{"pointer":"/not_before","detail":"is not known"}]})"});
         pressSend(dialog.get(), u"Request 2 &changes"_s);
         QVERIFY(waitForLabel(dialog.get(), u"result-shop/b"_s,
-                             u"too old for changes at a later time"_s));
+                             u"too old to support scheduled changes"_s));
         const QJsonDocument first =
             QJsonDocument::fromJson(fixture.proxy.submissions().front().body);
         QCOMPARE(first[u"target_secret_ref"], u"shop/a"_s);

@@ -173,10 +173,11 @@ private Q_SLOTS:
             dialog->reject();
             clickOn(page, u"reject"_s);
             dialog = fixture.dialog<DecideRequestDialog>();
-            QCOMPARE(test::effectIn(dialog).startsWith(u"Production. One rejection"_s), isLive);
+            QCOMPARE(test::effectIn(dialog).startsWith(u"Production. A single rejection"_s),
+                     isLive);
             dialog->reject();
         }
-        QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request"_s));
+        QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"first request in this project"_s));
     }
 
     void anOlderServerLeavesTheNameOfTheEnvironment()
@@ -257,7 +258,7 @@ private Q_SLOTS:
         QCOMPARE(core::toText(inbox->detail().shownId()), first);
         test::completeRead(fixture.broker, fixture.broker.mintAgent(), second, {{u"A"_s, "a"}});
         poll();
-        QVERIFY(waitForNotice(inbox, u"Request for app/db: An agent has read all values."_s));
+        QVERIFY(waitForNotice(inbox, u"Request for app/db: An agent read all values."_s));
         QCOMPARE(inbox->notices().shown().tone, Tone::Good);
     }
 
@@ -316,9 +317,8 @@ private Q_SLOTS:
         };
         sendEmergencyForm(u"shop/live/db"_s, u"down"_s);
         QCOMPARE(fixture.broker.statusOf(used), u"approved"_s);
-        QVERIFY(ConsoleFixture::waitFor([&] {
-            return page->detail().outcome().startsWith(u"Approved in an emergency by "_s);
-        }));
+        QVERIFY(ConsoleFixture::waitFor(
+            [&] { return page->detail().outcome().startsWith(u"Emergency approval by "_s); }));
         const QString other = askToRead(fixture, u"shop/live/mail"_s, u"outage"_s);
         QCOMPARE(fixture.broker
                      .post(u"/api/v1/requests/%1/emergency"_s.arg(other), u"approver"_s,
@@ -371,7 +371,7 @@ private Q_SLOTS:
                 .status,
             204);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return noticeTitles.join(u'\n').contains(u"requests a change"_s); }));
+            [&] { return noticeTitles.join(u'\n').contains(u"requested a change"_s); }));
     }
 
     void theRequesterRepliesAndCorrectsTheRequest()
@@ -419,7 +419,7 @@ private Q_SLOTS:
         QCOMPARE(page->detail().request().notBefore.value().seconds(), time.toSecsSinceEpoch());
         QVERIFY(test::factIn(page, u"Not before"_s).contains(u" 22:00 "_s));
         QVERIFY2(page->notice().startsWith(
-                     u"Request corrected. 1 approval is needed. Nothing is written before "_s),
+                     u"Request corrected. 1 approval is needed. Nothing will be written before "_s),
                  qPrintable(page->notice()));
         QTRY_VERIFY(selectedRow(page).contains(u"later"_s));
         fixture.broker.approve(core::toText(page->detail().shownId()));
@@ -427,7 +427,7 @@ private Q_SLOTS:
             [&] { return page->detail().outcome().contains(u" 22:00 "_s); }));
         clickOn(page, u"corrected"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return page->detail().outcome().endsWith(u"with a corrected request."_s); }));
+            [&] { return page->detail().outcome().endsWith(u"with a corrected one."_s); }));
         QCOMPARE(core::toText(page->detail().shownId()), first);
     }
 
@@ -465,7 +465,7 @@ private Q_SLOTS:
             test::waitUntilClosed(dialog);
         };
         send(u"undo"_s);
-        QCOMPARE(actionText(shown()), u"Undo a change of 2 keys"_s);
+        QCOMPARE(actionText(shown()), u"Undo a change to 2 keys"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return shown().mayCorrect.value_or(false); }));
         send(u"again"_s);
         QVERIFY(shown().correctsId && shown().undoesId == change);
@@ -522,7 +522,7 @@ private Q_SLOTS:
         // The value that was typed before is not sent.
         QCOMPARE(fixture.broker.count("secret_wraps"), 0);
         press(u"valueLink"_s);
-        QVERIFY2(page->notice().contains(u"waits for a value"_s), qPrintable(page->notice()));
+        QVERIFY2(page->notice().contains(u"waiting for a value"_s), qPrintable(page->notice()));
         auto *link = fixture.dialog<ValueLinkDialog>();
         clickOn(link, u"send"_s);
         QVERIFY(test::shownOnce(link).startsWith("https://sb.example.org/enter#"));
@@ -565,7 +565,7 @@ private Q_SLOTS:
         banner->findChild<QPushButton *>()->click();
         const QPointer<QDialog> entry = fixture.dialog<EnterValueDialog>();
         QVERIFY(std::ranges::any_of(entry->findChildren<TextBlock *>(), [](const TextBlock *fact) {
-            return fact->toPlainText().contains(u"has an approved access"_s);
+            return fact->toPlainText().contains(u"has been granted timed access"_s);
         }));
         clickOn(entry, u"decline"_s);
         auto *declining = entry->findChild<DeclineValueDialog *>();

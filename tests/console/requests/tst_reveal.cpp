@@ -86,7 +86,7 @@ private Q_SLOTS:
         RevealDialog dialog(fixture.session(), request);
         QVERIFY(ConsoleFixture::child<console::Banner>(&dialog, u"warnings"_s)
                     ->text()
-                    .contains(u"before that change"_s));
+                    .contains(u"had not been written yet"_s));
         QVERIFY(ConsoleFixture::child<console::Banner>(&dialog, u"warnings"_s)
                     ->text()
                     .contains(u"may be outdated"_s));
@@ -143,7 +143,8 @@ private Q_SLOTS:
             [] { return QGuiApplication::clipboard()->text() == u"shop"_s; }));
         QVERIFY(!secretIn(dialog).lines().isShown());
         const QString status = ConsoleFixture::child<QLabel>(dialog, u"status"_s)->text();
-        QVERIFY2(status.contains(u"clipboard is cleared in"_s) && status.contains(u"wiped in"_s),
+        QVERIFY2(status.contains(u"clipboard will be cleared in"_s) &&
+                     status.contains(u"Values will be cleared in"_s),
                  qPrintable(status));
         test::settle(fixture.session());
         QCOMPARE(dialog->size(), size);
@@ -210,7 +211,7 @@ private Q_SLOTS:
                                            .targetSecretRef = u"app/db"_s,
                                            .accessSeconds = 7200});
         press(form, u"send"_s);
-        QVERIFY(says(u"Access for 2 hours, from the first reveal."_s));
+        QVERIFY(says(u"Access for 2 hours, starting at the first reveal."_s));
         const auto agent = fixture.broker.mintAgent();
         fixture.broker.approve(newest());
         test::completeRead(fixture.broker, agent, newest(), {{u"A"_s, "old"}});
@@ -220,7 +221,7 @@ private Q_SLOTS:
                            u"developer"_s)
                      .status,
                  200);
-        QVERIFY(says(u"It ends in "_s));
+        QVERIFY(says(u"Ends in "_s));
         const auto *reveal = ConsoleFixture::child<QPushButton>(page, u"reveal"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return reveal->text() == u"&Reveal again"_s; }));
         press(page, u"reveal"_s);
@@ -233,7 +234,7 @@ private Q_SLOTS:
         dialog->reject();
         press(page, u"endAccess"_s);
         press(fixture.dialog<console::ConfirmDialog>(), u"send"_s);
-        QVERIFY(says(u"It has ended."_s));
+        QVERIFY(says(u". Ended."_s));
         QVERIFY(!reveal->isVisible());
     }
 
@@ -334,7 +335,8 @@ private Q_SLOTS:
                  200);
         ConsoleFixture::click(button);
         QVERIFY(ConsoleFixture::waitFor([&] { return !dialog->problem().isEmpty(); }));
-        QVERIFY2(dialog->problem().contains(u"revealed before"_s), qPrintable(dialog->problem()));
+        QVERIFY2(dialog->problem().contains(u"already been revealed"_s),
+                 qPrintable(dialog->problem()));
         QVERIFY(valueIn(dialog).isEmpty());
     }
 

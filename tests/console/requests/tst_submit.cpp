@@ -130,7 +130,7 @@ private Q_SLOTS:
                            .unnamedStore = true});
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"justification"_s)->setPlainText(u"look"_s);
         QCOMPARE(ConsoleFixture::child<QLineEdit>(dialog, u"cluster"_s)->placeholderText(),
-                 u"Without a name"_s);
+                 u"Unnamed"_s);
         send(dialog);
         QVERIFY(ConsoleFixture::waitFor([&] { return requestsIn(fixture) == 1; }));
         QCOMPARE(fixture.broker.count(
@@ -171,7 +171,7 @@ private Q_SLOTS:
         }
         const auto *fault = ConsoleFixture::child<QLabel>(request(u"asia:db"_s).data(),
                                                           u"fault-target_secret_ref"_s);
-        QTRY_VERIFY(fault->text().contains(u"There is no store “asia”"_s));
+        QTRY_VERIFY(fault->text().contains(u"Unknown store “asia”"_s));
         QCOMPARE(requestsIn(fixture), 3);
     }
 
@@ -210,7 +210,7 @@ private Q_SLOTS:
         send(dialog);
         auto *fault = ConsoleFixture::child<QLabel>(dialog, u"fault-key_values"_s);
         QVERIFY(ConsoleFixture::waitFor([&] { return fault->isVisible(); }));
-        QCOMPARE(fault->text(), u"PASSWORD (characters): must have at least 10 characters"_s);
+        QCOMPARE(fault->text(), u"PASSWORD (characters): must contain at least 10 characters"_s);
         characters->clear();
         QVERIFY(!fault->isVisible());
         const QJsonObject wanted = keys.generated();
@@ -337,7 +337,7 @@ private Q_SLOTS:
             ConsoleFixture::child<QLineEdit>(dialog, u"secret"_s)->placeholderText();
         QVERIFY2(asked.startsWith(u"Path"_s), qPrintable(asked));
         const QString place = ConsoleFixture::child<QLabel>(dialog, u"place"_s)->text();
-        QVERIFY2(place.startsWith(u"Type the whole path."_s), qPrintable(place));
+        QVERIFY2(place.startsWith(u"Type the full path."_s), qPrintable(place));
     }
 
     void theFieldThatTheServerMissesIsShown()
@@ -468,11 +468,11 @@ private Q_SLOTS:
         QCOMPARE(dialog->keys().keys(), QStringList({u"USER"_s, u"URL"_s}));
         QWidget *value = dialog->focusWidget();
         const auto *hint = ConsoleFixture::child<QLabel>(value->parentWidget(), u"hints"_s);
-        QVERIFY(hint->isVisible() && hint->text().startsWith(u"Line 2: The value refers"_s));
+        QVERIFY(hint->isVisible() && hint->text().startsWith(u"Line 2: The value references"_s));
         value->clearFocus();
         send(dialog);
         const auto *problem = ConsoleFixture::child<console::Banner>(dialog, u"problem"_s);
-        QTRY_VERIFY(problem->text().startsWith(u"The line of URL could not be read."_s));
+        QTRY_VERIFY(problem->text().startsWith(u"Could not read the line for URL."_s));
         QVERIFY(!dialog->findChild<QMessageBox *>());
         QCOMPARE(dialog->focusWidget(), value);
         QTest::keyClicks(value, u"db://shop"_s);

@@ -212,7 +212,7 @@ private Q_SLOTS:
         QTRY_COMPARE(test::approversIn(inbox), u"sam"_s);
         QVERIFY(std::ranges::any_of(inbox->findChildren<console::TextBlock *>(),
                                     [](const console::TextBlock *step) {
-                                        return step->text() == u"Needs 1 of security"_s;
+                                        return step->text() == u"Needs 1 approval from security"_s;
                                     }));
     }
 

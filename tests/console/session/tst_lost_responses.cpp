@@ -187,7 +187,7 @@ private Q_SLOTS:
         test::typeInto(dialog, u"secret"_s, u"shop/other"_s);
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return dialog->problem().contains(u"earlier attempt has arrived"_s); }));
+            [&] { return dialog->problem().contains(u"already received a different version"_s); }));
         QCOMPARE(fixture.broker.count("access_requests"), 1);
         // A user who continues despite the warning wants both requests.
         const QPointer<QDialog> open = dialog;
@@ -258,7 +258,7 @@ private Q_SLOTS:
         const QSignalBlocker noEvents(fixture.session());
         const std::vector<console::FormDialog *> dialogs{vote, &emergency};
         for (console::FormDialog *dialog : dialogs) {
-            QTRY_VERIFY(dialog->problem().startsWith(u"You can approve when the request has"_s));
+            QTRY_VERIFY(dialog->problem().startsWith(u"You can approve once the request has"_s));
             QVERIFY(!ConsoleFixture::child<QPushButton>(dialog, u"send"_s)->isEnabled());
         }
         fixture.proxy.spoilNothing();
@@ -282,7 +282,7 @@ private Q_SLOTS:
         fixture.proxy.spoilNothing();
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return dialog->problem().contains(u"earlier attempt has arrived"_s); }));
+            [&] { return dialog->problem().contains(u"earlier attempt succeeded"_s); }));
         QCOMPARE(fixture.broker.count("agents"), 1);
     }
 

@@ -38,7 +38,8 @@ test::ScriptedResponse unknown(const QString &what, const QString &pointer,
 
 QString tooOldFor(const QString &feature)
 {
-    return u"This server is too old for %1. Upgrade it to version 0.3.0 or later."_s.arg(feature);
+    return u"This server is too old to support %1. Upgrade it to version 0.3.0 or later."_s.arg(
+        feature);
 }
 
 } // namespace
@@ -80,13 +81,13 @@ private Q_SLOTS:
         const QByteArray call = "POST /api/v1/user-roles";
         test::typeInto(form, u"ends_at"_s, u"14d"_s);
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/ends_at"_s)),
-                 tooOldFor(u"roles that end"_s));
+                 tooOldFor(u"expiring grants"_s));
         QVERIFY(m_fixture->proxy.requests(call).back().body.contains("ends_at"));
         QCOMPARE(problemAfter(form, call, unknown(u"member"_s, u"/never_ends"_s)),
-                 tooOldFor(u"roles that end"_s));
+                 tooOldFor(u"expiring grants"_s));
         QCOMPARE(problemAfter(form, call,
                               unknown(u"key"_s, u"/scope/environment_type"_s, u"invalid_value"_s)),
-                 tooOldFor(u"rules for a type of environment"_s));
+                 tooOldFor(u"rules based on environment type"_s));
     }
 
     void theFirstVersionHasOtherWords()
@@ -95,7 +96,7 @@ private Q_SLOTS:
         const auto isTooOld = [&](const QString &text, const QString &pointer,
                                   const QString &code) {
             return problemAfter(form, "PUT /api/v1/workflows", refusal(text, pointer, code))
-                .startsWith(u"This server is too old for "_s);
+                .startsWith(u"This server is too old to support "_s);
         };
         QVERIFY(isTooOld(u"is not known here"_s, u"/further_groups"_s, u"invalid_field"_s));
         QVERIFY(isTooOld(u"this route does not know the parameter"_s, u"running_access"_s,
@@ -110,17 +111,17 @@ private Q_SLOTS:
         EditDialogBase *form = open(u"projects"_s, u"shop"_s, u"editStage"_s);
         QCOMPARE(problemAfter(form, "PUT /api/v1/environments",
                               {.status = 404, .body = R"({"error":"not_found","message":"No."})"}),
-                 tooOldFor(u"changing the type of an environment"_s));
+                 tooOldFor(u"changing an environment's type"_s));
     }
 
     void aWorkflowNamesWhatIsTooNew()
     {
         EditDialogBase *form = open(u"policies"_s, u"spare"_s, u"editWorkflow"_s);
         for (const auto &[member, words] :
-             {std::pair(u"/further_groups"_s, u"several approver roles"_s),
+             {std::pair(u"/further_groups"_s, u"multiple approver roles"_s),
               std::pair(u"/remind_after_seconds"_s, u"reminders"_s),
               std::pair(u"/emergency_role_id"_s, u"emergencies"_s),
-              std::pair(u"/max_access_seconds"_s, u"access for some hours"_s)})
+              std::pair(u"/max_access_seconds"_s, u"timed access"_s)})
             QCOMPARE(problemAfter(form, "PUT /api/v1/workflows", unknown(u"member"_s, member)),
                      tooOldFor(words));
     }
@@ -156,8 +157,8 @@ private Q_SLOTS:
                                           .targetSecretRef = u"shop/db"_s});
         form.show();
         for (const auto &[member, words] :
-             {std::pair(u"/access_seconds"_s, u"access for some hours"_s),
-              std::pair(u"/not_before"_s, u"changes at a later time"_s),
+             {std::pair(u"/access_seconds"_s, u"timed access"_s),
+              std::pair(u"/not_before"_s, u"scheduled changes"_s),
               std::pair(u"/corrects_id"_s, u"corrections"_s),
               std::pair(u"/key_values/K/remove"_s, u"removing keys"_s),
               std::pair(u"/key_values/K/ask"_s, u"asking others for a value"_s)}) {
@@ -186,7 +187,7 @@ private Q_SLOTS:
         page->open(u"status=running"_s);
         QTRY_VERIFY(std::ranges::any_of(page->findChildren<QLabel *>(), [](const QLabel *label) {
             return label->isVisible() &&
-                   label->text().contains(u"too old for access for some hours"_s);
+                   label->text().contains(u"too old to support timed access"_s);
         }));
     }
 

@@ -276,7 +276,7 @@ private Q_SLOTS:
         broker.server.goAway();
         inbox->refresh();
         QVERIFY(ConsoleFixture::waitFor([&] { return banner->isVisible(); }));
-        QVERIFY(banner->text().contains(u"cannot be reached"_s));
+        QVERIFY(banner->text().contains(u"Cannot reach the server"_s));
         QVERIFY(console.app.session().isSignedIn());
         broker.server.comeBack();
         console.app.session().retryNow();
@@ -315,14 +315,13 @@ private Q_SLOTS:
         const auto problem = [](const QByteArray &code) {
             return json("{'error':'" + code + "','message':'what the server says'}");
         };
-        QTest::newRow("403") << 403 << problem("missing_permission")
-                             << u"not have the permission"_s;
+        QTest::newRow("403") << 403 << problem("missing_permission") << u"not have permission"_s;
         QTest::newRow("404") << 404 << problem("not_found") << u"does not exist"_s;
         QTest::newRow("409") << 409 << problem("conflict") << u"hat the server says"_s;
-        QTest::newRow("410") << 410 << problem("wrap_expired") << u"has expired"_s;
+        QTest::newRow("410") << 410 << problem("wrap_expired") << u"time limit for revealing"_s;
         QTest::newRow("422") << 422 << problem("invalid_value") << u"hat the server says"_s;
-        QTest::newRow("429") << 429 << problem("rate_limited") << u"too many calls"_s;
-        QTest::newRow("500") << 500 << problem("internal_error") << u"internal problem"_s;
+        QTest::newRow("429") << 429 << problem("rate_limited") << u"Rate limit exceeded"_s;
+        QTest::newRow("500") << 500 << problem("internal_error") << u"Internal server error"_s;
         QTest::newRow("503") << 503 << problem("unavailable") << u"hat the server says"_s;
         QTest::newRow("500, no JSON") << 500 << "<html>"_ba << u"A proxy"_s;
         for (const int status : {302, 401, 403, 404})

@@ -230,7 +230,8 @@ private Q_SLOTS:
         const QString path = directory.filePath(u"secrets.csv"_s);
         panel.exportTo(path);
         QVERIFY(ConsoleFixture::waitFor([&] { return !notice.isEmpty(); }));
-        QVERIFY2(notice.contains(u"100 secrets"_s) && notice.contains(u"The server has more"_s),
+        QVERIFY2(notice.contains(u"100 secrets"_s) &&
+                     notice.contains(u"There are more on the server"_s),
                  qPrintable(notice));
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly));

@@ -49,7 +49,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<api::Selector>("selector");
         QTest::addColumn<QString>("text");
-        QTest::newRow("all") << api::Selector() << u"Every other request needs 1 approver."_s;
+        QTest::newRow("all") << api::Selector() << u"All other requests need 1 approver."_s;
         QTest::newRow("reads") << api::Selector{{u"type"_s, u"read"_s}}
                                << u"All other reads need 1 approver."_s;
         QTest::newRow("place")
@@ -62,22 +62,22 @@ private Q_SLOTS:
                                << u"A request in every production environment needs 1 approver."_s;
         QTest::newRow("no folder")
             << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
-            << u"A request in paths that begin with web needs 1 approver. “web” also covers longer "
-               "names, such as “web-2”. End a folder with “/”. But that slash excludes all secrets "
-               "in azure-kv and gcp-sm. For those, keep the prefix and name the provider type."_s;
+            << u"A request in paths starting with web needs 1 approver. “web” also matches longer "
+               u"names, such as “web-2”. To match a folder, add a trailing “/”. However, adding "
+               u"the slash excludes all secrets in azure-kv and gcp-sm. To include them, keep the "
+               u"prefix and specify the store type."_s;
         const auto inAzure = [](const QString &prefix) {
             return api::Selector{{u"secret_ref_prefix"_s, prefix},
                                  {u"provider_type"_s, u"azure-kv"_s}};
         };
         QTest::newRow("store without folders")
             << inAzure(u"web-"_s)
-            << u"A request in paths that begin with web- in every azure-kv store needs 1 approver."_s;
-        QTest::newRow("impossible prefix") << inAzure(u"web/"_s)
-                                           << u"A request in folder web/ in every azure-kv store "
-                                              u"needs 1 approver. No name in a store "
-                                              "of the type azure-kv can begin with “web/”. Azure "
-                                              "does not accept this name. Use up to "
-                                              "127 letters without accents, digits and “-”."_s;
+            << u"A request in paths starting with web- in every azure-kv store needs 1 approver."_s;
+        QTest::newRow("impossible prefix")
+            << inAzure(u"web/"_s)
+            << u"A request in folder web/ in every azure-kv store needs 1 approver. Names in "
+               u"azure-kv stores cannot start with “web/”. Azure does not accept this name. Use up "
+               u"to 127 characters: unaccented letters, digits and “-”."_s;
     }
 
     void aPolicySaysWhichRequestsItAppliesTo()
@@ -85,7 +85,7 @@ private Q_SLOTS:
         QFETCH(api::Selector, selector);
         QFETCH(QString, text);
         const RuleEffect effect = policyEffect({.selector = selector}, workflow(1), nameOf);
-        QCOMPARE(effect.text, text + u" Nobody approves their own request."_s);
+        QCOMPARE(effect.text, text + u" No one can approve their own request."_s);
     }
 
     void aPolicySaysWhoMustApprove_data()
@@ -101,33 +101,36 @@ private Q_SLOTS:
                                 << workflow << text << isWarning;
         };
         row("nobody", {}, workflow(0),
-            u"needs no approval. Values are written and revealed without anybody looking."_s, true);
+            u"need no approval. Values are written and revealed without anyone reviewing the "
+            u"request."_s,
+            true);
         row("nobody for writes", u"patch"_s, workflow(0),
-            u"need no approval. Values are written without anybody looking."_s, true);
-        row("others", {}, workflow(2), u"needs 2 approvers. Nobody approves their own request."_s,
+            u"need no approval. Values are written without anyone reviewing the request."_s, true);
+        row("others", {}, workflow(2), u"need 2 approvers. No one can approve their own request."_s,
             false);
         api::Workflow own = workflow(1);
         own.allowSelfApproval = true;
         row("oneself", {}, own,
-            u"needs 1 approver. Approvers can approve their own requests, so nobody else has "
-            u"to "
-            "look."_s,
+            u"need 1 approver. Approvers can approve their own requests, without review by anyone "
+            u"else."_s,
             true);
         api::Workflow role = workflow(1);
         role.approverRoleId = shop;
         role.furtherGroups = {{.roleId = QUuid::createUuid(), .minApprovers = 2}};
         row("a role", {}, role,
-            u"needs 1 of shop and 2 of somebody. Nobody approves their own request."_s, false);
+            u"need 1 approval from shop and 2 approvals from somebody. No one can approve their "
+            u"own request."_s,
+            false);
         api::Workflow urgent = workflow(1);
         urgent.emergencyRoleId = shop;
         row("an emergency role", {}, urgent,
-            u"Nobody approves their own request, except in an emergency. In an emergency, one "
-            u"person with the role “shop” is enough, even the requester."_s,
+            u"No one can approve their own request, except in an emergency. In an emergency, "
+            u"anyone with the “shop” role can approve on their own, including the requester."_s,
             false);
         api::Workflow disabled = workflow(1);
         disabled.enabled = false;
         row("a disabled workflow", {}, disabled,
-            u"The workflow is disabled, so the next rule that fits decides."_s, true);
+            u"The workflow is disabled, so the next matching rule applies."_s, true);
     }
 
     void aPolicySaysWhoMustApprove()
@@ -151,9 +154,9 @@ private Q_SLOTS:
 
     void aWorkflowSaysWhenRequestsExpire()
     {
-        QCOMPARE(allTermsOf(workflow(1), {}, nameOf), u"Nobody approves their own request. "
-                                                      "Undecided requests expire after 14 days, or "
-                                                      "after 7 days if they change values."_s);
+        QCOMPARE(allTermsOf(workflow(1), {}, nameOf),
+                 u"No one can approve their own request. Pending requests expire after 14 days, or "
+                 u"after 7 days if they change values."_s);
     }
 
     void aWorkflowSaysThatItNeedsARecentSignIn()
@@ -161,14 +164,14 @@ private Q_SLOTS:
         api::Workflow careful = workflow(1);
         careful.freshLoginSeconds = 900;
         const QString needed =
-            u"Deciding and revealing need a sign-in that is at most 15 minutes old."_s;
+            u"Voting and revealing require a sign-in within the last 15 minutes."_s;
         QVERIFY(allTermsOf(careful, {}, nameOf).contains(needed));
         QVERIFY(policyEffect({}, careful, nameOf).text.endsWith(needed));
         // Written values are not revealed, and without approvals nobody decides.
         const api::Policy writes{.selector = {{u"type"_s, u"patch"_s}}};
-        QVERIFY(policyEffect(writes, careful, nameOf).text.contains(u" Deciding needs a "_s));
+        QVERIFY(policyEffect(writes, careful, nameOf).text.contains(u" Voting requires a "_s));
         careful.minApprovers = 0;
-        QVERIFY(allTermsOf(careful, {}, nameOf).contains(u" Revealing needs a "_s));
+        QVERIFY(allTermsOf(careful, {}, nameOf).contains(u" Revealing requires a "_s));
         QVERIFY(!policyEffect(writes, careful, nameOf).text.contains(u"sign-in"_s));
     }
 
@@ -181,24 +184,25 @@ private Q_SLOTS:
         const QStringList developer{u"secret.request"_s, u"secret.list"_s, u"agent.list"_s};
         QTest::newRow("everywhere")
             << developer << api::Scope()
-            << u"Nina can request changes and reads, see the names of secrets and see agents, everywhere."_s;
+            << u"Nina can request changes and reads, see secret names and see agents, everywhere."_s;
         QTest::newRow("one project")
             << developer << project
-            << u"Nina can request changes and reads and see the names of secrets, only for secrets "
-               "of the project “shop”. The permission to see agents has no effect in this scope."_s;
+            << u"Nina can request changes and reads and see secret names, but only for secrets in "
+               u"the project “shop”. The permission to see agents has no effect in this scope."_s;
         QTest::newRow("no folder")
             << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
-            << u"Nina can approve requests, only for secrets that start with “shop”. “shop” also "
-               "covers longer names, such as “shop-2”. End a folder with “/”. But that slash "
-               "excludes all secrets in azure-kv and gcp-sm. For those, keep the prefix and name the provider type."_s;
+            << u"Nina can approve requests, but only for secrets that start with “shop”. “shop” "
+               u"also matches longer names, such as “shop-2”. To match a folder, add a trailing "
+               u"“/”. However, adding the slash excludes all secrets in azure-kv and gcp-sm. To "
+               u"include them, keep the prefix and specify the store type."_s;
         QTest::newRow("no effect in a scope")
             << QStringList{u"audit.read"_s} << project
-            << u"The permissions of “r” have no effect in this scope."_s;
+            << u"The permissions in “r” have no effect in this scope."_s;
         QTest::newRow("a type of environment")
             << QStringList{u"project.edit"_s} << api::Scope{{u"environment_type"_s, u"prod"_s}}
-            << u"Nina can manage projects, only for secrets in environments of the type “Production”."_s;
+            << u"Nina can manage projects, but only for secrets in “Production” environments."_s;
         QTest::newRow("no permissions")
-            << QStringList() << project << u"The role “r” has no permissions."_s;
+            << QStringList() << project << u"The “r” role has no permissions."_s;
         QTest::newRow("all") << model::allPermissions() << api::Scope()
                              << u"Nina can do everything, everywhere."_s;
         QTest::newRow("permission of a newer server")
@@ -221,8 +225,8 @@ private Q_SLOTS:
         environment.targets = {{.providerType = u"vault"_s, .secretRefPrefix = u"shop/"_s}};
         const RuleEffect effect = targetsEffect(environment);
         QCOMPARE(effect.tone, Tone::Info);
-        QCOMPARE(effect.text, u"Every request for these secrets belongs to “prod”, even if the "
-                              "requester does not name it."_s);
+        QCOMPARE(effect.text, u"All requests for these secrets will be assigned to “prod”, even if "
+                              u"the requester does not specify it."_s);
     }
 };
 

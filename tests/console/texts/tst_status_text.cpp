@@ -44,10 +44,11 @@ private Q_SLOTS:
     {
         api::AccessRequest request{.requiredApprovals = 2, .warnings = {u"no_live_agent"_s}};
         QCOMPARE(submissionNotice(request), u"Request created. Status: pending."_s);
-        QCOMPARE(api::warningLines(request).join(u'\n'), u"No online agent can carry this out."_s);
+        QCOMPARE(api::warningLines(request).join(u'\n'),
+                 u"No online agent can handle this request."_s);
         QCOMPARE(approvalEffect(request), u"More approvals are needed after yours."_s);
         request.approveCount = 1;
-        QCOMPARE(approvalEffect(request), u"This is the last approval."_s);
+        QCOMPARE(approvalEffect(request), u"Yours is the last approval needed."_s);
     }
 
     void versionsAroundAChange()
@@ -102,7 +103,7 @@ private Q_SLOTS:
         QCOMPARE(api::generatedText(
                      {{u"A%2"_s, QJsonObject{{u"length"_s, 32}, {u"alphabet"_s, usual}}},
                       {u"PIN"_s, QJsonObject{{u"length"_s, 8}, {u"alphabet"_s, u"%123"_s}}}}),
-                 u"A%2 (32 letters and digits), PIN (8 characters of %123)"_s);
+                 u"A%2 (32 letters and digits), PIN (8 characters from %123)"_s);
     }
 
     void theTimelineShowsCommentsAndFewFacts()
@@ -120,7 +121,7 @@ private Q_SLOTS:
         QCOMPARE(approved.detail, u"1 of 2 approvals  ·  “by phone”"_s);
         const TimelineEntry ended = timelineEntry(
             {.type = u"request.transition"_s, .data = {{u"target"_s, u"executed"_s}}}, request);
-        QCOMPARE(ended.title.text, u"The status changed to “executed”"_s);
+        QCOMPARE(ended.title.text, u"Status changed to “executed”"_s);
         // Nothing is in the store yet.
         const TimelineEntry entered = timelineEntry({.type = u"wrap.create"_s,
                                                      .actor = u"user:"_s + core::toText(abe),
@@ -134,7 +135,7 @@ private Q_SLOTS:
     void theTimelineHasWordsForEveryAction()
     {
         QCOMPARE(timelineEntry({.type = u"job.write"_s, .actorDisplay = u"eu-1"_s}, {}).title.text,
-                 u"eu-1 began to write"_s);
+                 u"eu-1 started writing"_s);
         for (const model::AuditAction &each : model::auditActions()) {
             const QString action = each.action.toString();
             QVERIFY2(!timelineEntry({.type = action}, {}).title.text.contains(action),
@@ -179,8 +180,8 @@ private Q_SLOTS:
                         {.providerType = u"vault"_s,
                          .clusterName = u"eu-1"_s,
                          .trouble = u"Vault is sealed."_s}};
-        QCOMPARE(agentStatusText(agent), u"online, 1 store in trouble"_s);
-        QCOMPARE(storesText(agent), u"Files\nVault · eu-1 is in trouble: Vault is sealed."_s);
+        QCOMPARE(agentStatusText(agent), u"online, problems with 1 store"_s);
+        QCOMPARE(storesText(agent), u"Files\nVault · eu-1 has a problem: Vault is sealed."_s);
         agent.status = api::AgentStatus::Stale;
         QCOMPARE(agentStatusText(agent), u"offline for 3 h"_s);
         agent.status = api::AgentStatus::Revoked;

@@ -82,8 +82,8 @@ class Dev(DatabaseTest):
         self.sql("CREATE TABLE orders ()")
         for is_foreign in (True, False):
             stderr = self.run_until_ready(self.start_dev(subprocess.PIPE, DATABASE_URL=self.database.url("sb_owner:hunter2")))
-            self.assertIn(f"Using the database “{self.database.name}” at {self.database.host}, because DATABASE_URL is set.", stderr)
-            self.assertEqual("tables of another application" in stderr, is_foreign)
+            self.assertIn(f"Using database “{self.database.name}” at {self.database.host} because DATABASE_URL is set.", stderr)
+            self.assertEqual("another application's tables" in stderr, is_foreign)
             self.assertNotIn("hunter2", stderr)
 
     def test_a_person_is_asked(self):
@@ -110,7 +110,7 @@ class Dev(DatabaseTest):
         invitation = self.ask(201, None, "POST /invitations", {"email": "new@example.org"}, {"Authorization": f"Bearer {token}"})
         self.assertIn(f"http://127.0.0.1:{self.port}/invitation", invitation["url"])
         dev.terminate()
-        self.assertNotIn("Using the database", dev.communicate(timeout=DEADLINE_SECONDS)[1])
+        self.assertNotIn("Using database", dev.communicate(timeout=DEADLINE_SECONDS)[1])
 
 
 if __name__ == "__main__":

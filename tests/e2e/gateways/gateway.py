@@ -27,7 +27,7 @@ OUTAGE = Fault(503, headers={"Retry-After": "60"})
 # `number` counts the calls with this name, from 1.
 Call = collections.namedtuple("Call", "name number")
 CONSUME = "POST /requests/ID/wraps/ID/consume"
-FOREIGN = "A proxy or another service has answered"
+FOREIGN = "A proxy or another service responded"
 VALUES = {"A": "one", "B": "two", "C": "three"}
 LINES = "A=one\nB=two\nC=three\n"
 

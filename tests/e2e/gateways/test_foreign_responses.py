@@ -19,7 +19,7 @@ class ForeignResponses(GatewayTest):
                 with self.subTest(status=fault.status, line=line):
                     run = self.attempt(line, "a password")
                     self.check(run, 1 if fault.status == 413 else 7, FOREIGN, str(fault.status))
-                    self.assertNotRegex(run.stdout + run.stderr, "Log in again|too old|canary|html")
+                    self.assertNotRegex(run.stdout + run.stderr, "[Ll]og in again|too old|canary|html")
                     self.assertEqual("https://login.example.org/start" in run.stderr, fault == moved)
         with self.subTest("JSON is neither an export nor a sign of health"):
             self.gateway.spoil(lambda _: NOTICE)
@@ -40,7 +40,7 @@ class ForeignResponses(GatewayTest):
         with self.subTest("a command that waits outlasts 404"):
             self.gateway.spoil(lambda call: Fault(404) if call.name == "GET /requests/ID" and call.number <= 5 else None)
             run = self.attempt("run --secret files:db --key A --reason test -- printenv A")
-            self.check(run, 0, "keeps waiting")
+            self.check(run, 0, "Still waiting")
             self.assertEqual(run.stdout, "one\n")
         for fault in (BLOCKED, Fault(413), PAGE):
             with self.subTest("a firewall fails a read", status=fault.status):
@@ -49,7 +49,7 @@ class ForeignResponses(GatewayTest):
         for line in ("token create me ci", "agent rotate first"):
             with self.subTest("a later refusal does not settle a lost write", line=line):
                 self.gateway.spoil(lambda call: call.name.startswith("POST") and (LOST if call.number == 1 else BLOCKED))
-                self.check(self.attempt(line), 7, "The server may have done this")
+                self.check(self.attempt(line), 7, "The operation may have succeeded")
 
     def test_exit_codes_of_the_manual(self):
         for status, code in {400: 1, 405: 1, 413: 1, 501: 1, 403: 7, 429: 7, 500: 7, 502: 7}.items():
@@ -99,7 +99,7 @@ class ForeignResponses(GatewayTest):
         for more in ("", "--key A"):
             request = self.ready_read()
             self.gateway.spoil(lambda call: call == Call(CONSUME, 1) and os.mkdir(self.file))
-            self.check(self.attempt(f"reveal {request} {more} --out {self.file}"), 1, "holds secrets")
+            self.check(self.attempt(f"reveal {request} {more} --out {self.file}"), 1, "contains secrets")
             os.rmdir(self.file)
             self.check(self.attempt(f"reveal {request} --out {self.folder}/another"), 0)
             self.assertEqual((Path(f"{self.folder}/another").read_text(encoding="utf-8"), self.parts_of("*")), (LINES, {}))
@@ -107,7 +107,7 @@ class ForeignResponses(GatewayTest):
     def test_a_part_is_found_from_another_folder(self):
         request, elsewhere = self.ready_read(), Path(f"{self.folder}/admin/.env")
         self.file = os.path.relpath(self.file)
-        self.check(self.fail_second_value(request), 7, f"--out {self.folder}/.env", f"is in {self.folder}/.env.")
+        self.check(self.fail_second_value(request), 7, f"--out {self.folder}/.env", f"are in {self.folder}/.env.")
         self.check(self.attempt(f"reveal {request} --out {elsewhere}"), 0)
         self.assertEqual((elsewhere.read_text(encoding="utf-8"), list(Path(self.folder).rglob("*.part*"))), (LINES, []))
 
@@ -123,13 +123,13 @@ class ForeignResponses(GatewayTest):
     def test_one_key_and_later_the_rest(self):
         request = self.ready_read()
         self.check(self.attempt(f"reveal {request} --key B --out {self.file}"), 0)
-        self.check(self.attempt(f"reveal {request} --out {self.file}"), 0, "revealed before: B.")
+        self.check(self.attempt(f"reveal {request} --out {self.file}"), 0, "already revealed: B.")
         self.assertEqual(Path(self.file).read_bytes(), b"A=one\nC=three\n")
         request = self.ready_read()
         self.gateway.spoil_one(Call(CONSUME, 2), BLOCKED)
         first, second = self.attempt(f"reveal {request}"), self.attempt(f"reveal {request}")
-        self.check(first, 7, "not arrived: B, C.")
-        self.check(second, 0, "revealed before: A.")
+        self.check(first, 7, "not received: B, C.")
+        self.check(second, 0, "already revealed: A.")
         self.assertEqual(first.stdout + second.stdout, LINES)
 
     def test_a_running_access_reads_all_values_anew(self):
@@ -146,10 +146,10 @@ class ForeignResponses(GatewayTest):
         run = self.fail_second_value(request)
         self.assertFalse(os.path.exists(self.file))
         [(part, content)] = self.parts_of(request).items()
-        self.check(run, 7, str(part), "holds secrets", "not arrived: B, C.", f"sbctl reveal {request[:8]}")
+        self.check(run, 7, str(part), "contains secrets", "not received: B, C.", f"sbctl reveal {request[:8]}")
         self.assertEqual((content, part.stat().st_mode & 0o777), ({"A": "b25l", "B": None, "C": None}, 0o600))
 
-        self.check(self.fail_second_value(request), 7, "not arrived: C.")
+        self.check(self.fail_second_value(request), 7, "not received: C.")
         self.check(self.attempt(f"reveal {self.ready_read()} --out {self.file}"), 0)
         self.assertEqual((len(self.parts_of(request)), self.parts_of(request)[part]), (2, content))
 

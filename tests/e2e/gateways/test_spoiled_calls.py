@@ -54,7 +54,8 @@ class Sweep(GatewayTest):
             return True
         self.assertIn(run.returncode, (7, 125), run)
         self.assertIn(FOREIGN, run.stderr)
-        self.assertEqual("The server may have" in run.stderr or "Perhaps" in run.stderr, way == "outage", run)
+        doubts = ("The operation may have", "May have been", "Could not confirm whether")
+        self.assertEqual(any(doubt in run.stderr for doubt in doubts), way == "outage", run)
         for each in self.requests:
             self.end_of(each)
         return False
@@ -109,7 +110,7 @@ class Sweep(GatewayTest):
             self.assertEqual("Not invited" in run.stderr, way == "blocked", run)
             # The server shows a link only once.
             if way in ("lost", "page"):
-                self.check(run, 6, "Perhaps invited")
+                self.check(run, 6, "Could not confirm whether")
             elif self.has_worked(run, way, 0):
                 self.assertIn("http", run.stdout)
         self.sweep(lambda: f"user invite new-{next(numbers)}@example.org", judge)

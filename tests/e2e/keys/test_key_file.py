@@ -126,16 +126,16 @@ class KeyFile(KeyFileTest):
         os.chmod(readable, 0o644)
         os.truncate(short, 20)
         for exit_code, key, more, cause in (
-                (2, self.old, {"SB_KMS_BACKEND": ""}, "SB_KMS_BACKEND must name"),
-                (2, "", {PREVIOUS: self.old}, f"{KEY} must name"),
+                (2, self.old, {"SB_KMS_BACKEND": ""}, "SB_KMS_BACKEND must specify"),
+                (2, "", {PREVIOUS: self.old}, f"{KEY} must point to"),
                 (1, gone, {}, f"{KEY} cannot be used"),
                 (1, readable, {}, "chmod"),
                 (1, short, {}, "32 bytes"),
                 (1, self.old, {PREVIOUS: gone}, f"{PREVIOUS} cannot be used"),
-                (78, self.new, {}, f"{KEY} is not the key of this database")):
+                (78, self.new, {}, f"{KEY} does not match this database")):
             with self.subTest(cause):
                 self.assertIn(cause, self.command(exit_code, "serve", key, **more))
-        self.assertIn("still decrypts", self.command(1, "recover --new-key --yes", self.new, self.old))
+        self.assertIn("can still decrypt this database", self.command(1, "recover --new-key --yes", self.new, self.old))
         self.assertFalse(os.path.exists(gone))
         self.assertEqual(self.dump("--data-only"), before)
         self.serve(self.old)
@@ -149,20 +149,20 @@ class KeyFile(KeyFileTest):
             use_new_key()
             self.stop(self.port)
             for command in ("serve", "check-config"):
-                self.assertRegex(self.command(78, command, self.old), f"a key that the settings lack.*{PREVIOUS}")
+                self.assertRegex(self.command(78, command, self.old), f"a key that is not configured.*{PREVIOUS}")
             # If the new key is lost, there is still a way on.
             output = self.command(0, "recover --new-key --yes", self.old)
-            self.assertRegex(output, f"a key that the settings lack.*{PREVIOUS}.*\n.*can still decrypt")
-            self.assertNotIn("does not decrypt", output)
+            self.assertRegex(output, f"a key that is not configured.*{PREVIOUS}.*\n.*can still decrypt")
+            self.assertNotIn("cannot decrypt this database", output)
             self.serve(self.old)
 
     def test_a_leaked_key_is_given_up_with_a_fresh_key_alone(self):
         self.serve(self.new, self.old, self.port)
         self.rewrap()
         self.stop(self.port)
-        self.assertIn("still decrypts", self.command(1, "recover --new-key --yes", self.new))
+        self.assertIn("can still decrypt this database", self.command(1, "recover --new-key --yes", self.new))
         fresh = self.create_key("fresh")
-        self.assertRegex(self.command(0, "recover --new-key --yes", fresh), f"does not decrypt.*{PREVIOUS}")
+        self.assertRegex(self.command(0, "recover --new-key --yes", fresh), f"cannot decrypt this database.*{PREVIOUS}")
         self.serve(fresh)
 
     def test_doctor_says_what_production_would_refuse(self):

@@ -8,7 +8,7 @@ VALUE = "correct-horse-7"
 
 
 def entering(key):
-    return [(f"Value of {key}: ", VALUE), (f"Value of {key} again: ", VALUE)]
+    return [(f"Value for {key}: ", VALUE), (f"Value for {key} again: ", VALUE)]
 
 
 class DailyUse(PageTest):

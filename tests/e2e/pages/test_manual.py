@@ -101,8 +101,8 @@ class Manual(TrialTest):
         self.type("touch /var/backups/secret-broker/before-upgrade.dump; echo text >/var/backups/secret-broker/other.dump; "
                   "touch --date yesterday /var/backups/secret-broker/other.dump")
         output = self.type(blocks_of("operations", "Restore")[0])
-        self.assertRegex(output, r"restore: /var/backups/secret-broker/before-upgrade.dump was made at \d{4}-")
-        self.assertRegex(output, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was made at")
+        self.assertRegex(output, r"restore: /var/backups/secret-broker/before-upgrade.dump was created at \d{4}-")
+        self.assertRegex(output, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was created at")
         self.assertNotIn("sb-server", self.services)
 
     def test_a_restore_replaces_the_database_of_the_settings(self):
@@ -114,7 +114,7 @@ class Manual(TrialTest):
         output = self.type("".join(blocks_of("operations", "Restore")))
         self.log_in()
         self.assertEqual(json.loads(self.type("sbctl project list -o json")), [])
-        aside = re.search(r"The old database restored is now called (\w+)", output).group(1)
+        aside = re.search(r"The old database restored was renamed to (\w+)", output).group(1)
         self.assertEqual(self.sql("SELECT name FROM projects", aside), "lost\n")
         self.assertEqual(self.sql("SELECT count(*) FROM users", "secret_broker"), "2\n")
         self.carry_out(self.ask("app/db"))
@@ -149,7 +149,7 @@ class Manual(TrialTest):
         self.type("chmod +x setpriv; ! PATH=$PWD:$PATH setsid --wait sb-server restore --replace --file /var/backups/secret-broker/* "
                   "--env-file /etc/secret-broker/server.env --service-user root")
         self.assertRegex(" ".join(self.databases()), r"^sb_restoring_\w+ secret_broker$")
-        aside = re.search(r"is now called (\w+)", self.type(restore)).group(1)
+        aside = re.search(r"was renamed to (\w+)", self.type(restore)).group(1)
         self.assertEqual(self.databases(), ["secret_broker", aside])
 
         way_back = re.search(r"(?m)^(    .*\n)+", section_of("operations", "Restore")).group()
@@ -200,7 +200,7 @@ class Manual(TrialTest):
         # test_tutorial.py has an identity provider.
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", step)[0])
         output = self.type(f"touch oidc-secret; echo wrong >smtp-password\n{commands}", exit_code=1)
-        self.assertRegex(output, "FAIL +mail +: No mail can be sent through localhost.*Login denied")
+        self.assertRegex(output, "FAIL +mail +: Cannot send email through localhost.*Login denied")
         self.type(blocks_of("tutorial", "6. A rule for production")[0].splitlines()[-1])
         request = self.ask("app/db")
         wait_for(lambda: re.search("warn +messages +: 1 for the mail server failed.*Login denied", self.type("sb-server doctor", exit_code=1)),
@@ -230,7 +230,7 @@ class Manual(TrialTest):
         self.type(blocks_of("tutorial", "6. A rule for production")[0].splitlines()[-1])
         self.sql("UPDATE users SET email = 'mistyped@example.org' WHERE email = 'ben@example.org'", "secret_broker")
         self.ask("app/db")
-        warning = "warn +messages +: 1 for the mail server failed in the last day, and will not be tried again.*no such mailbox"
+        warning = "warn +messages +: 1 for the mail server failed in the last day and will not be retried.*no such mailbox"
         wait_for(lambda: re.search(warning, self.type("sb-server doctor")), "doctor names the mail that was given up")
         self.sql("UPDATE notification_outbox SET finished_at = finished_at - interval '1 day'", "secret_broker")
         self.assertRegex(self.type("sb-server doctor"), "ok +messages")

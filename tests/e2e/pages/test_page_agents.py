@@ -38,7 +38,7 @@ class Agents(PageTest):
         # Whether sbctl asks about the new secret depends on when the agent has looked for it.
         output = self.follow(change._replace(commands=f"{change.commands.strip()} --yes"), typed_answers=VALUE)
         request = re.search("Requested ([0-9a-f]{8})", output).group(1)
-        logins = [(f"Password of {person}@example.org: ", PASSWORD) for person in ("ben", "ada")]
+        logins = [(f"Password for {person}@example.org: ", PASSWORD) for person in ("ben", "ada")]
         self.follow(approve._replace(commands=approve.commands.replace("ID", f"{request} --yes")), typed_answers=logins)
         self.sbctl("ada", "request", "watch", request)
         self.assertEqual(self.stored("app/db", "prod-eu"), {"PASSWORD": "new"})
@@ -65,9 +65,9 @@ class Agents(PageTest):
         self.assertIn("prod-us:only/us", self.type(f"{change} only/us"))
         self.assertRegex(self.type(f"! {change} shop/db </dev/null"), "(?s)prod-eu.*prod-us")
         for name in ("typo:shop/db", "shop/db --store typo"):
-            self.assertIn("There is no store “typo”", self.type(f"! {change} {name}"))
+            self.assertIn("Unknown store “typo”", self.type(f"! {change} {name}"))
         waits = self.type(change.replace("change", "request patch file shop/db --store typo"))
-        self.assertRegex(waits, "(?s)Pending.*warning: +No agent may carry this out")
+        self.assertRegex(waits, "(?s)Pending.*warning: +No agent is allowed to handle this request")
 
     def another_machine(self):
         output = self.type("sbctl change prod-eu:app/db PASSWORD --reason new --yes", typed_answers=[(question, "moved") for question, _ in VALUE])

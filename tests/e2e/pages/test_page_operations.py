@@ -89,7 +89,7 @@ class Operations(TrialTest):
             for _ in range(2):
                 urllib.request.urlopen(login, timeout=DEADLINE_SECONDS).close()
             self.systemctl("stop", "sb-server")
-            return self.type("cat $MACHINE/sb-server.log").count("lacks the header Forwarded")
+            return self.type("cat $MACHINE/sb-server.log").count("is missing the Forwarded header")
 
         self.append("/etc/secret-broker/server.env", "SB_PROXY_HEADER=Forwarded\nSB_TRUSTED_PROXIES=127.0.0.2\n")
         self.assertEqual(warnings_after_a_login(), 0)

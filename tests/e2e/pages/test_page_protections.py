@@ -31,8 +31,8 @@ class Protections(DailyUse):
         changed = self.sbctl_json("ada", "secret", "list", "--changed-outside")["items"]
         self.assertEqual([each["secret_ref"] for each in changed], ["crm/prod/db"])
         for command in ("secret list --changed-outside", "secret history shop/prod/db", "show shop/prod/db"):
-            self.assertIn("not noticed for secrets without an environment", self.type(f"sbctl {command}"))
-        self.assertNotIn("not noticed", self.type("sbctl secret history crm/prod/db"))
+            self.assertIn("not detected for secrets without an environment", self.type(f"sbctl {command}"))
+        self.assertNotIn("not detected", self.type("sbctl secret history crm/prod/db"))
 
     def take_back(self):
         self.assertIn("pass --weaken", self.type("sbctl unprotect crm/prod/ --yes", exit_code=6))
@@ -45,7 +45,7 @@ class Protections(DailyUse):
         self.assertNotIn("crm/prod", self.type("sbctl export"))
 
     def join(self):
-        self.assertIn("no rule for production", self.type("sbctl protect hr/prod/ --production", exit_code=2))
+        self.assertIn("no production rule", self.type("sbctl protect hr/prod/ --production", exit_code=2))
         self.type("sbctl workflow create two --min-approvers 2; sbctl policy create production --workflow two --match environment_type=prod")
         self.follow_section("access", "Join the rule for production")
         self.assertRegex(self.type("sbctl coverage"), "hr/prod/ .*2 approvers")
@@ -65,7 +65,7 @@ class Protections(DailyUse):
         with self.subTest("the store has another name"):
             output = self.protect("west:")
             self.assertEqual(ends(), {None: "2096", "prod": "none"})
-            self.assertRegex(output, "ben@example.org” now holds .*west.* until .*2096-06")
+            self.assertRegex(output, "ben@example.org” now has .*west.* until .*2096-06")
         end(None, 2096)
         end("prod", 2097)
         self.type("sbctl environment create eu lab --yes; "

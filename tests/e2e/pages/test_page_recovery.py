@@ -96,7 +96,7 @@ class Recovery(TrialTest):
 
         output = self.type(RESTORE)
         self.assertRegex(output,
-                         r"Ended all that was open: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
+                         r"Closed all open items: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
         self.type("systemctl start sb-server sb-agent")
         self.assertEqual(self.attempt("GET /requests")[0], 401)
         self.start_and_log_in()
@@ -132,8 +132,9 @@ class Recovery(TrialTest):
                          ["wrap.retrieve  app/db PASSWORD", "scim_token.revoke  provisioning", "user_role.revoke  approver leaver@example.org",
                           "user.disable  leaver@example.org", "agent.revoke  trial"], output)
         self.start_and_log_in()
-        self.assertIn("A restore may have lost requests and reveals between", self.type("sbctl report known-values ben@example.org", exit_code=1))
-        self.assertIn("A restore may have lost", self.call("GET /reports/requests")["archive_note"])
+        self.assertRegex(self.type("sbctl report known-values ben@example.org", exit_code=1),
+                         "Requests and reveals between .* may have been lost in a restore")
+        self.assertIn("may have been lost in a restore", self.call("GET /reports/requests")["archive_note"])
         self.assertNotIn("archive_note", self.call("GET /reports/requests?until=2020-01-01T00:00:00Z"))
         self.type("sbctl user add newcomer@example.org; sbctl report known-values newcomer@example.org")
 
@@ -202,7 +203,7 @@ class Recovery(TrialTest):
             self.sql("DROP DATABASE secret_broker WITH (FORCE)")
             self.sql("ALTER DATABASE snapshot RENAME TO secret_broker")
         steps = {"Stop all servers": lambda: self.type("systemctl stop sb-server"), "Recover PostgreSQL": put_back,
-                 "Run `sb-server recover`": lambda: self.assertIn("Ended all that was open: 1 request,", self.type("sb-server recover")),
+                 "Run `sb-server recover`": lambda: self.assertIn("Closed all open items: 1 request,", self.type("sb-server recover")),
                  "Start the servers": self.start_and_log_in}
         with open(f"{SOURCE}/docs/operations.md", encoding="utf-8") as page:
             section = page.read().partition("### Snapshots and point-in-time recovery")[2]
@@ -229,16 +230,16 @@ class Recovery(TrialTest):
 
         self.assertIn("Stop all servers", self.type(f"{new_key} --yes", exit_code=1))
         self.type("systemctl stop sb-server")
-        self.assertIn("still decrypts this database", self.type(f"{new_key} --yes", exit_code=1))
+        self.assertIn("can still decrypt this database", self.type(f"{new_key} --yes", exit_code=1))
         self.type(f"cp {SETTINGS} before.env; sed --in-place /^SB_WRAP_MASTER_KEY/d {SETTINGS}")
         self.append(SETTINGS, f"SB_KMS_BACKEND=vault-transit\nSB_KMS_VAULT_ADDR=http://{away}\nSB_KMS_VAULT_TOKEN=s.token\n"
                               "SB_KMS_VAULT_KEY=broker\n")
-        self.assertIn("the key service has failed", self.type(f"{new_key} --yes", exit_code=1))
+        self.assertIn("The key service returned an error", self.type(f"{new_key} --yes", exit_code=1))
         self.type(f"cp before.env {SETTINGS}")
         self.append(SETTINGS, f"SB_WRAP_MASTER_KEY={ANOTHER_KEY}\n")
-        self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Set that key again. .*Only if .*{new_key}")
+        self.assertRegex(self.type("sb-server doctor", exit_code=1), f"Switch back to the key .*{new_key}” only if")
         output = self.type(f"echo yes | {new_key}", exit_code=1)
-        for loss in ("the second factor of ben@example.org", "the Argo CD server “argo”", "add --yes"):
+        for loss in ("the second factor for ben@example.org", "the Argo CD server “argo”", "add --yes"):
             self.assertIn(loss, output)
         at_terminal = f"script --quiet --return --command '{new_key} --env-file {SETTINGS} --service-user root' /dev/null"
         self.assertIn("Nothing was changed", self.type(f"echo no | {at_terminal}", exit_code=1))
@@ -258,14 +259,14 @@ class Recovery(TrialTest):
         self.sql("CREATE ROLE installer LOGIN PASSWORD 'its-password' IN ROLE sb_owner")
         self.addCleanup(self.sql, "DROP ROLE installer")
         as_owner = "DATABASE_URL='host=127.0.0.1 port='$PGPORT' dbname=secret_broker user=installer password=its-password options=-crole=sb_owner'"
-        self.assertIn("still decrypts", self.type(f"systemctl stop sb-server; {as_owner} {new_key} --yes", exit_code=1))
+        self.assertIn("can still decrypt this database", self.type(f"systemctl stop sb-server; {as_owner} {new_key} --yes", exit_code=1))
         self.type(f"cp before.env {SETTINGS}; {as_owner} {new_key} --yes; systemctl start sb-server")
 
     def test_doctor_warns_of_a_replica_that_may_lag(self):
         output = self.type("sb-server doctor")
         self.assertNotIn("replication", output)
-        self.assertRegex(output, "disk .*The database’s disk was (not checked|checked only if)")
-        warning = "warn +replication *: .*an old value can overwrite a newer one"
+        self.assertRegex(output, "disk .*The database’s disk was not checked")
+        warning = "warn +replication *: .*an old value could overwrite a newer one"
         self.sql("SELECT pg_create_physical_replication_slot('replica')")
         self.assertRegex(self.type("sb-server doctor"), warning)
         self.sql("SELECT pg_drop_replication_slot('replica')")
@@ -293,7 +294,7 @@ class Recovery(TrialTest):
             self.type("timeout 2 sbctl project create p$RANDOM || true")
             return self.sql("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND usename = 'sb_app'")
         wait_for(a_commit_waits, "a commit waits")
-        self.assertRegex(self.type("sb-server doctor", exit_code=1), "FAIL +replication *: Commits wait for a standby")
+        self.assertRegex(self.type("sb-server doctor", exit_code=1), "FAIL +replication *: Database commits are waiting for a standby")
 
     def test_a_backup_with_an_older_client(self):
         self.append("/root/pg_dump", '#!/bin/sh\n[ "$1" = --version ] && echo "pg_dump (PostgreSQL) 14.9 (Debian 14.9-1)"\n')

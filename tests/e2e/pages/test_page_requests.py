@@ -132,7 +132,7 @@ class Requests(DailyUse):
 
     def change_later(self):
         self.follow_section("requests", "Changing later", "dora")
-        self.assertRegex(self.type(f"sbctl approve {self.newest()} --yes", "ben"), r"An agent writes 1 value on Sat \S+ 22:00 UTC")
+        self.assertRegex(self.type(f"sbctl approve {self.newest()} --yes", "ben"), r"1 value will be written on Sat \S+ 22:00 UTC")
 
 
 if __name__ == "__main__":

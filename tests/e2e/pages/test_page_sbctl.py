@@ -17,7 +17,7 @@ class Sbctl(DailyUse):
         self.follow(login, typed_answers=[("assword", PASSWORD)])
 
         find, show, change, read, run = daily.commands.splitlines()
-        reason = ("Reason, for the approvers: ", "rotation")
+        reason = ("Reason (shown to approvers): ", "rotation")
         self.assertIn("shop/stripe", self.type(find, "dora"))
         self.assertIn("PASSWORD", self.type(show, "dora"))
         self.type(change, "dora", [*entering("PASSWORD"), reason])

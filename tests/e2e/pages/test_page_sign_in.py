@@ -45,7 +45,7 @@ class SignIn(PageTest):
         with open(f"{self.folder}/ready.json", encoding="utf-8") as ready:
             database = json.load(ready)["database_url"]
         once = re.search(r"at the first login: (\S+)", self.type(f'export DATABASE_URL="{database}"\n{add.commands}', "root")).group(1)
-        login = "Password of admin2@example.org: "
+        login = "Password for admin2@example.org: "
         self.follow(reset, "admin2", [(login, once), ("Current password: ", once), *twice(PASSWORD), (login, PASSWORD), *twice(TEMPORARY)])
         self.replace_temporary_password("ada")
 

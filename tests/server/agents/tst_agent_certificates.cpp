@@ -244,13 +244,14 @@ void TestAgentCertificates::renewedOnesAreShown()
          {u"SB_FILE_ROOT"_s, m_dir->path()},
          {u"SB_LOCAL_ADDR"_s, u"127.0.0.1:0"_s}});
     QTRY_VERIFY2(process.output().contains("public-key"), process.output().constData());
-    QVERIFY(!process.output().contains("has the public key of this agent"));
+    QVERIFY(!process.output().contains("public key is registered with the server"));
     // The administrator replaces one file after the other, so that they do not match for a while.
     const Issued renewed = m_agentIssuer.issue({.commonName = agent.id});
     writeFile(m_dir->path(), u"agent.pem"_s, renewed.certificate);
-    QTRY_VERIFY2(process.output().contains("do not belong together"), process.output().constData());
+    QTRY_VERIFY2(process.output().contains("certificate and key do not match"),
+                 process.output().constData());
     put(renewed);
-    QTRY_VERIFY2(process.output().contains("has the public key of this agent"),
+    QTRY_VERIFY2(process.output().contains("public key is registered with the server"),
                  process.output().constData());
 }
 

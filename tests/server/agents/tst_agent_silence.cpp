@@ -96,14 +96,15 @@ private Q_SLOTS:
     void aRequestSaysThatNoAgentIsAtWork()
     {
         const QUuid request = m_fixture->approvedPatch();
-        const QString atWork = u"An agent writes 1 value now."_s;
+        const QString atWork = u"1 value is being written."_s;
         QCOMPARE(shown(request).progressText, atWork);
         m_fixture->sql("UPDATE sync_jobs SET created_at = now() - interval '31 seconds'");
-        QVERIFY(shown(request).progressText.startsWith(u"No agent has taken this yet."));
+        QVERIFY(shown(request).progressText.startsWith(u"No agent has picked this up yet."));
         m_fixture->claimed(m_agent);
         QCOMPARE(shown(request).progressText, atWork);
         m_fixture->lapse();
-        QVERIFY(shown(request).progressText.startsWith(u"The agent that took this has stopped"));
+        QVERIFY(
+            shown(request).progressText.startsWith(u"The agent that picked this up has stopped"));
         m_fixture->sql("UPDATE agents SET status = 'stale'");
         QVERIFY(shown(request).progressText.startsWith(u"No agent is online."));
     }

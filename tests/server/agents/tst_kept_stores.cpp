@@ -107,8 +107,8 @@ private Q_SLOTS:
                                 << QString::fromUtf8(steps) << QString::fromUtf8(stores)
                                 << QString::fromUtf8(served) << QString::fromUtf8(note);
         };
-        const char *prodIsNotDev = "store “prod”, because it is the agent of the store “dev”.";
-        const char *noneIsNotDev = "without a name, because it is the agent of the store “dev”.";
+        const char *prodIsNotDev = "store “prod” because it is assigned to the store “dev”.";
+        const char *noneIsNotDev = "without a name because it is assigned to the store “dev”.";
         row("another agent's identity", "prod@prod", "dev", "dev prod", "dev prod", "",
             prodIsNotDev);
         row("the same at the first report", "prod@prod dev@dev", "dev", "prod", "dev prod", "",
@@ -116,7 +116,7 @@ private Q_SLOTS:
         row("a name that no store has", "", "dev", "dev prod", "dev", "", prodIsNotDev);
         row("a store that it has dropped is not taken for a new name", "", "dev+prod",
             "prod+dev prod prod-eu", "dev prod", "",
-            "“prod-eu”, because it is the agent of the store");
+            "“prod-eu” because it is assigned to the store");
         row("another name of its scope", "", "dev+prod", "dev prod", "dev", "", prodIsNotDev);
         row("no scope, another name", "", "", "dev prod", "dev", "", prodIsNotDev);
         row("no scope, another store's name", "prod", "", "dev prod", "dev prod", "", prodIsNotDev);
@@ -144,9 +144,9 @@ private Q_SLOTS:
         row("an older agent that begins to send a name", "- prod", "", "old prod", "- prod", "prod",
             "");
         row("and then loses that name", "- prod", "", "old prod -", "- prod", "",
-            "without a name, because it is the agent of the store “prod”.");
+            "without a name because it is assigned to the store “prod”.");
         row("no name, after it has left the store without one", "", "", "-+prod prod -", "- prod",
-            "", "without a name, because it is the agent of the store “prod”.");
+            "", "without a name because it is assigned to the store “prod”.");
         row("no name again after a refused name", "dev", "", "- prod -", "- dev", "-", "");
 
         row("a rename, then the new name", "", "dev", "dev dev>test test", "test", "test", "");
@@ -155,7 +155,7 @@ private Q_SLOTS:
         row("a rename, and the former name", "", "dev", "dev dev>test dev", "test", "test", "");
         row("the only store takes its first name", "", "", "- prod", "prod", "prod", "");
         row("one of two stores does not", "dev", "", "- prod", "- dev", "",
-            "“prod”, because it is the agent of the store without a name.");
+            "“prod” because it is assigned to the store without a name.");
         row("but gets the name by a rename", "dev", "", "- prod ->prod prod", "dev prod", "prod",
             "");
         row("a further store of its scope", "", "eu+us", "eu eu+us", "eu us", "eu us", "");

@@ -150,8 +150,8 @@ private Q_SLOTS:
     {
         const HttpHeaders browser{{"Accept"_ba, "text/html,application/xhtml+xml,*/*;q=0.8"_ba}};
         for (const auto &[path, expectedText] :
-             {std::pair(u"/enter%23canary"_s, "for a new link"),
-              std::pair(u"/invitation%23canary"_s, "for a new link"),
+             {std::pair(u"/enter%23canary"_s, "share a new link"),
+              std::pair(u"/invitation%23canary"_s, "share a new link"),
               std::pair(u"/requests/a/canary"_s, "href=\"./../../\"")}) {
             const Reply reply = page(path, browser);
             QCOMPARE(reply.status, 404);

@@ -1,4 +1,6 @@
 // Released programs read these texts, so their words must stay.
+#include "server/agents/store_health.h"
+#include "server/requests/query/summary_rules.h"
 #include "shared/api/change_text.h"
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/fakes/authenticator_app.h"
@@ -88,6 +90,32 @@ private Q_SLOTS:
         QVERIFY(weaker[u"is_weaker"].toBool());
         QCOMPARE(weaker[u"text"].toString(),
                  u"1 secret gets WEAKER: eu:shop/ needs no approval instead of 1 approver."_s);
+    }
+
+    /// Clients add the address that they called.
+    void anUnknownPathKeepsItsFirstSentence()
+    {
+        test::BrokerFixture fixture;
+        const test::Reply reply = fixture.get(u"/api/v1/nothing"_s, u"admin"_s);
+        QVERIFY2(reply.body.contains("\"There is no such path."), reply.body.constData());
+    }
+
+    /// Released servers have stored notes with this prefix, which marks a store as failing.
+    void aFailedDiscoveryKeepsItsPrefix()
+    {
+        QCOMPARE(domain::failedDiscoveryNote({}), u"The last discovery has failed: "_s);
+    }
+
+    /// Consoles find the secret's name by the words after it.
+    void aDeletionSummaryKeepsItsForm()
+    {
+        api::AccessRequest request;
+        request.type = api::RequestType::Patch;
+        request.deletesSecret = true;
+        request.targetProviderType = u"vault"_s;
+        request.effectiveRef = u"shop/db"_s;
+        const QString sentence = domain::summaryOf(request, {}).sentence;
+        QVERIFY2(sentence.contains(u"shop/db with all"), qPrintable(sentence));
     }
 
     /// Consoles put the permission into words.

@@ -337,7 +337,7 @@ void TestRoundTrips::aRepeatedApproverIsLookedUpOnce()
         const Reply reply = m_fixture->post(u"/api/v1/protections"_s, u"admin"_s,
                                             R"({"folder":"aws-sm/eu:shop/","approvers":[")" +
                                                 approvers + R"(unknown@example.org"]})");
-        QVERIFY2(reply.body.contains("“unknown@example.org” has no account"),
+        QVERIFY2(reply.body.contains("“unknown@example.org” does not have an account"),
                  reply.body.constData());
     };
     const int once = during([&] { protectWith("admin@example.org,"); });

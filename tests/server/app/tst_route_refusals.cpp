@@ -274,7 +274,7 @@ void TestRouteRefusals::validationStopsAfterTwentyErrors()
             fixture.post(u"/api/v1/policies"_s, u"admin"_s, QJsonDocument(body).toJson());
         QCOMPARE(reply.json()[u"errors"].toArray().size(), 20);
         QVERIFY2(
-            reply.json()[u"detail"].toString().endsWith(u"At least 15 more members are invalid."_s),
+            reply.json()[u"detail"].toString().endsWith(u"At least 15 more fields are invalid."_s),
             reply.body.constData());
     }
 }
@@ -458,7 +458,8 @@ void TestRouteRefusals::withABrokenDatabase()
         QVERIFY2(reply.status == 500, describeReply(route, reply).constData());
         QCOMPARE(reply.error(), u"internal_error"_s);
         QCOMPARE(reply.object().value("detail"_L1).toString(),
-                 u"The server failed. Its log has the cause under this correlation ID."_s);
+                 u"The server encountered an error. Search its log for this correlation ID to find "
+                 u"the cause."_s);
         ++failed;
     }
     QVERIFY(failed > 60);

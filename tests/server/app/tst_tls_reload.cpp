@@ -214,7 +214,7 @@ void TestTlsReload::badFilesAtStart()
     app::Application application(std::move(config));
     const auto started = application.start();
     QVERIFY(!started);
-    QVERIFY2(started.error().message.contains(u"has expired"), qPrintable(started.error().message));
+    QVERIFY2(started.error().message.contains(u"expired at"), qPrintable(started.error().message));
 }
 
 QTEST_GUILESS_MAIN(TestTlsReload)

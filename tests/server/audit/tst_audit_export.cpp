@@ -297,7 +297,8 @@ private Q_SLOTS:
         for (const QString &query : {u"?action=test.row"_s, u"?since=2026-01-01T00:00:00Z"_s}) {
             const Reply refused = exported(fixture, query);
             QCOMPARE(refused.status, 503);
-            QVERIFY2(refused.body.contains("open transaction"), refused.body.constData());
+            QVERIFY2(refused.body.contains("open PostgreSQL transaction"),
+                     refused.body.constData());
         }
         // These exports lack nothing.
         for (const QString &query : {u"?action=test.old"_s, u"?until=2026-01-01T00:00:00Z"_s})

@@ -93,7 +93,7 @@ void TestAuditRoutes::rowHasExactlyThePublishedMembers()
                                  {u"correlation_id"_s, QString::fromLatin1(correlation)},
                                  {u"request_id"_s, u"r1"_s},
                                  {u"occurred_at"_s, u"2020-01-01T10:00:00Z"_s},
-                                 {u"text"_s, u"The server took the action “a.one”."_s}}));
+                                 {u"text"_s, u"The server performed the action “a.one”."_s}}));
     const QJsonObject second = reply.json().toArray().at(0).toObject();
     QCOMPARE(second.value(u"metadata"_s), QJsonValue(QJsonObject{{u"n"_s, 1}}));
     QCOMPARE(second.value(u"occurred_at"_s).toString(), u"2020-01-01T10:00:00.000001Z"_s);

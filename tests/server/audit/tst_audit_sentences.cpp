@@ -154,37 +154,40 @@ private Q_SLOTS:
         };
         row("user:ADA auth.login user:ADA", "", "ADA signed in.");
         row("anonymous auth.login auth:login denied", R"({"user_id":"ADA"})",
-            "Somebody tried to sign in as ADA.");
-        row("anonymous auth.login auth:login denied", "", "Somebody tried to sign in.");
-        row("anonymous auth.login user:ADA denied", "", "Somebody tried to sign in as ADA.");
+            "Someone tried to sign in as ADA.");
+        row("anonymous auth.login auth:login denied", "", "Someone tried to sign in.");
+        row("anonymous auth.login user:ADA denied", "", "Someone tried to sign in as ADA.");
         row("user:ADA role.delete role:ROLE", R"({"name":"x”. Bob removed “y"})",
             "ADA removed the role “x'. Bob removed 'y”.");
         row("system agent.stale agent:AGENT", "", "The agent eu-1 went offline.");
         row("agent:AGENT discovery.upsert cluster:eu", R"({"count":40})",
             "The agent eu-1 found 40 secrets in the store eu.");
         row("agent:AGENT discovery.upsert cluster: denied", "",
-            "The agent eu-1 tried to report the secrets of the store without a name.");
+            "The agent eu-1 tried to report the secrets in the unnamed store.");
         row("user:ADA request.submit request:REQUEST", R"({"key_count":2})",
-            "ADA asked to change 2 keys of eu:shop/db.");
+            "ADA requested to change 2 keys in eu:shop/db.");
         row("user:ADA request.submit request:GONE",
             R"({"key_count":0,"request_type":"read","target_secret_ref":"a/b"})",
-            "ADA asked to read all keys of a/b.");
-        row("user:ADA request.submit request:GONE denied", "", "ADA tried to make a request.");
+            "ADA requested to read all keys in a/b.");
+        row("user:ADA request.submit request:GONE denied", "", "ADA tried to create a request.");
         row("user:ADA request.submit request:REQUEST", R"({"deletes_secret":true})",
-            "ADA asked to delete eu:shop/db.");
+            "ADA requested to delete eu:shop/db.");
         row("user:ADA request.submit request:REQUEST",
-            R"({"restores_secret":true,"undoes_id":"GONE"})", "ADA asked to restore eu:shop/db.");
+            R"({"restores_secret":true,"undoes_id":"GONE"})",
+            "ADA requested to restore eu:shop/db.");
         row("user:ADA request.approve request:REQUEST", R"({"deletes_secret":true})",
             "ADA approved a request to delete eu:shop/db.");
         row("user:ADA request.approve request:REQUEST denied", "",
-            "ADA tried to approve a change of eu:shop/db.");
+            "ADA tried to approve a change to eu:shop/db.");
         row("system request.approve request:REQUEST", "",
-            "The server approved a change of eu:shop/db without a vote.");
+            "The server approved a change to eu:shop/db without a vote.");
         row("user:ADA request.comment request:GONE", "", "ADA commented on a request.");
-        row("user:ADA wrap.retrieve wrap:GONE", R"({"key_name":"K"})", "ADA saw K of a secret.");
+        row("user:ADA wrap.retrieve wrap:GONE", R"({"key_name":"K"})",
+            "ADA revealed K in a secret.");
         row("agent:AGENT wrap.retrieve wrap:GONE", "",
             "The agent eu-1 fetched a value for a request.");
-        row("agent:AGENT job.complete job:GONE failure", "", "The agent eu-1 failed at a job.");
+        row("agent:AGENT job.complete job:GONE failure", "",
+            "The agent eu-1 failed to complete a job.");
         // The name that the role had then.
         row("user:ADA role.delete role:ROLE", R"({"name":"old"})", "ADA removed the role old.");
         row("user:GONE user.disable user:ADA", "", "0b000000 disabled ADA.");
@@ -193,8 +196,9 @@ private Q_SLOTS:
             "ADA tried to comment on a request.");
         row("user:ADA missing_permission user:ADA denied", R"({"error":"missing_permission"})",
             "ADA made a call that the server refused.");
-        row("user:ADA user_role.grant user_role:GONE", "", "ADA took the action “Grant role”.");
-        row("system of.tomorrow x:1", "", "The server took the action “of.tomorrow”.");
+        row("user:ADA user_role.grant user_role:GONE", "",
+            "ADA performed the action “Grant role”.");
+        row("system of.tomorrow x:1", "", "The server performed the action “of.tomorrow”.");
     }
 
     void anEventBecomesASentence()
@@ -249,7 +253,7 @@ private Q_SLOTS:
         QCOMPARE(worded(u"user:ADA role.create role:ROLE"_s,
                         uR"({"permissions":["secret.approve","secret.list"]})"_s)
                      .note,
-                 u"Approve requests, see the names of secrets."_s);
+                 u"Approve requests, see secret names."_s);
         const auto refusal = worded(u"anonymous auth.login auth:login denied"_s,
                                     uR"({"error_kind":"wrong_password","address":"::1"})"_s);
         QCOMPARE(refusal.note, u"Wrong password."_s);
@@ -280,13 +284,16 @@ private Q_SLOTS:
         };
         ends(u"admin"_s, u"request.comment"_s, u"app/db."_s);
         ends(u"admin"_s, u"wrap.create"_s, u"app/db."_s);
-        ends(u"admin"_s, u"secret.changed_outside"_s, u"pay/db was changed outside."_s);
-        ends(u"admin"_s, u"job.expire"_s, u"dropped a job, which no agent took in time."_s);
+        ends(u"admin"_s, u"secret.changed_outside"_s,
+             u"pay/db was changed outside Secret Broker."_s);
+        ends(u"admin"_s, u"job.expire"_s,
+             u"dropped a job because no agent picked it up in time."_s);
         ends(u"trail"_s, u"request.comment"_s, u"commented on a request."_s);
         ends(u"trail"_s, u"wrap.create"_s, u"stored K for a request."_s);
-        ends(u"trail"_s, u"secret.changed_outside"_s, u"a secret was changed outside."_s);
+        ends(u"trail"_s, u"secret.changed_outside"_s,
+             u"a secret was changed outside Secret Broker."_s);
         // The event itself has this path.
-        ends(u"trail"_s, u"request.submit"_s, u"asked to change 1 key of app/db."_s);
+        ends(u"trail"_s, u"request.submit"_s, u"requested to change 1 key in app/db."_s);
     }
 
     void requestEventsIdentifyTheSecret()
@@ -320,7 +327,7 @@ private Q_SLOTS:
                                 "effective_ref": "shop/prod/db", "environment_type": "prod"}')"),
             u"request.submit:db request.approve:db wrap.retrieve request.submit:db request.approve"_s);
         const QJsonValue reveal = eventsOf(fixture, u"action=wrap.retrieve"_s, u"trail"_s).at(0);
-        QVERIFY(reveal[u"text"].toString().endsWith(u"saw K of shop/prod/db."));
+        QVERIFY(reveal[u"text"].toString().endsWith(u"revealed K in shop/prod/db."));
         QCOMPARE(test::eachOf(reveal[u"facts"], u"label"_s),
                  (QStringList{u"Store"_s, u"Environment type"_s, u"KV mount"_s, u"Provider"_s}));
     }

@@ -499,13 +499,13 @@ private Q_SLOTS:
             return domain::knownValuesSentence({.current = current, .unclear = unclear}, u"a@b"_s,
                                                false);
         };
-        QCOMPARE(sentence(0, 0), u"a@b knows no value that is in use."_s);
+        QCOMPARE(sentence(0, 0), u"a@b knows no values that are in use."_s);
         QCOMPARE(sentence(1, 0), u"a@b knows 1 value that is in use."_s);
         QCOMPARE(sentence(0, 2), u"a@b knows 2 values that may be in use."_s);
         QCOMPARE(sentence(3, 1), u"a@b knows 3 values that are in use, and 1 that may be."_s);
         QCOMPARE(domain::knownValuesSentence({}, {}, true),
-                 u"Disabled users know no value that is in use. That count may be too low, because "
-                 "requests were archived or lost."_s);
+                 u"Disabled users know no values that are in use. This count may be too low "
+                 u"because requests were archived or lost."_s);
     }
 };
 

@@ -326,7 +326,7 @@ private Q_SLOTS:
         QVERIFY(firm.report().value("archive_note"_L1).toString().contains(u"2020-01-01"_s));
         QVERIFY(firm.summary().contains(u"may be too low"_s));
         QCOMPARE(firm.summary(reportPath + u"?email=colleague@example.org"_s),
-                 u"colleague@example.org knows no value that is in use."_s);
+                 u"colleague@example.org knows no values that are in use."_s);
     }
 
     /// Messages, webhooks and the event stream are made from the other tables.

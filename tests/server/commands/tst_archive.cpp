@@ -181,8 +181,8 @@ void TestArchive::refusalDeletesNothing_data()
     QTest::addColumn<int>("exitCode");
     QTest::addColumn<QByteArray>("message");
     writeFile(m_dir.path(), u"notes"_s, "my notes\n");
-    QTest::newRow("no date") << u"a"_s << u"31.01.2025"_s << 2 << "such as 2025-01-31"_ba;
-    QTest::newRow("no such day") << u"a"_s << u"2025-02-30"_s << 2 << "such as 2025-01-31"_ba;
+    QTest::newRow("no date") << u"a"_s << u"31.01.2025"_s << 2 << "like 2025-01-31"_ba;
+    QTest::newRow("no such day") << u"a"_s << u"2025-02-30"_s << 2 << "like 2025-01-31"_ba;
     QTest::newRow("future") << u"a"_s << u"2999-01-01"_s << 2 << "not in the future"_ba;
     QTest::newRow("another file") << u"notes"_s << QString() << 2 << "is not an archive"_ba;
     QTest::newRow("directory") << u"."_s << QString() << 1 << "not a regular file"_ba;
@@ -209,7 +209,7 @@ void TestArchive::onlyTheOwnerDeletesAndOnlyOldRows()
 {
     const Ended ended =
         runServer(arguments(u"a"_s), {{u"DATABASE_URL"_s, m_fixture.databaseUrl()}});
-    QVERIFY2(ended.exitCode == 2 && ended.error.contains("Only the owner"),
+    QVERIFY2(ended.exitCode == 2 && ended.error.contains("Only the table owner"),
              ended.error.constData());
     const auto refusalOf = [&](const QStringList &statements) {
         const storage::Database database({.url = m_owner});
@@ -300,11 +300,11 @@ void TestArchive::otherFilesDeleteNothing()
           QByteArray(whole + whole), QByteArray(whole).replace("test:1100", "test:1101")}) {
         writeFile(m_dir.path(), u"damaged"_s, damaged);
         const Ended ended = archive(u"damaged"_s);
-        QVERIFY2(ended.exitCode == 2 && ended.error.contains("is damaged"),
+        QVERIFY2(ended.exitCode == 2 && ended.error.contains("is corrupted"),
                  ended.error.constData());
     }
     const Ended ended = archive(u"old.ndjson"_s, u"2001-01-01"_s);
-    QVERIFY2(ended.exitCode == 2 && ended.error.contains("is the archive for"),
+    QVERIFY2(ended.exitCode == 2 && ended.error.contains("was created with --before"),
              ended.error.constData());
     QVERIFY(ids().contains(before));
 }
@@ -315,9 +315,9 @@ void TestArchive::sameCommandGoesOn()
                     "'changed' WHERE resource = 'test:1200'");
     for (int run = 0; run < 2; ++run) {
         const Ended ended = archive(u"old.ndjson"_s);
-        QVERIFY2(ended.exitCode == 0 && ended.out.contains("1 of the file's records stay"),
+        QVERIFY2(ended.exitCode == 0 && ended.out.contains("Kept 1 of the archived records"),
                  (ended.out + ended.error).constData());
-        QVERIFY2(ended.out.contains("has 1 request, 1 other job and"), ended.out.constData());
+        QVERIFY2(ended.out.contains("contains 1 request, 1 other job and"), ended.out.constData());
         QCOMPARE(value("SELECT string_agg(resource, ' ') FROM audit_events WHERE action = 'test'"),
                  u"test:1200"_s);
         QCOMPARE(value("SELECT count(*) FROM audit_events WHERE action = 'archive.create'"),

@@ -118,7 +118,7 @@ void TestDependencyChecks::anotherProgramsDatabaseIsLeftAlone()
     for (const QString &command : {u"serve"_s, u"migrate"_s, u"check-config"_s}) {
         const Ended ended = runServer({command}, complete(url));
         QCOMPARE(ended.exitCode, 1);
-        QVERIFY2((ended.out + ended.error).contains("belongs to another program"),
+        QVERIFY2((ended.out + ended.error).contains("belongs to another application"),
                  (ended.out + ended.error).constData());
     }
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), u"1"_s);
@@ -159,7 +159,7 @@ void TestDependencyChecks::migrateNeedsTheSchemaPublic()
     settings[u"PGOPTIONS"_s] = u"-c search_path=broker"_s;
     const Ended ended = runServer({u"migrate"_s}, settings);
     QCOMPARE(ended.exitCode, 1);
-    QVERIFY2(ended.error.contains("must be in the schema “public”"), ended.error.constData());
+    QVERIFY2(ended.error.contains("must be in the “public” schema"), ended.error.constData());
     QCOMPARE(sqlValue(url, "SELECT count(*) FROM pg_tables WHERE schemaname = 'broker'"), u"0"_s);
 }
 
@@ -181,7 +181,7 @@ void TestDependencyChecks::doctorComparesSettingsAndRules()
     const auto doctorOutput = [&] {
         return QString::fromUtf8(runServer({u"doctor"_s}, settings).out);
     };
-    const QString silent = u"warn  workflows    : The workflow “standard” tells nobody"_s;
+    const QString silent = u"warn  workflows    : The workflow “standard” does not notify anyone"_s;
     const QString stale = u"warn  fresh login"_s;
     const QString before = doctorOutput();
     QVERIFY2(before.contains(u"ok    schema") && !before.contains(silent) &&
@@ -227,7 +227,7 @@ void TestDependencyChecks::onlyDoctorRefusesARootToken()
     vault.isRoot = true;
     const Ended root = runServer({u"doctor"_s}, settings);
     QCOMPARE(root.exitCode, 1);
-    QVERIFY2(root.out.contains("SB_KMS_VAULT_TOKEN has the policy “root”"), root.out.constData());
+    QVERIFY2(root.out.contains("SB_KMS_VAULT_TOKEN has the “root” policy"), root.out.constData());
     QCOMPARE(runServer({u"check-config"_s}, settings).exitCode, 0);
 }
 
@@ -269,7 +269,7 @@ void TestDependencyChecks::checkConfigTakesTheServicesSettings()
     // Nor does it read a line behind a byte order mark.
     (void)writeFile(folder.path(), u"server.env"_s, "\xef\xbb\xbfLOG_LEVEL=debug\n" + content);
     const Ended marked = runServer(QStringList{u"doctor"_s} + options, {});
-    QVERIFY2(marked.out.contains("begins with a byte order mark"), marked.out.constData());
+    QVERIFY2(marked.out.contains("starts with a byte order mark"), marked.out.constData());
 }
 
 void TestDependencyChecks::aTakenPortHasAName()
@@ -281,7 +281,7 @@ void TestDependencyChecks::aTakenPortHasAName()
     for (const QString &command : {u"doctor"_s, u"check-config"_s}) {
         const Ended ended = runServer({command}, complete(database, address));
         QCOMPARE(ended.exitCode, 1);
-        QVERIFY2(ended.out.contains("API_ADDR " + address.toUtf8() + " is used by tst_depe") &&
+        QVERIFY2(ended.out.contains("API_ADDR " + address.toUtf8() + " is in use by tst_depe") &&
                      ended.out.contains(QByteArray::number(::getpid())),
                  ended.out.constData());
     }
@@ -330,10 +330,10 @@ void TestDependencyChecks::systemdsWordsAreRead_data()
     row("runs", "ActiveState=active\nSubState=running\nMainPID=7\nNRestarts=3", Kind::Running,
         u"Mon 09:00"_s);
     row("exit code 2", "ActiveState=failed\nSubState=failed\nResult=exit-code\nExecMainStatus=2",
-        Kind::Down, u"exit code 2). Last line of its log: no port"_s);
+        Kind::Down, u"exit code 2). Last log line: no port"_s);
     row("dies every five seconds",
         "ActiveState=activating\nSubState=auto-restart\nNRestarts=12\nUnitFileState=enabled",
-        Kind::Down, u"12 restarts). Last line of its log: no port"_s);
+        Kind::Down, u"12 restarts). Last log line: no port"_s);
     row("stopped", "ActiveState=inactive\nSubState=dead\nUnitFileState=enabled", Kind::Waiting,
         u"systemctl start sb-server"_s);
     row("never started", "ActiveState=inactive\nSubState=dead\nUnitFileState=disabled",

@@ -102,7 +102,7 @@ void TestInit::missingInputsAreReported()
     for (const Settings &unfit : {Settings(), local}) {
         const Ended refused = runServer(arguments(), unfit);
         QCOMPARE(refused.exitCode, 2);
-        QVERIFY2(refused.error.contains("SB_KMS_BACKEND must name"), refused.error.constData());
+        QVERIFY2(refused.error.contains("SB_KMS_BACKEND must specify"), refused.error.constData());
     }
     m_vault->mood = FakeVault::Mood::Sealed;
     const Ended sealed = runServer(arguments(), m_given);
@@ -221,7 +221,7 @@ void TestInit::settingsOfTheFileCount()
                    u"--owner-role"_s, u"init_owner"_s, u"--app-role"_s, u"written app"_s},
                   {{u"API_ADDR"_s, u":8080"_s}});
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
-    QVERIFY2(ended.out.contains("To do before the start: API_ADDR"), ended.out.constData());
+    QVERIFY2(ended.out.contains("Before you start the server: API_ADDR"), ended.out.constData());
     QFile written(file);
     QVERIFY(written.open(QIODevice::ReadOnly));
     const QByteArray made = written.readAll();
@@ -271,7 +271,7 @@ void TestInit::asksAtTheTerminal()
                        u"--database"_s, u"typed"_s, u"--owner-role"_s, u"typed_owner"_s,
                        u"--app-role"_s, u"typed_app"_s},
                       environmentOf(m_given));
-    QVERIFY2(terminal.has("E-mail address of the first administrator: "), terminal.shown());
+    QVERIFY2(terminal.has("Email address for the first administrator: "), terminal.shown());
     terminal.type("typist@example.org\n");
     QVERIFY2(terminal.exitCode() == 0, terminal.shown());
     QVERIFY2(terminal.has("Created the first administrator, typist@example.org"), terminal.shown());
@@ -314,7 +314,7 @@ void TestInit::serveRejectsAnUnusableFile()
         QVERIFY2(ended.error.contains(message), ended.error.constData());
         QCOMPARE(ended.exitCode, exitCode);
     };
-    rejects(u""_s, 2, "needs a value");
+    rejects(u""_s, 2, "requires a value");
     rejects(m_dir.filePath(u"missing.env"_s), 1, "missing.env: No such file");
     for (const QByteArray &content :
          {"export SB_ENV=dev\n"_ba, "\xef\xbb\xbfSB_ENV=dev\n"_ba, "\xff\xfeS\0=\0x\0"_ba})
@@ -415,7 +415,7 @@ void TestInit::doctorMissesAgents()
     runSql(database, "UPDATE agents SET stores = jsonb_build_array("
                      "jsonb_build_object('provider_type', 'vault', 'cluster_name', name))");
     const QByteArray named = runServer({u"doctor"_s}, settings).out;
-    QVERIFY2(named.contains("warn  stores       : The agents for vault report 2 stores"),
+    QVERIFY2(named.contains("warn  stores       : The vault agents report 2 stores"),
              named.constData());
 
     runSql(database,
@@ -426,14 +426,14 @@ void TestInit::doctorMissesAgents()
            "INSERT INTO sync_jobs (job_type, correlation_id, is_automatic, created_at) "
            "VALUES ('discover', gen_random_uuid(), true, now() - interval '5 minutes')");
     const QByteArray stored = runServer({u"doctor"_s}, settings).out;
-    QVERIFY2(stored.contains(
-                 "warn  stores       : Store “well” for vault: An agent reports no default mount."),
+    QVERIFY2(stored.contains("warn  stores       : Store “well” for vault: One of its agents does "
+                             "not report a default mount."),
              stored.constData());
-    QVERIFY2(stored.contains("Store “well” for vault: No discovery has finished yet."),
+    QVERIFY2(stored.contains("Store “well” for vault: Discovery has not completed yet."),
              stored.constData());
-    QVERIFY2(!stored.contains("have waited"), stored.constData());
+    QVERIFY2(!stored.contains("have been waiting"), stored.constData());
     runSql(database, "UPDATE sync_jobs SET is_automatic = false");
-    QVERIFY(runServer({u"doctor"_s}, settings).out.contains("1 jobs have waited"));
+    QVERIFY(runServer({u"doctor"_s}, settings).out.contains("1 job has been waiting"));
     runSql(database, R"(
         UPDATE stores SET default_mount = 'kv';
         INSERT INTO projects (name) VALUES ('net');
@@ -489,7 +489,7 @@ void TestInit::doctorNamesEventsThatAreHeldBack()
     };
     const auto warns = [&] {
         return runServer({u"doctor"_s}, settings)
-            .out.contains("warn  audit trail  : Events are held back");
+            .out.contains("warn  audit trail  : Events have been held back");
     };
     const storage::Database other({.url = m_clusterUrl});
     storage::Transaction forgotten(other.connection());
@@ -518,7 +518,7 @@ void TestInit::doctorChecksEveryDisk()
     QVERIFY(process.waitForFinished(deadlineMs));
     const QByteArray output = process.readAll();
     QVERIFY2(output.contains("warn  disk"), output.constData());
-    QVERIFY2(output.contains("/var/log: 0 % of the space"), output.constData());
+    QVERIFY2(output.contains("/var/log: 0% of space"), output.constData());
     QCOMPARE(process.exitCode(), 0);
 }
 

@@ -45,15 +45,15 @@ private Q_SLOTS:
         QTest::addColumn<QString>("error");
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("right") << Settings() << QString()
-                               << "ok    login        : the identity provider answers."_ba;
+                               << "ok    login        : the identity provider is responding."_ba;
         QTest::newRow("client ID")
             << Settings{{u"SB_OIDC_CLIENT_ID"_s, u"shop"_s}} << QString()
-            << "rejects the client “shop” or its redirect URL https://broker"_ba;
+            << "rejected the client “shop” or its redirect URL https://broker"_ba;
         QTest::newRow("secret") << Settings{{u"SB_OIDC_CLIENT_SECRET"_s, u"old"_s}} << QString()
                                 << "“invalid_client”"_ba;
         QTest::newRow("scope") << Settings() << u"invalid_scope"_s << "“invalid_scope”"_ba;
         QTest::newRow("nobody logged in")
-            << Settings() << u"login_required"_s << "Only a login shows"_ba;
+            << Settings() << u"login_required"_s << "can only be verified by logging in"_ba;
     }
 
     void doctorTriesTheClient()
@@ -80,7 +80,7 @@ private Q_SLOTS:
         };
         const Ended wrong = move(u"https://id.example.org"_s);
         QCOMPARE(wrong.exitCode, 1);
-        QVERIFY2(wrong.error.contains("There are links to " + old.toLatin1()),
+        QVERIFY2(wrong.error.contains("Existing accounts are linked to " + old.toLatin1()),
                  wrong.error.constData());
         QCOMPARE(move(m_provider.issuer()).exitCode, 2);
 

@@ -229,7 +229,7 @@ void TestRestore::aBackupIsWholeAndPrivate()
     maintenance.replace(QRegularExpression(u"/t\\d+\\?"_s), u"/postgres?"_s);
     const Ended wrong = script(u"backup"_s, other, maintenance);
     QVERIFY(wrong.exitCode != 0);
-    QVERIFY2(wrong.output.contains("is the database of Secret Broker"), wrong.output.constData());
+    QVERIFY2(wrong.output.contains("is the Secret Broker database"), wrong.output.constData());
     QCOMPARE(QDir(m_dir.path()).entryList({u"other*"_s}), QStringList());
 }
 
@@ -333,15 +333,15 @@ void TestRestore::noServerStartsBeforeTheRestoreIsFinished()
     QCOMPARE(script(u"restore"_s, m_file, owner).exitCode, 0);
     for (const QString &command : {u"serve"_s, u"check-config"_s, u"doctor"_s}) {
         const Ended refused = serverCommand({command}, owner);
-        QVERIFY2(refused.output.contains("is not finished. Run: sb-server migrate"),
+        QVERIFY2(refused.output.contains("has not been fully restored. Run: sb-server migrate"),
                  refused.output.constData());
         QCOMPARE(refused.exitCode, 1);
     }
     QCOMPARE(serverCommand({u"migrate"_s, u"--app-role"_s, u"nobody"_s}, owner).exitCode, 1);
-    QVERIFY(serverCommand({u"serve"_s}, owner).output.contains("is not finished"));
+    QVERIFY(serverCommand({u"serve"_s}, owner).output.contains("has not been fully restored"));
 
     QVERIFY(
-        serverCommand({u"migrate"_s}, owner).output.contains("Ended all that was open: 1 request"));
+        serverCommand({u"migrate"_s}, owner).output.contains("Closed all open items: 1 request"));
     QVERIFY(!serverCommand({u"migrate"_s}, owner).output.contains("Ended"));
     QCOMPARE(serverCommand({u"check-config"_s}, owner).exitCode, 0);
     QCOMPARE(test::sqlValue(owner,
@@ -530,7 +530,7 @@ void TestRestore::backupsOfTheFirstVersionRestore()
         serverCommand({u"restore"_s, u"--file"_s, file, u"--app-role"_s, u"sb_app"_s}, owner);
     QVERIFY2(restored.exitCode == 0, restored.output.constData());
     for (const char *expectedText :
-         {"schema 25", "was moved", "Ended all that was open", "sb_app has access"})
+         {"schema 25", "was moved", "Closed all open items", "Access granted to sb_app"})
         QVERIFY2(restored.output.contains(expectedText), restored.output.constData());
     QVERIFY2(!restored.output.contains("Next, run"), restored.output.constData());
     const Ended doctor = serverCommand({u"doctor"_s}, asAppRole(owner));

@@ -282,7 +282,7 @@ void TestStockPostgres::anUpgradeNeedsNoWords()
                               u"root"_s,    u"--app-role"_s, u"sb_app"_s};
     const Ended current = runServer(command, place);
     QVERIFY2(current.exitCode == 0, current.error.constData());
-    QVERIFY2(current.out.contains("The schema is current"), current.out.constData());
+    QVERIFY2(current.out.contains("The schema is up to date"), current.out.constData());
     const QString administrator = storage::conninfoWith(
         url, {{u"host"_s, m_cluster->directory()}, {u"user"_s, u"postgres"_s}});
     {

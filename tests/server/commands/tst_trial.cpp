@@ -130,17 +130,18 @@ void TestTrial::refusalChangesNothing_data()
                         const QByteArray &password = chosenPassword) {
         QTest::newRow(name) << command << settings << password << exitCode << message;
     };
-    row("no address", arguments(u"refused"_s, u"ada"_s), {}, 2, "“ada” is not an e-mail address");
+    row("no address", arguments(u"refused"_s, u"ada"_s), {}, 2,
+        "“ada” is not a valid email address");
     row("address missing", arguments(u"refused"_s, u"--password-stdin"_s), {}, 2,
-        "directly after --trial");
+        "--trial must be followed by");
     row("the approver", arguments(u"refused"_s, u"Ben@example.org"_s), {}, 2,
-        "will be the approver");
+        "is reserved for the approver");
     row("take over", usual + QStringList{u"--take-over"_s}, {}, 2, "needs a new database");
     row("short password", usual, {}, 2, "at least 12 characters", "short");
     row("production", usual, {{u"SB_ENV"_s, u"production"_s}}, 2, "Remove SB_ENV");
-    row("other machines", usual, {{u"API_ADDR"_s, u":8080"_s}}, 2, "port of 127.0.0.1");
+    row("other machines", usual, {{u"API_ADDR"_s, u":8080"_s}}, 2, "port on 127.0.0.1");
     row("port in use", usual, {{u"API_ADDR"_s, u"127.0.0.1:%1"_s.arg(m_otherProgram.serverPort())}},
-        1, "is not free");
+        1, "is not available");
 }
 
 void TestTrial::refusalChangesNothing()
@@ -173,7 +174,7 @@ void TestTrial::asksForAPasswordAndSetsUp()
         }
     }
     QVERIFY2(terminal.exitCode() == 0, terminal.shown());
-    QVERIFY2(terminal.has("The password must have at least 12 characters."), terminal.shown());
+    QVERIFY2(terminal.has("The password must be at least 12 characters."), terminal.shown());
     QVERIFY(!QByteArray(terminal.shown()).contains(chosenPassword));
     m_shown = terminal.lines();
     QVERIFY2(m_shown.contains(u"  export SB_SERVER=http://"_s + m_given.at(u"API_ADDR"_s)),
@@ -244,7 +245,7 @@ void TestTrial::existingDataIsLeftAlone()
     QVERIFY2(other.exitCode == 1 && other.error.contains("already exists. Nothing was changed"),
              other.error.constData());
     for (const QByteArray &error : {again.error, other.error})
-        QVERIFY2(error.contains("If that is a server in use"), error.constData());
+        QVERIFY2(error.contains("If that server is in use"), error.constData());
     QCOMPARE(sqlValue(m_clusterUrl, "SELECT count(*) FROM pg_roles WHERE rolname LIKE 'other%'"),
              u"0"_s);
 }
@@ -297,7 +298,7 @@ void TestTrial::anInterruptedRunIsContinued()
         u"sb-server"_s, command + QStringList{u"--database"_s, u"ada's"_s}, given, chosenPassword);
     QVERIFY2(elsewhere.error.contains("Nothing was changed"), elsewhere.error.constData());
     const Ended other = runWithInput(u"sb-server"_s, command, given, "another long password");
-    QVERIFY2(other.exitCode != 0 && other.error.contains("another password"),
+    QVERIFY2(other.exitCode != 0 && other.error.contains("A different password"),
              other.error.constData());
     const Ended last = runWithInput(u"sb-server"_s, command, given, chosenPassword);
     QVERIFY2(last.exitCode == 0 && last.out.contains("sbctl login"), last.error.constData());

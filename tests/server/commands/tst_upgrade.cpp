@@ -79,7 +79,8 @@ void TestUpgrade::aRoleThatIsNotThereChangesNothing()
     const Ended ended = runServer({u"migrate"_s, u"--app-role"_s, u"secret-broker"_s},
                                   {{u"DATABASE_URL"_s, m_owner}});
     QCOMPARE(ended.exitCode, 1);
-    QVERIFY2(ended.error.contains("There is no role “secret-broker”"), ended.error.constData());
+    QVERIFY2(ended.error.contains("The role “secret-broker” does not exist"),
+             ended.error.constData());
     QCOMPARE(fitOfOlderVersion(), storage::SchemaFit::Current);
 }
 

@@ -493,10 +493,9 @@ private Q_SLOTS:
         QCOMPARE(reading.problems, QStringList());
         QCOMPARE(
             reading.warnings,
-            (QStringList{
-                u"DATABASE_MAX_CONN is not a setting of this program and is ignored."_s,
-                u"SB_TRUSTED_PROXIES has 10.0.0, which means the network 10.0.0.0/24. Write an "
-                "address in full."_s}));
+            (QStringList{u"DATABASE_MAX_CONN is not a recognized setting and is ignored."_s,
+                         u"SB_TRUSTED_PROXIES contains 10.0.0, which is interpreted as the network "
+                         u"10.0.0.0/24. If you meant a single address, write it out in full."_s}));
     }
 
     /// Everybody behind the proxy would count as one client.

@@ -87,7 +87,7 @@ private Q_SLOTS:
         const EnvironmentReading reading = readWith(backend, variables);
         QCOMPARE(reading.problems.size(), 1);
         QCOMPARE(reading.problems.first(),
-                 missing + u" must be set for SB_KMS_BACKEND="_s + backend + u'.');
+                 missing + u" must be set when SB_KMS_BACKEND="_s + backend + u'.');
     }
 
     /// In Kubernetes this token file is readable by more than its owner.
@@ -179,7 +179,8 @@ private Q_SLOTS:
         variables[u"SB_KMS_VAULT_APPROLE_ROLE_ID"_s] = u"the-role"_s;
         const QStringList problems = readWith(u"vault-transit"_s, variables).problems;
         QCOMPARE(problems.size(), 1);
-        QVERIFY2(problems.first().startsWith("SB_KMS_VAULT_TOKEN is one of several logins"_L1),
+        QVERIFY2(problems.first().startsWith(
+                     "SB_KMS_VAULT_TOKEN and the other login methods are mutually exclusive"_L1),
                  qPrintable(problems.first()));
         variables.erase(u"SB_KMS_VAULT_TOKEN"_s);
         variables[u"SB_KMS_VAULT_APPROLE_SECRET_ID"_s] = u"its-proof"_s;

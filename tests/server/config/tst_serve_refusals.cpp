@@ -116,9 +116,9 @@ private Q_SLOTS:
         environment.insert(u"API_ADDR"_s, u"127.0.0.1:8080"_s);
         environment.remove(u"SB_ENV"_s); // production is the default
         QCOMPARE(refusals(environment).size(), 1);
-        QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must name a key service"_s));
+        QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must specify a key service"_s));
         environment.insert(u"SB_KMS_BACKEND"_s, u"local"_s);
-        QVERIFY(names(refusals(environment), u"SB_WRAP_MASTER_KEY_FILE must name"_s));
+        QVERIFY(names(refusals(environment), u"SB_WRAP_MASTER_KEY_FILE must point to"_s));
 
         QTemporaryFile file;
         QVERIFY(file.open() && file.write(masterKey.toLatin1() + "\r\n") > 0 && file.flush());
@@ -126,7 +126,7 @@ private Q_SLOTS:
         environment.insert(u"SB_WRAP_MASTER_KEY_FILE"_s, file.fileName());
         QCOMPARE(refusals(environment), QStringList());
         environment.insert(u"SB_KMS_BACKEND"_s, QString());
-        QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must name a key service"_s));
+        QVERIFY(names(refusals(environment), u"SB_KMS_BACKEND must specify a key service"_s));
     }
 
     void tlsAllowsPublicAddresses()

@@ -88,17 +88,17 @@ void TestTlsConfiguration::refusals_data()
         QTest::newRow(name) << issued.certificate << issued.key << mode << message;
     };
     row("garbage certificate", {"no certificate", good.key},
-        u"must have a certificate in PEM format"_s);
-    row("empty certificate", {"", good.key}, u"must have a certificate in PEM format"_s);
-    row("key as certificate", {good.key, good.key}, u"must have a certificate in PEM format"_s);
-    row("garbage key", {good.certificate, "no key"}, u"must have an RSA or EC key"_s);
-    row("somebody else's key", {good.certificate, other.key}, u"does not belong to"_s);
+        u"must contain a certificate in PEM format"_s);
+    row("empty certificate", {"", good.key}, u"must contain a certificate in PEM format"_s);
+    row("key as certificate", {good.key, good.key}, u"must contain a certificate in PEM format"_s);
+    row("garbage key", {good.certificate, "no key"}, u"must contain an RSA or EC key"_s);
+    row("somebody else's key", {good.certificate, other.key}, u"does not match the certificate"_s);
     row("expired", m_authority.issue({.commonName = u"a"_s, .validFrom = -200, .validUntil = -100}),
-        u"has expired at"_s);
+        u"expired at"_s);
     row("not valid yet", m_authority.issue({.commonName = u"a"_s, .validFrom = 1000}),
         u"is not valid before"_s);
     row("Ed25519", m_authority.issue({.commonName = u"a"_s, .key = KeyKind::Ed25519}),
-        u"must have an RSA or EC key"_s);
+        u"must contain an RSA or EC key"_s);
     for (const unsigned mode : {0604U, 0620U, 0644U})
         row(QByteArray::number(mode, 8).constData(), good, u"chmod 600"_s, mode);
     const QByteArray encrypted = QSslKey(good.key, QSsl::Ec).toPem("a passphrase"_ba);

@@ -241,7 +241,7 @@ private Q_SLOTS:
             m_fixture->queue.complete(JobFixture::asAgent(m_agent), m_fixture->jobOf(read), done));
         const auto executed = m_fixture->query.get(m_fixture->as(m_fixture->dora), read).value();
         QCOMPARE(executed.versionRead, u"7"_s);
-        QVERIFY2(executed.progressText.contains(u"of version 7."_s),
+        QVERIFY2(executed.progressText.contains(u"from version 7."_s),
                  qPrintable(executed.progressText));
         QCOMPARE(executed.warnings, QStringList());
     }

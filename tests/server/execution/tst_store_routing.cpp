@@ -346,7 +346,7 @@ private Q_SLOTS:
         started(u"us"_s);
         started(u"eu"_s);
         QCOMPARE(core::textOf(submit(JobFixture::aRead()).error()),
-                 u"There are several stores of this type. Name the store: “eu” or “us”."_s);
+                 u"There is more than one store of this type. Specify the store: “eu” or “us”."_s);
         const QUuid limited = m_fixture->addUser(u"Lim"_s);
         m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"eu"})");
         const auto asLimited = [&] {
@@ -354,7 +354,7 @@ private Q_SLOTS:
         };
         QCOMPARE(test::codeOf(asLimited()), u"cluster_ambiguous"_s);
         QCOMPARE(core::textOf(asLimited().error()),
-                 u"There are several stores of this type. Name the store: “eu”."_s);
+                 u"There is more than one store of this type. Specify the store: “eu”."_s);
         m_fixture->revokeGrants(limited);
         m_fixture->grant(limited, u"developer"_s, R"({"cluster_name":"ap"})");
         QCOMPARE(test::codeOf(asLimited()), u"missing_permission"_s);
@@ -445,7 +445,7 @@ private Q_SLOTS:
         QVERIFY(!gets(started(agent), agent));
         const auto failed = m_fixture->query.get(m_fixture->as(m_fixture->dora), id).value();
         QCOMPARE(failed.status, api::RequestStatus::Failed);
-        QVERIFY(failed.failureReason.contains(u"another workflow"));
+        QVERIFY(failed.failureReason.contains(u"a different workflow"));
     }
 
     void aRequestThatNoAgentMayTakeSaysSo()
@@ -455,7 +455,7 @@ private Q_SLOTS:
         started(u"eu+us"_s);
         const auto misspelt = submit(inStore(JobFixture::aRead(), u"ue"_s)).value();
         QVERIFY(misspelt.warningTexts.at(misspelt.warnings.indexOf(code))
-                    .endsWith(u"You may use the store “eu” or “us”."));
+                    .endsWith(u"You can use the store “eu” or “us”."));
         QVERIFY(warningsOf(misspelt.id).contains(code));
     }
 
@@ -474,7 +474,7 @@ private Q_SLOTS:
         started(u"eu+us"_s);
         QCOMPARE(place(), 1);
         const auto failed = m_fixture->query.get(m_fixture->as(m_fixture->dora), unnamed.id);
-        QVERIFY2(failed->progressText.endsWith("Make a new request, and name the store."_L1),
+        QVERIFY2(failed->progressText.endsWith("Create a new request and specify the store."_L1),
                  qPrintable(failed->progressText));
     }
 
@@ -499,7 +499,7 @@ private Q_SLOTS:
         keeping.correctsId = unnamed;
         keeping.values.push_back({.keyName = u"K"_s, .isKept = true});
         const auto refused = submit(keeping);
-        QVERIFY(!refused && refused.error().message.contains("cannot move"_L1));
+        QVERIFY(!refused && refused.error().message.contains("cannot be carried over"_L1));
         auto entering = inStore(JobFixture::aPatch(), u"eu"_s);
         entering.correctsId = unnamed;
         QCOMPARE(submit(entering).value().warnings, QStringList());
@@ -552,7 +552,8 @@ private Q_SLOTS:
     {
         const Submission undo = undoOfAChange();
         started(u"eu"_s);
-        QVERIFY(core::textOf(submit(undo).error()).contains(u"It cannot be undone"));
+        QVERIFY(
+            core::textOf(submit(undo).error()).contains(u"The earlier request cannot be undone"));
     }
 };
 

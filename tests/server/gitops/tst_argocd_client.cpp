@@ -189,7 +189,7 @@ void TestArgocdClient::faults_data()
     row("redirecting", ArgocdMood::Redirecting, ErrorCode::Unavailable, u"redirect"_s);
     row("broken", ArgocdMood::Broken, ErrorCode::Unavailable, u"status 502"_s);
     row("huge", ArgocdMood::Huge, ErrorCode::PayloadTooLarge, u"too large"_s);
-    row("garbage", ArgocdMood::Garbage, ErrorCode::InvalidJson, u"not valid"_s);
+    row("garbage", ArgocdMood::Garbage, ErrorCode::InvalidJson, u"invalid response"_s);
 }
 
 void TestArgocdClient::faults()
@@ -209,8 +209,9 @@ void TestArgocdClient::faults()
     stranger.token = core::SecretBytes::copyOf(std::string_view("wrong"));
     const auto refused = gitops::ArgocdClient(m_transport, stranger).applications({});
     QCOMPARE(refused.error().code, ErrorCode::Unavailable);
-    QCOMPARE(refused.error().message,
-             u"Argo CD rejects the token (401). Add the Argo CD server again with a valid one."_s);
+    QCOMPARE(
+        refused.error().message,
+        u"Argo CD rejected the token (401). Add the Argo CD server again with a valid token."_s);
 }
 
 void TestArgocdClient::silenceEndsWithTheTime()

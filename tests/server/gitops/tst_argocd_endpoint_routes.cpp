@@ -302,7 +302,7 @@ void TestArgocdEndpointRoutes::discoveryFails()
                                                         {ArgocdMood::Redirecting, "redirect"},
                                                         {ArgocdMood::Broken, "status 502"},
                                                         {ArgocdMood::Huge, "too large"},
-                                                        {ArgocdMood::Garbage, "not valid"},
+                                                        {ArgocdMood::Garbage, "invalid response"},
                                                         {ArgocdMood::Silent, "Operation timed"}}) {
         m_fixture->argocd.setMood(mood);
         const Reply reply = m_fixture->get(path, u"admin"_s);
@@ -322,14 +322,14 @@ void TestArgocdEndpointRoutes::discoveryFails()
     const Reply refused =
         m_fixture->get(endpointsPath + u'/' + stranger + u"/discovered-apps"_s, u"admin"_s);
     QCOMPARE(refused.status, 503);
-    QVERIFY(refused.body.contains("rejects the token"));
+    QVERIFY(refused.body.contains("rejected the token"));
     // The token is bound to its endpoint's host. It cannot be decrypted after a change of the host
     // in the database.
     m_fixture->sql("UPDATE argocd_endpoints SET tls_server_name = 'localhost' WHERE id = '" +
                    id.toUtf8() + "'");
     const Reply moved = m_fixture->get(path, u"admin"_s);
     QCOMPARE(moved.status, 503);
-    QVERIFY(moved.body.contains("cannot decrypt the token"));
+    QVERIFY(moved.body.contains("cannot decrypt this Argo CD server's token"));
     const std::size_t calls = m_fixture->argocd.requests().size();
     QCOMPARE(m_fixture
                  ->call("PUT", endpointsPath + u'/' + id + u"/enabled"_s, u"admin"_s,
@@ -353,7 +353,7 @@ void TestArgocdEndpointRoutes::twoMayWaitForArgocd()
         QCOMPARE(reply.status, 503);
         QVERIFY(!reply.header("retry-after").isEmpty());
         waited += reply.body.contains("Operation timed") ? 1 : 0;
-        sentAway += reply.body.contains("other calls are waiting") ? 1 : 0;
+        sentAway += reply.body.contains("calls are already waiting") ? 1 : 0;
     }
     QCOMPARE(waited, 2);
     QCOMPARE(sentAway, 2);

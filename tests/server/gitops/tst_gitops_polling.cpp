@@ -224,7 +224,7 @@ void TestGitopsPolling::aMalformedResponseIsTheServersFault()
     QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
     QCOMPARE(fixture.argocd.requests().size(), std::size_t(2));
     QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"),
-             u"The response of Argo CD is not valid."_s);
+             u"Argo CD returned an invalid response."_s);
 }
 
 /// The broken applications are polled first. Together they look like a server that is down.
@@ -249,8 +249,7 @@ void TestGitopsPolling::oneBrokenApplicationIsAloneWithIt()
     fixture.watched(4);
     fixture.argocd.set(u"app1"_s, {.isBroken = true});
     QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
-    QCOMPARE(fixture.count(
-                 "gitops_observations WHERE last_error = 'Argo CD responded with the status 500.'"),
+    QCOMPARE(fixture.count("gitops_observations WHERE last_error = 'Argo CD returned status 500.'"),
              1);
     QCOMPARE(
         fixture.count("gitops_observations WHERE observed_state ->> 'health_status' = 'Healthy'"),
@@ -265,13 +264,11 @@ void TestGitopsPolling::aServerThatIsAwayIsAskedNoMore()
     fixture.argocd.setMood(test::ArgocdMood::Broken);
     QCOMPARE(fixture.polling().pollDue(PollFixture::system()), 4);
     QCOMPARE(fixture.argocd.requests().size(), std::size_t(2));
-    QCOMPARE(
-        fixture.count(
-            "gitops_observations WHERE last_error = 'Argo CD responded with the status 502.' AND "
-            "polling_state = 'active' AND polls_count = 1"),
-        4);
+    QCOMPARE(fixture.count("gitops_observations WHERE last_error = 'Argo CD returned status 502.' "
+                           "AND polling_state = 'active' AND polls_count = 1"),
+             4);
     QCOMPARE(fixture.value("SELECT last_health_error FROM argocd_endpoints"),
-             u"Argo CD responded with the status 502."_s);
+             u"Argo CD returned status 502."_s);
     // Polls without a verdict write no audit row.
     QCOMPARE(fixture.count("audit_events WHERE action LIKE 'request.gitops%'"), 1);
 }

@@ -145,7 +145,7 @@ void TestGitopsRollout::settledAllAlongTakesAMinuteAndThree()
     const QJsonObject seen = m_fixture->inState(id, u"applied"_s);
     QCOMPARE(seen.value("evidence"_L1).toString(), u"stable_polls"_s);
     QVERIFY(seen.value("polls_count"_L1).toInt() >= 8);
-    QCOMPARE(timeline(id, "text"_L1).last(), u"Argo CD has rolled out “shop”."_s);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"Argo CD rolled out “shop”."_s);
 }
 
 void TestGitopsRollout::failed()
@@ -174,7 +174,7 @@ void TestGitopsRollout::failed()
                               "AND status = 'failure' AND correlation_id = '" +
                               id.toUtf8() + "'"),
              1);
-    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” has failed."_s);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” failed."_s);
     // The request itself was executed.
     QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
 }
@@ -207,20 +207,20 @@ void TestGitopsRollout::unverified()
     QCOMPARE(seen.value("polling_state"_L1).toString(), u"applied_unverified"_s);
     QCOMPARE(finished(id, "polling_state"), u"applied_unverified"_s);
     QCOMPARE(finished(id, "reason"), u"no verdict in time"_s);
-    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” is not confirmed."_s);
+    QCOMPARE(timeline(id, "text"_L1).last(), u"The rollout of “shop” could not be confirmed."_s);
 }
 
 void TestGitopsRollout::troubleIsNoVerdict()
 {
     const QString id = watched();
     m_fixture->shiftExecution(id, 3600);
-    for (const auto &[mood, expectedError] :
-         std::vector<std::pair<ArgocdMood, QString>>{{ArgocdMood::Broken, u"status 502"_s},
-                                                     {ArgocdMood::Silent, u"timed out"_s},
-                                                     {ArgocdMood::Huge, u"too large"_s},
-                                                     {ArgocdMood::Redirecting, u"redirect"_s},
-                                                     {ArgocdMood::Forbidding, u"403"_s},
-                                                     {ArgocdMood::Garbage, u"not valid"_s}}) {
+    for (const auto &[mood, expectedError] : std::vector<std::pair<ArgocdMood, QString>>{
+             {ArgocdMood::Broken, u"status 502"_s},
+             {ArgocdMood::Silent, u"timed out"_s},
+             {ArgocdMood::Huge, u"too large"_s},
+             {ArgocdMood::Redirecting, u"redirect"_s},
+             {ArgocdMood::Forbidding, u"403"_s},
+             {ArgocdMood::Garbage, u"invalid response"_s}}) {
         m_fixture->argocd.setMood(mood);
         const QJsonObject seen = m_fixture->polled(id, 2);
         QCOMPARE(seen.value("polling_state"_L1).toString(), u"active"_s);

@@ -121,12 +121,12 @@ private Q_SLOTS:
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault","scope":{}}])",
             u"[0].scope must be a string"_s);
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault","provider_config":7}])",
-            u"[0].provider_config must have only these options"_s);
+            u"[0].provider_config must contain only these options"_s);
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault","prefix":"x"}])",
             u"Unknown key “prefix”. Use name, cluster, "_s);
         bad(R"([{"name":"a","cluster":"eu","provider_type":"vault"},)"
             R"({"name":"a","cluster":"us","provider_type":"vault"}])",
-            u"Two targets have the name “a”."_s);
+            u"More than one target is named “a”."_s);
     }
 
     void malformedTargets()

@@ -179,9 +179,9 @@ private Q_SLOTS:
 
         for (const QString &ref : {u"shop/db"_s, u"shop/db"_s, u"shop/web"_s})
             m_fixture->submit(SecretFixture::patchOf(ref, {u"A"_s}));
-        QCOMPARE(summary(), u"2 overdue, 1 of them has a change waiting. 1 changed outside."_s);
+        QCOMPARE(summary(), u"2 overdue, 1 of which has a pending change. 1 changed outside."_s);
         QCOMPARE(summary(u"team"_s), u"1 overdue."_s);
-        QCOMPARE(tagsOfDb().at(1), u"change waits"_s);
+        QCOMPARE(tagsOfDb().at(1), u"change pending"_s);
         QCOMPARE(m_fixture->read(m_path + u"/details"_s)[u"tags"],
                  m_fixture->read(m_path)[u"tags"]);
         m_fixture->sql("UPDATE access_requests SET expires_at = now()");
@@ -197,9 +197,8 @@ private Q_SLOTS:
         const auto note = [&](const QString &query, const QString &who = u"admin"_s) {
             return m_fixture->read(u"/secrets?search=sasl"_s + query, who)[u"note"].toString();
         };
-        QCOMPARE(note(u"&with_keys=true"_s), u"The keys of 4 secrets are not known."_s);
-        QCOMPARE(note(u"&with_keys=true&ref_prefix=shop/"_s),
-                 u"The keys of 2 secrets are not known."_s);
+        QCOMPARE(note(u"&with_keys=true"_s), u"Keys are unknown for 4 secrets."_s);
+        QCOMPARE(note(u"&with_keys=true&ref_prefix=shop/"_s), u"Keys are unknown for 2 secrets."_s);
         QCOMPARE(note(u"&with_keys=true"_s, u"team"_s), QString());
         QCOMPARE(note({}), QString());
     }
@@ -223,7 +222,8 @@ private Q_SLOTS:
         QCOMPARE(acknowledge(second), 200);
         QCOMPARE(acknowledge(second), 412);
         QCOMPARE(m_fixture->listed(u"changed_outside=true"_s), QStringList());
-        QVERIFY(newestEntry()[u"later_text"].toString().startsWith(u"admin said on {time:"_s));
+        QVERIFY(newestEntry()[u"later_text"].toString().startsWith(
+            u"admin marked this as expected on {time:"_s));
         QCOMPARE(m_fixture->count(
                      "audit_events WHERE action = 'secret.acknowledge' AND status = 'success'"),
                  1);
@@ -262,9 +262,8 @@ private Q_SLOTS:
     void theHistorySaysWhoHasSeenAValue()
     {
         const QString id = read({});
-        QCOMPARE(newestEntry()[u"text"], u"developer may still reveal “A” and “B”."_s);
-        QVERIFY(newestEntry()[u"later_text"].toString().startsWith(
-            u"A reveal is possible until {time:"_s));
+        QCOMPARE(newestEntry()[u"text"], u"developer can still reveal “A” and “B”."_s);
+        QVERIFY(newestEntry()[u"later_text"].toString().startsWith(u"Available until {time:"_s));
         m_fixture->sql("UPDATE access_requests SET finished_at = now() - interval '3 hours'");
         const QString lastHour =
             m_path + u"/history?since="_s +
@@ -281,16 +280,16 @@ private Q_SLOTS:
         QVERIFY(m_fixture->read(lastHour)[0][u"revealed_at"].isString());
 
         read({u"X"_s});
-        QCOMPARE(newestEntry()[u"text"], u"developer saw nothing. The secret did not have “X”."_s);
+        QCOMPARE(newestEntry()[u"text"],
+                 u"developer did not see any values. The secret did not contain “X”."_s);
     }
 
     void theHistorySaysWhatAChangeHasDone()
     {
         const QString id = change({}, SecretFixture::removing(u"X"_s));
         QCOMPARE(newestEntry()[u"text"],
-                 u"developer removed nothing. The secret did not have “X”."_s);
-        QCOMPARE(m_fixture->request(id).value(u"progress_text"),
-                 u"An agent has removed nothing."_s);
+                 u"developer removed nothing. The secret did not contain “X”."_s);
+        QCOMPARE(m_fixture->request(id).value(u"progress_text"), u"An agent removed no keys."_s);
         change({u"A"_s, u"C"_s}, SecretFixture::removing(u"B"_s), {u"A"_s, u"C"_s});
         QCOMPARE(newestEntry()[u"text"], u"developer changed “A”, added “C”, and removed “B”."_s);
     }
@@ -302,9 +301,9 @@ private Q_SLOTS:
         const auto note = [&](const QString &who) {
             return m_fixture->read(m_path + u"/details"_s, who)[u"history_note"].toString();
         };
-        QCOMPARE(note(u"developer"_s), u"You see only your own requests."_s);
+        QCOMPARE(note(u"developer"_s), u"You can only see your own requests."_s);
         QCOMPARE(note(u"lead"_s),
-                 u"You see only your own requests, and those that you may approve."_s);
+                 u"You can only see your own requests and those you can approve."_s);
         QCOMPARE(note(u"auditor"_s), QString());
         m_fixture->sql(
             R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)

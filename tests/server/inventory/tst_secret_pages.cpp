@@ -156,17 +156,15 @@ void TestSecretPages::theHistoryHasChangeReadAndUndo()
     m_fixture->submit(SecretFixture::patchOf(u"shop/db"_s, {u"A"_s}));
 
     const QJsonValue history = m_fixture->read(m_path + u"/history"_s, u"developer"_s);
-    QCOMPARE(eachOf(history, u"text"_s), (QStringList{u"developer undid a change of “A” and “B”."_s,
-                                                      u"developer may still reveal “A”."_s,
+    QCOMPARE(eachOf(history, u"text"_s), (QStringList{u"developer undid a change to “A” and “B”."_s,
+                                                      u"developer can still reveal “A”."_s,
                                                       u"developer changed “A” and “B”."_s}));
     QCOMPARE(history[2]["approval_text"_L1].toString(), u"Approved by approver."_s);
     QCOMPARE(history[2]["justification"_L1].toString(), u"because"_s);
     QCOMPARE(history[2]["undo"_L1]["request_id"_L1].toString(), undone);
     QVERIFY(!history[2]["may_undo"_L1].toBool());
-    QVERIFY(m_fixture->request(changed)
-                .value("progress_text"_L1)
-                .toString()
-                .contains("That was undone"_L1));
+    QVERIFY(
+        m_fixture->request(changed).value("progress_text"_L1).toString().contains("Undone on"_L1));
 
     QCOMPARE(
         eachOf(m_fixture->read(m_path + u"/history?type=read&since="_s + inDays(-7)), u"kind"_s),
@@ -355,9 +353,9 @@ void TestSecretPages::aSearchAlsoTakesItsWordsLiterally()
 
 void TestSecretPages::detailsShowThatNoRequestCanHaveTheName()
 {
-    const std::map<QString, QString> rules{{u"shop/a%2Fb"_s, u"hexadecimal digits"_s},
+    const std::map<QString, QString> rules{{u"shop/a%2Fb"_s, u"percent-encoded characters"_s},
                                            {u"shop/..\\hr"_s, u"backslashes"_s},
-                                           {u"shop//db"_s, u"two in a row"_s}};
+                                           {u"shop//db"_s, u"consecutive slashes"_s}};
     PlayedAgent::Listing listing;
     for (const auto &[name, rule] : rules)
         listing.emplace(name, 1);
@@ -367,7 +365,8 @@ void TestSecretPages::detailsShowThatNoRequestCanHaveTheName()
             u"/secrets?ref_prefix="_s + QString::fromLatin1(name.toUtf8().toPercentEncoding()));
         const QJsonObject details = m_fixture->details(listed["items"_L1][0]["id"_L1].toString());
         const QString text = details["read_approval_text"_L1].toString();
-        QVERIFY2(text.contains(u"No request can name"_s) && text.contains(rule), qPrintable(text));
+        QVERIFY2(text.contains(u"name cannot be used in a request"_s) && text.contains(rule),
+                 qPrintable(text));
         QVERIFY(!details["may_request"_L1].toBool());
         const test::Reply refused = m_fixture->trySubmit(SecretFixture::readOf(name, {}));
         QVERIFY2(refused.status == 422 && refused.body.contains(rule.toUtf8()),
@@ -491,7 +490,8 @@ void TestSecretPages::aMinimumAgeIsMarkedAsSuch()
     const QJsonObject bound = m_fixture->details(m_secret);
     QVERIFY(bound["changed_text"_L1].toString().endsWith(
         "or earlier. The value is at least 80 days old."_L1));
-    QVERIFY(bound["due_text"_L1].toString().contains("} or earlier: "_L1));
+    QVERIFY(bound["due_text"_L1].toString().contains(
+        "} or earlier (its environment's maximum age is "_L1));
     list({{u"version_created_at"_s, inDays(-400)}, {u"updated_at_source"_s, inDays(-1)}});
     QCOMPARE(dueInDays(), -310);
     QCOMPARE(doubts(), 0);

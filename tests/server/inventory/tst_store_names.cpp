@@ -269,8 +269,8 @@ private Q_SLOTS:
         const QString path = u"/secrets/"_s + secret[u"id"].toString();
         const QJsonObject seen{{u"changed_outside_at"_s, secret[u"changed_outside_at"]}};
         QCOMPARE(m_fixture->send("POST", path + u"/acknowledge"_s, seen).status, 200);
-        QVERIFY(m_fixture->read(path + u"/history"_s)[0][u"later_text"].toString().endsWith(
-            u"this was in order."_s));
+        QVERIFY(m_fixture->read(path + u"/history"_s)[0][u"later_text"].toString().contains(
+            u"marked this as expected on "_s));
     }
 
     void theStoreWithoutANameIsChosenForCertain()
@@ -295,7 +295,7 @@ private Q_SLOTS:
 
         revoke(unnamed);
         QCOMPARE(m_fixture->send("DELETE", pathOf(""), {}).status, 204);
-        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no store without a name"));
+        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
     }
 
     void noneOfSeveralNamedStoresStandsInForTheUnnamedOne()
@@ -304,7 +304,7 @@ private Q_SLOTS:
         PlayedAgent dev(*m_fixture, vaultCalled("dev"));
         prod.discover({{u"shop/db"_s, 1}});
         dev.discover({{u"other/db"_s, 1}});
-        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no store without a name"));
+        QVERIFY(m_fixture->trySubmit(changeIn("")).body.contains("no unnamed store"));
     }
 
     void aForgottenStoreIsMergedIntoItsSuccessor()

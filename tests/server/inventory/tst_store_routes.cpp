@@ -133,7 +133,10 @@ void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
     SecretFixture fixture;
     PlayedAgent older(fixture, servedVault(u"eu"_s, {}));
     const PlayedAgent newer(fixture, servedVault(u"eu"_s, u"secret"_s));
-    QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains("no default mount"_L1));
+    QVERIFY(firstStore(fixture)
+                .value("mount_note"_L1)
+                .toString()
+                .contains("does not report a default mount"_L1));
     QCOMPARE(mountOfNewRequest(fixture), QString());
 
     older.serve(servedVault(u"eu"_s, u"kv"_s));
@@ -142,7 +145,10 @@ void TestStoreRoutes::noMountIsFilledInUntilAgentsAgree()
 
     // No request may name this mount.
     older.serve(servedVault(u"eu"_s, u"team/data"_s));
-    QVERIFY(firstStore(fixture).value("mount_note"_L1).toString().contains("no default mount"_L1));
+    QVERIFY(firstStore(fixture)
+                .value("mount_note"_L1)
+                .toString()
+                .contains("does not report a default mount"_L1));
     QCOMPARE(mountOfNewRequest(fixture), QString());
 
     older.serve(servedVault(u"eu"_s, u"secret"_s));
@@ -390,7 +396,7 @@ void TestStoreRoutes::whatAnAgentMayNotListIsANote()
     agent.discover({{u"app/db"_s, 1}, {u"ops/ca"_s, 1}}, {{u"not_listed"_s, QJsonArray{u"hr/"_s}}});
     QCOMPARE(fixture.listed(u"status=missing"_s), QStringList());
     QCOMPARE(firstStore(fixture).value("discovery_note"_L1).toString(),
-             u"The agent cannot list 1 place."_s);
+             u"The agent cannot list 1 location."_s);
     const QJsonObject request = fixture.submit(SecretFixture::patchOf(u"hr/other"_s, {u"K"_s}));
     QVERIFY(!test::textsOf(request["warnings"_L1]).contains(u"unseen_secret"_s));
 }

@@ -215,7 +215,8 @@ void TestAwsCredentials::aRefusalIncludesItsReason_data()
     QTest::newRow("a quoted token") << u"container"_s << 401 << "ey.token has expired"_ba
                                     << u"status 401: (token) has expired"_s;
     QTest::newRow("credentials that are no JSON")
-        << u"container"_s << 200 << "SecretAccessKey=a secret"_ba << u"the response has none"_s;
+        << u"container"_s << 200 << "SecretAccessKey=a secret"_ba
+        << u"the response did not include credentials"_s;
     QTest::newRow("machine") << u"machine"_s << 403 << "The service is disabled"_ba
                              << u"machine: status 403: The service is disabled"_s;
     QTest::newRow("STS") << u"STS"_s << 403

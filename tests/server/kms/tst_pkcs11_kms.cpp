@@ -278,7 +278,7 @@ void TestPkcs11Kms::aWrongPinIsTriedOnce()
     wrong.pin = core::SecretBytes::copyOf("4321");
     kms::Pkcs11Kms kms(std::move(wrong), m_random, patient);
     QVERIFY(kms.generateDataKey().error().internal.contains(u"C_Login"_s));
-    QVERIFY(kms.generateDataKey().error().internal.contains(u"not tried again"_s));
+    QVERIFY(kms.generateDataKey().error().internal.contains(u"will not be retried"_s));
 }
 
 /// At its start the server treats only a wrong PIN as final. Other errors may go away.
@@ -288,7 +288,7 @@ void TestPkcs11Kms::onlyAWrongPinIsAWrongPin()
     wrong.pin = core::SecretBytes::copyOf("4321");
     kms::Pkcs11Kms refused(std::move(wrong), m_random, patient);
     QCOMPARE(refused.checkPin().error().code, ErrorCode::Forbidden);
-    QVERIFY(refused.generateDataKey().error().internal.contains(u"not tried again"_s));
+    QVERIFY(refused.generateDataKey().error().internal.contains(u"will not be retried"_s));
     QVERIFY(kms::Pkcs11Kms(settings(), m_random).checkPin());
     config::Pkcs11Settings elsewhere = settings();
     elsewhere.tokenLabel = u"other"_s;

@@ -290,14 +290,12 @@ void TestVaultTransitKms::causesAreNamed()
     vault.oldestVersion = 2;
     const auto tooOld = kms.decryptDataKey(made->wrapped, made->keyId);
     QCOMPARE(tooOld.error().code, ErrorCode::Unavailable);
-    QVERIFY2(tooOld.error().internal.contains("lower its min_decryption_version"_L1),
+    QVERIFY2(tooOld.error().internal.contains("Lower its min_decryption_version"_L1),
              qPrintable(tooOld.error().internal));
     vault.setToken("s.another");
     const auto refused = kms.generateDataKey();
-    QCOMPARE(
-        refused.error().internal,
-        u"Vault rejects the token in SB_KMS_VAULT_TOKEN_FILE (403), because it has expired or was "
-        "revoked. Replace it."_s);
+    QCOMPARE(refused.error().internal, u"Vault rejected the token in SB_KMS_VAULT_TOKEN_FILE (403) "
+                                       u"because it has expired or was revoked. Replace it."_s);
     QVERIFY(!refused.error().message.contains("Vault"_L1));
 }
 
@@ -335,7 +333,7 @@ void TestVaultTransitKms::overTls()
     settings.caPem.clear();
     const auto untrusted = kms::VaultTransitKms(settings.clone(), once).generateDataKey();
     QVERIFY(!untrusted);
-    QVERIFY2(untrusted.error().internal.endsWith(u"issuer with SB_KMS_VAULT_CA_FILE"),
+    QVERIFY2(untrusted.error().internal.endsWith(u"issuer's certificate in SB_KMS_VAULT_CA_FILE"),
              qPrintable(untrusted.error().internal));
     FakeVault misnamed(tlsOf(
         authority.issue({.commonName = u"other.example"_s, .dnsNames = {u"other.example"_s}})));

@@ -115,7 +115,7 @@ private Q_SLOTS:
         const QByteArray patch = '{' + plainTarget + R"(,"key_values":{"K":"v"}})";
         const Reply refused = broker.post(u"/api/v1/requests"_s, carl, patch);
         QCOMPARE(refused.error(), u"signature_required"_s);
-        QVERIFY(refused.body.contains("choose another"));
+        QVERIFY(refused.body.contains("choose a new one"));
         QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), refused.error());
         QCOMPARE(broker.post(u"/api/v1/requests/read"_s, carl, '{' + plainTarget + '}').error(),
                  u"signature_required"_s);
@@ -138,7 +138,7 @@ private Q_SLOTS:
             broker.post(u"/api/v1/requests"_s, carl,
                         '{' + plainTarget + R"(,"key_values":{"K":{"keep":true}},"corrects_id":")" +
                             id.toLatin1() + "\"}");
-        QVERIFY2(kept.body.contains("not possible for locked secrets"), kept.body.constData());
+        QVERIFY2(kept.body.contains("not supported for locked secrets"), kept.body.constData());
         QCOMPARE(broker.post(u"/api/v1/requests"_s, carl, patch).status, 201);
     }
 
@@ -218,7 +218,7 @@ private Q_SLOTS:
             204);
         const Reply refused = broker.ask(u"stage/db"_s);
         QCOMPARE(refused.error(), u"not_in_lock"_s);
-        QVERIFY2(refused.body.contains("allows no read of vault kv/stage/db"),
+        QVERIFY2(refused.body.contains("does not allow you to read vault kv/stage/db"),
                  refused.body.constData());
         QCOMPARE(broker.ask(u"dev/db"_s, false).error(), u"not_in_lock"_s);
         const QJsonObject otherMount{
@@ -256,7 +256,8 @@ private Q_SLOTS:
             QVERIFY(!warns(u"patch"_s, u"prod/db"_s));
         }
         const QJsonObject preview = ask(u"requests/preview"_s, u"patch"_s, u"dev/db"_s);
-        QVERIFY(preview[u"warning_texts"][0].toString().contains(u"no change of vault kv/dev/db"));
+        QVERIFY(preview[u"warning_texts"][0].toString().contains(
+            u"does not allow you to change vault kv/dev/db"));
         const QByteArray patch =
             R"({"target_provider_type":"vault","target_secret_ref":"dev/db","key_values":{"K":""}})";
         QCOMPARE(broker.post(u"/api/v1/requests/check"_s, carl, patch).error(), u"not_in_lock"_s);

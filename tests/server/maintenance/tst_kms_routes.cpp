@@ -342,7 +342,7 @@ void TestKmsRoutes::aReplacedKeyIsNotCurrent()
     for (const Reply &reply :
          {fixture->get(statusPath, u"admin"_s), fixture->post(rewrapPath, u"admin"_s)}) {
         QCOMPARE(reply.status, 409);
-        QVERIFY2(reply.body.contains("Bring the old key back"), reply.body.constData());
+        QVERIFY2(reply.body.contains("Restore the old key"), reply.body.constData());
     }
 }
 

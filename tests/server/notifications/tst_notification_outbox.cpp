@@ -291,10 +291,10 @@ void TestNotificationOutbox::aBurstIsOneMessage()
     }
     subjects.sort();
     QCOMPARE(hooks, 11);
-    QCOMPARE(subjects, (QStringList{u"email dora asks to change 9 secrets"_s,
-                                    u"email eli asks to read all keys of app/db"_s,
-                                    u"slack dora asks to change 9 secrets"_s,
-                                    u"slack eli asks to read all keys of app/db"_s}));
+    QCOMPARE(subjects, (QStringList{u"email dora wants to change 9 secrets"_s,
+                                    u"email eli wants to read all keys in app/db"_s,
+                                    u"slack dora wants to change 9 secrets"_s,
+                                    u"slack eli wants to read all keys in app/db"_s}));
 
     // Anyone notified that it was executed doesn't also need to know that it was approved.
     for (const QByteArray &status : {"approved"_ba, "executed"_ba})
@@ -413,8 +413,9 @@ void TestNotificationOutbox::aClosedReviewIsNotAskedFor()
         "UPDATE emergencies SET review_comment = 'fine', reviewed_at = now(), reviewer_id = " +
         test::quoted(fixture.abe));
     const QString late = mail();
-    QVERIFY2(late.contains(u"in an emergency."_s) &&
-                 !late.contains(u"review"_s, Qt::CaseInsensitive),
+    QVERIFY2(late.contains(u"used emergency approval for"_s) &&
+                 late.contains(u"has already reviewed it"_s) &&
+                 late.count(u"review"_s, Qt::CaseInsensitive) == 1,
              qPrintable(late));
 }
 
@@ -433,7 +434,7 @@ void TestNotificationOutbox::theColleagueIsNotifiedOfTheEnd()
     QCOMPARE(mails[0].channel, u"email:"_s + cleo);
     // The colleague may not see the request.
     const QString text = notify::mailTextOf(mails[0], {.pages = u"https://sb"_s});
-    QVERIFY2(text.contains(u"no longer needs your value"_s) && !text.contains(u"sbctl"_s) &&
+    QVERIFY2(text.contains(u"no longer needs a value from you"_s) && !text.contains(u"sbctl"_s) &&
                  !text.contains(u"https:"_s) && !text.contains(u"Workflow"_s),
              qPrintable(text));
 

@@ -81,14 +81,14 @@ void TestNotificationReceivers::eachAttemptIsLogged()
     setChannels(fixture, {hookAt(failing), hookAt(gone, u"slack"_s), hookAt(receiver)});
     (void)fixture.submitPatch();
     const QString address = u"https://localhost/…, attempt 1: "_s;
-    QTRY_COMPARE(log.linesWith(u"to webhook:"_s + address +
-                               u"the receiver responded with the status 500; again in "_s)
-                     .size(),
-                 1);
-    QTRY_COMPARE(log.linesWith(u"to slack:"_s + address +
-                               u"the receiver responded with the status 410; given up"_s)
-                     .size(),
-                 1);
+    QTRY_COMPARE(
+        log.linesWith(u"to webhook:"_s + address + u"the receiver returned status 500; again in "_s)
+            .size(),
+        1);
+    QTRY_COMPARE(
+        log.linesWith(u"to slack:"_s + address + u"the receiver returned status 410; giving up"_s)
+            .size(),
+        1);
     QTRY_COMPARE(log.linesWith(u"to webhook:"_s + address + u"delivered"_s).size(), 1);
     // The path is a secret: every client that has it can post to the channel.
     QVERIFY(log.linesWith(u"/hook"_s).isEmpty());
@@ -113,7 +113,7 @@ void TestNotificationReceivers::slacksLastingErrorsAreNotRetried()
     setChannels(fixture, {hook + u"/deleted"_s, hook + u"/forbidden"_s, hook + u"/busy"_s, hook});
     (void)fixture.submitPatch();
     for (const QString &line :
-         {u"404 (channel_not_found); given up"_s, u"403 (action_prohibited); given up"_s,
+         {u"404 (channel_not_found); giving up"_s, u"403 (action_prohibited); giving up"_s,
           u"500 (rollup_error); again in"_s, u"404; again in"_s})
         QTRY_VERIFY2(!log.linesWith(line).isEmpty(), qPrintable(line));
     QCOMPARE(fixture.value("SELECT string_agg(channel, ' ') FROM gone_channels"),

@@ -72,14 +72,14 @@ private Q_SLOTS:
             {.roleName = u"<sec>"_s, .minApprovers = 2}};
         QVERIFY(notify::mailTextOf(notification).contains(u"Warning: Only Sam.\n"_s));
         QVERIFY(notify::mailTextOf(notification, {})
-                    .contains(u"Approvals: 2 of “<sec>”: open. Can approve: Sam\n"_s));
+                    .contains(u"Approvals: 2 of “<sec>”: pending. Eligible approvers: Sam\n"_s));
         QVERIFY(!notify::mailHtmlOf(notification, {}).contains(u"<sec>"_s));
         const QByteArray webhook = notify::webhookBodyOf(notification, {});
         QVERIFY(webhook.contains(R"("groups":[{"min_approvers":1},{"role_name":)"));
         const QByteArray slack = notify::slackBodyOf(notification, {});
-        QVERIFY(slack.contains("Approvals: `1 approver and 2 of "));
+        QVERIFY(slack.contains("Approvals: `1 approver and 2 approvals from "));
         const QByteArray teams = notify::teamsBodyOf(notification, {});
-        QVERIFY(teams.contains("1 approver and 2 of "));
+        QVERIFY(teams.contains("1 approver and 2 approvals from "));
         QVERIFY(!QByteArray(webhook + slack + teams).contains("Sam"));
     }
 
@@ -100,7 +100,7 @@ private Q_SLOTS:
         notification.event = NotificationEvent::Answered;
         notification.requests[0].targetKeys = {u"OTHER"_s};
         const QString mail = notify::mailTextOf(notification, withPages);
-        QVERIFY(notify::subjectOf(notification).contains(u"has answered you about app/db"_s));
+        QVERIFY(notify::subjectOf(notification).contains(u"replied to you about app/db"_s));
         QVERIFY2(mail.contains(u"Read: sbctl request comments 2222"_s) &&
                      !mail.contains(u"OTHER"_s) && !mail.contains(u"two eyes"_s) &&
                      !mail.contains(pageLink),
@@ -111,8 +111,7 @@ private Q_SLOTS:
     {
         Notification notification = aNotification();
         notification.requests[0].targetProviderConfig = {{u"wholeValue"_s, true}};
-        QVERIFY(
-            notify::subjectOf(notification).contains(u"request to replace the whole content of"_s));
+        QVERIFY(notify::subjectOf(notification).contains(u"request to replace all content in"_s));
         QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("whole_value":true)"));
     }
 
@@ -130,16 +129,17 @@ private Q_SLOTS:
         notification.event = NotificationEvent::Executed;
         request.status = api::RequestStatus::Executed;
         request.versionBefore = u"8"_s;
-        QVERIFY(notify::mailTextOf(notification, {}).contains(u"has deleted another version"_s));
+        QVERIFY(notify::mailTextOf(notification, {})
+                    .contains(u"the deleted version is not the one that was approved"_s));
 
         domain::NotifiedRequest restore = aRequest();
         restore.restoresSecret = true;
         notification.event = NotificationEvent::Submitted;
         notification.requests.insert(notification.requests.end(), {restore, aRequest()});
         QVERIFY(notify::subjectOf(notification)
-                    .endsWith(u"asks to change, delete or restore app/db"_s));
+                    .endsWith(u"wants to change, delete or restore app/db"_s));
         QVERIFY(notify::mailTextOf(notification, {})
-                    .contains(u"In total: 1 delete, 1 restore, 1 change."_s));
+                    .contains(u"Total: 1 delete, 1 restore, 1 change."_s));
     }
 
     void removalsAndUndosAreNamed()
@@ -150,14 +150,14 @@ private Q_SLOTS:
         QVERIFY(notify::mailTextOf(notification, {}).contains(u"Keys: OLD (remove), NEW\n"_s));
         for (const QByteArray &chat :
              {notify::slackBodyOf(notification, {}), notify::teamsBodyOf(notification, {})})
-            QVERIFY(chat.contains("request to change 1 key and remove 1 key of") &&
+            QVERIFY(chat.contains("request to change 1 key and remove 1 key in") &&
                     !chat.contains("OLD"));
         QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("removed_key_count":1)"));
         notification.requests[0].removedKeys = notification.requests[0].targetKeys;
-        QVERIFY(notify::subjectOf(notification).contains(u"request to remove 2 keys of"_s));
+        QVERIFY(notify::subjectOf(notification).contains(u"request to remove 2 keys in"_s));
         notification.requests[0].removedKeys.clear();
         notification.requests[0].undoesId = notification.id;
-        QVERIFY(notify::subjectOf(notification).contains(u"request to undo a change of"_s));
+        QVERIFY(notify::subjectOf(notification).contains(u"request to undo a change in"_s));
         QVERIFY(notify::webhookBodyOf(notification, {}).contains("undoes_id"));
     }
 
@@ -171,17 +171,14 @@ private Q_SLOTS:
         }
         notification.requests[28].warnings = {u"similar_key"_s};
         notification.requests[29].removedKeys = {u"K"_s};
-        QCOMPARE(notify::subjectOf(notification), u"Ada asks to change 30 secrets in prod"_s);
+        QCOMPARE(notify::subjectOf(notification), u"Ada wants to change 30 secrets in prod"_s);
         const QString mail = notify::mailTextOf(notification, withPages);
         QVERIFY2(mail.startsWith(
-                     u"Ada asks to change 30 secrets in prod. 30 requests wait for your approval. "
-                     "In total: 29 changes, 1 removal.\n\n"
-                     "Open requests: https://sb.example.org/\n\n"
-                     "Requested by: Ada (eve@example.org)\n"
-                     "Change: app/28, prod\n"
-                     "Warning: A new key looks like one that the secret has. Check its spelling.\n"
-                     "Remove 1 key of: app/29, prod\n"
-                     "Change: app/0, prod\n"_s) &&
+                     u"Ada wants to change 30 secrets in prod. 30 requests are waiting for your "
+                     u"approval. Total: 29 changes, 1 removal.\n\nOpen requests: "
+                     u"https://sb.example.org/\n\nRequested by: Ada (eve@example.org)\nChange: "
+                     u"app/28, prod\nWarning: A new key looks similar to an existing one. Check "
+                     u"the spelling.\nRemove 1 key in: app/29, prod\nChange: app/0, prod\n"_s) &&
                      mail.endsWith(u"Not listed here: 10 more\n"_s),
                  qPrintable(mail));
         QVERIFY(notify::slackBodyOf(notification).contains("Not listed here: 20 more"));
@@ -227,8 +224,8 @@ private Q_SLOTS:
     {
         Notification notification = aNotification(NotificationEvent::Emergency);
         notification.actorId = notification.requests[0].requesterId = notification.id;
-        QVERIFY(
-            notify::subjectOf(notification).contains(u" approved their own request to change "_s));
+        QVERIFY(notify::subjectOf(notification)
+                    .contains(u" used emergency approval for their own request to change "_s));
     }
 
     void timeCorrectionAndCommentAreNamed()
@@ -256,9 +253,9 @@ private Q_SLOTS:
         Notification notification = aNotification(NotificationEvent::Submitted);
         notification.requests[0].type = domain::RequestType::Read;
         notification.requests[0].accessSeconds = 7200;
-        QVERIFY(notify::subjectOf(notification).endsWith(u"asks to read app/db for 2 hours"_s));
+        QVERIFY(notify::subjectOf(notification).endsWith(u"wants to read app/db for 2 hours"_s));
         QVERIFY(notify::mailTextOf(notification, {})
-                    .contains(u"Access: any number of reveals for 2 hours"_s));
+                    .contains(u"Access: unlimited reveals for 2 hours"_s));
         QVERIFY(notify::slackBodyOf(notification, {}).contains("for 2 hours"));
         QVERIFY(notify::teamsBodyOf(notification, {}).contains("for 2 hours"));
         QVERIFY(notify::webhookBodyOf(notification, {}).contains(R"("access_seconds":7200)"));
@@ -270,10 +267,11 @@ private Q_SLOTS:
         notification.requests[0].askedValues = {
             {.keyName = u"K"_s, .enteredAt = core::Timestamp{1}}};
         QVERIFY(
-            notify::mailTextOf(notification, {}).contains(u"K: entered by somebody with a link"_s));
+            notify::mailTextOf(notification, {}).contains(u"K: entered by someone with a link"_s));
         // It may have had some votes.
         notification.requests[0].emergency.emplace();
-        QVERIFY(notify::mailTextOf(notification).contains(u"It did not have all its approvals"_s));
+        QVERIFY(notify::mailTextOf(notification)
+                    .contains(u"The request did not have all required approvals"_s));
     }
 
     /// Computed with another program. Receivers are configured with these secrets, so they must not
@@ -303,22 +301,22 @@ private Q_SLOTS:
                 << event << QString::fromUtf8(reader)
                 << QString::fromUtf8(subject).replace(u'#', u"eu:app/db"_s);
         };
-        row(Submitted, "bo", "Ada asks to change #");
-        row(Reminded, "bo", "Reminder: Ada asks to change #");
-        row(Waiting, "bo", "Reminder: Ada asks to change #");
+        row(Submitted, "bo", "Ada wants to change #");
+        row(Reminded, "bo", "Reminder: Ada wants to change #");
+        row(Waiting, "bo", "Reminder: Ada wants to change #");
         row(EmergencyCalled, "bo", "Urgent: Ada needs to change #");
         row(Emergency, "al",
-            "Review needed: Bo approved Ada’s request to change # in an emergency");
+            "Review needed: Bo used emergency approval for Ada’s request to change #");
         row(Commented, "eve", "Bo commented on your request to change #");
         row(Approved, "eve", "Your request to change # was approved");
         row(Rejected, "eve", "Your request to change # was rejected");
-        row(Executed, "ops", "Ada’s request to change # is done");
+        row(Executed, "ops", "Ada’s request to change # is complete");
         row(Executed, "eve", "Your values are ready: #");
-        row(Expiring, "eve", "Your values will soon be deleted: #");
+        row(Expiring, "eve", "Your values will be deleted soon: #");
         row(Failed, "eve", "Your request to change # failed");
         row(Expired, "eve", "Your request to change # expired");
         row(Cancelled, "bo", "Ada’s request to change # was withdrawn");
-        row(ValueAsked, "bo", "Ada asks you for a value for #");
+        row(ValueAsked, "bo", "Ada needs a value from you for #");
     }
 
     void eachKindSaysWhatHappened()
@@ -396,7 +394,7 @@ private Q_SLOTS:
         notification.channel = u"email:eve@example.org"_s;
         notification.requests[0].note = u"Flux may restore the old value."_s;
         const QString mail = notify::mailTextOf(notification);
-        QVERIFY2(mail.contains(u"Reveal until: 2023-11-14 22:13 UTC\n"_s), qPrintable(mail));
+        QVERIFY2(mail.contains(u"Available until: 2023-11-14 22:13 UTC\n"_s), qPrintable(mail));
         QVERIFY(mail.contains(u"Reveal: sbctl reveal 22222222-2222-4222-8222-222222222222\n"_s));
         QVERIFY(mail.contains(u"Note: Flux may restore the old value.\n"_s));
         QVERIFY(notify::slackBodyOf(notification).contains("until: 2023-11-14 22:13 UTC"));
@@ -497,7 +495,7 @@ private Q_SLOTS:
         notification.event = NotificationEvent::Executed;
         notification.requests[0].targetKeys.clear();
         notification.requests[0].type = domain::RequestType::Read;
-        QVERIFY(notify::mailTextOf(notification).contains(u"to read all keys of app/db"_s));
+        QVERIFY(notify::mailTextOf(notification).contains(u"to read all keys in app/db"_s));
         notification.requests[0].type = domain::RequestType::Patch;
         for (int number = 1; number <= 22; ++number)
             notification.requests[0].targetKeys.append(u"KEY%1"_s.arg(number));

@@ -303,8 +303,7 @@ void TestNotifications::theGoneAreLeftOutUntilSomebodyMeansThem()
         u"/api/v1/workflows/"_s + fixture.value("SELECT id FROM workflow_definitions LIMIT 1");
     const auto saved = fixture.call("PUT", place, u"admin"_s, fixture.get(place, u"admin"_s).body,
                                     {{"Prefer", "return=representation"}});
-    QVERIFY2(saved.status == 200 &&
-                 saved.body.contains("received no notifications since it answered 410"),
+    QVERIFY2(saved.status == 200 && saved.body.contains("were paused after it returned 410"),
              saved.body.constData());
     (void)fixture.submitPatch();
     QTRY_COMPARE(receiver.requests().size(), std::size_t(2));
@@ -339,12 +338,12 @@ void TestNotifications::chatsAndMailAreServed()
     const QString id = fixture.submitPatch();
     QTRY_COMPARE(slack.requests().size(), std::size_t(1));
     const QJsonObject body = QJsonDocument::fromJson(slack.requests()[0].body).object();
-    QVERIFY(body.value("text"_L1).toString().contains(u"waits for approval"_s));
+    QVERIFY(body.value("text"_L1).toString().contains(u"is waiting for approval"_s));
     QTRY_COMPARE(mail.mails().size(), std::size_t(1));
     const test::ReceivedMail letter = mail.mails()[0];
     QVERIFY(letter.wasEncrypted);
     QCOMPARE(letter.to, "<ops@example.org>"_ba);
-    QVERIFY(letter.content.contains("Subject: developer asks to change app/db"));
+    QVERIFY(letter.content.contains("Subject: developer wants to change app/db"));
     const QByteArray link = "https://sb.example.org/requests/" + id.toLatin1();
     QVERIFY(letter.part("text/plain").contains(link));
     QVERIFY(letter.part("text/plain").contains("Keys: K\r\n"));

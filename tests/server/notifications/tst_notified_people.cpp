@@ -35,7 +35,7 @@ QStringList lettersOf(const SmtpServer &mail)
 QString letter(const QString &name, const QString &happened)
 {
     return u"<%1@example.org>: %2"_s.arg(
-        name, happened == u"needs approval" ? u"developer asks to change app/db"_s
+        name, happened == u"needs approval" ? u"developer wants to change app/db"_s
                                             : u"Your request to change app/db "_s + happened);
 }
 
@@ -67,7 +67,7 @@ private Q_SLOTS:
                                    letter(u"sam"_s, u"needs approval"_s)};
         QTRY_COMPARE(lettersOf(mail), expected);
         const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
-        QVERIFY2(text.contains(u"Approvals: 1 of “security”: open. Can approve: sam"_s),
+        QVERIFY2(text.contains(u"Approvals: 1 of “security”: pending. Eligible approvers: sam"_s),
                  qPrintable(text));
     }
 
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QCOMPARE(fixture.count("audit_events WHERE action = 'workflow.update'"), 1);
         const QByteArray notes =
             fixture.get(u"/api/v1/policies/lint?notes=true"_s, u"admin"_s).body;
-        QVERIFY2(notes.contains("“old” tells nobody") && !notes.contains("standard"),
+        QVERIFY2(notes.contains("“old” does not notify anyone") && !notes.contains("standard"),
                  notes.constData());
 
         // Somebody has emptied the list. Then, as in an installation that was upgraded.

@@ -284,11 +284,11 @@ void TestWatchMessages::aLongListKeepsTheNewEntries()
     const Notification message = fixture.deliver().at(0);
     QCOMPARE(notify::subjectOf(message),
              u"[Production] shop/prod: 500 secrets are overdue, 1 secret is due within 30 days and "
-             "8 places are not watched"_s);
+             u"8 locations are not monitored"_s);
     const QString text = notify::mailTextOf(message, own);
     QCOMPARE(text.count(u"/new?secret="_s), 20);
     QVERIFY2(text.contains(u"“shop/late”"_s), qPrintable(text));
-    QVERIFY2(text.contains(u"Not listed here: 481 more secrets and 3 more places\n"_s),
+    QVERIFY2(text.contains(u"Not listed here: 481 more secrets and 3 more locations\n"_s),
              qPrintable(text));
     QVERIFY(notify::teamsBodyOf(message, own).size() < 28'000);
     QCOMPARE(dataOf(message)["secret_count"_L1].toInt(), 501);
@@ -402,26 +402,21 @@ void TestWatchMessages::mailsExplainWhatToDo()
     const Notification due = fixture.deliver().at(0);
     QCOMPARE(
         notify::mailTextOf(due, own),
-        u"[Production] shop/prod: 1 secret is overdue and 1 place is not watched.\n\n"
-        "“shop/pay”\n"
-        "Overdue since 2020-02-03 03:05 UTC.\n"
-        "Request a change: https://sb.example.org/new?secret=%1\n\n"
-        "“shop/x/”\n"
-        "Not watched. The agent cannot list everything there. The note of its last discovery job "
-        "says why.\n\n"
-        "List all: sbctl secret list --due-within 30d --server https://sb.example.org\n"_s.arg(id));
+        u"[Production] shop/prod: 1 secret is overdue and 1 location is not "
+        u"monitored.\n\n“shop/pay”\nOverdue since 2020-02-03 03:05 UTC.\nRequest a change: "
+        u"https://sb.example.org/new?secret=%1\n\n“shop/x/”\nNot monitored. The agent cannot list "
+        u"everything in this location. For details, see the note on its last discovery "
+        u"job.\n\nList all: sbctl secret list --due-within 30d --server https://sb.example.org\n"_s
+            .arg(id));
     fixture.notice(fixture.addJob(), "%", "changed");
     fixture.sql("UPDATE outside_changes SET noticed_at = '2021-02-03 04:05Z'");
     const Notification outside = fixture.deliver().at(0);
-    QCOMPARE(
-        notify::mailTextOf(outside, own),
-        u"[Production] shop/prod: 1 secret was changed outside Secret Broker.\n\n"
-        "“shop/pay”\n"
-        "It has a new version. Noticed on 2021-02-03 04:05 UTC.\n"
-        "Open secret: https://sb.example.org/secrets/%1\n\n"
-        "Note: Only the log of the store tells who changed a secret, and when.\n"
-        "List all: sbctl secret list --changed-outside --server https://sb.example.org\n"_s.arg(
-            id));
+    QCOMPARE(notify::mailTextOf(outside, own),
+             u"[Production] shop/prod: 1 secret was changed outside Secret "
+             u"Broker.\n\n“shop/pay”\nNew version detected on 2021-02-03 04:05 UTC.\nOpen secret: "
+             u"https://sb.example.org/secrets/%1\n\nNote: To see who changed a secret and when, "
+             u"check the store's own log.\nList all: sbctl secret list --changed-outside --server "
+             u"https://sb.example.org\n"_s.arg(id));
     QCOMPARE(dataOf(due)["secrets"_L1].toArray().first()["due_at"_L1].toString(),
              u"2020-02-03T03:05:00Z"_s);
     QCOMPARE(dataOf(outside)["secrets"_L1].toArray().first()["noticed_at"_L1].toString(),

@@ -50,7 +50,8 @@ QByteArray withoutPolicyIds(const QJsonValue &effect)
     return QString::fromUtf8(test::jsonText(effect.toObject())).remove(id).toUtf8();
 }
 
-/// Returns `eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads` for each row.
+/// Returns `eu:shop/prod/ | 2 | shop/prod | 2 approvals from leads | 2 approvals from leads` for
+/// each row.
 QStringList rowsOf(const QJsonValue &coverage)
 {
     QStringList rows;
@@ -187,21 +188,23 @@ void TestCoverageRoutes::addEditor(const QByteArray &scope)
 void TestCoverageRoutes::secretsWithTheSameRulesShareARow()
 {
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s, u"auditor"_s);
-    QCOMPARE(rowsOf(coverage),
-             (QStringList{u"eu:crm/prod/ | 1 |  | 1 approver | 1 approver"_s,
-                          u"eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads"_s,
-                          u"eu:(everything else) | 2 |  | 1 approver | 1 approver"_s}));
+    QCOMPARE(
+        rowsOf(coverage),
+        (QStringList{
+            u"eu:crm/prod/ | 1 |  | 1 approver | 1 approver"_s,
+            u"eu:shop/prod/ | 2 | shop/prod | 2 approvals from leads | 2 approvals from leads"_s,
+            u"eu:(everything else) | 2 |  | 1 approver | 1 approver"_s}));
     QCOMPARE(eachOf(coverage[u"rows"], u"note"_s),
-             (QStringList{u"Looks like production."_s, QString(), QString()}));
+             (QStringList{u"This appears to be production."_s, QString(), QString()}));
     QCOMPARE(textsOf(coverage[u"gaps"]),
-             QStringList{u"Not listed: the vault store “us”. No discovery has succeeded yet."_s});
+             QStringList{u"Not listed: the vault store “us”. No successful discovery yet."_s});
     QVERIFY(coverage[u"paths"].toArray().isEmpty() && !coverage[u"is_partial"].toBool());
 
     m_fixture->sql("UPDATE policy_rules SET name = '=1+1' WHERE name = 'production'");
     const Reply csv = m_fixture->get(u"/api/v1/coverage?csv=true"_s, u"auditor"_s);
     QVERIFY(csv.header("content-type").startsWith("text/csv"));
     QCOMPARE(csv.body.count('\n'), 4);
-    QVERIFY2(csv.body.contains("eu:shop/prod/,2,shop/prod,2 of leads,2,two,") &&
+    QVERIFY2(csv.body.contains("eu:shop/prod/,2,shop/prod,2 approvals from leads,2,two,") &&
                  csv.body.contains("'=1+1"),
              csv.body.constData());
     QCOMPARE(m_fixture->get(u"/api/v1/coverage?csv=maybe"_s, u"auditor"_s).status, 400);
@@ -214,8 +217,10 @@ void TestCoverageRoutes::aTargetWithoutAPathCoversItsMount()
         "PUT", path,
         R"({"targets":[{"provider_type":"vault","cluster_name":"eu","secret_ref_prefix":""}]})");
     QCOMPARE(widened.json()[u"effect"][u"changed_secrets"].toInt(), 3);
-    QCOMPARE(rowsOf(m_fixture->read(u"/coverage"_s)),
-             QStringList{u"eu:(everything) | 5 | shop/prod | 2 of leads | 2 of leads"_s});
+    QCOMPARE(
+        rowsOf(m_fixture->read(u"/coverage"_s)),
+        QStringList{
+            u"eu:(everything) | 5 | shop/prod | 2 approvals from leads | 2 approvals from leads"_s});
     QCOMPARE(dryRun("PUT", path, R"({"targets":[]})")[u"effect"][u"weaker_secrets"].toInt(), 5);
 }
 
@@ -225,12 +230,14 @@ void TestCoverageRoutes::theWeakestChoiceIsShown()
                    "INSERT INTO environments (project_id, name, type) SELECT id, 'dev', 'dev' FROM "
                    "projects");
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s);
-    QCOMPARE(rowsOf(coverage).mid(1),
-             (QStringList{u"eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads"_s,
-                          u"eu:(everything else) | 2 |  | 1 approver | no approval"_s}));
     QCOMPARE(
-        coverage[u"rows"][2][u"note"].toString(),
-        u"Depends on the environment that a request names. This is the weakest, for “shop/dev”."_s);
+        rowsOf(coverage).mid(1),
+        (QStringList{
+            u"eu:shop/prod/ | 2 | shop/prod | 2 approvals from leads | 2 approvals from leads"_s,
+            u"eu:(everything else) | 2 |  | 1 approver | no approval"_s}));
+    QCOMPARE(coverage[u"rows"][2][u"note"].toString(),
+             u"Depends on which environment the request specifies. The weakest case is shown "
+             u"(environment: “shop/dev”)."_s);
 }
 
 void TestCoverageRoutes::foldersHaveTheirCounts()
@@ -346,10 +353,11 @@ void TestCoverageRoutes::aStricterRuleIsNoWeakening()
                    "selector":{"cluster_name":"eu","secret_ref_prefix":"crm/"}})");
     QCOMPARE(
         textsOf(protecting.json()[u"effect"][u"lines"]),
-        QStringList{u"1 secret gets stricter: eu:crm/ needs 2 of leads instead of 1 approver."_s});
+        QStringList{
+            u"1 secret gets stricter: eu:crm/ needs 2 approvals from leads instead of 1 approver."_s});
     const QJsonValue row = protecting.json()[u"effect"][u"rows"][0];
     QVERIFY(row[u"is_stricter"].toBool());
-    QCOMPARE(row[u"change"].toString(), u"needs 2 of leads instead of 1 approver."_s);
+    QCOMPARE(row[u"change"].toString(), u"needs 2 approvals from leads instead of 1 approver."_s);
     const Reply closing = change("DELETE", "/workflows/{workflow_definitions:spare}", {});
     QCOMPARE(textsOf(closing.json()[u"effect"][u"lines"]),
              QStringList{u"2 secrets get stricter: eu:(everything else) is refused."_s});
@@ -369,7 +377,7 @@ void TestCoverageRoutes::anEmptyFolderCanGetWeaker()
     QCOMPARE(effect[u"weaker_secrets"].toInt(), 0);
     QVERIFY(effect[u"lines"][0].toString().startsWith(
         u"A folder without known secrets gets WEAKER: eu:shop/prod/ needs 1 approver instead of "
-        "2 of leads"_s));
+        "2 approvals from leads"_s));
     QCOMPARE(weakenings(), 1);
 }
 
@@ -382,7 +390,7 @@ void TestCoverageRoutes::aNamedEnvironmentCanGetWeaker()
           dryRun("PUT", "/environments/{environments:prod}/type", R"({"type":"dev"})")}) {
         QCOMPARE(tried[u"effect"][u"weaker_secrets"].toInt(), 5);
         QVERIFY(tried[u"effect"][u"lines"][0].toString().contains(
-            u"instead of 2 of leads if a request names “shop/prod”"));
+            u"instead of 2 approvals from leads if a request names “shop/prod”"));
     }
 }
 
@@ -436,8 +444,8 @@ void TestCoverageRoutes::aPathIsHeldAgainstTheSecrets()
                QString::fromUtf8(test::jsonText(path[u"correction"].toObject()));
     };
     QCOMPARE(tryPolicy(R"({"cluster_name":"eu"})")[u"effect"][u"paths"][0][u"text"].toString(),
-             u"Covers 5 secrets: the store “eu” of the rule “new”. They are eu:crm/prod/db, "
-             "eu:products, eu:shop/prod/db and 2 more."_s);
+             u"Covers 5 secrets: the store “eu” in the rule “new”. The secrets are eu:crm/prod/db, "
+             u"eu:products, eu:shop/prod/db and 2 more."_s);
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"bank/"})"), u"empty {}"_s);
     QCOMPARE(pathOf(R"({"secret_ref_prefix":"crm/","cluster_name":"us"})"), u"unknown {}"_s);
     QCOMPARE(pathOf(R"({"cluster_name":"asia","secret_ref_prefix":"bank/"})"), u"near_miss {}"_s);
@@ -476,9 +484,9 @@ void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
                       R"({"targets":[{"provider_type":"vault","secret_ref_prefix":")" + prefix +
                           R"("}]})");
     };
-    const QStringList dead{u"Covers nothing: the path “kv/shop/prod/” of the environment "
-                           "“shop/prod”. “kv” is the mount, which is no part of a path. Did you "
-                           "mean the path “shop/prod/” (2 secrets)?"_s};
+    const QStringList dead{
+        u"Covers nothing: the path “kv/shop/prod/” in the environment “shop/prod”. “kv” is the "
+        u"mount, which is not part of the path. Did you mean the path “shop/prod/” (2 secrets)?"_s};
     QCOMPARE(eachOf(target("kv/shop/prod/").json()[u"warnings"], u"detail"_s), dead);
     QCOMPARE(lintDetails({}), dead);
     QCOMPARE(eachOf(m_fixture->read(u"/coverage"_s)[u"paths"], u"text"_s), dead);
@@ -532,8 +540,10 @@ void TestCoverageRoutes::aNarrowGrantLearnsNothingBeyondIt()
         return all + m_fixture->get(u"/api/v1/policies/lint?notes=true"_s, editor).body;
     };
     const QJsonValue coverage = m_fixture->read(u"/coverage"_s, editor);
-    QCOMPARE(rowsOf(coverage),
-             QStringList{u"eu:shop/prod/ | 2 | shop/prod | 2 of leads | 2 of leads"_s});
+    QCOMPARE(
+        rowsOf(coverage),
+        QStringList{
+            u"eu:shop/prod/ | 2 | shop/prod | 2 approvals from leads | 2 approvals from leads"_s});
     QVERIFY(coverage[u"is_partial"].toBool());
     QCOMPARE(
         tryPolicy(R"({"secret_ref_prefix":"shop/"})", editor)[u"effect"][u"paths"][0][u"secrets"]

@@ -83,9 +83,10 @@ private Q_SLOTS:
         row("one for a group", {tom, memberOf(u"Sam"_s, {team, security}), all},
             u"Only Al can approve for the role “legal”"_s);
         row("an empty group", {tom, memberOf(u"Lea"_s, {legal})},
-            u"needs 1 of “security”, but nobody can approve for this role."_s);
+            u"needs 1 approval from “security”, but nobody can approve for this role."_s);
         row("one for two groups", {tom, memberOf(u"Tia"_s, {team}), all},
-            u"needs 1 of “security” and 1 of “legal”, but only Al can approve for these roles."_s);
+            u"needs 1 approval from “security” and 1 approval from “legal”, but only Al can "
+            u"approve for these roles."_s);
         row("two for three groups", {memberOf(u"Bo"_s, {team, security, legal}), all},
             u"but only Al and Bo can approve"_s);
     }

@@ -521,7 +521,8 @@ private Q_SLOTS:
         input.environments.push_back(
             {.projectId = project, .name = u"eu"_s, .type = EnvironmentType::Prod});
         const QString detail = lintPolicies(sb::test::withClaims(input)).at(0).detail;
-        QVERIFY2(detail.contains(u"secrets of “shop/eu” get"_s), qPrintable(detail));
+        QVERIFY2(detail.contains(u"secrets in “shop/eu” that omit the environment"_s),
+                 qPrintable(detail));
     }
 
     void productionThatALaxerPolicyTakesIsNamed()
@@ -533,7 +534,7 @@ private Q_SLOTS:
         const QString detail = findings.front().detail;
         QVERIFY2(detail.contains(u"“shop/prod”"_s) && detail.contains(u"above 100"_s),
                  qPrintable(detail));
-        QCOMPARE(findings.front().summary, u"It does not decide in “shop/prod”."_s);
+        QCOMPARE(findings.front().summary, u"This rule does not apply in “shop/prod”."_s);
         QVERIFY(findings.front().isOtherWeaker);
     }
 

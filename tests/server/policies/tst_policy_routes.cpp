@@ -390,11 +390,11 @@ void TestPolicyRoutes::wordsRules()
         "FROM roles WHERE name = 'approver')");
     const QJsonObject made = m_policies->create(policy(u"x"_s, {{u"project_id"_s, shop}}));
     QCOMPARE(made[u"where_text"], u"Project shop"_s);
-    QCOMPARE(made[u"needs_text"], u"2 of approver"_s);
+    QCOMPARE(made[u"needs_text"], u"2 approvals from approver"_s);
     QCOMPARE(m_fixture->get(u"/api/v1/workflows/"_s + standardId, u"admin"_s)
                  .object()
                  .value(u"needs_text"),
-             u"2 of approver"_s);
+             u"2 approvals from approver"_s);
     m_fixture->grant(m_fixture->addUser(u"outsider"_s), u"developer"_s,
                      R"({"project_id":")" + crm.toUtf8() + "\"}");
     const QJsonArray listed = m_fixture->get(all, u"outsider"_s).json().toArray();

@@ -105,7 +105,8 @@ private Q_SLOTS:
         const std::vector<GroupMember> members =
             membersOf({}, {.furtherGroups = {groups[1]}}, voters);
         QCOMPARE(members.size(), std::size_t{5});
-        QVERIFY(shortageOf(groups, members).contains(u"2 of “lead”, but only Zoe can approve"));
+        QVERIFY(shortageOf(groups, members)
+                    .contains(u"2 approvals from “lead”, but only Zoe can approve"));
     }
 
     /// A grant for an environment covers requests that name a mount only for secrets that the

@@ -65,10 +65,10 @@ private Q_SLOTS:
     void joinsOnlyIfTheRuleForProductionDecides()
     {
         Shop shop;
-        VERIFY_SAYS(shop.protect(joining), 422, "no rule for production");
+        VERIFY_SAYS(shop.protect(joining), 422, "no production rule");
         shop.addRule(u"changes"_s, R"("min_approvers":2)", forProduction + R"(,"type":"patch")",
                      50);
-        VERIFY_SAYS(shop.protect(joining), 422, "would not decide");
+        VERIFY_SAYS(shop.protect(joining), 422, "would not apply");
         QCOMPARE(shop.count("projects"), 0);
         shop.addRule(u"production"_s, R"("min_approvers":2)", forProduction, 100);
         VERIFY_STATUS(shop.protect(R"("approvers":[],"production":true)"), 422);
@@ -83,8 +83,8 @@ private Q_SLOTS:
                     "To undo this, remove the folder");
         VERIFY_SAYS(unprotect(shop, withEnvironment, u"us:shop/prod/"_s), 409, "other targets");
         VERIFY_STATUS(shop.protect({}, u"eu:shop/prod/"_s), 200);
-        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/"_s), 422, "approvers of its own");
-        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/pay/"_s), 422, "would not decide");
+        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/"_s), 422, "has its own approvers");
+        VERIFY_SAYS(shop.protect(joining, u"eu:shop/prod/pay/"_s), 422, "would not apply");
     }
 
     void aJoinNeedsApproversWhoReachTheFolder()
@@ -110,7 +110,7 @@ private Q_SLOTS:
         QCOMPARE(shop.objections(known), QStringList());
         VERIFY_SAYS(shop.protect(known), 200, "the group “CRM Leads” with 2 known members");
         VERIFY_SAYS(shop.protect(R"("approver_groups":["crm leads"])"), 200,
-                    "Nobody is known to be in the group “crm leads”.");
+                    "The group “crm leads” has no known members.");
     }
 
     void theOppositeOfProductionDoesNotLookLikeIt()
@@ -131,10 +131,10 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect(), 200);
         shop.sql("DELETE FROM discoveries");
         QCOMPARE(findings(), QStringList());
-        QCOMPARE(shop.notes().filter(u"has a gap"_s).size(), 1);
+        QCOMPARE(shop.notes().filter(u"Monitoring is incomplete"_s).size(), 1);
         QCOMPARE(setWatch(shop, R"("max_age_seconds":86400)").status / 100, 2);
         VERIFY_STATUS(shop.protect(R"("production":true)"), 200);
-        QCOMPARE(findings().filter(u"has a gap"_s).size(), 1);
+        QCOMPARE(findings().filter(u"Monitoring is incomplete"_s).size(), 1);
     }
 
     void anExistingEnvironmentGetsNoWatchButANote()
@@ -146,9 +146,9 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect(), 200);
         QVERIFY(!note(u"admin"_s).contains(u"shop/prod"));
         QCOMPARE(setWatch(shop, R"("outside_changes":false)").status / 100, 2);
-        VERIFY_SAYS(shop.protect(R"("production":true)"), 200, "not noticed in “shop/prod”");
+        VERIFY_SAYS(shop.protect(R"("production":true)"), 200, "not detected in “shop/prod”");
         QCOMPARE(shop.count("environment_watches"), 0);
-        QVERIFY(note(u"admin"_s).contains(u"not noticed in “shop/prod”"));
+        QVERIFY(note(u"admin"_s).contains(u"not detected in “shop/prod”"));
         QVERIFY(shop.details(shop.secretId(u"shop/prod/db"_s))
                     .value(u"watch_note")
                     .toString()
@@ -207,17 +207,17 @@ private Q_SLOTS:
         edit("workflow_definitions", "justification_pattern = 'because'");
         VERIFY_SAYS(preview(), 200, "Delete the workflow");
         edit("workflow_definitions", "justification_pattern = 'custom'");
-        VERIFY_SAYS(preview(), 200, "“shop/prod” stays, because it has custom settings");
+        VERIFY_SAYS(preview(), 200, "“shop/prod” is kept because it has custom settings");
         VERIFY_SAYS(shop.protect(R"("approvals":1)"), 409, "workflow “shop/prod” has custom");
         VERIFY_SAYS(shop.protect(), 200, R"("steps":[])");
         edit("roles", R"(permissions = '["secret.approve"]')");
-        VERIFY_SAYS(preview(), 200, "approvers” stays, because it has custom settings");
+        VERIFY_SAYS(preview(), 200, "approvers” is kept because it has custom settings");
 
         shop.sql("UPDATE environments SET name = 'live'");
-        VERIFY_SAYS(preview(), 409, "“shop/live” must stay");
+        VERIFY_SAYS(preview(), 409, "“shop/live” cannot be deleted");
         shop.sql("UPDATE environments SET name = 'prod'");
         shop.sql("UPDATE environment_watches SET max_age_seconds = 86400");
-        VERIFY_SAYS(preview(), 409, "“shop/prod” must stay");
+        VERIFY_SAYS(preview(), 409, "“shop/prod” cannot be deleted");
 
         edit("policy_rules", "enabled = false");
         VERIFY_SAYS(preview(), 409, "policy “shop/prod” has custom");
@@ -271,17 +271,17 @@ private Q_SLOTS:
         const auto row = [](const char *name, const QByteArray &change, const QByteArray &note,
                             const QString &left) { QTest::newRow(name) << change << note << left; };
         row("workflow", "UPDATE workflow_definitions SET revision = 9",
-            "“shop/prod” stays, because it was changed", u"0110"_s);
-        row("role", "UPDATE roles SET revision = 9", "approvers” stays, because it was changed",
+            "“shop/prod” is kept because it was changed", u"0110"_s);
+        row("role", "UPDATE roles SET revision = 9", "approvers” is kept because it was changed",
             u"0010"_s);
         row("end",
             "UPDATE user_roles SET ends_at = '2097-01-01' WHERE user_id IN (SELECT id FROM users "
             "WHERE email ~ '^ben')",
-            "A grant to ben@example.org stays", u"0011"_s);
+            "A grant to ben@example.org is kept", u"0011"_s);
         row("grant",
             "INSERT INTO user_roles (user_id, role_id) SELECT id, role_id FROM users, protections "
             "WHERE email ~ '^kim'",
-            "A grant to kim@example.org stays", u"0011"_s);
+            "A grant to kim@example.org is kept", u"0011"_s);
         row("shared workflow",
             "INSERT INTO policy_rules (name, workflow_id) SELECT 'other', workflow_id FROM "
             "protections",
@@ -289,7 +289,7 @@ private Q_SLOTS:
         row("shared role",
             "UPDATE workflow_definitions SET approver_role_id = (SELECT role_id FROM protections) "
             "WHERE name = 'standard'",
-            "the workflow “standard” needs it", u"0012"_s);
+            "the workflow “standard” needs the role", u"0012"_s);
     }
 
     void keepsWhatIsByHandOrInUse()
@@ -308,10 +308,10 @@ private Q_SLOTS:
         Shop shop;
         VERIFY_STATUS(shop.protect(), 200);
         shop.sql("UPDATE policy_rules SET revision = 9");
-        VERIFY_SAYS(unprotect(shop), 409, "changed by hand");
+        VERIFY_SAYS(unprotect(shop), 409, "changed manually");
         shop.sql(
             R"(UPDATE policy_rules SET selector = selector || '{"type": "patch"}' WHERE NOT is_system)");
-        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "changed by hand");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "changed manually");
         const QByteArray byId = R"("weaken":true,"policy_id":")" +
                                 shop.value("SELECT policy_id FROM protections").toLatin1() + '"';
         VERIFY_STATUS(unprotect(shop, byId), 422);
@@ -337,14 +337,14 @@ private Q_SLOTS:
         VERIFY_STATUS(shop.protect(), 200);
         VERIFY_STATUS(shop.protect(R"("weaken":true)", u"shop/prod/pay/"_s), 200);
         VERIFY_SAYS(unprotect(shop, withEnvironment, u"shop/prod/pay/"_s), 409,
-                    "no environment of its own");
+                    "no environment to delete");
         VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "the rule “shop/prod/pay”");
         shop.grant(shop.idOf(u"kim"_s), u"developer"_s,
                    R"({"project_id":")" + shop.value("SELECT id FROM projects").toLatin1() + "\"}");
         VERIFY_SAYS(unprotect(shop, withEnvironment), 409,
                     "a grant of the role “developer” uses it");
         QCOMPARE(setWatch(shop, R"("max_age_seconds":86400)").status / 100, 2);
-        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "by hand");
+        VERIFY_SAYS(unprotect(shop, withEnvironment), 409, "created or changed manually");
     }
 };
 

@@ -22,9 +22,9 @@ private Q_SLOTS:
         Shop shop;
         const Reply saved = shop.protect(R"("production":true)", u"shop/prod"_s);
         VERIFY_STATUS(saved, 200);
-        QCOMPARE(
-            saved.json()[u"text"].toString(),
-            u"Changes and reads in shop/prod/ need 2 of shop/prod approvers. This holds only in the mount “kv”."_s);
+        QCOMPARE(saved.json()[u"text"].toString(),
+                 u"Changes and reads in shop/prod/ need 2 approvals from shop/prod approvers. This "
+                 u"only applies to the mount “kv”."_s);
         QCOMPARE(shop.read(u"/coverage"_s)[u"rows"][0][u"note"].toString(),
                  u"Only in the mount “kv”."_s);
         QCOMPARE(saved.json()[u"secrets"].toInt(), 2);
@@ -141,8 +141,10 @@ private Q_SLOTS:
         const Reply saved = shop.protect(R"("production":true)", u"eu:"_s);
         VERIFY_STATUS(saved, 200);
         QCOMPARE(saved.json()[u"text"].toString(),
-                 u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount."_s);
-        QVERIFY(saved.body.contains("“crm” keeps its part of the store, and is not production."));
+                 u"Changes and reads in eu: need 2 approvals from eu: approvers. This applies to "
+                 u"every mount."_s);
+        QVERIFY(saved.body.contains(
+            "stay in the environment “crm”, which is not marked as production."));
         for (const QString &mount : {u"kv"_s, u"team"_s}) {
             for (const QString &ref : {u"shop/pay"_s, u"crm/db"_s}) {
                 const QString id = shop.ask(ref, Shop::inMount(mount));
@@ -171,9 +173,9 @@ private Q_SLOTS:
         const QString role = shop.value("SELECT id FROM roles WHERE name = 'approver'");
         shop.addRule(u"team"_s, R"("approver_role_id":")" + role.toLatin1() + '"',
                      R"("kv_mount":"team")", 100);
-        QCOMPARE(
-            shop.protect({}, u"eu:"_s).json()[u"text"].toString(),
-            u"Changes and reads in eu: need 2 of eu: approvers. This holds in every mount, except where the rule “team” decides."_s);
+        QCOMPARE(shop.protect({}, u"eu:"_s).json()[u"text"].toString(),
+                 u"Changes and reads in eu: need 2 approvals from eu: approvers. This applies to "
+                 u"every mount, except where the rule “team” applies."_s);
         QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"team"_s);
     }
 
@@ -184,10 +186,9 @@ private Q_SLOTS:
         QCOMPARE(shop.protect(R"("production":true)", u"eu:kv//"_s).json()[u"folder"].toString(),
                  u"eu:kv//"_s);
         QCOMPARE(shop.workflowOf(u"db"_s, Shop::inMount(u"team"_s)), u"standard"_s);
-        QCOMPARE(
-            test::textsOf(shop.read(u"/coverage"_s)[u"gaps"]),
-            QStringList{
-                u"Other mounts have weaker rules: the rule “eu:kv//” covers only the mount “kv”. To cover every mount, protect “eu:”."_s});
+        QCOMPARE(test::textsOf(shop.read(u"/coverage"_s)[u"gaps"]),
+                 QStringList{u"Other mounts have weaker rules: the rule “eu:kv//” only covers the "
+                             u"mount “kv”. To cover every mount, protect “eu:”."_s});
         const Reply widened = shop.protect({}, u"eu:"_s);
         VERIFY_STATUS(widened, 200);
         QCOMPARE(test::textsOf(widened.json()[u"steps"]).filter(u"Edit"_s),
@@ -281,25 +282,25 @@ private Q_SLOTS:
         shop.ask(u"shop/dev/db"_s);
         QCOMPARE(kept({}), QString());
         const QString access = shop.ask(u"shop/prod/db"_s, {{u"access_seconds"_s, 3600}});
-        QCOMPARE(kept({}), u"1 open request keeps its former rules: %1."_s.arg(access.first(8)));
+        QCOMPARE(kept({}),
+                 u"1 open request will keep its previous rules: %1."_s.arg(access.first(8)));
         shop.sql("UPDATE access_requests SET status = 'executed', finished_at = now() WHERE "
                  "access_seconds > 0");
         QCOMPARE(kept({}), QString());
         shop.sql("INSERT INTO request_accesses (request_id, started_at, ends_at) VALUES ('" +
                  access.toLatin1() + "', now(), now() + interval '1 hour')");
         const QString open = shop.ask(u"shop/prod/pay/key"_s);
-        QCOMPARE(kept({}),
-                 u"1 open request and 1 running access keep their former rules: %1 and %2."_s.arg(
-                     access.first(8), open.first(8)));
+        QCOMPARE(kept({}), u"1 open request and 1 request with active timed access will keep their "
+                           u"previous rules: %1 and %2."_s.arg(access.first(8), open.first(8)));
         // The access ends with the type of its environment.
         QCOMPARE(kept(R"(,"production":true)"),
-                 u"1 open request keeps its former rules: %1."_s.arg(open.first(8)));
+                 u"1 open request will keep its previous rules: %1."_s.arg(open.first(8)));
 
         shop.sql("INSERT INTO roles (name, permissions) SELECT 'editor', permissions - "
                  "'request.read_all' FROM roles WHERE name = 'admin'");
         shop.addUser(u"editor"_s, {u"editor"_s});
         QCOMPARE(kept({}, u"editor"_s),
-                 u"Open requests and running accesses keep their former rules."_s);
+                 u"Open requests and active timed access keep their previous rules."_s);
     }
 
     void warnsOfAGrantToRequestWithinAProject()
@@ -432,7 +433,7 @@ private Q_SLOTS:
         const QString before = shop.objects();
         const Reply refused = shop.protect(R"("weaken":true,"anyway":true)");
         QVERIFY2(refused.status == 409 &&
-                     refused.body.contains("Give “strict” a priority above 301"),
+                     refused.body.contains("raise the priority of “strict” above 301"),
                  refused.body.constData());
         QCOMPARE(shop.objects(), before);
         shop.sql("UPDATE policy_rules SET priority = 302 WHERE name = 'strict'");
@@ -545,11 +546,11 @@ private Q_SLOTS:
         for (const QByteArray table : {"policy_rules", "workflow_definitions", "roles"}) {
             shop.sql("UPDATE " + table + " SET revision = revision + 1 WHERE name ~ '^shop/prod'");
             const Reply refused = shop.protect(again);
-            QVERIFY2(refused.status == 409 && refused.body.contains("by hand"), table.constData());
+            QVERIFY2(refused.status == 409 && refused.body.contains("manually"), table.constData());
             shop.sql("UPDATE " + table + " SET revision = revision - 1 WHERE name ~ '^shop/prod'");
         }
         shop.grant(shop.idOf(u"kim"_s), u"shop/prod approvers"_s, "{}");
-        QVERIFY(shop.protect(again).body.contains("kim@example.org by hand"));
+        QVERIFY(shop.protect(again).body.contains("kim@example.org manually"));
         shop.sql("DELETE FROM environment_targets");
         QVERIFY(shop.protect(again).body.contains("has no target"));
     }

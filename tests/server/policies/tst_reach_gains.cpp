@@ -57,8 +57,8 @@ QStringList notesOf(BrokerFixture &fixture, const QString &name = u"admin"_s)
 {
     QStringList notes = detailsAt(fixture, lintPath + u"?notes=true"_s, name);
     notes.removeIf([](const QString &note) {
-        return note.contains(u"tells nobody"_s) || note.startsWith(u"Covers "_s) ||
-               note.contains(u" decides for "_s);
+        return note.contains(u"does not notify anyone"_s) || note.startsWith(u"Covers "_s) ||
+               note.contains(u"” applies to "_s);
     });
     return notes;
 }
@@ -124,7 +124,7 @@ void TestReachGains::migrateNamesWhatMayGain()
     const test::Ended ended = test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}});
     QVERIFY2(ended.exitCode == 0, ended.error.constData());
     const QString named = QString::fromUtf8(ended.out)
-                              .section(u"will name those that have:\n"_s, 1)
+                              .section(u"to see which ones do):\n"_s, 1)
                               .section(u"Applied"_s, 0, 0);
     const QString expected =
         u"  policy “kv” (kv_mount “kv”)\n"
@@ -136,7 +136,8 @@ void TestReachGains::migrateNamesWhatMayGain()
         "  grant of the role “developer” to “ada@example.org” and “bob@example.org” "
         "(secret_ref_prefix “web/”)\n"_s.arg(hasGroups ? u" and “group leads”"_s : QString());
     QCOMPARE(named, hasVault ? expected : QString());
-    QVERIFY(!test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}}).out.contains("reach"));
+    QVERIFY(!test::runServer({u"migrate"_s}, {{u"DATABASE_URL"_s, url}})
+                 .out.contains("may cover more"));
 }
 
 void TestReachGains::lintNamesWhatHasGained()
@@ -147,9 +148,9 @@ void TestReachGains::lintNamesWhatHasGained()
     const QStringList findings = detailsAt(fixture, lintPath);
     reportDefaultMount(fixture);
     const QString without =
-        u" now also applies to requests without a mount, because they get the default mount “kv”."_s;
-    const QString with = u" now also applies to requests that name their store’s default mount, "
-                         "and to the secrets listed there: “kv”."_s;
+        u" now also applies to requests without a mount, because they use the default mount “kv”."_s;
+    const QString with = u" now also applies to requests that specify their store’s default mount, "
+                         u"and to the secrets listed there: “kv”."_s;
     const QString grant = u"The grant of the role “developer” to “ada@example.org” "_s;
     QCOMPARE(notesOf(fixture),
              (QStringList{u"The policy “kv” (kv_mount “kv”)"_s + without,
@@ -204,7 +205,7 @@ void TestReachGains::aDefaultMountEndsFalseFindings()
     const QStringList findings = detailsAt(fixture, lintPath);
     QCOMPARE(findings.size(), 2);
     QVERIFY2(findings[0].contains(u"only 2 people"_s), qPrintable(findings[0]));
-    QVERIFY2(findings[1].contains(u"leave out kv_mount"_s), qPrintable(findings[1]));
+    QVERIFY2(findings[1].contains(u"omit kv_mount"_s), qPrintable(findings[1]));
     reportDefaultMount(fixture);
     QCOMPARE(detailsAt(fixture, lintPath), QStringList());
 
@@ -225,10 +226,12 @@ void TestReachGains::lintNamesTheGapsOfWatches()
     const QString watch =
         u"/api/v1/environments/%1/watch"_s.arg(fixture.value("SELECT id FROM environments"));
     QCOMPARE(fixture.call("PUT", watch, u"admin"_s, R"({"outside_changes":true})").status / 100, 2);
-    const QString gap = u"The watch of “shop/live” has a gap in "_s;
-    QVERIFY(detailsAt(fixture, lintPath)
-                .value(0)
-                .startsWith(gap + u"“shop/”. No discovery has finished there in the last two"_s));
+    const QString gap = u"Monitoring is incomplete for “shop/live” in "_s;
+    QVERIFY(
+        detailsAt(fixture, lintPath)
+            .value(0)
+            .startsWith(
+                gap + u"“shop/”. Discovery has not completed for this location in the last two"_s));
 
     const auto agent = fixture.mintAgent();
     const auto report = [&](const QByteArray &notListed) {
@@ -239,8 +242,8 @@ void TestReachGains::lintNamesTheGapsOfWatches()
             .status;
     };
     QCOMPARE(report(R"(["shop/a/","shop/b"])"), 200);
-    const QString cause =
-        u". The agent cannot list everything there. The note of its last discovery job says why."_s;
+    const QString cause = u". The agent cannot list everything in this location. For details, see "
+                          u"the note on its last discovery job."_s;
     QCOMPARE(detailsAt(fixture, lintPath),
              (QStringList{gap + u"“shop/a/”"_s + cause, gap + u"“shop/b”"_s + cause}));
     addEditor(fixture);

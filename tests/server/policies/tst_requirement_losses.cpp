@@ -30,21 +30,21 @@ const std::vector<WorkflowChange> &workflowChanges()
     static const std::vector<WorkflowChange> table{
         {"more approvals", [](Workflow &w) { w.minApprovers = 3; }, {}, false},
         {"fewer approvals", [](Workflow &w) { w.minApprovers = 1; },
-         u"needs 1 of leads instead of 2 of leads"_s, false},
+         u"needs 1 approval from leads instead of 2 approvals from leads"_s, false},
         {"none", [](Workflow &w) { w.minApprovers = 0; },
-         u"needs no approval instead of 2 of leads"_s, false},
+         u"needs no approval instead of 2 approvals from leads"_s, false},
         {"more, but by anybody",
          [](Workflow &w) {
              w.minApprovers = 5;
              w.approverRoleId.reset();
          },
-         u"needs 5 approvers instead of 2 of leads"_s, false},
+         u"needs 5 approvers instead of 2 approvals from leads"_s, false},
         {"another role",
          [](Workflow &w) {
              w.approverRoleId = securityId;
              w.approverRoleName = u"security"_s;
          },
-         u"needs 2 of security instead of 2 of leads"_s, false},
+         u"needs 2 approvals from security instead of 2 approvals from leads"_s, false},
         {"a further group",
          [](Workflow &w) {
              w.furtherGroups.push_back({securityId, u"security"_s, 1});
@@ -56,7 +56,9 @@ const std::vector<WorkflowChange> &workflowChanges()
              w.minApprovers = 1;
              w.furtherGroups.push_back({securityId, u"security"_s, 1});
          },
-         u"needs 1 of leads and 1 of security instead of 2 of leads"_s, false},
+         u"needs 1 approval from leads and 1 approval from security instead of 2 approvals from "
+         u"leads"_s,
+         false},
         {"the role becomes a further group",
          [](Workflow &w) {
              w.minApprovers = 1;
@@ -79,9 +81,9 @@ const std::vector<WorkflowChange> &workflowChanges()
         {"any login", [](Workflow &w) { w.freshLoginSeconds = 0; }, u"accepts an older login"_s,
          false},
         {"another pattern", [](Workflow &w) { w.justificationPattern = u"OPS-[1-9]"_s; },
-         u"accepts other tickets"_s, false},
-        {"no pattern", [](Workflow &w) { w.justificationPattern.clear(); }, u"needs no ticket"_s,
-         false},
+         u"accepts different tickets"_s, false},
+        {"no pattern", [](Workflow &w) { w.justificationPattern.clear(); },
+         u"does not require a ticket"_s, false},
         {"a pattern requires a justification",
          [](Workflow &w) { w.requireJustification = false; },
          {},
@@ -91,11 +93,11 @@ const std::vector<WorkflowChange> &workflowChanges()
              w.justificationPattern.clear();
              w.requireJustification = false;
          },
-         u"needs no reason"_s, false},
-        {"timed access", [](Workflow &w) { w.maxAccessSeconds = 60; }, u"allows a longer access"_s,
+         u"does not require a reason"_s, false},
+        {"timed access", [](Workflow &w) { w.maxAccessSeconds = 60; }, u"allows longer access"_s,
          true},
         {"a week to reveal", [](Workflow &w) { w.revealTtlSeconds = 604'800; },
-         u"leaves more time to reveal"_s, true},
+         u"allows more time to reveal"_s, true},
         {"no requirements",
          [](Workflow &w) {
              w.requestTtlSeconds *= 2;
@@ -155,7 +157,8 @@ const std::vector<TradeOff> &approvalTradeOffs()
              w.justificationPattern.clear();
          },
          false,
-         u"Stricter: 3 approvals instead of 2 (2 of leads and 1 of security). Also allows: requests without a ticket."_s},
+         u"Stricter: 3 approvals instead of 2 (2 approvals from leads and 1 approval from "
+         u"security). Also allows: requests without a ticket."_s},
         {"different approvers", [](Workflow &w) { setSecurityApprovers(w, 2); }, false,
          u"Different approvers: “security” instead of “leads”."_s},
         {"more and different approvers", [](Workflow &w) { setSecurityApprovers(w, 3); }, false,
@@ -175,7 +178,8 @@ const std::vector<TradeOff> &approvalTradeOffs()
              w.approverRoleId.reset();
          },
          true,
-         u"Stricter: 3 approvals instead of 2. Weaker: allows any approver in place of 2 of leads."_s},
+         u"Stricter: 3 approvals instead of 2. Weaker: allows any approver in place of 2 approvals "
+         u"from leads."_s},
         {"more approvals and self-approval",
          [](Workflow &w) {
              w.minApprovers = 3;
@@ -210,7 +214,7 @@ const std::vector<TradeOff> &approvalTradeOffs()
          true,
          u"Weaker: allows emergency approvals by “security”. Stricter: more recent login required."_s},
         {"another pattern is no gain", [](Workflow &w) { w.justificationPattern = u"."_s; }, true,
-         u"Weaker: allows other tickets."_s}};
+         u"Weaker: allows different tickets."_s}};
     return table;
 }
 

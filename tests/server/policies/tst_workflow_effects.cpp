@@ -61,7 +61,7 @@ void TestWorkflowEffects::usedByPolicies()
     policyFor(made.value("id"_L1).toString());
     const Reply kept = m_workflows->put(off);
     QCOMPARE(kept.status, 409);
-    QVERIFY2(kept.body.contains("uses it"), kept.body.constData());
+    QVERIFY2(kept.body.contains("used by these enabled policies"), kept.body.constData());
     QCOMPARE(m_workflows->remove(made).status, 409);
     // Other edits work while a policy uses the workflow. It can be disabled after the policy.
     const QJsonObject edit = with(made, u"min_approvers"_s, 2);

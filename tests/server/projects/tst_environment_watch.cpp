@@ -104,7 +104,7 @@ void TestEnvironmentWatch::badValuesAreRefused()
         {R"({"max_age_seconds":3200000000})", "100 years"},
         {R"({"notification_channels":["email:a@example.org","email:approvers"]})",
          "/notification_channels/1"},
-        {R"({"notification_channels":["email:requester"]})", "Name an address"},
+        {R"({"notification_channels":["email:requester"]})", "Specify an address"},
         {R"({"notification_channels":["slack:http://example.org/x"]})", "https"},
         {R"({"notification_channels":["slack:https://example.org/…"]})", "redacted"}};
     for (const auto &[body, words] : rows) {
@@ -153,9 +153,9 @@ void TestEnvironmentWatch::channelsThatGetNothingAreWarnedOf()
 {
     QVERIFY(
         put(R"({"notification_channels":["email:a@example.org"]})").body.contains("SB_SMTP_URL"));
-    QVERIFY(!put(everything).body.contains("no notifications"));
+    QVERIFY(!put(everything).body.contains("will not receive notifications"));
     m_fixture->sql("INSERT INTO gone_channels VALUES ('slack:https://hooks.example.org/T1/token')");
-    QVERIFY(put("{}").body.contains("It receives them again"));
+    QVERIFY(put("{}").body.contains("They will now resume"));
     QCOMPARE(m_fixture->count("gone_channels"), 0);
 }
 

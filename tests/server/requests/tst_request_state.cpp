@@ -67,7 +67,7 @@ private Q_SLOTS:
         row("waits", patch, Pending, false, true, {});
         row("approved", patch, Approved, false, true, {});
         row("approved, fetched", patch, Approved, true, true, u"may have written it"_s);
-        row("written", patch, Executed, true, false, u"its values are written"_s);
+        row("written", patch, Executed, true, false, u"its values have been written"_s);
         row("failed before it began", patch, Failed, false, false, u"has already failed"_s);
         row("failed on the way", patch, Failed, true, false, u"may have been written"_s);
         row("rejected", patch, Rejected, false, false, u"already rejected"_s);
@@ -76,8 +76,9 @@ private Q_SLOTS:
         row("read approved", read, Approved, false, false, {});
         row("read, some collected", read, Approved, false, true, {});
         row("read, waiting to be revealed", read, Executed, false, true, {});
-        row("read, one revealed", read, Executed, true, true, u"was revealed"_s);
-        row("read, never revealed in time", read, Executed, false, false, u"already deleted"_s);
+        row("read, one revealed", read, Executed, true, true, u"has already been revealed"_s);
+        row("read, never revealed in time", read, Executed, false, false,
+            u"already been deleted"_s);
         row("read that failed", read, Failed, false, false, u"has already failed"_s);
     }
 

@@ -40,14 +40,15 @@ private Q_SLOTS:
         const std::vector<std::pair<QString, std::function<void(R &)>>> rows{
             {u"your vote"_s, [](R &r) { r.mayDecide = false; }},
             {u"your vote"_s, [](R &r) { r.status = api::RequestStatus::Approved; }},
-            {u"to delete a secret"_s, [](R &r) { r.deletesSecret = true; }},
-            {u"for production are"_s, [](R &r) { r.environmentType = api::EnvironmentType::Prod; }},
+            {u"Delete requests"_s, [](R &r) { r.deletesSecret = true; }},
+            {u"Production requests"_s,
+             [](R &r) { r.environmentType = api::EnvironmentType::Prod; }},
             {u"may be for production"_s, [](R &r) { r.environmentType.reset(); }},
             {u"without an environment"_s, [](R &r) { r.environment = QString(); }},
             {u"without an environment"_s, [](R &r) { r.projectId = QUuid(); }},
-            {u"one requester"_s, [](R &r) { r.requesterId = idNamed(u"li"_s); }},
-            {u"one environment"_s, [](R &r) { r.environment = u"dev"_s; }},
-            {u"one environment"_s, [](R &r) { r.projectId = idNamed(u"mail"_s); }}};
+            {u"the same requester"_s, [](R &r) { r.requesterId = idNamed(u"li"_s); }},
+            {u"the same environment"_s, [](R &r) { r.environment = u"dev"_s; }},
+            {u"the same environment"_s, [](R &r) { r.projectId = idNamed(u"mail"_s); }}};
         for (const auto &[reason, change] : rows) {
             R other = waiting(2);
             change(other);
@@ -71,10 +72,9 @@ private Q_SLOTS:
         all[4].type = all[5].type = read;
         all[5].targetKeys.clear();
         all[5].accessSeconds = 3600;
-        QCOMPARE(
-            api::totalText(all),
-            u"In total: 2 changes, 1 removal, 1 undo, 1 replacement of a whole secret, 1 read, "
-            "1 read of all keys with access for some time."_s);
+        QCOMPARE(api::totalText(all),
+                 u"Total: 2 changes, 1 removal, 1 undo, 1 replacement of a whole secret, 1 read, 1 "
+                 u"read of all keys with timed access."_s);
     }
 
     void commentedRequestIsNotProposedButCanBeNamed()

@@ -93,10 +93,10 @@ private Q_SLOTS:
     void approversSeeThatTheTimeHasPassed()
     {
         const api::AccessRequest request{.notBefore = core::Timestamp::fromSeconds(1000)};
-        QVERIFY(
-            !api::notBeforeText(request, core::Timestamp::fromSeconds(999)).contains(u"at once"_s));
-        QVERIFY(
-            api::notBeforeText(request, core::Timestamp::fromSeconds(1000)).contains(u"at once"_s));
+        QVERIFY(!api::notBeforeText(request, core::Timestamp::fromSeconds(999))
+                     .contains(u"immediately"_s));
+        QVERIFY(api::notBeforeText(request, core::Timestamp::fromSeconds(1000))
+                    .contains(u"immediately"_s));
     }
 };
 

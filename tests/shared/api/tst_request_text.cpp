@@ -45,7 +45,7 @@ void TestRequestText::everyWarningHasALine()
 {
     api::AccessRequest request{.warnings = {u"no_live_agent"_s, u"unknown_code"_s}};
     QCOMPARE(api::warningLines(request),
-             (QStringList{u"No online agent can carry this out."_s, u"unknown_code"_s}));
+             (QStringList{u"No online agent can handle this request."_s, u"unknown_code"_s}));
     request.warningTexts = QStringList{u"First."_s, u"Second {{."_s};
     QCOMPARE(api::warningLines(request), (QStringList{u"First."_s, u"Second {."_s}));
 }
@@ -60,11 +60,11 @@ void TestRequestText::historyHasOnlyWhatIsKnown()
     request.history.emplace();
     QCOMPARE(text(), QString());
     request.history->isFirstForProject = true;
-    QCOMPARE(text(), u"First request of Sven %1 for this project."_s);
+    QCOMPARE(text(), u"This is Sven %1's first request in this project."_s);
     request.history->lastChangeAt.emplace();
     request.history->lastChangeBy = u"Marta"_s;
-    QCOMPARE(text(), u"First request of Sven %1 for this project. Last changed through Secret "
-                     "Broker 3 days ago by Marta."_s);
+    QCOMPARE(text(), u"This is Sven %1's first request in this project. Secret last updated "
+                     u"through Secret Broker 3 days ago by Marta."_s);
 }
 
 void TestRequestText::linkNeedsPages()

@@ -122,7 +122,7 @@ private Q_SLOTS:
     {
         QCOMPARE(envTextFrom("A='1\n2'\nB='3\n4' x\nC\n").problems,
                  QStringList({u"Line 3: There is text after the closing quote."_s,
-                              u"Line 5: The = is missing."_s}));
+                              u"Line 5: Missing “=”."_s}));
     }
 };
 

@@ -392,8 +392,8 @@ private Q_SLOTS:
         QVERIFY2(stranger.contains(u"A_CA"_s) && !stranger.contains(u"A_NAME"_s),
                  qPrintable(stranger));
         const QString misnamed = errorWith({.caCertificates = *ourRoots});
-        QVERIFY2(misnamed.contains(u"is for server.test"_s) && misnamed.contains(u"A_NAME"_s) &&
-                     !misnamed.contains(u"A_CA"_s),
+        QVERIFY2(misnamed.contains(u"was issued for server.test"_s) &&
+                     misnamed.contains(u"A_NAME"_s) && !misnamed.contains(u"A_CA"_s),
                  qPrintable(misnamed));
     }
 
@@ -409,9 +409,9 @@ private Q_SLOTS:
                                             {QSslError(QSslError::CertificateExpired, ended)}, {});
         };
         QVERIFY2(faultFor(shown).startsWith(u"expired at "_s), qPrintable(faultFor(shown)));
-        QVERIFY2(
-            faultFor(issuer).startsWith(u"depends on that of “server.test”, which expired at "_s),
-            qPrintable(faultFor(issuer)));
+        QVERIFY2(faultFor(issuer).startsWith(
+                     u"depends on the certificate for “server.test”, which expired at "_s),
+                 qPrintable(faultFor(issuer)));
     }
 
     void httpAndTlsAreDistinguished()

@@ -107,18 +107,20 @@ private Q_SLOTS:
             QTest::newRow(name) << bytes << message;
         };
         row("Windows-1252", "a: b\r\nplace: z\xfcrich\r\n"_ba,
-            u"line 2, column 9: The text is not UTF-8. It may be saved as Windows-1252."_s);
+            u"line 2, column 9: The text is not UTF-8. It may have been saved as Windows-1252."_s);
         row("its last byte", "caf\xe9"_ba,
-            u"line 1, column 4: The text is not UTF-8. It may be saved as Windows-1252."_s);
+            u"line 1, column 4: The text is not UTF-8. It may have been saved as Windows-1252."_s);
         row("GBK", "a: \xd6\xd0\xce\xc4\n"_ba,
-            u"line 1, column 4: The text is not UTF-8. It may be saved in another encoding."_s);
+            u"line 1, column 4: The text is not UTF-8. It may have been saved in a different "
+            u"encoding."_s);
         row("columns are characters", "ü中\xff"_ba,
-            u"line 1, column 3: The text is not UTF-8. A character is damaged, or the text has two encodings."_s);
-        row("a NUL byte", "a\nbc\0d\n"_ba, u"line 2, column 3: The text has a NUL byte."_s);
+            u"line 1, column 3: The text is not UTF-8. A character is corrupted, or the text mixes "
+            u"two encodings."_s);
+        row("a NUL byte", "a\nbc\0d\n"_ba, u"line 2, column 3: The text contains a NUL byte."_s);
         row("half a pair in UTF-16", "a\0b\0\x00\xd8"_ba,
-            u"The text begins as UTF-16, but the rest is not UTF-16."_s);
+            u"The text starts as UTF-16, but the rest is not valid UTF-16."_s);
         row("half a character of UTF-16", "\xff\xfe\x61"_ba,
-            u"The UTF-16 text ends within a character."_s);
+            u"The UTF-16 text ends in the middle of a character."_s);
         row("UTF-32", "\xff\xfe\0\0a\0\0\0"_ba, u"The text is UTF-32. Save it as UTF-8."_s);
     }
 

@@ -114,10 +114,10 @@ private Q_SLOTS:
         QTest::newRow("comma")
             << "{\n  \"a\": 1\n  \"b\": 2}"_ba
             << u"line 3, column 3: Missing a comma or '}' after an object member."_s;
-        QTest::newRow("list") << "[1]"_ba << u"no JSON object"_s;
-        QTest::newRow("twice") << R"({"a":1,"a":2})"_ba << u"a key is there twice"_s;
+        QTest::newRow("list") << "[1]"_ba << u"not a JSON object"_s;
+        QTest::newRow("twice") << R"({"a":1,"a":2})"_ba << u"duplicate key"_s;
         QTest::newRow("surrogate")
-            << R"({"a":"\udc00"})"_ba << u"line 1, column 14: half a character in a text"_s;
+            << R"({"a":"\udc00"})"_ba << u"line 1, column 14: incomplete character in a string"_s;
     }
 
     void refusalsNameThePlace()

@@ -134,34 +134,35 @@ private Q_SLOTS:
             QTest::newRow(bytes.constData()) << bytes << message;
         };
         row("a: 1\nb: z\xfcrich\n",
-            u"line 2, column 5: The text is not UTF-8. It may be saved as Windows-1252."_s);
+            u"line 2, column 5: The text is not UTF-8. It may have been saved as Windows-1252."_s);
         row("{\n  \"a\": 1\n  \"b\": 2\n}",
             u"line 3, column 3: Missing a comma or '}' after an object member."_s);
-        row("{\"a\": 1, \"a\": 2}", u"line 1: “a” is here twice."_s);
+        row("{\"a\": 1, \"a\": 2}", u"line 1: “a” appears twice."_s);
         row("# a: 1\n", u"The file is empty."_s);
         row("a: 1\n---\nb: 1\n",
-            u"line 2: A second document (---) begins here. A file can have only one."_s);
+            u"line 2: A second document (---) starts here. A file can contain only one."_s);
         row("  a: 1\nb: 1\n",
-            u"line 2: This does not continue the lines above it. Check its indentation."_s);
+            u"line 2: This line does not line up with the ones above it. Check its indentation."_s);
         row("a: 1\n\xef\xbb\xbf"
             "a: 2\n",
-            u"line 2: “a” is here twice."_s);
+            u"line 2: “a” appears twice."_s);
         row("a:\n\xc2\xa0\xc2\xa0"
             "b: 1\n",
-            u"line 2: A key begins with a no-break space. Indent with spaces."_s);
+            u"line 2: A key starts with a non-breaking space. Indent with regular spaces."_s);
         row("a: \"x\nb: 1\n", u"line 1: The closing quote is missing."_s);
-        row("a: !s3cret b",
-            u"line 1: A word that begins with “!” is a tag. Remove it, or put the value in quotes."_s);
+        row("a: !s3cret b", u"line 1: A word that starts with “!” is a tag. Remove it, or put the "
+                            u"value in quotes."_s);
         row("a: \"s3\\cret\"",
             u"line 1, column 9: This is not valid YAML: unknown escape character."_s);
-        row(QByteArray(33, '[') + QByteArray(33, ']'), u"line 1: There are more than 32 levels."_s);
-        row("a: &a [*a]", u"line 1: An anchor must not contain itself."_s);
-        row("a:\n\t- b\n", u"line 2, column 2: A line of YAML must not start with a tab."_s);
+        row(QByteArray(33, '[') + QByteArray(33, ']'),
+            u"line 1: The file is nested more than 32 levels deep."_s);
+        row("a: &a [*a]", u"line 1: An anchor cannot refer to itself."_s);
+        row("a:\n\t- b\n", u"line 2, column 2: YAML lines must not start with a tab."_s);
         row("a:\xc2\xa0"
             "1\nb: 1",
-            u"line 2, column 2: This line or the one before it has a no-break space."_s);
+            u"line 2, column 2: This line or the previous one contains a non-breaking space."_s);
         row("// a\n{\n  \"a\": 1\n}", u"line 3, column 6: Comments start with #."_s);
-        row("```yaml\na: 1\n```\n", u"line 1, column 1: Remove the ``` of Markdown."_s);
+        row("```yaml\na: 1\n```\n", u"line 1, column 1: Remove the Markdown code fence (```)."_s);
         row("a: 1\n b: 2", u"line 2, column 3: This is not valid YAML: illegal map value."_s);
     }
 
@@ -180,7 +181,7 @@ private Q_SLOTS:
         const auto first = readYaml(", a", YamlReading::Typed);
         QVERIFY(!first);
         QVERIFY(first.error().message.startsWith("line 1"_L1));
-        QVERIFY2(first.error().message.endsWith("a comma outside all brackets. Remove it."_L1),
+        QVERIFY2(first.error().message.endsWith("Unexpected comma outside brackets. Remove it."_L1),
                  qPrintable(first.error().message));
 
         const QByteArray trailing = "{\"a\": \"x\"}\n,";
@@ -190,7 +191,7 @@ private Q_SLOTS:
             const auto read = readYaml(trailing, reading);
             const QString message = read ? read->slips.at(0).message : read.error().message;
             QVERIFY2(message.startsWith("line 2"_L1), qPrintable(message));
-            QVERIFY(message.contains("a comma outside"_L1) ||
+            QVERIFY(message.contains("comma outside"_L1) ||
                     message.contains("must not be followed"_L1));
             QVERIFY(!read || read->value[u"a"] == "x"_L1);
         }
@@ -205,17 +206,17 @@ private Q_SLOTS:
         };
         const QString rest = u" Everything from this line on is ignored."_s;
         const QString second =
-            u"line 2: A second document (---) begins here. A file can have only one."_s + rest;
-        row("a: x\na: y\n", u"line 2: “a” is here twice. The one in line 2 is ignored."_s);
-        row("{\"a\": \"x\",\n\"a\": [1]}", u"line 2: “a” is here twice."_s);
+            u"line 2: A second document (---) starts here. A file can contain only one."_s + rest;
+        row("a: x\na: y\n", u"line 2: “a” appears twice. The one on line 2 is ignored."_s);
+        row("{\"a\": \"x\",\n\"a\": [1]}", u"line 2: “a” appears twice."_s);
         row("a: x\n---\na: y\n", second);
         row("a: x\n---\n[: \"", second);
         row("  a: x\nb: y\n", u"Check its indentation."_s + rest);
         row("a: !s3cret x", u"put the value in quotes. The word is ignored."_s);
         row("a: x\nb: \"y\nc: z\n", u"line 2: The closing quote is missing. The rest of"_s);
-        row("a: x\nb: {{ y }}\n", u"line 2: A key is missing or is no text."_s);
-        row("a: x\n\u00a0a: y\n", u"line 2: A key begins with a no-break space."_s);
-        row("a: x\n<<: y\n", u"line 2: << needs an alias"_s);
+        row("a: x\nb: {{ y }}\n", u"line 2: A key is missing or is not a string."_s);
+        row("a: x\n\u00a0a: y\n", u"line 2: A key starts with a non-breaking space."_s);
+        row("a: x\n<<: y\n", u"line 2: << requires an alias"_s);
     }
 
     void aLenientReadingNamesWhatItIgnores()

@@ -87,7 +87,7 @@ void TestWording::countsManyFaults()
         details.push_back({u"/%1"_s.arg(at), u"is required"_s});
     const QString text = core::sentencesOf(details);
     QVERIFY2(text.startsWith(u"[0] is required. [1] is required."_s), qPrintable(text));
-    QVERIFY2(text.endsWith(u"[4] is required. 3 more members are invalid."_s), qPrintable(text));
+    QVERIFY2(text.endsWith(u"[4] is required. 3 more fields are invalid."_s), qPrintable(text));
 }
 
 QTEST_APPLESS_MAIN(TestWording)

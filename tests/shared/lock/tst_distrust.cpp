@@ -93,7 +93,8 @@ private Q_SLOTS:
             {path(u"DB"_s)}, goes);
         row("Cyrillic letter", {inVault(u"pr\u043ed/db"_s)}, {path(u"prod/db"_s)},
             u"Not locked: vault \"kv/pr\\u043ed/db\"."_s);
-        row("misspelt", {inVault(u"Prod/db"_s)}, {inVault(u"Prod/db"_s)}, u"This name is close"_s);
+        row("misspelt", {inVault(u"Prod/db"_s)}, {inVault(u"Prod/db"_s)},
+            u"This name is similar"_s);
         row("one of two typed", {namesake, open}, {namesake}, asksForOpen);
         row("locked and open", {inVault(u"prod/db"_s), open}, {open}, u"Only some"_s);
     }
@@ -129,9 +130,9 @@ private Q_SLOTS:
             QTest::addColumn<QString>(action);
         const QString plain = u"plain"_s;
         const QString ordered = u"ordered"_s;
-        const QString elsewhere = u"this machine has no order"_s;
+        const QString elsewhere = u"this machine does not have the request's signed order"_s;
         const QString unsignedRepeat = u"has no signed order"_s;
-        const QString unsignedUndo = u"without an order is not possible"_s;
+        const QString unsignedUndo = u"without an order is not supported"_s;
         const lock::Order order = test::orderBy(u"carl"_s);
         QTest::newRow("open") << unsignedRequest(u"dev/db"_s, u"dev/db"_s) << plain << plain
                               << plain << plain;
@@ -147,12 +148,12 @@ private Q_SLOTS:
                                                << elsewhere << u"sbctl lock add FILE"_s << ordered;
         api::AccessRequest unverified = honestRequestOf(order);
         unverified.targetKeys = {u"NOTE"_s};
-        QTest::newRow("other keys")
-            << unverified << elsewhere << elsewhere << u"in its keys"_s << u"in its keys"_s;
+        QTest::newRow("other keys") << unverified << elsewhere << elsewhere
+                                    << u"(mismatched keys)"_s << u"(mismatched keys)"_s;
         unverified = honestRequestOf(order);
         unverified.requesterEmail = u"renamed@example.org"_s;
         QTest::newRow("new address of the requester")
-            << unverified << elsewhere << elsewhere << u"in its requester"_s << ordered;
+            << unverified << elsewhere << elsewhere << u"(mismatched requester)"_s << ordered;
         unverified = honestRequestOf(order);
         unverified.signatures = honestRequestOf(test::orderBy(u"carl"_s)).signatures;
         QTest::newRow("signature of another order")

@@ -119,25 +119,25 @@ private Q_SLOTS:
         };
         const auto with = [](const char *lines) { return QByteArray(usualFile() + lines); };
         QTest::newRow("empty") << QByteArray() << u"The file is empty"_s;
-        QTest::newRow("a list") << "- a"_ba << u"one YAML document"_s;
+        QTest::newRow("a list") << "- a"_ba << u"a single YAML document"_s;
         QTest::newRow("two documents")
             << with("---\nplaces: []\n") << u"line 10: A second document"_s;
         QTest::newRow("no YAML") << with("- {\n") << u"line 10: A key is missing"_s;
-        QTest::newRow("unknown field")
-            << changed("approvals: 1", "aprovals: 1") << u"places[0].“aprovals” is unknown"_s;
-        QTest::newRow("unknown top field") << with("owner: me\n") << u"“owner” is unknown"_s;
+        QTest::newRow("unknown field") << changed("approvals: 1", "aprovals: 1")
+                                       << u"places[0].“aprovals” is not recognized"_s;
+        QTest::newRow("unknown top field") << with("owner: me\n") << u"“owner” is not recognized"_s;
         QTest::newRow("field twice")
-            << changed("emergency: []", "approve: []") << u"line 7: “approve” is here twice"_s;
+            << changed("emergency: []", "approve: []") << u"line 7: “approve” appears twice"_s;
         QTest::newRow("name twice")
-            << changed("ana@example.org: ", "carl@example.org: ") << u"stands twice"_s;
+            << changed("ana@example.org: ", "carl@example.org: ") << u"is listed twice"_s;
         QTest::newRow("key of two")
-            << changed(keyLineOf(u"ana"_s), keyLineOf(u"carl"_s)) << u"has a key of"_s;
+            << changed(keyLineOf(u"ana"_s), keyLineOf(u"carl"_s)) << u"has a key that belongs to"_s;
         QTest::newRow("cut key") << changed(keyLineOf(u"ana"_s), keyLineOf(u"ana"_s).chopped(4))
-                                 << u"whole public key"_s;
-        QTest::newRow("stranger") << changed("ANA@", "eve@") << u"who is not in “people”"_s;
+                                 << u"complete public key"_s;
+        QTest::newRow("stranger") << changed("ANA@", "eve@") << u"who is not listed in “people”"_s;
         QTest::newRow("overlap")
             << with("- {provider_type: file, secret_ref_prefix: DEV/a, approvals: 0}\n")
-            << u"overlaps that of places[2]"_s;
+            << u"overlaps with the prefix in places[2]"_s;
         QTest::newRow("whole store")
             << with("- {provider_type: file, approvals: 0}\n") << u"overlaps"_s;
         QTest::newRow("no mount") << changed("kv_mount: kv, ", "") << u"kv_mount is required"_s;
@@ -146,18 +146,18 @@ private Q_SLOTS:
             << with("- {provider_type: aws-params, secret_ref_prefix: shop/, unsigned: [read]}\n")
             << u"“/shop/”"_s;
         QTest::newRow("no number")
-            << changed("approvals: 1, ", "") << u"approvals must be a number"_s;
+            << changed("approvals: 1, ", "") << u"approvals must be between 0 and"_s;
         QTest::newRow("too many") << changed("approvals: 1", "approvals: 2")
-                                  << u"approvals must be a number"_s;
-        QTest::newRow("unsigned and people")
-            << changed("unsigned:", "approvals: 1, unsigned:") << u"“approvals” is unknown here"_s;
+                                  << u"approvals must be between 0 and"_s;
+        QTest::newRow("unsigned and people") << changed("unsigned:", "approvals: 1, unsigned:")
+                                             << u"“approvals” is not recognized here"_s;
         QTest::newRow("unsigned nothing")
             << changed("[patch, read]", "[]") << u"patch, read or both"_s;
         QTest::newRow("no agent") << changed("agent:", "#") << u"--print-key"_s;
-        QTest::newRow("contains itself") << "places: &a [*a]\n"_ba << u"contain itself"_s;
+        QTest::newRow("contains itself") << "places: &a [*a]\n"_ba << u"refer to itself"_s;
         QTest::newRow("comma") << QByteArray(',' + usualFile()) << u"comma"_s;
         QTest::newRow("merge") << changed("emergency: []", "<<: {emergency: [carl@example.org]}")
-                               << u"“<<” is unknown here"_s;
+                               << u"“<<” is not recognized here"_s;
         QTest::newRow("large through aliases")
             << QByteArray("places: [&a " + QByteArray(200'000, 'x') + ", *a, *a]") << u"512 KiB"_s;
         QTest::newRow("too large")
@@ -287,10 +287,11 @@ private Q_SLOTS:
             return lock::lossesOf(known, read(usualFile().replace(from, to)).value()).join(u'\n');
         };
         QCOMPARE(lossesOf("prod/", "pro"), QString());
-        QVERIFY(lossesOf("prod/", "prod/a/").contains(u"vault eu kv/prod/ are no longer locked"_s));
+        QVERIFY(
+            lossesOf("prod/", "prod/a/").contains(u"vault eu kv/prod/ will no longer be locked"_s));
         QCOMPARE(lossesOf(keyLineOf(u"ana"_s), keyLineOf(u"eve"_s)),
                  u"ana@example.org has a new key."_s);
-        QVERIFY(lossesOf("B6N8", "C6N8").startsWith(u"The agent's key changes"_s));
+        QVERIFY(lossesOf("B6N8", "C6N8").startsWith(u"The agent's key will change"_s));
         QVERIFY(lock::addOwnLock(read(usualFile().replace("B6N8", "C6N8")).value()));
         QCOMPARE(lock::readOwnLocks().value().size(), 1U);
         QVERIFY(lock::readOwnLocks().value().front().agent != known.front().agent);

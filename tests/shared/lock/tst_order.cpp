@@ -84,21 +84,21 @@ private Q_SLOTS:
         QTest::newRow("Windows line ends") << changed("\n", "\r\n") << u"begin with"_s;
         QTest::newRow("byte order mark")
             << QByteArray("\xef\xbb\xbf" + example) << u"order is not valid"_s;
-        QTest::newRow("no last line end") << example.chopped(1) << u"usual form"_s;
+        QTest::newRow("no last line end") << example.chopped(1) << u"canonical form"_s;
         QTest::newRow("second secret")
-            << endingWith("secret: prod/other\nset: A\n") << u"usual form"_s;
-        QTest::newRow("unknown line") << endingWith("set: A\nalso: B\n") << u"usual form"_s;
-        QTest::newRow("other sequence") << endingWith("remove: A\nset: B\n") << u"usual form"_s;
+            << endingWith("secret: prod/other\nset: A\n") << u"canonical form"_s;
+        QTest::newRow("unknown line") << endingWith("set: A\nalso: B\n") << u"canonical form"_s;
+        QTest::newRow("other sequence") << endingWith("remove: A\nset: B\n") << u"canonical form"_s;
         QTest::newRow("offset") << changed("until: 2027-01-11T09:00:00Z",
                                            "until: 2027-01-11T09:00:00+01:00")
-                                << u"usual form"_s;
-        QTest::newRow("no UTF-8") << changed("rotation", "rot\xe4tion") << u"usual form"_s;
+                                << u"canonical form"_s;
+        QTest::newRow("no UTF-8") << changed("rotation", "rot\xe4tion") << u"canonical form"_s;
         QTest::newRow("escape code") << changed("rotation", "\x1b[2K") << u"U+001B"_s;
         QTest::newRow("right to left") << changed("prod/db", "prod/\u202Ebd") << u"U+202E"_s;
         QTest::newRow("line separator") << changed("rotation", "a\u2028b") << u"U+2028"_s;
         QTest::newRow("space at the end") << endingWith("set: A \n") << u"space"_s;
         QTest::newRow("empty store") << changed("store: eu", "store: ") << u"empty"_s;
-        QTest::newRow("short key") << changed("WGmv9FBU", "") << u"32 bytes"_s;
+        QTest::newRow("short key") << changed("WGmv9FBU", "") << u"32-byte"_s;
         QTest::newRow("too long") << changed("11T09:00:00", "11T09:00:01") << u"72 hours"_s;
         QTest::newRow("begins before")
             << changed("made: 2027-01-08", "made: 2027-01-09") << u"72 hours"_s;
@@ -106,12 +106,13 @@ private Q_SLOTS:
         QTest::newRow("two kinds") << endingWith("set: A\nread: B\n") << u"either"_s;
         QTest::newRow("key twice") << endingWith("set: A\nremove: A\n") << u"twice"_s;
         QTest::newRow("not sorted") << endingWith("set: a\nset: B\n") << u"sorted"_s;
-        QTest::newRow("weak length") << endingWith("generate: 4 0123456789 A\n") << u"8 to"_s;
+        QTest::newRow("weak length")
+            << endingWith("generate: 4 0123456789 A\n") << u"between 8 and"_s;
         QTest::newRow("weak alphabet")
             << endingWith("generate: 32 aaaaaaaaaaab A\n") << u"alphabet"_s;
         QTest::newRow("no ID") << endingWith("undo: 6f1ab616\n") << u"ID of an order"_s;
         QTest::newRow("capitals in Azure")
-            << changed("vault", "azure-kv").replace("prod/db", "Db") << u"lower case"_s;
+            << changed("vault", "azure-kv").replace("prod/db", "Db") << u"lowercase"_s;
         QTest::newRow("whole secret and more")
             << endingWith("set: a\nset: value\n").replace("vault", "gcp-sm") << u"whole secret"_s;
         QTest::newRow("too large")
@@ -154,17 +155,20 @@ private Q_SLOTS:
         const auto linesOf = [](const QByteArray &ending) {
             return lock::linesOf(lock::orderFrom(endingWith(ending)).value());
         };
-        QVERIFY(linesOf("set: PASSWORD\n")
+        QVERIFY(
+            linesOf("set: PASSWORD\n")
+                .front()
+                .startsWith(
+                    u"Change PASSWORD in vault eu kv/prod/db for carl@example.org, valid until "_s));
+        QVERIFY(linesOf("read-all: yes\n").front().startsWith(u"Read all keys in "_s));
+        QVERIFY(linesOf("read: all keys\n").front().startsWith(u"Read \"all keys\" in "_s));
+        QVERIFY(linesOf("remove: A\" from\n")
                     .front()
-                    .startsWith(
-                        u"Change PASSWORD of vault eu kv/prod/db for carl@example.org, until "_s));
-        QVERIFY(linesOf("read-all: yes\n").front().startsWith(u"Read all keys of "_s));
-        QVERIFY(linesOf("read: all keys\n").front().startsWith(u"Read \"all keys\" of "_s));
-        QVERIFY(linesOf("remove: A\" of\n").front().startsWith(u"Remove \"A\\\" of\" of vault"_s));
+                    .startsWith(u"Remove \"A\\\" from\" from vault"_s));
         const QStringList mixed = linesOf("set: A\ngenerate: 8 0123456789 B\nremove: C\n");
-        QVERIFY(mixed.front().startsWith(u"Change A and B, and remove C of vault"_s));
-        QCOMPARE(mixed.mid(1), (QStringList{u"B gets 8 random characters from 0123456789"_s,
-                                            u"Why: rotation"_s}));
+        QVERIFY(mixed.front().startsWith(u"Change A and B, and remove C from vault"_s));
+        QCOMPARE(mixed.mid(1), (QStringList{u"Set B to 8 random characters from 0123456789"_s,
+                                            u"Reason: rotation"_s}));
     }
 
     void theKeyValueIsCalledTheWholeSecret()
@@ -177,34 +181,34 @@ private Q_SLOTS:
                 .value();
         };
         const QString replace =
-            u"Replace the whole secret gcp-sm prod-db, with all its keys, for"_s;
+            u"Replace the whole secret gcp-sm prod-db, including all its keys, for"_s;
         for (const auto &[ending, words] :
              {std::pair("read: value\n", u"Read the whole secret gcp-sm prod-db for"_s),
               {"set: value\n", replace},
               {"generate: 8 0123456789 value\n", replace},
-              {"set: other\n", u"Change other of gcp-sm prod-db for"_s}}) {
+              {"set: other\n", u"Change other in gcp-sm prod-db for"_s}}) {
             QVERIFY2(lock::linesOf(orderWith(ending)).front().startsWith(words), ending);
             QVERIFY2(lock::summaryOf(orderWith(ending)).startsWith(words), ending);
         }
         QVERIFY(lock::summaryOf(lock::orderFrom(endingWith("set: value\n")).value())
-                    .startsWith(u"Change value of vault"_s));
+                    .startsWith(u"Change value in vault"_s));
     }
 
     void theSummaryIsShortAndExact()
     {
         lock::Order order = lock::orderFrom(example).value();
         QCOMPARE(lock::summaryOf(order),
-                 u"Change PASSWORD of vault eu kv/prod/db for carl@example.org."_s);
+                 u"Change PASSWORD in vault eu kv/prod/db for carl@example.org."_s);
         order.set = {u"P\u0410SS"_s, u"a   b"_s};
         QVERIFY(lock::summaryOf(order).startsWith(
-            u"Change \"P\\u0410SS\" and \"a \\u0020\\u0020b\" of"_s));
+            u"Change \"P\\u0410SS\" and \"a \\u0020\\u0020b\" in"_s));
         order.set = QStringList(50, QString(253, u'\u2800'));
         order.remove = QStringList(50, u"KEY"_s);
         order.by = order.secret.effectiveRef = QString(5000, u'\u2800');
         order.from = order.made.plusSeconds(60);
         const QString summary = lock::summaryOf(order);
         QVERIFY(summary.startsWith(u"Change 50 keys (listed above), and remove KEY, KEY"_s));
-        QVERIFY(summary.contains(u" and 30 more keys (listed above) of vault eu \"kv/"_s));
+        QVERIFY(summary.contains(u" and 30 more keys (listed above) from vault eu \"kv/"_s));
         QVERIFY(summary.contains(u", not before "_s));
         QVERIFY2(summary.size() < 8 * 80, qPrintable(summary));
     }

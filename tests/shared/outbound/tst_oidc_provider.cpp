@@ -119,7 +119,7 @@ private Q_SLOTS:
         for (int caller = 0; caller < 8; ++caller)
             callers.emplace_back([&] {
                 const auto response = provider.metadata();
-                if (!response && response.error().message.contains(u"not answered yet"_s))
+                if (!response && response.error().message.contains(u"not responded yet"_s))
                     ++refusedAtOnce;
             });
         for (std::thread &caller : callers)

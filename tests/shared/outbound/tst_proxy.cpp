@@ -160,10 +160,11 @@ private Q_SLOTS:
         QVERIFY(!routeOf(other, both, {}).hidesName);
         QVERIFY(!routeOf(outside, outside, {}).hidesName);
         for (const QString &wrong : {u"*"_s, u"10.0.0.0/8"_s, u"a.example:443"_s})
-            QVERIFY2(proxyFrom(u"proxy:3128"_s, {}, wrong)
-                         .problems.value(0)
-                         .startsWith(u"SB_OUTBOUND_PROXY_NAMES must be names"),
-                     qPrintable(wrong));
+            QVERIFY2(
+                proxyFrom(u"proxy:3128"_s, {}, wrong)
+                    .problems.value(0)
+                    .startsWith(u"SB_OUTBOUND_PROXY_NAMES must be a list of host or domain names"),
+                qPrintable(wrong));
     }
 
     void aProxyMayAllowHostsByName()
@@ -291,9 +292,9 @@ private Q_SLOTS:
         };
         auto proxy = std::make_unique<test::ForwardProxy>("ConnectPort 443\n");
         const QString url = proxy->url();
-        QVERIFY(faultWith(url).contains(u"opens no tunnel to 127.0.0.1 (status 403)"));
+        QVERIFY(faultWith(url).contains(u"did not open a tunnel to 127.0.0.1 (status 403)"));
         QVERIFY(faultWith(proxy->url("wrong"))
-                    .contains(u"Check the user and password in SB_OUTBOUND_PROXY. Only Basic"));
+                    .contains(u"Check the username and password in SB_OUTBOUND_PROXY. Only Basic"));
         proxy.reset();
         const QString away = faultWith(url);
         QVERIFY2(away.contains(u"SB_OUTBOUND_PROXY") && !away.contains(u"canary"),

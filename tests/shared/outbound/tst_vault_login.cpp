@@ -70,7 +70,7 @@ private Q_SLOTS:
     void aRefusedSecretIdIsTriedTooRarelyToLockTheRole()
     {
         RoleLogin login;
-        QVERIFY(login.fault().contains(u"The next try is at 2"));
+        QVERIFY(login.fault().contains(u"Retrying at 2"));
         login.askEachSecondUntil(3600);
         QCOMPARE(login.tries, (QList<int>{0, 30, 150, 1110, 2070, 3030}));
     }

@@ -44,17 +44,17 @@ private Q_SLOTS:
         QTest::newRow("not renewable")
             << token(R"("ttl":3600,"creation_ttl":3600,"renewable":false)")
             << u"The token in SB_X expires on 2027-01-15 (days left: 0), because it cannot be "
-               "renewed. Replace it before. A token created with -period does not expire."_s;
+               u"renewed. Replace it before then. A token created with -period does not expire."_s;
         QTest::newRow("without a period")
             << token(
                    R"("ttl":2764799,"creation_ttl":2764800,"renewable":true,"explicit_max_ttl":0)")
-            << u"The token in SB_X expires on 2027-02-16, even if it is renewed. Replace it "
-               "before. A token created with -period does not expire."_s;
+            << u"The token in SB_X expires on 2027-02-16, even if it is renewed. Replace it before "
+               u"then. A token created with -period does not expire."_s;
         QTest::newRow("periodic with an end")
             << token(
                    R"("ttl":3600,"creation_ttl":3600,"renewable":true,"period":3600,"explicit_max_ttl":864000)")
-            << u"The token in SB_X expires on 2027-01-25, even if it is renewed. Replace it "
-               "before. A token created with -period does not expire."_s;
+            << u"The token in SB_X expires on 2027-01-25, even if it is renewed. Replace it before "
+               u"then. A token created with -period does not expire."_s;
         // This Vault allows a longer token lifetime than the default.
         QTest::newRow("older than usual")
             << token(R"("ttl":3600,"creation_ttl":3600,"renewable":true)", 40 * day) << QString();

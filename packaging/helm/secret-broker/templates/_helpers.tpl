@@ -144,7 +144,7 @@ Helm reads numbers as floating point, which would print 1000000 as 1e+06. */}}
 {{- end }}
 {{- range (index (index . 0).Values $part).extraEnv }}
 {{- if or (hasKey $settings .name) (hasKey $settings (print .name "_FILE")) }}
-{{- fail (printf "%s.extraEnv has %s, which the chart or the settings already set. Remove it." $part .name) }}
+{{- fail (printf "%s.extraEnv contains %s, which is already set by the chart or the settings. Remove it." $part .name) }}
 {{- end }}
 {{- if hasKey . "value" }}
 {{- include "secret-broker.checkSettings" (list (print $part ".extraEnv") (dict .name .value) list) }}
@@ -166,7 +166,7 @@ Helm reads numbers as floating point, which would print 1000000 as 1e+06. */}}
 {{- range $name, $value := index . 1 }}
 {{- /* The address of a proxy is secret only with a login. */}}
 {{- if or (has $name $secrets) (and (eq $name "SB_OUTBOUND_PROXY") (contains "@" (toString $value))) }}
-{{- fail (printf "%s.%s is a secret. Put it into the existing Secret %s.secretName, and name its file in the settings." $path $name (splitList "." $path | first)) }}
+{{- fail (printf "%s.%s is a secret. Put it in the existing Secret %s.secretName and reference its file in the settings." $path $name (splitList "." $path | first)) }}
 {{- end }}
 {{- if has $name $own }}
 {{- fail (printf "%s.%s is set by the chart. Remove it." $path $name) }}

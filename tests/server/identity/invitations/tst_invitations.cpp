@@ -399,7 +399,7 @@ void TestInvitations::theMailHasTheLinkAndTheDatabaseHasNot()
     QCOMPARE(mail.mails().size(), std::size_t{1});
     const test::ReceivedMail letter = mail.mails().front();
     QCOMPARE(letter.to, "<ben@example.org>"_ba);
-    QVERIFY(letter.content.contains("Subject: admin (admin@example.org) invites you"));
+    QVERIFY(letter.content.contains("Subject: admin (admin@example.org) invited you"));
     const QByteArray token = tokenIn(letter);
     QCOMPARE(token.size(), 43);
     QVERIFY(letter.part("text/html").contains(token));
@@ -422,7 +422,7 @@ void TestInvitations::aFailedMailNamesItsCause()
     QTRY_VERIFY(memberOf(shownNow(fixture, made), "mail_error").contains(u"we dislike"));
     const Reply waiting = shownNow(fixture, made);
     QCOMPARE(memberOf(waiting, "status"), u"queued"_s);
-    QVERIFY(memberOf(waiting, "status_text").contains(u"tries again"));
+    QVERIFY(memberOf(waiting, "status_text").contains(u"will retry"));
     QVERIFY(!waiting.body.contains("QuotedSecret"));
     QCOMPARE(fixture.count("invitations WHERE sealed_link IS NOT NULL"), 1);
 

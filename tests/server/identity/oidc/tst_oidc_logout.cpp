@@ -179,7 +179,7 @@ private Q_SLOTS:
         // The provider has no such page, or is away.
         QVERIFY(broker()
                     .get(QString::fromLatin1(routes::oidcResult) + u"?outcome=logged_out"_s, {})
-                    .body.contains("Log out there, too"));
+                    .body.contains("log out there too"));
         const QString page = m_fixture->provider.issuer() + u"/end?tenant=1"_s;
         m_fixture->provider.behave({.metadata = {{u"end_session_endpoint"_s, page}}});
         QCOMPARE(QString::fromLatin1(logOut()), page + u"&client_id=secret-broker"_s);

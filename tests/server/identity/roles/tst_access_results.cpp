@@ -151,15 +151,15 @@ private Q_SLOTS:
         const Reply removed = call("DELETE", "/user-roles/" + byHand);
         QCOMPARE(grantsOfKim(), 1);
         QCOMPARE(linesOf(listed[u"from_groups"]), u"leads"_s);
-        QCOMPARE(sentenceIn(removed), u"“kim@corp.example” still holds the role “approver” "
-                                      "everywhere, through the group “leads”."_s);
+        QCOMPARE(sentenceIn(removed), u"“kim@corp.example” still has the role “approver” "
+                                      u"everywhere, through the group “leads”."_s);
         QVERIFY(!warningsIn(removed).isEmpty());
 
         const QByteArray scoped = idIn(grant("approver", inShop));
         QVERIFY(
             warningsIn(call("DELETE", "/group-roles/" + ofGroup)).contains(u"“kim@corp.example”"));
         const Reply last = call("DELETE", "/user-roles/" + scoped);
-        QCOMPARE(sentenceIn(last), u"“kim@corp.example” no longer holds the role “approver”."_s);
+        QCOMPARE(sentenceIn(last), u"“kim@corp.example” no longer has the role “approver”."_s);
         QCOMPARE(warningsIn(last), QString());
     }
 
@@ -171,7 +171,7 @@ private Q_SLOTS:
         const Reply ending = grant("approver", withEnd);
         broker().sql("UPDATE user_roles SET ends_at = now() WHERE ends_at IS NOT NULL");
         QCOMPARE(grantsOfKim(), 1);
-        QVERIFY(warningsIn(ending).contains(u"The end has no effect"));
+        QVERIFY(warningsIn(ending).contains(u"The end date has no effect"));
     }
 
     void aGrantBesideAnotherWarns()
@@ -179,9 +179,9 @@ private Q_SLOTS:
         logIn();
         QCOMPARE(warningsIn(grant("approver", inShop)), QString());
         const Reply wider = grant("approver", withEnd);
-        QCOMPARE(sentenceIn(wider), u"“kim@corp.example” now holds the role “approver” everywhere "
-                                    "until {time:2097-01-10T12:00:00Z}, and in folder shop/."_s);
-        QVERIFY(warningsIn(wider).contains(u"also holds the role “approver” in folder shop/"));
+        QCOMPARE(sentenceIn(wider), u"“kim@corp.example” now has the role “approver” everywhere "
+                                    u"until {time:2097-01-10T12:00:00Z}, and in folder shop/."_s);
+        QVERIFY(warningsIn(wider).contains(u"also has the role “approver” in folder shop/"));
         QCOMPARE(wider.json()[u"warnings"][0][u"detail"].toString(), warningsIn(wider));
         QCOMPARE(wider.json()[u"access"][u"probable_scope"][u"secret_ref_prefix"].toString(),
                  u"shop/"_s);
@@ -202,7 +202,7 @@ private Q_SLOTS:
         const Reply second = grant("approver", inNewProject("search") + withEnd);
         QVERIFY2(sentenceIn(second).contains(u"in project search until"), second.body.constData());
         QVERIFY(sentenceIn(second).contains(u"in project billing"));
-        QVERIFY(warningsIn(second).contains(u"also holds the role “approver” in project billing."));
+        QVERIFY(warningsIn(second).contains(u"also has the role “approver” in project billing."));
     }
 
     void aFoldersRoleWarnsOutsideItsFolder()
@@ -242,7 +242,7 @@ private Q_SLOTS:
         logInAsLead();
         give("leads", "approver");
         broker().sql("DELETE FROM user_roles WHERE from_group");
-        QVERIFY(linesOf(report()[u"warnings"]).contains(u"will get a role back"));
+        QVERIFY(linesOf(report()[u"warnings"]).contains(u"will regain a role"));
     }
 
     void theFormerIdOfAGroupGivesNoRole()
@@ -267,8 +267,9 @@ private Q_SLOTS:
         const QByteArray listed = call("GET", "/user-roles", {}, u"granter"_s).body;
         QVERIFY(listed.contains(R"("from_group":true)") && !listed.contains("outlasts_group"));
         const Reply made = grant("granter", {}, u"granter"_s);
-        QCOMPARE(sentenceIn(made), u"The user now holds the role “granter” everywhere, directly "
-                                   "and through a group."_s);
+        QCOMPARE(
+            sentenceIn(made),
+            u"The user now has the role “granter” everywhere, directly and through a group."_s);
         QVERIFY(!made.body.contains("leads") && !made.body.contains("kim@"));
         QVERIFY(!call("GET", "/user-roles", {}, u"granter"_s).body.contains("leads"));
         QCOMPARE(call("GET", "/group-roles", {}, u"granter"_s).error(), u"missing_permission"_s);
@@ -292,7 +293,7 @@ private Q_SLOTS:
         logInAsLead();
         protectShop();
         const auto warns = [](const Reply &reply) {
-            return warningsIn(reply).contains(u"nobody can approve");
+            return warningsIn(reply).contains(u"no one can approve");
         };
         const QByteArray user = "/users/" + kim();
         QVERIFY(warns(call("PUT", user + "/enabled", R"({"enabled":false})")));
@@ -435,7 +436,8 @@ private Q_SLOTS:
         QVERIFY(linesOf(report()[u"groups"]).contains(u"(1 known member)"));
         QVERIFY(doubtsIn(give("Leads", "approver")).endsWith(u"Did you mean “leads”?"));
         call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})");
-        QVERIFY(doubtsIn(give("leads", "auditor")).startsWith(u"Nobody is known"));
+        QVERIFY(doubtsIn(give("leads", "auditor"))
+                    .startsWith(u"The group “leads” has no known members."));
     }
 
     void aStoresNewNameStaysInTheFolder()
@@ -450,7 +452,7 @@ private Q_SLOTS:
                            "shop approvers",
                            R"(,"scope":{"provider_type":"file","secret_ref_prefix":"shop/","cluster_name":")" +
                                name + R"("})"))
-                .contains(u"can cover more");
+                .contains(u"may be broader");
         };
         QVERIFY(!isWider("west") && !isWider("eu") && isWider("us"));
     }
@@ -460,7 +462,7 @@ private Q_SLOTS:
         logIn();
         call("POST", "/roles", R"({"name":"owner","permissions":["project.edit"]})");
         QVERIFY(warningsIn(grant("owner", R"(,"scope":{"environment_type":"prod"})"))
-                    .contains(u"but no projects or environments"));
+                    .contains(u"but not projects or environments"));
     }
 
     void eachRemovalNamesTheTimedAccessThatGoesOn()
@@ -473,7 +475,7 @@ private Q_SLOTS:
                      "FROM access_requests");
         const auto namesIt = [&](const Reply &reply) {
             return warningsIn(reply).contains(
-                u"“kim@corp.example” keeps the timed access of request "_s + id.first(8));
+                u"“kim@corp.example” still has timed access through request "_s + id.first(8));
         };
         const QByteArray role =
             "/roles/" + idIn(call("POST", "/roles", R"({"name":"on-call","permissions":[]})"));
@@ -505,7 +507,7 @@ private Q_SLOTS:
             QVERIFY2(reply.status == 200 && !reply.body.contains("could not check"),
                      reply.body.constData());
         QVERIFY(warningsIn(call("PUT", "/users/" + kim() + "/enabled", R"({"enabled":false})"))
-                    .contains(u"nobody can approve"));
+                    .contains(u"no one can approve"));
     }
 
     void aRemovalSurvivesAFailedCheck()
@@ -578,9 +580,8 @@ private Q_SLOTS:
     {
         give("leads", "approver");
         QCOMPARE(call("GET", "/group-roles", {}, u"auditor"_s).json().toArray().size(), 1);
-        QCOMPARE(
-            linesOf(report()[u"groups"]),
-            u"Everybody in the group “leads” (0 known members) gets the role “approver” everywhere."_s);
+        QCOMPARE(linesOf(report()[u"groups"]), u"Everyone in the group “leads” (0 known members) "
+                                               u"will have the role “approver” everywhere."_s);
         logInAsLead();
         QCOMPARE(linesOf(report()[u"warnings"]), QString());
         broker().sql("UPDATE users SET password_hash = (SELECT max(password_hash) FROM users) "

@@ -76,7 +76,7 @@ void TestUserRoleRoutes::grantAndRevoke()
     QJsonObject grant = made.object();
     QCOMPARE(grant.take("warnings"_L1), QJsonValue(QJsonArray()));
     QCOMPARE(grant.take("access"_L1)[u"text"].toString(),
-             u"“nobody@example.org” now holds the role “approver” everywhere."_s);
+             u"“nobody@example.org” now has the role “approver” everywhere."_s);
     QCOMPARE(grant.value("user_id"_L1).toString().toLatin1(), idText(user));
     QCOMPARE(grant.value("role_id"_L1).toString().toLatin1(), approverRole);
     QCOMPARE(grant.value("scope"_L1).toObject(), QJsonObject{});

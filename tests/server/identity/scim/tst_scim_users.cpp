@@ -624,7 +624,7 @@ private Q_SLOTS:
         const QString id = created(entraUser("oid-e3", "noether"));
         const QString account = userOf(logIn(u"oid-e3"_s, u"noether"_s));
         QCOMPARE(switchByHand(account, false), 204);
-        QVERIFY(eraseName(account).body.contains("still active at the identity provider"));
+        QVERIFY(eraseName(account).body.contains("still active in the identity provider"));
         QCOMPARE(switchByHand(account, true), 204);
         QCOMPARE(patch(id, leaves).status, 200);
         QCOMPARE(eraseName(account).status, 200);

@@ -218,7 +218,7 @@ void TestSecondFactor::codeWorksOnce()
     QCOMPARE(opened, 1);
     const Reply late = logIn(fixture, code);
     QCOMPARE(late.status, 401);
-    QVERIFY2(late.body.contains("already used"), late.body.constData());
+    QVERIFY2(late.body.contains("already been used"), late.body.constData());
     QCOMPARE(logIn(fixture, enabled.app.code(1)).status, 200);
 }
 

@@ -149,10 +149,10 @@ private Q_SLOTS:
             return bench.lastRefusal();
         };
         QCOMPARE(refusalOf(m_issuer.token(audience, {{u"ref"_s, u"refs/heads/x"_s}})),
-                 u"deploy|ref|The token's claim “ref” is “refs/heads/x”. It must be "
-                 "“refs/heads/main”."_s);
+                 u"deploy|ref|The token's “ref” claim is “refs/heads/x”, but must be "
+                 u"“refs/heads/main”."_s);
         QVERIFY(refusalOf(m_issuer.token(u"vault"_s))
-                    .contains(u"|aud|The token's claim “aud” is “vault”"));
+                    .contains(u"|aud|The token's “aud” claim is “vault”"));
         QVERIFY(refusalOf(m_issuer.token(audience, {{u"exp"_s, 1000}})).contains(u"expired"));
         const test::TokenSigner stranger;
         for (const QString &algorithm : {u"RS256"_s, u"HS256"_s, u"none"_s})
@@ -183,9 +183,9 @@ private Q_SLOTS:
             m_issuer.token(audience, {{u"event_name"_s, u"pull_request_target"_s}});
         QCOMPARE(bench.logInWith(token).status, 401);
         QCOMPARE(bench.lastRefusal(),
-                 u"deploy|event_name|The event “pull_request_target” has started this run, and "
-                 "outsiders can cause it. To accept it, add a trust with the claim "
-                 "event_name=pull_request_target."_s);
+                 u"deploy|event_name|This run was started by the “pull_request_target” event, "
+                 u"which outsiders can trigger. To allow it, add a trust with the claim "
+                 u"event_name=pull_request_target."_s);
         bench.broker.sql("UPDATE user_trusts SET refuses_outsiders = DEFAULT");
         QCOMPARE(bench.logInWith(token).status, 200);
     }
@@ -215,7 +215,7 @@ private Q_SLOTS:
         QVERIFY(bench.logIn().isEmpty());
         const QString refusal = bench.lastRefusal();
         QVERIFY2(refusal.startsWith(u"deploy|iss|") &&
-                     refusal.contains(u"The trust “deploy” has the issuer “%1”."_s.arg(typed)),
+                     refusal.contains(u"The trust “deploy” uses the issuer “%1”."_s.arg(typed)),
                  qPrintable(refusal));
     }
 
@@ -461,8 +461,8 @@ private Q_SLOTS:
 
         const QString id = submit(bench.logIn()).object()[u"id"].toString();
         bench.broker.sql("DELETE FROM user_trusts");
-        const QString text = u"Requested by a pipeline of “acme/shop” on “refs/heads/main”, run "
-                             "“17”, started by “octocat”."_s;
+        const QString text = u"Requested by a pipeline in “acme/shop” on “refs/heads/main”, run "
+                             u"“17”, started by “octocat”."_s;
         const QJsonValue seen = bench.broker.get(u"/api/v1/requests/"_s + id, u"approver"_s).json();
         QCOMPARE(seen[u"pipeline_text"].toString(), text);
         QCOMPARE(seen[u"pipeline_run"][u"trust"].toString(), u"deploy"_s);

@@ -55,18 +55,18 @@ private Q_SLOTS:
         row("Bitbucket", "{'repositoryUuid':['{1}']}", "none");
         row("Buildkite", "{'pipeline_id':['1']}", "none");
         row("HCP Terraform", "{'terraform_workspace_id':['ws-1']}", "none");
-        row("nothing", "{}", "Name your pipeline");
-        row("only a branch", "{'ref':['main']}", "Name your pipeline");
-        row("only a name", "{'repository':['acme/shop']}", "Name your pipeline");
-        row("a star in the ID", "{'sub':['repo:acme/*']}", "Name your pipeline");
-        row("a star in one of its values", "{'sub':['a','*']}", "Name your pipeline");
-        row("a star in the middle", "{'sub':['a'],'ref':['a*b']}", "only at the end");
-        row("an empty value", "{'sub':['']}", "must have texts");
-        row("a number", "{'project_id':[1]}", "must have texts");
+        row("nothing", "{}", "identify your pipeline");
+        row("only a branch", "{'ref':['main']}", "identify your pipeline");
+        row("only a name", "{'repository':['acme/shop']}", "identify your pipeline");
+        row("a star in the ID", "{'sub':['repo:acme/*']}", "identify your pipeline");
+        row("a star in one of its values", "{'sub':['a','*']}", "identify your pipeline");
+        row("a star in the middle", "{'sub':['a'],'ref':['a*b']}", "only have * at the end");
+        row("an empty value", "{'sub':['']}", "must contain strings");
+        row("a number", "{'project_id':[1]}", "must contain strings");
         row("no list", "{'sub':'a'}", "must be a list");
         row("an empty list", "{'sub':[]}", "must be a list");
-        row("a control character", "{'sub':['a\\u0000']}", "must have texts");
-        row("no name", "{'sub':['a'],'':['b']}", "has a name");
+        row("a control character", "{'sub':['a\\u0000']}", "must contain strings");
+        row("no name", "{'sub':['a'],'':['b']}", "contains a name");
         row("an audience", "{'sub':['a'],'aud':['b']}", "always SB_PUBLIC_URL");
     }
 
@@ -93,7 +93,7 @@ private Q_SLOTS:
                                  "{'keys':[{'kty':'RSA','d':'a'}]}", "{'keys':[1]}",
                                  "{'keys':[{'kty':'RSA','kid':'\\u0000'}]}"}) {
             trust.keys = objectOf(keys);
-            QVERIFY2(faultOf(trust).contains(u"public keys only"), keys);
+            QVERIFY2(faultOf(trust).contains(u"only RSA, EC or OKP public keys"), keys);
         }
     }
 
@@ -113,23 +113,25 @@ private Q_SLOTS:
         row("the audience with a slash", "{'aud':'https://sb/'}", "none");
         row("the audience in capitals", "{'aud':'HTTPS://SB'}", "none");
         row("the audience with its port", "{'aud':'https://sb:443/'}", "none");
-        row("another port", "{'aud':'https://sb:80'}", "“aud” is");
-        row("another scheme", "{'aud':'http://sb'}", "“aud” is");
-        row("a longer host", "{'aud':'https://sb.example'}", "“aud” is");
-        row("another path", "{'aud':'https://sb/a'}", "“aud” is “https://sb/a”. It must be");
-        row("a list without the audience", "{'aud':['x','y']}", "“aud” is “x” and “y”");
-        row("an empty list of audiences", "{'aud':[]}", "“aud” is missing");
-        row("no audience", "{'aud':null}", "“aud” is missing");
-        row("another issuer", "{'iss':'https://ci.example/'}", "“iss” is");
+        row("another port", "{'aud':'https://sb:80'}", "“aud” claim is");
+        row("another scheme", "{'aud':'http://sb'}", "“aud” claim is");
+        row("a longer host", "{'aud':'https://sb.example'}", "“aud” claim is");
+        row("another path", "{'aud':'https://sb/a'}", "“aud” claim is “https://sb/a”, but must be");
+        row("a list without the audience", "{'aud':['x','y']}", "“aud” claim is “x” and “y”");
+        row("an empty list of audiences", "{'aud':[]}", "“aud” claim is missing");
+        row("no audience", "{'aud':null}", "“aud” claim is missing");
+        row("another issuer", "{'iss':'https://ci.example/'}", "“iss” claim is");
         row("expired", "{'exp':900}", "expired");
-        row("no end", "{'exp':null}", "no valid exp");
-        row("not yet valid", "{'nbf':1100}", "valid only in");
-        row("a longer ID", "{'project_id':'421'}", "“project_id” is “421”. It must be “42”.");
-        row("a fraction", "{'project_id':42.5}", "“project_id” is missing");
-        row("another case", "{'ref':'Main'}", "“ref” is “Main”. It must be “main” or “tags/*”.");
-        row("a star in the token", "{'project_id':'*'}", "“project_id” is “*”");
-        row("a shorter prefix", "{'ref':'tags'}", "“ref” is “tags”");
-        row("an object", "{'ref':{'main':1}}", "“ref” is missing");
+        row("no end", "{'exp':null}", "exp or iat claim is missing or invalid");
+        row("not yet valid", "{'nbf':1100}", "not valid for another");
+        row("a longer ID", "{'project_id':'421'}",
+            "“project_id” claim is “421”, but must be “42”.");
+        row("a fraction", "{'project_id':42.5}", "“project_id” claim is missing");
+        row("another case", "{'ref':'Main'}",
+            "“ref” claim is “Main”, but must be “main” or “tags/*”.");
+        row("a star in the token", "{'project_id':'*'}", "“project_id” claim is “*”");
+        row("a shorter prefix", "{'ref':'tags'}", "“ref” claim is “tags”");
+        row("an object", "{'ref':{'main':1}}", "“ref” claim is missing");
     }
 
     void tokensMustHaveEveryClaim()
@@ -195,15 +197,15 @@ private Q_SLOTS:
         };
         QCOMPARE(textOf("{'sub':'s','project_path':'acme/shop','ref':'main','pipeline_id':'9',"
                         "'user_login':'ada'}"),
-                 u"Requested by a pipeline of “acme/shop” on “main”, run “9”, started by “ada”."_s);
+                 u"Requested by a pipeline in “acme/shop” on “main”, run “9”, started by “ada”."_s);
         QCOMPARE(textOf("{'repository':'a/b','ref':'refs/heads/main','event_name':'workflow_run',"
                         "'workflow_ref':'a/b/.github/workflows/test.yml@refs/heads/main'}"),
-                 u"Requested by a pipeline of “a/b” on “refs/heads/main”, workflow "
-                 "“.github/workflows/test.yml”, event “workflow_run”."_s);
+                 u"Requested by a pipeline in “a/b” on “refs/heads/main”, workflow "
+                 u"“.github/workflows/test.yml”, event “workflow_run”."_s);
         QCOMPARE(textOf("{'sub':'s','build_branch':'main','build_number':7,'pipeline_id':'p'}"),
-                 u"Requested by a pipeline as “s” on “main”, run “7”."_s);
+                 u"Requested by a pipeline running as “s” on “main”, run “7”."_s);
         QCOMPARE(textOf("{'sub':'system:serviceaccount:shop:deploy'}"),
-                 u"Requested by a pipeline as “system:serviceaccount:shop:deploy”."_s);
+                 u"Requested by a pipeline running as “system:serviceaccount:shop:deploy”."_s);
         QCOMPARE(textOf("{'ref':'a\\nb\\u0000'}"),
                  u"Requested by a pipeline on “a\uFFFDb\uFFFD”."_s);
         QCOMPARE(domain::pipelineText({}), QString());

@@ -105,15 +105,11 @@ private Q_SLOTS:
                                    u"slack:https://a.example/x"_s, u"email:requester"_s};
         QVERIFY(validateChannels(channels, {}).isEmpty());
         const QStringList webhook = validateChannels(channels, {.hasWebhookSecret = false});
-        QCOMPARE(
-            webhook,
-            QStringList{
-                u"webhook:https://a.example/… receives no notifications: the server needs the setting SB_WEBHOOK_SECRET."_s});
+        QCOMPARE(webhook, QStringList{u"webhook:https://a.example/… will not receive notifications "
+                                      u"until SB_WEBHOOK_SECRET is set on the server."_s});
         const QStringList mail = validateChannels(channels, {.hasMailServer = false});
-        QCOMPARE(
-            mail,
-            QStringList{
-                u"email:requester receives no notifications: the server needs the setting SB_SMTP_URL."_s});
+        QCOMPARE(mail, QStringList{u"email:requester will not receive notifications until "
+                                   u"SB_SMTP_URL is set on the server."_s});
     }
 
     void lists()

@@ -211,7 +211,7 @@ private Q_SLOTS:
         const QStringList edits{u"role.edit"_s, u"user.edit"_s};
         const auto lacksIt = checkMayWeaken(person({grant(edits)}), vote);
         QCOMPARE(lacksIt.error().code, core::ErrorCode::Escalation);
-        QVERIFY(lacksIt.error().message.endsWith(u"You do not hold: secret.approve."_s));
+        QVERIFY(lacksIt.error().message.endsWith(u"You are missing: secret.approve."_s));
         const auto votesToo = checkMayWeaken(person({grant(edits + vote)}), vote);
         QCOMPARE(votesToo.error().code, core::ErrorCode::Escalation);
         QVERIFY(votesToo.error().message.contains(u"user_role.edit"_s));

@@ -84,14 +84,15 @@ private Q_SLOTS:
         const auto findings = domain::lintPrefix({{u"secret_ref_prefix"_s, u"shop"_s}});
         QCOMPARE(findings.front().code.text(), u"prefix_without_slash"_s);
         QCOMPARE(findings.front().detail,
-                 u"The prefix “shop” also matches longer names, such as “shop-old”. End it with a "
-                 "slash to match only what is below it. But that slash excludes all secrets in "
-                 "azure-kv and gcp-sm. For those, keep the prefix and name the provider type."_s);
+                 u"The prefix “shop” also matches longer names, such as “shop-old”. Add a trailing "
+                 u"slash to match only the folder's contents. However, adding the slash excludes "
+                 u"all secrets in azure-kv and gcp-sm. To include them, keep the prefix and "
+                 u"specify the store type."_s);
         for (const api::Scope::value_type &ofVault :
              {api::Scope::value_type{u"provider_type"_s, u"vault"_s}, {u"kv_mount"_s, u"kv"_s}})
             QVERIFY(domain::lintPrefix({{u"secret_ref_prefix"_s, u"shop"_s}, ofVault})
                         .front()
-                        .detail.endsWith("what is below it."_L1));
+                        .detail.endsWith("only the folder's contents."_L1));
         QVERIFY(domain::lintPrefix({{u"environment"_s, u"shop"_s}}).empty());
     }
 };

@@ -57,7 +57,7 @@ bool isRefused(const QByteArray &token)
     const auto verified = verify(token);
     return !verified && verified.error().code == core::ErrorCode::Unauthenticated &&
            verified.error().message ==
-               u"The login or API token is unknown, has expired or was revoked."_s;
+               u"Your login or API token is invalid, has expired or was revoked."_s;
 }
 
 } // namespace

@@ -42,7 +42,7 @@ private Q_SLOTS:
         changed = changed.first(changed.lastIndexOf('.')) + other.sliced(other.lastIndexOf('.'));
         const auto refused = crypto::verifySigned(changed, m_signer.keySet());
         QVERIFY(!refused);
-        QCOMPARE(refused.error().message, u"The token's signature is wrong."_s);
+        QCOMPARE(refused.error().message, u"The token's signature is invalid."_s);
     }
 
     void otherAlgorithmsAreRejected_data()

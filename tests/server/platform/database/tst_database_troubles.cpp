@@ -96,10 +96,10 @@ void TestDatabaseTroubles::withoutRoom()
     QCOMPARE(refused.status, 503);
     QVERIFY(!refused.body.contains("extend"));
     // The message names the cause, because a retry alone does not help.
-    QCOMPARE(
-        refused.object().value("message"_L1).toString(),
-        u"The database accepts no changes: its disk is full. An administrator must free space."_s);
-    QVERIFY(says(fixture, u"postgres"_s, u"has no room on its disk"_s));
+    QCOMPARE(refused.object().value("message"_L1).toString(),
+             u"The database cannot save changes because its disk is full. An administrator needs "
+             u"to free up space."_s);
+    QVERIFY(says(fixture, u"postgres"_s, u"is out of disk space"_s));
     QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
     fixture.sql("DROP TRIGGER no_room ON audit_events");
     QVERIFY(becomesReady(fixture));
@@ -137,7 +137,7 @@ void TestDatabaseTroubles::hanging()
         QVERIFY(test::waitUntil([&] { return okResponses() == 39; }));
         QCOMPARE(fixture.get(u"/api/v1/requests"_s, u"developer"_s).status, 200);
         // A check that times out counts as failed.
-        QVERIFY(says(fixture, u"postgres"_s, u"does not answer"_s));
+        QVERIFY(says(fixture, u"postgres"_s, u"is not responding"_s));
     }
     QVERIFY(becomesReady(fixture));
 }
@@ -148,7 +148,7 @@ void TestDatabaseTroubles::changedByANewerRelease()
     QVERIFY(becomesReady(fixture));
     fixture.sql("INSERT INTO schema_migrations (number, name, sha256) VALUES (9999, "
                 "'9999_of_tomorrow.sql', 'ab')");
-    QVERIFY(says(fixture, u"schema"_s, u"was made by another version of the server"_s));
+    QVERIFY(says(fixture, u"schema"_s, u"was created by a different server version"_s));
     QTRY_VERIFY(fixture.get(u"/routez"_s, {}).body.contains("\"schema\""));
     fixture.sql("DELETE FROM schema_migrations WHERE number = 9999");
     QVERIFY(becomesReady(fixture));

@@ -192,13 +192,13 @@ void TestHttpManners::whatIsNoJsonIsNamed()
     QCOMPARE(packed.status, 415);
     QCOMPARE(packed.error(), u"invalid_json"_s);
     QCOMPARE(packed.header("accept-encoding"), "identity"_ba);
-    QVERIFY(packed.body.contains("has the encoding gzip"));
+    QVERIFY(packed.body.contains("content encoding gzip is not supported"));
     const Reply form = refusal("a=b", {{"Content-Type", "application/x-www-form-urlencoded"}});
     QCOMPARE(form.status, 415);
     QVERIFY(form.body.contains("application/x-www-form-urlencoded"));
     const Reply latin = refusal("{\"justification\":\"\xe9t\xe9\"}",
                                 {{"Content-Type", "application/json; charset=iso-8859-1"}});
-    QVERIFY2(latin.body.contains("not in UTF-8"), latin.body.constData());
+    QVERIFY2(latin.body.contains("not valid UTF-8"), latin.body.constData());
     // A syntax error in JSON stays a 400, although `curl -d` declares the body as a form.
     const Reply slip = refusal("{\"a\":}", {{"Content-Type", "application/x-www-form-urlencoded"}});
     QCOMPARE(slip.status, 400);

@@ -466,8 +466,8 @@ private Q_SLOTS:
                     .body.contains("expire before the reminder"));
         QCOMPARE(put(roleId("oncall")), 204);
         QCOMPARE(put(QJsonValue::Undefined), 204);
-        QVERIFY(lint().contains("nobody has the role “oncall”"));
-        QVERIFY(removal().contains("emergency role of the workflow"));
+        QVERIFY(lint().contains("no one has the role “oncall”"));
+        QVERIFY(removal().contains("emergency role for the workflow"));
         // The role has no permission, but it approves.
         m_fixture->grant(m_fixture->idOf(m_ana), u"people"_s, "{}");
         QCOMPARE(grant(m_ana, m_ana, "oncall").error(), u"escalation"_s);
@@ -476,7 +476,7 @@ private Q_SLOTS:
         m_fixture->submitPatch();
         QCOMPARE(put(QUuid().toString(QUuid::WithoutBraces)), 204);
         QVERIFY(!m_fixture->get(path, m_admin).body.contains("emergency_role_id"));
-        QVERIFY(removal().contains("emergency role of an open request"));
+        QVERIFY(removal().contains("emergency role for an open request"));
     }
 
     void eachPersonIsRemindedOnceOfEverything()
@@ -502,11 +502,11 @@ private Q_SLOTS:
             m_fixture->idOf(m_olli).toByteArray() + "'");
         const auto mails = deliver();
         QCOMPARE(mails.size(), 1);
-        QCOMPARE(notify::subjectOf(mails[0]), u"2 requests wait for your decision"_s);
+        QCOMPARE(notify::subjectOf(mails[0]), u"2 requests are waiting for your decision"_s);
         for (const QString &text : {notify::mailTextOf(mails[0]), notify::mailHtmlOf(mails[0])})
-            QVERIFY2(text.contains(u"Read all keys of"_s) &&
+            QVERIFY2(text.contains(u"Read all keys in"_s) &&
                          text.contains(u" for 1 hour 30 minutes"_s) &&
-                         text.contains(u"Remove 1 key of"_s),
+                         text.contains(u"Remove 1 key in"_s),
                      qPrintable(text));
         remind();
         QCOMPARE(m_fixture->count("notification_outbox WHERE finished_at IS NULL"), 0);

@@ -259,7 +259,7 @@ void TestApproverGroups::eachGroupMustApprove()
     const auto outsider =
         fixture.decision.approve(fixture.as(fixture.addUser(u"Lea"_s, {u"legal"_s})), id, {});
     QCOMPARE(outsider.error().message,
-             u"Only people with the role “team” or “security” can decide this request."_s);
+             u"Only people with the “team” or “security” role can vote on this request."_s);
 
     QCOMPARE(fixture.approve(tom, id).quorum->waitsFor, u"“security”"_s);
     QVERIFY(!api::needsCaller(fixture.inboxOf(tia).at(0).quorum));
@@ -270,9 +270,9 @@ void TestApproverGroups::eachGroupMustApprove()
     const api::AccessRequest listed = fixture.inboxOf(sam).at(0);
     QVERIFY(api::needsCaller(listed.quorum));
     QCOMPARE(listed.approveCount, 1);
-    QCOMPARE(
-        api::groupLines(*listed.quorum, true),
-        (QStringList{u"1 of “team”: complete"_s, u"1 of “security”: open. Can approve: Sam"_s}));
+    QCOMPARE(api::groupLines(*listed.quorum, true),
+             (QStringList{u"1 of “team”: complete"_s,
+                          u"1 of “security”: pending. Eligible approvers: Sam"_s}));
     QVERIFY(fixture.query.get(fixture.as(sam), id)->mayDecide);
     QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, {.approvals = 2}).error().code,
              ErrorCode::PreconditionFailed);
@@ -329,7 +329,9 @@ void TestApproverGroups::tooFewPeopleAreNamed()
     QCOMPARE(made.warnings.count(u"quorum_unreachable"_s), 1);
     QCOMPARE(
         made.quorum->warning,
-        u"Too few people can approve. The request needs 1 of “team” and 1 of “security”, but only Bo can approve for these roles. A person counts once. Ask an administrator to give more people the role and the permission secret.approve."_s);
+        u"Too few people can approve. The request needs 1 approval from “team” and 1 approval from "
+        u"“security”, but only Bo can approve for these roles. Each person counts only once. Ask "
+        u"an administrator to grant more people the role and the secret.approve permission."_s);
     QVERIFY(fixture.approve(both, made.id).quorum->warning.contains(u"nobody can still approve"_s));
     const api::Explanation explained = fixture.explainer.explain(dora, made.id).value();
     QCOMPARE(explained.warnings.count(u"quorum_unreachable"_s), 1);
@@ -356,9 +358,9 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
     QCOMPARE(fixture.count("notification_outbox WHERE channel = 'email:sam@example.org'"), 1);
     const api::Quorum quorum = fixture.inboxOf(sam).at(0).quorum.value();
     QCOMPARE(quorum.warning, QString());
-    QCOMPARE(
-        api::groupLines(quorum, true).first(),
-        u"12 of “team”: open. Can approve: T100, T101, T102, T103, T104, T105, T106, T107 and others"_s);
+    QCOMPARE(api::groupLines(quorum, true).first(),
+             u"12 of “team”: pending. Eligible approvers: T100, T101, T102, T103, T104, T105, "
+             u"T106, T107 and others"_s);
 }
 
 void TestApproverGroups::aRequestKeepsTheGroupsOfItsSubmission()

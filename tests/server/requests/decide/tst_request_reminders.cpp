@@ -64,7 +64,7 @@ private Q_SLOTS:
         fixture.approve(fixture.id);
         QVERIFY(fixture.reminders(u"approver"_s).isUndefined());
         QVERIFY(fixture.reminders()[u"may_remind"].toBool());
-        QCOMPARE(fixture.reminders()[u"emergency_text"], u"olli can approve in an emergency."_s);
+        QCOMPARE(fixture.reminders()[u"emergency_text"], u"olli can give emergency approval."_s);
 
         const QJsonValue after = fixture.send(u"remind"_s).object().value(u"reminders");
         QVERIFY(!after[u"may_remind"].toBool(true) && after[u"may_call_emergency"].toBool());
@@ -79,7 +79,7 @@ private Q_SLOTS:
         const QByteArray thread =
             fixture.get(u"/api/v1/requests/%1/timeline"_s.arg(fixture.id), u"olli"_s).body;
         QCOMPARE(thread.count("developer reminded the approvers."), 1);
-        QCOMPARE(thread.count("developer called those who can approve in an emergency."), 1);
+        QCOMPARE(thread.count("developer alerted the emergency approvers."), 1);
 
         fixture.sql("UPDATE notification_outbox SET created_at = now() - interval '61 minutes'");
         for (const QString &verb : bothCalls)
@@ -142,10 +142,10 @@ private Q_SLOTS:
     {
         ReminderFixture fixture(false);
         for (const QString &verb : bothCalls)
-            QVERIFY(fixture.send(verb).body.contains("tell them yourself"));
-        QCOMPARE(
-            fixture.reminders()[u"emergency_text"],
-            u"olli can approve in an emergency. The server sends no mails, so tell them yourself."_s);
+            QVERIFY(fixture.send(verb).body.contains("contact them directly"));
+        QCOMPARE(fixture.reminders()[u"emergency_text"],
+                 u"olli can give emergency approval. This server does not send email, so contact "
+                 u"them directly."_s);
         QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
         fixture.sql(
             R"(UPDATE access_requests SET notification_channels = '["slack:https://localhost/a", "email:a@example.org"]')");
@@ -156,7 +156,8 @@ private Q_SLOTS:
         // The holders of the emergency role are named without any channel, too.
         fixture.sql("UPDATE access_requests SET notification_channels = '[]'");
         QVERIFY(!fixture.reminders()[u"may_remind"].toBool(true));
-        QVERIFY(fixture.reminders()[u"emergency_text"].toString().startsWith(u"olli can approve"));
+        QVERIFY(fixture.reminders()[u"emergency_text"].toString().startsWith(
+            u"olli can give emergency approval"));
     }
 };
 

@@ -113,8 +113,8 @@ private Q_SLOTS:
                                          row[u"is_routine"].toBool() ? u" routine"_s : QString());
         };
         const auto asks = [](const char *action, const char *rest) {
-            return u"developer asks to %1 of shop/db. %2"_s.arg(QLatin1StringView(action),
-                                                                QLatin1StringView(rest));
+            return u"developer wants to %1 in shop/db. %2"_s.arg(QLatin1StringView(action),
+                                                                 QLatin1StringView(rest));
         };
         const QString plain = patch();
         QCOMPARE(summary(plain), asks("change 1 key", "[] 2 routine"));
@@ -127,7 +127,7 @@ private Q_SLOTS:
         QCOMPARE(summary(patch(u"DB_URL"_s, SecretFixture::removing(u"DB_PASSWORD"_s))),
                  asks("change 1 key and remove 1 key", "[removal|competing request] 2"));
         QCOMPARE(step(plain, u"cancel"_s, m_developer).status, 200);
-        QCOMPARE(summary(plain), u"developer asked to change 1 key of shop/db. [] 0 routine"_s);
+        QCOMPARE(summary(plain), u"developer requested to change 1 key in shop/db. [] 0 routine"_s);
         m_fixture->sql("UPDATE agents SET status = 'stale'");
         const QString later = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
         QCOMPARE(summary(patch(u"LATE"_s, {{u"not_before"_s, later}})),
@@ -198,13 +198,14 @@ private Q_SLOTS:
         QCOMPARE(step(id, u"approve"_s, u"sam"_s, {{u"comment"_s, u"Fine"_s}}).status, 200);
         m_fixture->approve(id);
         QCOMPARE(step(id, u"redact"_s, u"admin"_s, {{u"comment_id"_s, leak}}).status, 204);
-        QCOMPARE(threadOf(id, m_developer),
-                 (QStringList{u"developer created the request. > because"_s,
-                              u"developer commented. > [Removed by an administrator]"_s,
-                              u"approver (approver@example.org) commented. > Why?"_s,
-                              u"sam (sam@example.org) approved for “security”. > Fine"_s,
-                              u"approver (approver@example.org) approved for “approver”."_s,
-                              u"admin removed a text."_s}));
+        QCOMPARE(
+            threadOf(id, m_developer),
+            (QStringList{u"developer created the request. > because"_s,
+                         u"developer commented. > [Removed by an administrator]"_s,
+                         u"approver (approver@example.org) commented. > Why?"_s,
+                         u"sam (sam@example.org) approved for the “security” role. > Fine"_s,
+                         u"approver (approver@example.org) approved for the “approver” role."_s,
+                         u"admin removed some text."_s}));
         QCOMPARE(eachOf(m_fixture->request(id).value(u"approvals"), u"group_name"_s),
                  (QStringList{u"security"_s, m_approver}));
     }
@@ -264,7 +265,7 @@ private Q_SLOTS:
         QCOMPARE(idsOf(u"id_prefix="_s + undo.first(8), m_olli), QStringList{undo});
         QCOMPARE(idsOf(u"may_use_emergency=true"_s, u"admin"_s), QStringList());
         QCOMPARE(statusOfChange(), 200);
-        QVERIFY(threadOf(change, m_olli).last().endsWith(u"” has written 1 value."_s));
+        QVERIFY(threadOf(change, m_olli).last().endsWith(u"” wrote 1 value."_s));
         m_fixture->grant(m_fixture->idOf(m_olli), m_developer, "{}");
         QVERIFY(!m_fixture->request(change, m_olli).value(u"may_undo").toBool());
         QCOMPARE(step(change, u"undo"_s, m_olli, {{u"justification"_s, u"x"_s}}).status, 404);
@@ -275,10 +276,11 @@ private Q_SLOTS:
         QCOMPARE(row[u"tags"][0][u"level"], u"danger"_s);
         QCOMPARE(row[u"urgency"], 4);
         QCOMPARE(step(undo, u"review"_s, m_approver, {{u"comment"_s, u"Needed"_s}}).status, 200);
-        QCOMPARE(threadOf(undo, m_olli).mid(1),
-                 (QStringList{
-                     u"olli (olli@example.org) approved in an emergency, without votes. > Down"_s,
-                     u"approver (approver@example.org) reviewed the emergency. > Needed"_s}));
+        QCOMPARE(
+            threadOf(undo, m_olli).mid(1),
+            (QStringList{
+                u"olli (olli@example.org) gave emergency approval without a vote. > Down"_s,
+                u"approver (approver@example.org) reviewed the emergency approval. > Needed"_s}));
         m_fixture->sql("UPDATE access_requests SET status = 'executed', finished_at = now() WHERE "
                        "is_emergency;"
                        "UPDATE access_requests SET undone_by_id = '" +
@@ -388,7 +390,7 @@ private Q_SLOTS:
                                                m_developer)
                                         .object();
         QCOMPARE(preview[u"approval_text"].toString(),
-                 u"This request goes to “shop/prod” and needs 2 approvals from any approver."_s);
+                 u"This request belongs to “shop/prod” and needs 2 approvals from any approver."_s);
         QVERIFY(preview[u"is_production"].toBool() && preview[u"require_justification"].toBool());
         QCOMPARE(preview[u"max_access_seconds"], 3600);
         QCOMPARE(preview[u"justification_hint"], u"A ticket"_s);
@@ -414,7 +416,7 @@ private Q_SLOTS:
                 .object();
         };
         const QJsonObject live = preview(u"live"_s, m_developer);
-        QVERIFY(live[u"approval_text"].toString().contains(u"goes to “lab/live”"_s));
+        QVERIFY(live[u"approval_text"].toString().contains(u"belongs to “lab/live”"_s));
         QVERIFY(live[u"is_production"].toBool());
         for (const QJsonObject &refused :
              {preview(u"liv"_s, m_developer), preview(u"live"_s, u"lis"_s)}) {

@@ -108,10 +108,10 @@ void TestKeyChanges::eachKeyIsReplacedNewOrRemoved()
     QCOMPARE(eachOf(changes["keys"_L1], u"state"_s),
              (QStringList{u"replaced"_s, u"new"_s, u"removed"_s}));
     QCOMPARE(changes["keys"_L1][0]["note"_L1].toString(), u"last set by a request 214 days ago"_s);
-    QCOMPARE(changes["summary_text"_L1].toString(), u"3 other keys stay."_s);
+    QCOMPARE(changes["summary_text"_L1].toString(), u"3 keys unchanged."_s);
     m_fixture->sql("UPDATE secrets SET keys_known_at = now() - interval '2 hours'");
     QVERIFY(changesOf(id)["summary_text"_L1].toString().startsWith(
-        "3 other keys stay. As of {time:"_L1));
+        "3 keys unchanged. As of {time:"_L1));
     QCOMPARE(changes["is_result"_L1], QJsonValue(false));
 }
 
@@ -193,7 +193,7 @@ void TestKeyChanges::otherKeysAreOnlyForWhoMayListTheSecret()
 
     QVERIFY(warningsOf(id, u"voter"_s).contains(u"similar_key"_s));
     QCOMPARE(changesOf(id, u"voter"_s)["keys"_L1][0]["note"_L1].toString(),
-             u"one letter from another key"_s);
+             u"one letter away from another key"_s);
     QVERIFY(changesOf(id, u"voter"_s)["other_key_count"_L1].isUndefined());
     m_fixture->approve(id);
     m_agent->write(m_agent->claim(u"patch"_s), secretWith(1, knownKeys),
@@ -210,7 +210,7 @@ void TestKeyChanges::withoutAReportNothingIsGuessed()
 {
     const QString id = submit({u"DB_PASWORD"_s});
     const auto isUnknown = [&] {
-        return changesOf(id)["summary_text"_L1].toString().contains("not known"_L1) &&
+        return changesOf(id)["summary_text"_L1].toString().contains("The secret's keys are "_L1) &&
                changesOf(id)["keys"_L1].toArray().isEmpty() &&
                !warningsOf(id).contains(u"similar_key"_s);
     };
@@ -234,7 +234,7 @@ void TestKeyChanges::withoutAReportNothingIsGuessed()
     QCOMPARE(changesOf(ofSealed)["is_refreshing"_L1], QJsonValue(true));
     m_agent->fail(m_agent->claim(), u"Vault is sealed"_s);
     QCOMPARE(changesOf(ofSealed)["summary_text"_L1].toString(),
-             u"The keys of the secret are not known."_s);
+             u"The secret's keys are unknown."_s);
 }
 
 void TestKeyChanges::aNewVersionDoesNotEndTheWarning()
@@ -375,7 +375,7 @@ void TestKeyChanges::manyOrOddKeysHoldUpNothing()
     QVERIFY(m_fixture->details(m_secret)
                 .value("keys_text"_L1)
                 .toString()
-                .endsWith("No request can name 4 of them."_L1));
+                .endsWith("4 of them cannot be used in requests."_L1));
     const QString id = submit({u"KEY_999"_s});
     QCOMPARE(changesOf(id)["other_key_count"_L1].toInt(), 999);
 
@@ -384,7 +384,7 @@ void TestKeyChanges::manyOrOddKeysHoldUpNothing()
                    secretWith(2, keys + QStringList{u"MORE"_s}));
     QCOMPARE(m_fixture->statusOf(id), u"executed"_s);
     QCOMPARE(m_fixture->details(m_secret).value("keys_text"_L1).toString(),
-             u"The keys of the secret are not known."_s);
+             u"The secret's keys are unknown."_s);
 }
 
 void TestKeyChanges::anOlderReportDoesNotReplaceANewerOne()
@@ -414,7 +414,7 @@ void TestKeyChanges::afterwardsTheRequestShowsWhatWasDone()
     const QJsonValue done = changesOf(id);
     QCOMPARE(eachOf(done["keys"_L1], u"state"_s), (QStringList{u"new"_s, u"replaced"_s}));
     QCOMPARE(done["is_result"_L1], QJsonValue(true));
-    QCOMPARE(done["summary_text"_L1].toString(), u"1 other key stayed."_s);
+    QCOMPARE(done["summary_text"_L1].toString(), u"1 key unchanged."_s);
 }
 
 void TestKeyChanges::aChangeOfAnExistingSecretNeverCreatesIt()
@@ -430,7 +430,8 @@ void TestKeyChanges::aChangeOfAnExistingSecretNeverCreatesIt()
         QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList{u"shop/db"_s});
     }
     const QString third = submit({u"DB_URL"_s});
-    QVERIFY(changesOf(third)["summary_text"_L1].toString().contains("this change creates it"_L1));
+    QVERIFY(
+        changesOf(third)["summary_text"_L1].toString().contains("this change will create it"_L1));
     m_fixture->approve(third);
     m_agent->write(m_agent->claim(u"patch"_s), test::noSecret(), secretWith(1, {u"DB_URL"_s}));
     QCOMPARE(m_fixture->listed(u"status=missing"_s), QStringList());

@@ -98,13 +98,14 @@ void addPendingRows()
         "one vote", status, [](Request &r) { r.approveCount = 1; },
         u"1 more approval is needed."_s);
     row(
-        "all votes", status, [](Request &r) { r.approveCount = 2; }, u"It has all approvals."_s);
+        "all votes", status, [](Request &r) { r.approveCount = 2; },
+        u"All required approvals have been received."_s);
     row(
         "groups", status, [](Request &r) { r.quorum = {.waitsFor = u"“security”"_s}; },
         u"2 approvals are needed from “security”."_s);
     row(
         "for a voter", status, [](Request &r) { r.mayDecide = true; },
-        u"2 approvals are needed. Then an agent writes 2 values."_s);
+        u"2 approvals are needed. After that, 2 values will be written."_s);
     row(
         "in an emergency", status,
         [](Request &r) {
@@ -112,13 +113,13 @@ void addPendingRows()
             r.accessSeconds = 3600;
             r.mayUseEmergency = true;
         },
-        u"2 approvals are needed. Then an agent reads 2 values for Dora."_s);
+        u"2 approvals are needed. After that, 2 values will be read for Dora."_s);
     row(
         "not before", status, [](Request &r) { r.notBefore = evening; },
-        u"2 approvals are needed. Nothing is written before %1."_s.arg(eveningText));
+        u"2 approvals are needed. Nothing will be written before %1."_s.arg(eveningText));
     row(
         "a value is missing", status, [](Request &r) { r.askedValues = {{.keyName = u"A"_s}}; },
-        u"It waits for a value from somebody with a link."_s);
+        u"Waiting for a value from someone with a link."_s);
 }
 
 void addApprovedRows()
@@ -126,32 +127,32 @@ void addApprovedRows()
     const Status status = Status::Approved;
     row(
         "write", status, [](Request &r) { r.environment = u"prod"_s; },
-        u"An agent writes 2 values now."_s);
+        u"2 values are being written."_s);
     row(
         "remove", status,
         [](Request &r) {
             r.environment = u"prod"_s;
             r.removedKeys = QStringList{u"A"_s};
         },
-        u"An agent writes 1 value and removes 1 key now."_s);
-    row("read", status, asRead, u"An agent reads 2 values for Dora now."_s);
+        u"1 value is being written and 1 key is being removed."_s);
+    row("read", status, asRead, u"2 values are being read for Dora."_s);
     row(
         "own read of all", status,
         [](Request &r) {
             asRead(r);
             r.targetKeys.clear();
         },
-        u"An agent reads all values for you now."_s, true);
+        u"All values are being read for you."_s, true);
     row(
         "later", status, [](Request &r) { r.notBefore = evening; },
-        u"An agent writes 2 values on %1."_s.arg(eveningText));
+        u"2 values will be written on %1."_s.arg(eveningText));
     row(
         "the time has come", status, [](Request &r) { r.notBefore = noon; },
-        u"An agent writes 2 values now."_s);
+        u"2 values are being written."_s);
     row("disabled", status, warning(u"requester_disabled"_s),
-        u"Nothing happens until the account of the requester is enabled again."_s);
+        u"This request is on hold until the requester's account is re-enabled."_s);
     row("unknown store", status, warning(u"no_agent_for_store"_s),
-        u"Nothing happens until an agent serves its store."_s);
+        u"This request is on hold until an agent serves its store."_s);
     row(
         "own request for a misspelt store", status,
         [](Request &r) {
@@ -161,19 +162,20 @@ void addApprovedRows()
             r.removedKeys = {r.targetKeys.first()};
             r.generatedValues = {{r.targetKeys.last(), QJsonObject()}};
         },
-        u"Nothing happens until an agent serves its store. If the name “ue” is wrong, correct the "
-        "request and name the store."_s,
+        u"This request is on hold until an agent serves its store. If the name “ue” is wrong, "
+        u"correct the request and specify the store."_s,
         true);
     row("queued", status, warning(u"earlier_change_waits"_s),
-        u"An agent writes 2 values after the earlier change."_s);
+        u"2 values will be written once the earlier change has finished."_s);
     for (const char *code : {"no_generating_agent", "no_removing_agent", "no_undoing_agent"})
         row(code, status, warning(QString::fromLatin1(code)),
-            u"No online agent can do this yet. The first agent that can do it writes 2 values."_s);
+            u"No online agent can handle this yet. 2 values will be written once an agent that "
+            u"supports this request comes online."_s);
     row("offline", status, warning(u"no_live_agent"_s),
-        u"No agent is online. The first one that connects writes 2 values."_s);
+        u"No agent is online. 2 values will be written once an agent connects."_s);
     row(
         "store in trouble", status, [](Request &r) { r.note = u"Vault is sealed."_s; },
-        u"An agent writes 2 values as soon as the secret store works again."_s);
+        u"2 values will be written once the secret store is working again."_s);
 }
 
 void addExecutedRows()
@@ -183,24 +185,23 @@ void addExecutedRows()
         asRead(r);
         r.valuesExpireAt = evening;
     };
-    const QString read = u"An agent has read 2 values. "_s;
-    row("written", status, unchanged, u"An agent has written 2 values."_s);
+    const QString read = u"An agent read 2 values. "_s;
+    row("written", status, unchanged, u"An agent wrote 2 values."_s);
     row(
         "undone", status, [](Request &r) { r.undoesId = dora; },
-        u"An agent has undone a change of 2 keys."_s);
+        u"An agent undid a change to 2 keys."_s);
     row("ready", status, ready,
         read + u"Dora can reveal each value once, until %1."_s.arg(eveningText));
     row("own values", status, ready,
         read + u"You can reveal each value once, until %1."_s.arg(eveningText), true);
-    row("revealed", status, asRead, read + u"No value is left to reveal."_s);
+    row("revealed", status, asRead, read + u"There are no values left to reveal."_s);
     row(
         "access", status,
         [](Request &r) {
             asRead(r);
             r.accessIsRunning = true;
         },
-        read +
-            u"While the access runs, the values can be revealed again without a new approval."_s);
+        read + u"Until access ends, the values can be revealed again without another approval."_s);
 }
 
 void addEndedRows()
@@ -222,31 +223,31 @@ void addEndedRows()
         u"Rejected by Abe (abe@example.org). Reason: wrong cluster"_s);
     row(
         "rejected without a vote", Status::Rejected,
-        [](Request &r) { r.rejectReason = u"The access was ended."_s; },
-        u"Rejected. Reason: The access was ended."_s);
+        [](Request &r) { r.rejectReason = u"Access was ended."_s; },
+        u"Rejected. Reason: Access was ended."_s);
     row("withdrawn", Status::Cancelled, unchanged, u"Withdrawn by Dora."_s);
     row(
         "corrected", Status::Cancelled, [](Request &r) { r.correctedById = dora; },
-        u"Dora has replaced it with a corrected request."_s);
+        u"Dora replaced this request with a corrected one."_s);
     row(
         "failed", Status::Failed, [](Request &r) { r.failureReason = u"No access."_s; },
         u"Failed: No access."_s);
     row("failed, unknown", Status::Failed, unknown,
         u"Failed. The agent could not confirm the change: Timeout."_s);
-    row("undecided", Status::Expired, unchanged, u"Expired. Nobody decided in time."_s);
+    row("undecided", Status::Expired, unchanged, u"Expired before a decision was made."_s);
     row(
         "no value came", Status::Expired, [](Request &r) { r.askedValues = {{.keyName = u"A"_s}}; },
-        u"Expired. No value came from somebody with a link."_s);
+        u"Expired while waiting for a value from someone with a link."_s);
     row(
         "no agent came", Status::Expired, [](Request &r) { r.jobId = dora; },
-        u"Expired. It was approved, but no agent executed it in time."_s);
+        u"Expired. The request was approved, but no agent ran it in time."_s);
     row(
         "expired, unknown", Status::Expired,
         [](Request &r) {
             r.jobId = dora;
             r.outcome = u"unknown"_s;
         },
-        u"Expired. An agent has taken the values, but reported no result."_s);
+        u"Expired. An agent fetched the values but did not report a result."_s);
     row(
         "expired by a restore", Status::Expired,
         [](Request &r) { r.failureReason = u"The database was restored."_s; },
@@ -366,7 +367,7 @@ private Q_SLOTS:
             fixture.submission.submit(fixture.as(fixture.dora), test::JobFixture::aPatch());
         QCOMPARE(made->progressText, u"20 approvals are needed."_s);
         QCOMPARE(made->warningTexts.value(made->warnings.indexOf(u"quorum_unreachable"_s)),
-                 u"More approvals are missing than people can give."_s);
+                 u"There are not enough eligible approvers left to approve this request."_s);
         const auto abe = fixture.as(fixture.abe);
         QVERIFY(fixture.query.get(abe, made->id)
                     ->approvalEffect.startsWith(

@@ -272,7 +272,7 @@ void TestRequestWarnings::aSecretThatNoAgentHasSeen()
         asInMails.targetProviderConfig = {{u"kvMount"_s, u"shop"_s}};
         const auto made = fixture.submission.submit(fixture.as(fixture.dora), asInMails).value();
         QVERIFY(made.warningTexts.value(made.warnings.indexOf(code))
-                    .endsWith(u"Did you mean “prod/db” in the mount “shop”?"));
+                    .endsWith(u"Did you mean “prod/db” in mount “shop”?"));
     }
 }
 
@@ -287,7 +287,7 @@ void TestRequestWarnings::whyAnApprovedRequestWaits()
     stores(R"([{"provider_type":"file"}])");
     const QUuid request = fixture.approvedPatch();
     const auto noteOf = [&] { return fixture.query.get(fixture.as(fixture.dora), request)->note; };
-    const QString why = u"The request waits for the secret store: "_s;
+    const QString why = u"The request is waiting for the secret store: "_s;
     QCOMPARE(noteOf(), QString());
     stores(R"([{"provider_type":"file","trouble":"The disk is full."},{"provider_type":"vault"}])");
     QCOMPARE(noteOf(), why + u"The disk is full."_s);

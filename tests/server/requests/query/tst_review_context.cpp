@@ -53,7 +53,7 @@ void addKeyRows()
             r.generatedValues = {{u"A"_s, QJsonObject{{u"length"_s, 8}}}, {u"B"_s, QJsonObject()}};
         },
         {u"Now randomly generated: “B”."_s,
-         u"Generated with a different length or alphabet: “A”."_s},
+         u"Generated with a different length or character set: “A”."_s},
         {});
     correctionRow("asked",
                   [](Request &old, Request &r) {

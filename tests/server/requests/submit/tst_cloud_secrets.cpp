@@ -159,15 +159,15 @@ void TestCloudSecrets::whatTheStoreCannotTakeIsRefused_data()
         << in(u"gcp-sm"_s, SecretFixture::patchOf(u"shop/db"_s, {u"K"_s}))
         << "Google does not accept this name"_ba;
     QTest::newRow("value beside a key")
-        << inAzure(u"db"_s, {u"value"_s, u"K"_s}) << "Name no other key"_ba;
+        << inAzure(u"db"_s, {u"value"_s, u"K"_s}) << "cannot be combined with other keys"_ba;
     QTest::newRow("the same in a read")
         << in(u"gcp-sm"_s, SecretFixture::readOf(u"db"_s, {u"K"_s, u"value"_s}))
-        << "Name no other key"_ba;
+        << "cannot be combined with other keys"_ba;
     QTest::newRow("removal of value")
         << in(u"gcp-sm"_s, SecretFixture::patchOf(u"db"_s, {}, SecretFixture::removing(u"value"_s)))
         << "cannot be removed"_ba;
     QTest::newRow("too long") << withValues(u"key_values"_s, QString(25'601, u'x'))
-                              << "The store accepts"_ba;
+                              << "The store's limit is"_ba;
     QTest::newRow("bytes in Azure") << withValues(u"key_values_b64"_s, u"/w=="_s)
                                     << "Azure Key Vault can't store binary data"_ba;
 }
@@ -245,7 +245,7 @@ void TestCloudSecrets::approversLearnThatValueIsTheWholeSecret()
     const QJsonObject object = shown(u"object"_s);
     for (const QJsonObject &request : {plain, object, shown(u"unknown"_s)})
         QVERIFY2(request["key_changes"_L1]["summary_text"_L1].toString().startsWith(
-                     u"The key “value” is the whole secret."_s),
+                     u"The key “value” represents the whole secret."_s),
                  test::jsonText(request).constData());
     QCOMPARE(stateOf(plain), QStringList{u"replaced"_s});
     QCOMPARE(stateOf(object), QStringList{u"replaced"_s});

@@ -73,7 +73,7 @@ private Q_SLOTS:
             broker.change(broker.agent, changeOfOld(), secretWith(6, {u"A"_s}), versionSeven());
         const QString id = broker.executedDelete();
         QCOMPARE(broker.request(change, developer)[u"may_undo"], false);
-        QVERIFY(refusalIn(broker.undo(change)).contains(u"Undo that delete first: "_s + id));
+        QVERIFY(refusalIn(broker.undo(change)).contains(u"Undo that request first: "_s + id));
         broker.executedRestore(id);
         // Neither request has changed a key, or the whole value.
         broker.sql("SET session_replication_role = replica; UPDATE access_requests SET "
@@ -108,8 +108,8 @@ private Q_SLOTS:
         broker.executedRestore(id);
         broker.executedDelete();
         broker.approve(waiting);
-        QVERIFY(failureAtClaim(broker, waiting).contains(u"has deleted the secret again"));
-        QVERIFY(refusalIn(broker.undo(id)).contains(u"only that delete can be undone"));
+        QVERIFY(failureAtClaim(broker, waiting).contains(u"may have deleted the secret again"));
+        QVERIFY(refusalIn(broker.undo(id)).contains(u"only that deletion can be undone"));
     }
 
     void neitherCorrectsNorIsCorrectedNorWaits()
@@ -119,7 +119,8 @@ private Q_SLOTS:
         const QString restore = idIn(broker.undo(done));
         const QString change = idIn(broker.trySubmit(changeOfOld()));
         const QString tomorrow = QDateTime::currentDateTimeUtc().addDays(1).toString(Qt::ISODate);
-        QVERIFY(broker.undo(done, {{u"not_before"_s, tomorrow}}).body.contains("cannot wait"));
+        QVERIFY(
+            broker.undo(done, {{u"not_before"_s, tomorrow}}).body.contains("cannot be scheduled"));
         QVERIFY(broker.undo(done, {{u"corrects_id"_s, change}}).body.contains("cannot correct"));
         broker.executedRestore(done);
         QVERIFY(broker.trySubmit(deleteOf(oldRef, {{u"corrects_id"_s, change}}))
@@ -144,10 +145,10 @@ private Q_SLOTS:
         };
         const QString id = idIn(broker.trySubmit(deleteOf()));
         QVERIFY(!broker.request(id).contains(u"may_use_emergency"));
-        QVERIFY(refusalIn(hurry(id)).startsWith(u"not_eligible: A delete cannot"));
+        QVERIFY(refusalIn(hurry(id)).startsWith(u"not_eligible: Deletions are not eligible"));
         const Reply call =
             broker.post(u"/api/v1/requests/%1/call-emergency"_s.arg(id), developer, "{}");
-        QVERIFY(refusalIn(call).contains(u"A delete cannot"));
+        QVERIFY(refusalIn(call).contains(u"Deletions are not eligible"));
         QCOMPARE(broker.vote(id).status, 200);
         broker.runDelete();
         const QString restore = idIn(broker.undo(id));
@@ -167,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(first[u"payload"][u"request_id"], change);
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.write(first, versionSeven(), secretWith(8, {u"A"_s}));
-        QVERIFY(broker.warningText(id, u"newer_change"_s).contains(u"This delete fails"));
+        QVERIFY(broker.warningText(id, u"newer_change"_s).contains(u"This deletion will fail"));
         QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"delete"][u"version"], u"7"_s);
     }
 
@@ -178,11 +179,11 @@ private Q_SLOTS:
         broker.approvedDelete();
         const QString approved = broker.submitApproved(changeOfOld());
         broker.runDelete();
-        QVERIFY(failureAtClaim(broker, approved).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, approved).contains(u"The secret may have been deleted"));
         QVERIFY(!broker.warningsOf(pending).contains(u"ends_undo"_s));
         QVERIFY(!broker.warningsOf(pending).contains(u"newer_change"_s));
         broker.approve(pending);
-        QVERIFY(failureAtClaim(broker, pending).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, pending).contains(u"The secret may have been deleted"));
     }
 
     void notEvenAChangeThatWasApprovedToCreateIt()
@@ -195,7 +196,7 @@ private Q_SLOTS:
         broker.executedDelete();
         broker.sql(
             "UPDATE sync_jobs SET not_before = NULL, created_at = now() WHERE not_before > now()");
-        QVERIFY(failureAtClaim(broker, id).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, id).contains(u"The secret may have been deleted"));
     }
 
     void noEarlierRequestReachesTheNextSecret_data()
@@ -246,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(broker.agent.call(job, u"write"_s, record).error(), u"wrong_state"_s);
         QCOMPARE(broker.page()[u"state"], u"present"_s);
         QCOMPARE(broker.agent.call(job, u"release"_s, {}).status, 204);
-        QVERIFY(failureAtClaim(broker, id).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, id).contains(u"The secret may have been deleted"));
         QCOMPARE(broker.request(id)[u"outcome"], u"unknown"_s);
     }
 
@@ -258,7 +259,7 @@ private Q_SLOTS:
         const QString deletion = broker.executedDelete();
         createAgain(broker);
         for (const QString &id : {change, deletion}) {
-            QVERIFY(refusalIn(broker.undo(id)).contains(u"a restore never replaces"));
+            QVERIFY(refusalIn(broker.undo(id)).contains(u"A restore never replaces"));
             QCOMPARE(broker.request(id, developer)[u"may_undo"], false);
         }
     }
@@ -295,7 +296,7 @@ private Q_SLOTS:
         };
         QCOMPARE(previewed(), QStringList{u"ends_undo"_s});
         const QString change = broker.submitApproved(changeOfOld());
-        QVERIFY(broker.warningText(change, u"ends_undo"_s).contains(u"nobody can undo"));
+        QVERIFY(broker.warningText(change, u"ends_undo"_s).contains(u"can no longer be undone"));
         broker.agent.write(broker.agent.claim(u"patch"_s), noSecret(), secretWith(8, {u"A"_s}));
         QCOMPARE(broker.page()[u"state"], u"present"_s);
         // After this loss, no undo is left to end.
@@ -324,7 +325,8 @@ private Q_SLOTS:
         const QString change = idIn(broker.trySubmit(changeOfOld()));
         const QString restore = idIn(broker.undo(deletion));
         QVERIFY(broker.warningsOf(change).contains(u"other_request_waits"_s));
-        QVERIFY(broker.warningText(restore, u"other_request_waits"_s).contains(u"restore fails"));
+        QVERIFY(
+            broker.warningText(restore, u"other_request_waits"_s).contains(u"restore will fail"));
         QVERIFY(!broker.warningsOf(restore).contains(u"newer_change"_s));
         broker.approve(restore);
         broker.runRestore();
@@ -338,7 +340,7 @@ private Q_SLOTS:
         broker.submitApproved(changeOfOld());
         const QString restore = idIn(broker.undo(deletion));
         broker.agent.write(broker.agent.claim(u"patch"_s), noSecret(), secretWith(8, {u"A"_s}));
-        QVERIFY(broker.warningText(restore, u"newer_change"_s).contains(u"it will fail"));
+        QVERIFY(broker.warningText(restore, u"newer_change"_s).contains(u"this one will fail"));
     }
 
     void whereTheNameStaysTakenAChangeAdvisesTheUndo()
@@ -350,12 +352,12 @@ private Q_SLOTS:
                               deletingAbilities());
         aws.discover({{oldRef, 7}});
         const QString id = broker.approvedDelete(deleteOf(oldRef, inAws));
-        QVERIFY(broker.warningText(id, u"deletes_secret"_s).contains(u"After 30 days"));
+        QVERIFY(broker.warningText(id, u"deletes_secret"_s).contains(u"after 30 days"));
         aws.complete(aws.claim(u"patch"_s), {{u"secret"_s, noSecret()}});
         QJsonObject change = changeOfOld();
         change.insert(u"target_provider_type"_s, u"aws-sm"_s);
         QVERIFY(broker.warningText(idIn(broker.trySubmit(change)), u"ends_undo"_s)
-                    .endsWith(u"Undo the delete first."));
+                    .endsWith(u"Undo the deletion first."));
     }
 
     void aReadWaitsForTheDeleteAndAnAccessForTheRestore()
@@ -376,9 +378,9 @@ private Q_SLOTS:
         const QJsonObject deletion = broker.begin();
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
-        QVERIFY(failureAtClaim(broker, read).contains(u"The secret was deleted"));
+        QVERIFY(failureAtClaim(broker, read).contains(u"The secret may have been deleted"));
         const QJsonObject paused = broker.request(access, developer);
-        QVERIFY(paused[u"progress_text"].toString().startsWith(u"The access is paused"));
+        QVERIFY(paused[u"progress_text"].toString().startsWith(u"Access is paused"));
         QCOMPARE(paused[u"may_reveal_again"], false);
         QCOMPARE(paused[u"may_end_access"], true);
 
@@ -567,8 +569,10 @@ private Q_SLOTS:
                                        [&](const auto &call) { return call.body.contains(text); });
         };
         const QString id = idIn(broker.trySubmit(deleteOf()));
-        QTRY_VERIFY(hasGot(chat, "asks to delete `shop/old`"));
-        QVERIFY(hasGot(chat, "A delete revokes no value. Earlier versions stay readable"));
+        QTRY_VERIFY(hasGot(chat, "wants to delete `shop/old`"));
+        QVERIFY(hasGot(
+            chat,
+            "Deleting a secret does not revoke its values. Earlier versions remain readable"));
         QTRY_VERIFY(hasGot(hook, R"("deletes_secret":true)"));
         QCOMPARE(broker.vote(id).status, 200);
         broker.runDelete();

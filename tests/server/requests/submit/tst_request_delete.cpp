@@ -28,13 +28,13 @@ private Q_SLOTS:
         const QJsonValue summary = shown[u"summary"];
         QCOMPARE(summary[u"action"], u"delete the secret"_s);
         QVERIFY(summary[u"sentence"].toString().endsWith(
-            u" asks to DELETE shop/old with all its keys, version 7."));
+            u" wants to DELETE shop/old with all its keys, version 7."));
         QCOMPARE(test::eachOf(summary[u"tags"], u"text"_s), QStringList{u"delete"_s});
         QCOMPARE(summary[u"is_routine"], false);
         QCOMPARE(test::textsOf(shown[u"warning_texts"]),
-                 QStringList{u"This request deletes the secret with all its keys. Applications can "
-                             "no longer read the secret. A delete revokes no value. Earlier "
-                             "versions stay readable in Vault."_s});
+                 QStringList{u"This request deletes the secret and all its keys. Applications will "
+                             u"no longer be able to read it. Deleting a secret does not revoke its "
+                             u"values. Earlier versions remain readable in Vault."_s});
         QCOMPARE(shown[u"approval_effect"],
                  u"If you approve, the secret will be deleted immediately."_s);
         const QJsonValue listed = broker.read(u"/requests?with_summary=true"_s)[0];
@@ -59,7 +59,7 @@ private Q_SLOTS:
         DeletingBroker broker;
         const Reply refused = broker.trySubmit(deleteOf(oldRef, {{member, value}}));
         QCOMPARE(refused.error(), u"invalid_value"_s);
-        QVERIFY2(refused.body.contains("A delete ") && refused.body.contains(member.toLatin1()),
+        QVERIFY2(refused.body.contains("A deletion ") && refused.body.contains(member.toLatin1()),
                  refused.body.constData());
     }
 
@@ -89,15 +89,16 @@ private Q_SLOTS:
                    preview[u"warnings"][0] == u"cannot_delete"_s &&
                    preview[u"warning_texts"][0].toString().contains(cause);
         };
-        QVERIFY(isRefused(deleteOf(u"shop/odl"_s), u"No agent has seen"_s));
+        QVERIFY(isRefused(deleteOf(u"shop/odl"_s),
+                          u"No agent has reported this secret. Check the name"_s));
         for (const QString &type : {u"kubernetes"_s, u"gcp-sm"_s})
             QVERIFY(isRefused(deleteOf(type == u"gcp-sm" ? u"old"_s : oldRef,
                                        {{u"target_provider_type"_s, type}}),
-                              u"cannot restore"_s));
+                              u"only if it can be restored"_s));
         broker.agent.discover(
             {}, {{u"items"_s, QJsonArray{QJsonObject{{u"secret_ref"_s, u"bare"_s}}}}});
-        QVERIFY(isRefused(deleteOf(u"bare"_s), u"reported the version"_s));
-        QVERIFY(isRefused(deleteOf(), u"already missing"_s));
+        QVERIFY(isRefused(deleteOf(u"bare"_s), u"reported this secret's version"_s));
+        QVERIFY(isRefused(deleteOf(), u"no longer exists in its store"_s));
 
         // The agent of another store does not help.
         PlayedAgent older(broker, test::servedVault(u"us"_s, u"kv"_s));
@@ -127,10 +128,10 @@ private Q_SLOTS:
         const QString id = idIn(broker.trySubmit(deleteOf()));
         for (const QJsonObject &body : {QJsonObject(), QJsonObject{{u"deletes_secret"_s, false}}}) {
             const QString refusal = refusalIn(broker.vote(id, body));
-            QVERIFY2(
-                refusal.startsWith(u"wrong_state: This request DELETES the secret “shop/old”") &&
-                    refusal.contains(u"browser"),
-                qPrintable(refusal));
+            QVERIFY2(refusal.startsWith(u"wrong_state: Your vote was not counted: this request "
+                                        u"DELETES the secret “shop/old”") &&
+                         refusal.contains(u"browser"),
+                     qPrintable(refusal));
         }
         QCOMPARE(broker.count("approvals"), 0);
         QCOMPARE(broker.count("sync_jobs WHERE request_id IS NOT NULL"), 0);
@@ -218,7 +219,7 @@ private Q_SLOTS:
         const QString id = broker.executedDelete();
         QCOMPARE(broker.page()[u"state"], u"missing"_s);
         QJsonObject shown = broker.request(id, developer);
-        QCOMPARE(shown[u"progress_text"], u"An agent has deleted the secret."_s);
+        QCOMPARE(shown[u"progress_text"], u"An agent deleted the secret."_s);
         QCOMPARE(shown[u"version_before"], u"7"_s);
         QCOMPARE(shown[u"may_undo"], true);
         QCOMPARE(test::textsOf(broker.read(u"/requests/%1/undo"_s.arg(id), developer)[u"warnings"]),
@@ -236,12 +237,12 @@ private Q_SLOTS:
         QCOMPARE(broker.page()[u"state"], u"present"_s);
         QCOMPARE(test::eachOf(broker.page()[u"keys"], u"name"_s), (QStringList{u"A"_s, u"B"_s}));
         shown = broker.request(restore, developer);
-        QCOMPARE(shown[u"progress_text"], u"An agent has restored the secret."_s);
+        QCOMPARE(shown[u"progress_text"], u"An agent restored the secret."_s);
         QVERIFY(!shown.contains(u"key_changes"));
         QCOMPARE(shown[u"may_undo"], false);
         QVERIFY(refusalIn(broker.undo(restore)).contains(u"A restore cannot be undone"));
         QCOMPARE(broker.request(id)[u"undo"][u"request_id"], restore);
-        QVERIFY(refusalIn(broker.undo(id)).contains(u"already undone"));
+        QVERIFY(refusalIn(broker.undo(id)).contains(u"already been undone"));
     }
 
     void whoeverMayRequestADeleteFindsTheWayBack()
@@ -277,7 +278,7 @@ private Q_SLOTS:
         QVERIFY(pageFor(pia).contains(u"developer@example.org"));
         QVERIFY(pageFor(pia).endsWith(u"sbctl request undo "_s + id));
         const QString bare = pageFor(u"onlooker"_s);
-        QVERIFY(bare.contains(u"A request deleted it on") && !bare.contains(id) &&
+        QVERIFY(bare.contains(u"Deleted by a request on") && !bare.contains(id) &&
                 !bare.contains(u'@'));
         for (const QString &who : {u"far"_s, u"blind"_s, u"onlooker"_s})
             QCOMPARE(undoBy(who, id).status, 404);
@@ -351,7 +352,7 @@ private Q_SLOTS:
         const QString failed = broker.approvedDelete();
         QVERIFY(refusalIn(broker.undo(failed)).contains(u"No agent has reported a result"));
         broker.agent.fail(broker.begin(), u"Vault denies it."_s, {{u"wrote_nothing"_s, true}});
-        QVERIFY(refusalIn(broker.undo(failed)).contains(u"has deleted nothing"));
+        QVERIFY(refusalIn(broker.undo(failed)).contains(u"did not delete anything"));
 
         const QString unknown = broker.approvedDelete();
         broker.agent.fail(broker.begin(), u"No answer."_s);
@@ -383,7 +384,7 @@ private Q_SLOTS:
         const QString id = broker.approvedDelete();
         broker.runDelete(test::secretWith(8, {u"A"_s}));
         QCOMPARE(broker.statusOf(id), u"executed"_s);
-        QVERIFY(broker.warningText(id, u"other_version_deleted"_s).endsWith(u"the version 8."));
+        QVERIFY(broker.warningText(id, u"other_version_deleted"_s).endsWith(u"restore version 8."));
         broker.approve(idIn(broker.undo(id)));
         QCOMPARE(broker.agent.claim(u"patch"_s)[u"payload"][u"restore"],
                  QJsonValue(QJsonObject{{u"version"_s, u"8"_s}, {u"request_id"_s, id}}));
@@ -404,8 +405,8 @@ private Q_SLOTS:
                     rows[1][u"deletes_secret"].toBool() && !rows[1][u"restores_secret"].toBool());
 
         for (const auto &[request, member, line] :
-             {std::tuple(id, u"deletes_secret"_s, u"has deleted the secret."_s),
-              std::tuple(restore, u"restores_secret"_s, u"has restored the secret."_s)}) {
+             {std::tuple(id, u"deletes_secret"_s, u" deleted the secret."_s),
+              std::tuple(restore, u"restores_secret"_s, u" restored the secret."_s)}) {
             QStringList marked;
             const QJsonValue thread = broker.read(u"/requests/%1/timeline"_s.arg(request));
             for (const QJsonValue event : thread.toArray()) {

@@ -353,7 +353,7 @@ void TestRequestSubmission::oneOfSeveralStoresMustBeNamed()
     if (isRefused) {
         QCOMPARE(made.error().code, ErrorCode::ClusterAmbiguous);
         QCOMPARE(core::textOf(made.error()),
-                 u"There are several stores of this type. Name the store: “eu” or “us”."_s);
+                 u"There is more than one store of this type. Specify the store: “eu” or “us”."_s);
     }
     auto named = RequestFixture::aRead();
     named.clusterName = u"eu"_s;

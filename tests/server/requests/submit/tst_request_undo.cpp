@@ -248,7 +248,7 @@ private Q_SLOTS:
             R"({"target_provider_type":"aws-sm","target_secret_ref":"app/db","justification":"x",
                 "target_keys":["value"])" +
                 whole + '}');
-        QVERIFY2(read.body.contains("is only for changes"), read.body.constData());
+        QVERIFY2(read.body.contains("is only allowed for changes"), read.body.constData());
     }
 
     void theCallerChoosesNeitherPlaceNorVersion()
@@ -271,12 +271,12 @@ private Q_SLOTS:
     {
         const QByteArray whole = R"({"value":"v"},"target_provider_config":{"wholeValue":true})";
         const std::pair<QString, const char *> cases[] = {
-            {executed(u"1"_s, u"2"_s, "file"), "keeps no earlier versions"},
-            {executed({}, {}), "recorded no version"},
-            {executed({}, u"2"_s), "recorded no version"},
-            {executed(u"2"_s, u"2"_s), "changed nothing"},
+            {executed(u"1"_s, u"2"_s, "file"), "do not keep earlier versions"},
+            {executed({}, {}), "did not record a version"},
+            {executed({}, u"2"_s), "did not record a version"},
+            {executed(u"2"_s, u"2"_s), "did not change anything"},
             {executed({}, u"2"_s, "aws-sm", whole), "created the secret"},
-            {m_fixture->submitRead(), "reads values"},
+            {m_fixture->submitRead(), "is a read request"},
             {idOf(submit(R"({"A":"v"})")), "Only an executed change"}};
         for (const auto &[id, why] : cases) {
             const Reply refused = undo(id);

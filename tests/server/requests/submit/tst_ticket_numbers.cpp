@@ -55,7 +55,8 @@ private:
     static bool showsHint(const Reply &reply)
     {
         return reply.status == 422 && reply.body.contains("/justification") &&
-               reply.body.contains("The reason has no ticket number. Name it, such as OPS-1.");
+               reply.body.contains(
+                   "The reason must include a ticket number. Name it, such as OPS-1.");
     }
 
 private Q_SLOTS:
@@ -84,8 +85,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("result");
         const QString usual = u"[A-Z][A-Z0-9]+-[0-9]+"_s;
         const QString longText(3990, u'A');
-        const QString missing = u"The reason has no ticket number."_s;
-        const QString slow = u"The search for a ticket number took too long."_s;
+        const QString missing = u"The reason must include a ticket number."_s;
+        const QString slow = u"The search for a ticket number timed out."_s;
         QTest::newRow("inside") << usual << u"see\nOPS-12, OPS-13"_s << u"OPS-12"_s;
         QTest::newRow("at the end of a long text")
             << usual << QString(longText + u" OPS-1"_s) << u"OPS-1"_s;

@@ -356,7 +356,7 @@ private Q_SLOTS:
         for (const QByteArray &name : {"stranger"_ba, "gone"_ba, "robot"_ba}) {
             const Reply refused = submit(R"("K":)" + of(name));
             QCOMPARE(refused.status, 422);
-            QVERIFY(refused.body.contains("“" + name + "@example.org” can sign in here"));
+            QVERIFY(refused.body.contains("“" + name + "@example.org” can sign in to this server"));
         }
         QCOMPARE(submit(R"("K":)" + of("developer")).status, 422);
         QCOMPARE(submit(R"("K":)" + of("stranger"), {}, u"auditor"_s).status, 403);
@@ -461,7 +461,7 @@ private Q_SLOTS:
         const Reply refused =
             submit(R"("K":{"keep":true},"PAD":")" + QByteArray(63 * 1024, 'x') + '"',
                    R"(,"corrects_id":")" + m_id.toUtf8() + '"', u"developer"_s, "aws-sm");
-        QVERIFY2(refused.body.contains("cannot move"), refused.body.constData());
+        QVERIFY2(refused.body.contains("cannot be carried over"), refused.body.constData());
     }
 
     void disablingCountsTheLinksThatItEnds()

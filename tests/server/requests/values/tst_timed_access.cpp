@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY2(early.contains(u"reject or withdraw"_s), qPrintable(early));
         QCOMPARE(reveal(id), u"none"_s);
         const QString late = m_fixture->decision.reject(abe, id, u"no"_s).error().message;
-        QVERIFY2(late.contains(u"end the access"_s), qPrintable(late));
+        QVERIFY2(late.contains(u"still end access"_s), qPrintable(late));
     }
 
     void anythingMoreAsksTheApprovers()

@@ -52,7 +52,7 @@ private Q_SLOTS:
 
     void theWorkflowSetsTheLimit()
     {
-        QVERIFY(ask(3600).body.contains("allows one reveal only"));
+        QVERIFY(ask(3600).body.contains("allows only a single reveal"));
         QVERIFY(!ask(0).object().contains(u"access_seconds"));
         const QString path =
             u"/api/v1/workflows/"_s +
@@ -68,7 +68,7 @@ private Q_SLOTS:
         QCOMPARE(put(5400).status, 204);
         QCOMPARE(put(QJsonValue::Undefined).status, 204);
         QCOMPARE(m_fixture->get(path, u"admin"_s).object()[u"max_access_seconds"], 5400);
-        QVERIFY(ask(5401).body.contains("at most 1 hour 30 minutes"));
+        QVERIFY(ask(5401).body.contains("up to 1 hour 30 minutes"));
         QCOMPARE(ask(-1).status, 422);
         const QJsonObject simulated = ask(5401, u"policies/simulate"_s, u"admin"_s).object();
         QCOMPARE(simulated[u"workflow"][u"max_access_seconds"], 5400);

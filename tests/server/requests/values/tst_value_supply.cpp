@@ -227,8 +227,8 @@ private Q_SLOTS:
         m_fixture->setWorkflow(R"(notification_channels = '["email:ops@example.org"]')");
         const QUuid supplied = ask(m_email);
         const QString asked = mail();
-        QVERIFY2(asked.contains(u"asks you for a value"_s) && asked.contains(u"Keys: K\n"_s) &&
-                     asked.contains(u"sbctl value enter"_s),
+        QVERIFY2(asked.contains(u"needs a value from you for"_s) &&
+                     asked.contains(u"Keys: K\n"_s) && asked.contains(u"sbctl value enter"_s),
                  qPrintable(asked));
         QCOMPARE(enter(supplied), u"none"_s);
         QVERIFY(mail().contains(u"Value: K: entered by Ann"_s));
