@@ -13,11 +13,10 @@ using process::SettingSource;
 namespace {
 
 /// Reads the AWS_* variables only if the agent serves AWS. Other programs may use them here.
-aws::Settings readAwsService(SettingSource &settings, const QString &prefix, bool mayBePlain)
+aws::Settings readAwsService(SettingSource &settings, const QString &regionSetting,
+                             const QString &endpointSetting, bool mayBePlain)
 {
     static const QRegularExpression form(u"\\A[a-z0-9-]{1,32}\\z"_s);
-    const QString regionSetting = prefix + u"REGION"_s;
-    const QString endpointSetting = prefix + u"ENDPOINT"_s;
     aws::Settings aws{.endpoint = endpointFrom(settings, endpointSetting, false, mayBePlain),
                       .caSetting = u"SB_AWS_CA_FILE"_s};
     for (const QSslCertificate &certificate : certificatesFrom(settings, aws.caSetting))
@@ -45,7 +44,7 @@ aws::Settings readAwsService(SettingSource &settings, const QString &prefix, boo
 
 aws::Settings readSecretsManager(SettingSource &settings, bool mayBePlain)
 {
-    return readAwsService(settings, u"SB_AWS_"_s, mayBePlain);
+    return readAwsService(settings, u"SB_AWS_REGION"_s, u"SB_AWS_ENDPOINT"_s, mayBePlain);
 }
 
 ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
@@ -55,7 +54,9 @@ ParameterSettings readParameterStore(SettingSource &settings, bool mayBePlain)
     const QString key = settings.text(keySetting).value_or(QString());
     if (!keyForm.match(key).hasMatch())
         settings.addProblem(keySetting, u"must be a KMS key ID, ARN or alias, like alias/shop"_s);
-    return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_"_s, mayBePlain), .kmsKey = key};
+    return {.aws = readAwsService(settings, u"SB_AWS_PARAMS_REGION"_s, u"SB_AWS_PARAMS_ENDPOINT"_s,
+                                  mayBePlain),
+            .kmsKey = key};
 }
 
 } // namespace sb::agent

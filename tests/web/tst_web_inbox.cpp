@@ -434,17 +434,18 @@ private Q_SLOTS:
         }
     }
 
-    void formServesAzureAndGoogle()
+    void formServesStoresWithAValueKey()
     {
         for (const QString &provider : {u"azure-kv"_s, u"gcp-sm"_s, u"aws-params"_s}) {
+            const QString name = provider == "aws-params"_L1 ? u"/db-password"_s : u"db-password"_s;
             test::Visitor &person =
-                visit(u"developer"_s, u"/new?ref=db-password&key=value&justification=j"_s);
+                visit(u"developer"_s, u"/new?ref=%1&key=value&justification=j"_s.arg(name));
             person.press(u"Store, project and environment"_s);
             person.select(u"Provider"_s, provider);
             person.see(u"the key “value” represents the whole secret"_s);
             person.select(u"Value source"_s, u"Random"_s);
             person.press(u"Create request"_s);
-            person.see(u"wants to change 1 key in %1:db-password"_s.arg(provider));
+            person.see(u"wants to change 1 key in %1:%2"_s.arg(provider, name));
             QCOMPARE(broker().count("access_requests WHERE target_provider_type = '" +
                                     provider.toLatin1() + "'"),
                      1);
