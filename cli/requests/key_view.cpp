@@ -85,10 +85,8 @@ QStringList keyDoubts(const api::KeyChanges &changes)
     for (const api::KeyChange &key : changes.keys) {
         if (key.isSuspicious)
             doubts.append(terminalSafe(u"Warning: The secret has no key “%1”.%2"_s.arg(
-                key.keyName, key.note.isEmpty() ? QString()
-                             : key.note.endsWith(u'?')
-                                 ? u" %1%2"_s.arg(key.note.first(1).toUpper(), key.note.sliced(1))
-                                 : u" The name is %1."_s.arg(key.note))));
+                key.keyName,
+                key.note.isEmpty() ? QString() : u" The name is %1."_s.arg(key.note))));
     }
     return doubts;
 }

@@ -211,7 +211,7 @@ void noticeAMisspeltKey(Visitor &person, WebFixture &fixture, const Visit &visit
     person.press(u"Cancel"_s);
     person.expect(u"all('.suspicious').length === 1"_s);
     expectKeyStates(person, expected);
-    person.see(u"did you mean “DB_PASSWORD”?"_s);
+    person.see(u"one letter away from “DB_PASSWORD”"_s);
     person.see(u"3 keys unchanged."_s);
     person.expect(hasNoMarkup);
     person.checkLayout(u"keys"_s);

@@ -108,10 +108,10 @@ void describeSimilar(KeyChange &change, KeyVisibility visibility)
         change.similarKey = similar;
     const QString name =
         visibility == KeyVisibility::AllKeys ? core::quoted(similar) : u"another key"_s;
+    // sbctl continues a sentence with the note, so it cannot be a question.
     change.note = plainName(similar) == plainName(change.keyName)
                       ? u"the same as %1, apart from case or “-” vs. “_”"_s.arg(name)
-                  : visibility == KeyVisibility::AllKeys ? u"did you mean %1?"_s.arg(name)
-                                                         : u"one letter away from %1"_s.arg(name);
+                      : u"one letter away from %1"_s.arg(name);
 }
 
 QString otherKeysText(const api::AccessRequest &request, const std::optional<int> &count,

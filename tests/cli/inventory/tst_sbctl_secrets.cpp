@@ -205,7 +205,7 @@ private Q_SLOTS:
             u"patch file shop/db --generate DB_URL --generate DB_PASWORD --remove DB_USER"_s);
         const QString waiting = m_fixture->shownBy(u"approver"_s, u"request show "_s + id);
         for (const QString &line :
-             {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +did you mean “DB_PASSWORD”\\?"_s,
+             {u"  DB_URL +replaced"_s, u"  DB_PASWORD +new +one letter away from “DB_PASSWORD”"_s,
               u"  DB_USER +removed"_s, u"  1 key unchanged."_s, u"store: +file, cli-site"_s})
             VERIFY_MATCH(waiting, line);
         const auto refused = open(u"approver"_s, u"request approve "_s + id);
