@@ -105,9 +105,10 @@ private Q_SLOTS:
     void aMisspeltKeyIsQuestionedBeforeItsValue()
     {
         const auto refused = open(u"developer"_s, u"request patch file shop/db --key DB_PASWORD"_s);
-        QVERIFY2(refused->has("no key “DB_PASWORD”. Did you mean “DB_PASSWORD”?") &&
-                     refused->has("Submit the request anyway?"),
-                 refused->shown());
+        QVERIFY2(
+            refused->has("no key “DB_PASWORD”. The name is one letter away from “DB_PASSWORD”.") &&
+                refused->has("Submit the request anyway?"),
+            refused->shown());
         refused->type("\n");
         QCOMPARE(refused->exitCode(), 1);
         QVERIFY(!refused->has("Value for", 0));
