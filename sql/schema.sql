@@ -222,6 +222,43 @@ BEGIN
                          AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
 END $$;
 
+CREATE TABLE database_users (
+    id uuid DEFAULT gen_random_uuid() NOT NULL,
+    request_id uuid NOT NULL,
+    access_id uuid NOT NULL,
+    claim_id uuid NOT NULL,
+    store_id uuid NOT NULL,
+    username text NOT NULL,
+    lease_id text NOT NULL,
+    issuer text NOT NULL,
+    created_at timestamp with time zone DEFAULT clock_timestamp() NOT NULL,
+    ends_at timestamp with time zone NOT NULL,
+    removal_started_at timestamp with time zone,
+    failed_removals integer DEFAULT 0 NOT NULL,
+    removal_error text,
+    retry_at timestamp with time zone,
+    found_by_claim uuid,
+    is_lease_lost boolean DEFAULT false NOT NULL,
+    removed_at timestamp with time zone
+);
+
+-- Whether a temporary database user must be removed: its time is up, its access or request has ended, the claim that created it ended
+-- without success, or its password was deleted before anybody revealed it.
+-- Last changed in 0130_database_users.sql.
+CREATE FUNCTION sb_database_user_has_ended(u database_users) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN u.removal_started_at IS NOT NULL OR u.ends_at <= now() OR sb_access_runs(u.access_id) IS FALSE
+        OR NOT EXISTS (SELECT FROM access_requests r JOIN sync_jobs j ON j.id = r.job_id
+                       WHERE r.id = u.request_id AND j.claim_id = u.claim_id
+                         AND CASE r.status
+                             WHEN 'approved' THEN j.status = 'claimed'
+                             WHEN 'executed' THEN EXISTS (
+                                 SELECT FROM secret_wraps w
+                                 WHERE w.request_id = r.id AND w.key_name = 'password'
+                                   AND (w.consumed_by_user IS NOT NULL OR w.encrypted_value IS NOT NULL AND w.expires_at > now())) END);
+END $$;
+
 -- When the request was decided, or NULL. Of two changes of a secret that become due at the same time, the one approved first runs first.
 -- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_decided_at(request uuid) RETURNS timestamp with time zone
@@ -277,14 +314,16 @@ CREATE TABLE secrets (
 -- 1. The date that was set for this secret.
 -- 2. The expiry in the store. Google deletes a secret at its expiry, so there an earlier date by age comes first.
 -- 3. The date by age: `max_age` seconds after the last change, or else after the secret was first seen. 0 and NULL mean no limit.
+--    A database role has no value that could age.
 -- The first of these dates counts. `max_age` comes from the watch of the secret's environment. The same rule as domain::dueOf.
--- Last changed in 0113_placed_secrets.sql.
+-- Last changed in 0130_database_users.sql.
 CREATE FUNCTION sb_due_at(s secrets, max_age bigint) RETURNS timestamp with time zone
     LANGUAGE sql STABLE PARALLEL SAFE
     AS $$
     SELECT CASE WHEN s.status = 'present' AND NOT s.never_due THEN
         coalesce(s.own_due_at, CASE WHEN s.provider_type <> 'gcp-sm' THEN s.expires_at_source END,
-                 least(s.expires_at_source, coalesce(s.changed_at, s.first_seen_at) + nullif(max_age, 0) * interval '1 second')) END
+                 least(s.expires_at_source, CASE WHEN s.provider_type <> 'vault-db' THEN
+                     coalesce(s.changed_at, s.first_seen_at) + nullif(max_age, 0) * interval '1 second' END)) END
 $$;
 
 -- The emergency of a request as JSON for the API, or NULL without an emergency. While the review is open, `reviewers` names up to
@@ -1786,6 +1825,19 @@ CREATE VIEW current_locks AS
      JOIN agents a ON ((a.id = l.agent_id)))
   WHERE ((a.status <> 'revoked'::text) AND jsonb_exists(a.abilities, 'orders'::text));
 
+-- The temporary database users that the server is trying to remove. Operators are warned about those that are overdue. The server gives up
+-- when the store is forgotten, and a day after the end of a lease that Vault has lost. Such a user never counts as removed.
+-- Last changed in 0130_database_users.sql.
+CREATE VIEW database_users_to_remove AS
+ SELECT u.id,
+    u.store_id,
+    u.username,
+    ((u.failed_removals > 0) OR (LEAST(u.removal_started_at, u.ends_at) < (now() - '00:01:00'::interval))) AS is_overdue
+   FROM database_users u
+  WHERE ((u.removed_at IS NULL) AND (NOT (u.is_lease_lost AND (u.ends_at < (now() - '1 day'::interval)))) AND (NOT ( SELECT s.is_forgotten
+           FROM stores s
+          WHERE (s.id = u.store_id))) AND sb_database_user_has_ended(u.*));
+
 CREATE TABLE discoveries (
     store_id uuid NOT NULL,
     kv_mount text,
@@ -2456,7 +2508,6 @@ CREATE TABLE sync_jobs (
     store_id uuid,
     has_passed_change boolean DEFAULT false NOT NULL,
     CONSTRAINT sync_jobs_agent_scope_check CHECK ((jsonb_typeof(agent_scope) = 'object'::text)),
-    CONSTRAINT sync_jobs_job_type_check CHECK ((job_type = ANY (ARRAY['patch'::text, 'read'::text, 'discover'::text]))),
     CONSTRAINT sync_jobs_status_check CHECK ((status = ANY (ARRAY['queued'::text, 'claimed'::text, 'succeeded'::text, 'failed'::text, 'expired'::text])))
 );
 
@@ -2700,6 +2751,12 @@ ALTER TABLE ONLY audit_events
 ALTER TABLE ONLY call_rates
     ADD CONSTRAINT call_rates_pkey PRIMARY KEY (subject);
 
+ALTER TABLE ONLY database_users
+    ADD CONSTRAINT database_users_claim_id_key UNIQUE (claim_id);
+
+ALTER TABLE ONLY database_users
+    ADD CONSTRAINT database_users_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY emergencies
     ADD CONSTRAINT emergencies_pkey PRIMARY KEY (request_id);
 
@@ -2877,6 +2934,9 @@ ALTER TABLE ONLY stores
 ALTER TABLE ONLY stores
     ADD CONSTRAINT stores_provider_type_name_key UNIQUE (provider_type, name);
 
+ALTER TABLE sync_jobs
+    ADD CONSTRAINT sync_jobs_job_type_check CHECK ((job_type = ANY (ARRAY['patch'::text, 'read'::text, 'discover'::text, 'revoke'::text]))) NOT VALID;
+
 ALTER TABLE ONLY sync_jobs
     ADD CONSTRAINT sync_jobs_pkey PRIMARY KEY (id);
 
@@ -2985,6 +3045,12 @@ CREATE INDEX audit_events_in_order ON audit_events USING btree (xid, seq);
 CREATE INDEX audit_events_newest ON audit_events USING btree (occurred_at DESC, id DESC);
 
 CREATE INDEX call_rates_by_end ON call_rates USING btree (replenished_at);
+
+CREATE INDEX database_users_by_access ON database_users USING btree (access_id);
+
+CREATE INDEX database_users_by_request ON database_users USING btree (request_id);
+
+CREATE INDEX database_users_unremoved ON database_users USING btree (store_id) WHERE (removed_at IS NULL);
 
 CREATE UNIQUE INDEX discoveries_once ON discoveries USING btree (store_id, md5(((((COALESCE(kv_mount, ''::text) || '
 '::text) || prefix) || '
@@ -3269,6 +3335,12 @@ ALTER TABLE ONLY approvals
 
 ALTER TABLE ONLY argocd_endpoints
     ADD CONSTRAINT argocd_endpoints_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY database_users
+    ADD CONSTRAINT database_users_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;
+
+ALTER TABLE ONLY database_users
+    ADD CONSTRAINT database_users_store_id_fkey FOREIGN KEY (store_id) REFERENCES stores(id);
 
 ALTER TABLE ONLY discoveries
     ADD CONSTRAINT discoveries_store_id_fkey FOREIGN KEY (store_id) REFERENCES stores(id) ON DELETE CASCADE;

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/location.h"
+#include "shared/api/database_user.h"
 #include "shared/api/job_payload.h"
 #include "shared/api/literal_names.h"
 #include "shared/api/object_json.h"
@@ -84,7 +85,7 @@ QStringList abilitiesFrom(ObjectReader &reader)
     if (accepted.contains(u"undo"_s) && reported.contains(u"remove"_s) &&
         reported.contains(u"undo"_s))
         accepted << api::anyNamesAbility.toString();
-    accepted << u"inspect"_s << u"discover_unnamed"_s;
+    accepted << u"inspect"_s << u"discover_unnamed"_s << api::databaseUsersAbility.toString();
     for (const QString &ability : reported) {
         if (accepted.contains(ability) && !known.contains(ability))
             known.append(ability);

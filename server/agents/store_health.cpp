@@ -1,5 +1,7 @@
 #include "server/agents/store_health.h"
 
+#include "shared/core/wording.h"
+
 #include <utility>
 
 namespace sb::domain {
@@ -56,6 +58,20 @@ void judgeHealth(api::Store &store, const HealthFacts &facts)
     const auto [health, text] = healthAndText(store, facts);
     store.health = api::OpenEnum<StoreHealth>(health);
     store.healthText = text;
+}
+
+QString unremovedUsersText(const QStringList &usernames)
+{
+    constexpr qsizetype maxNamed = 10;
+    if (usernames.isEmpty())
+        return {};
+    QStringList named;
+    for (const QString &username : usernames.mid(0, maxNamed))
+        named.append(core::quoted(username));
+    if (usernames.size() > maxNamed)
+        named.append(u"%1 more"_s.arg(usernames.size() - maxNamed));
+    return u"These temporary database users may still work, because their removal is not confirmed: %1. Their requests show why."_s
+        .arg(core::enumeration(named));
 }
 
 QString agentStatusText(const api::Agent &agent)

@@ -25,4 +25,7 @@ void judgeHealth(api::Store &store, const HealthFacts &facts);
 /// Returns `Agent::statusText`.
 [[nodiscard]] QString agentStatusText(const api::Agent &agent);
 
+/// Returns a warning that names these temporary database users, or an empty string for none.
+[[nodiscard]] QString unremovedUsersText(const QStringList &usernames);
+
 } // namespace sb::domain

@@ -77,6 +77,10 @@ const QString selectStore = withAdditionalMounts + uR"(,
            served.store_id IS NULL AND EXISTS (SELECT FROM served_stores o WHERE o.provider_type = s.provider_type AND (
                s.name = '' OR o.agent_id IN (SELECT agent_id FROM store_agents WHERE store_id = s.id))) AS may_have_successor,
            CASE WHEN s.name = '' THEN sb_unknown_names(s.provider_type) END AS unknown_names,
+           CASE WHEN s.provider_type = 'vault-db' THEN (
+               SELECT jsonb_agg(u.username ORDER BY u.username) FROM database_users u
+               WHERE u.store_id = s.id AND u.removed_at IS NULL
+                 AND (u.is_lease_lost OR u.id IN (SELECT id FROM database_users_to_remove WHERE is_overdue))) END AS overdue_users,
            CASE WHEN served.has_lock THEN (SELECT jsonb_object_agg(l.agent_id, to_jsonb(l))
                                            FROM sb_store_locks(s.id, s.provider_type, nullif(s.name, '')) l) END AS locks, )"_s +
                             lastFoundColumn(u"'store:' || s.id"_s) + u", "_s + mountErrorsColumn +
@@ -105,6 +109,7 @@ StoreRow storeFrom(const Row &row)
     store.locks = row.jsonObject("locks"_L1);
     store.mountErrors = row.jsonObject("mount_errors"_L1);
     store.aliases = row.textList("aliases"_L1);
+    store.databaseUserNote = domain::unremovedUsersText(row.textList("overdue_users"_L1));
     store.naming = {.isInRules = row.flag("is_in_rules"_L1),
                     .mayHaveSuccessor = row.flag("may_have_successor"_L1),
                     .unknownNames = row.textList("unknown_names"_L1)};
@@ -309,10 +314,21 @@ void stores::noteDiscovery(Transaction &tx, const QUuid &id, bool hasSucceeded, 
     tx.execute(noteEnd, {hasSucceeded, note, id});
 }
 
+UnremovedUsers stores::unremovedUsers(Transaction &tx, const QUuid &id)
+{
+    static const QString listUsers = uR"(
+        SELECT jsonb_agg(username ORDER BY username) AS names, sb_us(max(ends_at) FILTER (WHERE ends_at > now())) AS last_end
+        FROM database_users WHERE store_id = ? AND removed_at IS NULL)"_s;
+
+    const Row row = tx.queryRow(listUsers, {id}).value();
+    return {.names = row.textList("names"_L1), .lastEnd = row.optionalTime("last_end"_L1)};
+}
+
 void stores::forget(Transaction &tx, const QUuid &id)
 {
     static const QString hideStore = uR"(
-        WITH unlisted AS (DELETE FROM discoveries WHERE store_id = :id)
+        WITH unlisted AS (DELETE FROM discoveries WHERE store_id = :id),
+        abandoned AS (UPDATE sync_jobs SET status = 'expired', finished_at = now() WHERE job_type = 'revoke' AND status = 'queued' AND store_id = :id)
         UPDATE stores SET is_forgotten = true, default_mount = NULL, default_mount_since = NULL, auto_discover = false,
                           last_discovery_at = NULL, discovery_note = ''
         WHERE id = :id)"_s;

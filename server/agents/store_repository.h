@@ -58,6 +58,14 @@ struct DueStore
     QUuid agentId = {};
 };
 
+/// The temporary database users of a store that are not confirmed as removed.
+struct UnremovedUsers
+{
+    QStringList names = {};
+    /// When the last of them expires. Unset if all have.
+    std::optional<core::Timestamp> lastEnd = {};
+};
+
 namespace stores {
 
 /// Returns the stores for which the agent reports another default mount than the server has stored.
@@ -98,6 +106,7 @@ void noteDiscovery(Transaction &tx, const QUuid &id, bool hasSucceeded, const QS
 /// Marks the store as forgotten, which hides the store from lists. The store keeps its name and
 /// aliases.
 void forget(Transaction &tx, const QUuid &id);
+[[nodiscard]] UnremovedUsers unremovedUsers(Transaction &tx, const QUuid &id);
 
 } // namespace stores
 

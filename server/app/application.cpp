@@ -394,6 +394,7 @@ void Application::Parts::startSweepers()
     addWatchMessages(all, m_outbox, times.secretsStale, times.requestsExpired);
     addGrantSweepers(all, set.grantAdmin, times.requestsExpired);
     addJobRecovery(all, set.jobQueue, times.jobsRecovery);
+    addDatabaseUserSweeper(all, m_unitOfWork, times.jobsRecovery);
     addAgentSweepers(all, m_unitOfWork, times.agentsStaleAfter, times.agentsStale);
     addInventorySweepers(all, m_unitOfWork, times.secretsStaleAfter, times.secretsStale);
     addStoreSweeper(all, m_unitOfWork, times.discover);

@@ -85,6 +85,7 @@ void MetricsCollector::collect()
              .oldestNotification = static_cast<double>(figures.oldestNotification),
              .auditRows = static_cast<double>(figures.auditRows),
              .openReviews = static_cast<double>(figures.openReviews),
+             .overdueDatabaseUsers = static_cast<double>(figures.overdueDatabaseUsers),
              .overdueSecrets = static_cast<double>(m_totals.overdueSecrets)});
     } catch (const std::exception &error) {
         qCWarning(metricsLog, "cannot read metrics: %s", error.what());

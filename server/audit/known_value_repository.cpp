@@ -69,6 +69,8 @@ PastRequest pastRequestFrom(const Row &row, const QString &providerType)
         providerType, row.jsonObject("target_provider_config"_L1), request.keys);
     readColumn(row, "asked_values"_L1, request.askedValues);
     readColumn(row, "unchanged_keys"_L1, request.unchangedKeys);
+    if (!row.isNull("database_user"_L1))
+        request.databaseUser = api::fromName<api::DatabaseUserState>(row.text("database_user"_L1));
     const QJsonObject reveals = row.jsonObject("reveals"_L1);
     for (auto reveal = reveals.begin(); reveal != reveals.end(); ++reveal)
         request.reveals.emplace(reveal.key(), core::Timestamp{reveal.value().toInteger()});
@@ -156,6 +158,9 @@ std::vector<SecretPast> known_values::withRequests(Transaction &tx,
                    WHERE n.secret_id = r.secret_id AND n.type = 'patch' AND n.status = 'executed' AND n.finished_at < r.finished_at
                    ORDER BY n.finished_at DESC LIMIT 1) END AS follows_delete,
                (SELECT k.key_names FROM unchanged_keys k WHERE k.request_id = r.id) AS unchanged_keys,
+               CASE WHEN r.target_provider_type = 'vault-db' THEN (
+                   SELECT CASE WHEN u.removed_at IS NOT NULL THEN 'removed' WHEN sb_database_user_has_ended(u) THEN 'not_removed' ELSE 'active' END
+                   FROM database_users u WHERE u.claim_id = (SELECT j.claim_id FROM sync_jobs j WHERE j.id = r.job_id)) END AS database_user,
                (SELECT jsonb_object_agg(w.key_name, sb_us(w.consumed_at)) FROM secret_wraps w
                 WHERE w.request_id = r.id AND w.consumed_by_user IS NOT NULL) AS reveals
         FROM secrets s

@@ -23,6 +23,7 @@ constexpr QStringView overlap = u"read during a change";
 constexpr QStringView archived = u"undo of an archived change";
 constexpr QStringView someKeys = u"some keys are new";
 constexpr QStringView noStore = u"store unknown";
+constexpr QStringView notRemoved = u"removal not confirmed";
 } // namespace doubts
 
 /// The clock of a store may be ahead of the database's by so much.
@@ -393,6 +394,13 @@ api::KnownValue rowOfExposure(const SecretPast &secret, const PastRequest &reque
             .userId = exposure.userId};
 }
 
+ExposureVerdict verdictOnDatabaseUser(api::DatabaseUserState state)
+{
+    if (state == api::DatabaseUserState::Active)
+        return {.state = KnownValueState::Current};
+    return {.state = KnownValueState::Unclear, .doubt = doubts::notRemoved};
+}
+
 /// A change of the whole secret also replaces its key `value`, so that row comes first.
 auto urgencyOfRow(const api::KnownValue &row)
 {
@@ -407,10 +415,13 @@ std::vector<api::KnownValue> knownValuesIn(const SecretPast &secret, const std::
     std::map<std::pair<QString, QUuid>, api::KnownValue> mostUrgent;
     for (const PastRequest &request : secret.requests) {
         for (const ValueExposure &exposure : stages.exposuresOf(request)) {
-            if (!userIds.contains(exposure.userId))
+            if (!userIds.contains(exposure.userId) ||
+                request.databaseUser == api::DatabaseUserState::Removed)
                 continue;
             const api::KnownValue row =
-                rowOfExposure(secret, request, exposure, stages.verdictOn(exposure));
+                rowOfExposure(secret, request, exposure,
+                              request.databaseUser ? verdictOnDatabaseUser(*request.databaseUser)
+                                                   : stages.verdictOn(exposure));
             api::KnownValue &kept =
                 mostUrgent.try_emplace(std::pair(exposure.key, exposure.userId), row).first->second;
             if (urgencyOfRow(row) > urgencyOfRow(kept))

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "shared/api/asked_value.h"
+#include "shared/api/database_user.h"
 #include "shared/api/known_value.h"
 #include "shared/api/location.h"
 
@@ -36,6 +37,8 @@ struct PastRequest
 
     /// For a read: when the requester saw each key.
     std::map<QString, core::Timestamp> reveals = {};
+    /// Set if the read has created a temporary database user.
+    std::optional<api::DatabaseUserState> databaseUser = {};
 
     // For a change.
     QStringList keys = {};

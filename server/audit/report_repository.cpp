@@ -162,7 +162,8 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
                                                WHERE w.request_id = r.id AND w.consumed_by_user IS NOT NULL) END AS revealed_at,
                r.access_request_id, r.min_approvers = 0 AND r.access_request_id IS NULL AS no_approver,
                v.has_own OR m.user_id = r.requester_id AS self_approved,
-               m.emergency_by, m.reason AS emergency_reason, m.reviewed_by, m.reviewed_at, m.review_comment, r.store_id, )"_s +
+               m.emergency_by, m.reason AS emergency_reason, m.reviewed_by, m.reviewed_at, m.review_comment, r.store_id,
+               d.database_users, d.database_users_removed_at, )"_s +
                                         secret_names::column(u"r.store_id"_s) + uR"(
         FROM (SELECT * FROM access_requests
               WHERE (:project::uuid IS NULL OR project_id = :project) AND (:type::text IS NULL OR environment_type = :type)
@@ -176,6 +177,10 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
                                               'at', a.created_at, 'counts', a.counted) ORDER BY a.created_at, a.id) AS votes,
                    bool_or(a.approver_id = r.requester_id AND a.decision = 'approve' AND a.counted) AS has_own
             FROM approvals a WHERE a.request_id = r.id) v
+        CROSS JOIN LATERAL (
+            SELECT jsonb_agg(u.username ORDER BY u.created_at) AS database_users,
+                   CASE WHEN bool_and(u.removed_at IS NOT NULL) THEN max(u.removed_at) END AS database_users_removed_at
+            FROM database_users u WHERE r.target_provider_type = 'vault-db' AND u.request_id = r.id) d
         LEFT JOIN LATERAL (
             SELECT e.*, (SELECT u.email FROM users u WHERE u.id = e.user_id) AS emergency_by,
                    (SELECT u.email FROM users u WHERE u.id = e.reviewer_id) AS reviewed_by

@@ -186,9 +186,10 @@ void checkStoreNotes(CheckReport &report, const storage::Database &database)
     for (storage::StoreRow &store : stores) {
         domain::judgeMounts(store, store.agentMounts);
         const QString name = store.name.isEmpty() ? u"without a name"_s : core::quoted(store.name);
-        for (const QString &note : {store.needsAttention() ? store.healthText : QString(),
-                                    domain::nameNoteOf(store.naming), store.mountNote,
-                                    domain::mountErrorsText(store.mountErrors)}) {
+        for (const QString &note :
+             {store.needsAttention() ? store.healthText : QString(),
+              domain::nameNoteOf(store.naming), store.mountNote,
+              domain::mountErrorsText(store.mountErrors), store.databaseUserNote}) {
             if (!note.isEmpty())
                 report.warn(u"stores"_s,
                             u"Store %1 for %2: %3"_s.arg(name, store.providerType, note));

@@ -100,6 +100,26 @@ services::JobOutcome outcomeFrom(const Request &request)
     return outcome;
 }
 
+services::ReportedLease reportedLeaseFrom(const Request &request)
+{
+    constexpr qsizetype maxLength = 2000;
+    const auto body = orRefuse(request.jsonObject());
+    ObjectReader reader(body.root(), Strictness::Lenient);
+    services::ReportedLease lease{.leaseId = reader.requiredText(u"lease_id"),
+                                  .username = reader.text(u"username").value_or(QString()),
+                                  .seconds = reader.integer(u"seconds").value_or(0),
+                                  .issuer = reader.text(u"issuer").value_or(QString())};
+    for (const auto &[member, text] :
+         {std::pair(u"lease_id"_s, lease.leaseId), std::pair(u"username"_s, lease.username),
+          std::pair(u"issuer"_s, lease.issuer)}) {
+        if (text.size() > maxLength || domain::containsControlCharacter(text))
+            reader.fault(reader.pointerTo(member),
+                         u"must have at most 2,000 characters and no control characters"_s);
+    }
+    orRefuse(reader.finish());
+    return lease;
+}
+
 QStringList exceptionsAt(ObjectReader &reader, QStringView member)
 {
     const auto providers = reader.textList(member);
@@ -163,6 +183,14 @@ void addClaimRoutes(Routes &routes, const services::JobQueue &jobs,
         orRefuse(reader.finish());
         orRefuse(
             jobs.recordWrite(request.call, jobId, orRefuse(requiredClaimIdOf(request)), record));
+        return Response::noContent();
+    });
+
+    routes.post(paths::agentJobDatabaseUser, agentWork, [&](const Request &request) {
+        const QUuid jobId = orRefuse(request.pathUuid(u"job_id"));
+        const services::ReportedLease lease = reportedLeaseFrom(request);
+        orRefuse(jobs.recordDatabaseUser(request.call, jobId, orRefuse(requiredClaimIdOf(request)),
+                                         lease));
         return Response::noContent();
     });
 

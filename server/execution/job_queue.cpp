@@ -4,6 +4,7 @@
 #include "server/agents/store_link_repository.h"
 #include "server/agents/store_reports.h"
 #include "server/audit/known_value_repository.h"
+#include "server/execution/database_user_jobs.h"
 #include "server/inventory/secret_reports.h"
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/not_found.h"
@@ -14,6 +15,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
 #include "server/requests/submit/late_placement.h"
+#include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/wrap_state.h"
 #include "shared/api/job_payload.h"
@@ -232,6 +234,7 @@ Result<std::optional<api::Job>> JobQueue::claim(const domain::CallContext &call,
                     return MaybeAudited<std::optional<api::Job>>{};
                 isOvertaken = claimed->requestId && storage::jobs::isOvertaken(tx, claimed->id);
                 protectLaterChanges(tx, *claimed);
+                addDatabaseUserToPayload(tx, *claimed);
                 return MaybeAudited<std::optional<api::Job>>{
                     .value = claimed, .events = {eventFor(*claimed, u"job.claim"_s)}};
             });
@@ -329,6 +332,24 @@ Result<void> JobQueue::recordWrite(const domain::CallContext &call, const QUuid 
     return refusal->isEmpty() ? Result<void>() : failure(ErrorCode::WrongState, *refusal);
 }
 
+Result<void> JobQueue::recordDatabaseUser(const domain::CallContext &call, const QUuid &jobId,
+                                          const QUuid &claimId, const ReportedLease &lease) const
+{
+    const auto recorded =
+        m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
+            const auto job = storage::jobs::lockWithRequest(tx, jobId);
+            if (!job)
+                return notFound(u"job");
+            if (isLeaseRecorded(tx, *job, claimId, lease.leaseId))
+                return MaybeAudited<bool>{};
+            if (job->status != JobStatus::Claimed || job->claimedBy != call.actor.id ||
+                job->claimId != claimId || storage::jobs::leaseHasLapsed(tx, jobId))
+                return claimLost(*job, u"job.write"_s);
+            return recordLease(tx, *job, lease);
+        });
+    return recorded ? Result<void>() : Result<void>(failure(recorded));
+}
+
 Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &jobId,
                                const QUuid &claimId, const JobReturn &given) const
 {
@@ -345,8 +366,10 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
         const QString trouble = domain::failureReason(storeTrouble.value_or(QString()));
         if (storeTrouble)
             event.metadata.insert(u"store_trouble"_s, trouble);
-        if (given.wroteNothing)
+        if (given.wroteNothing) {
             storage::jobs::settleWrite(tx, jobId);
+            noteNothingRevoked(tx, job);
+        }
         auto events = giveBack(tx, job,
                                storeTrouble ? domain::afterStoreTrouble(job)
                                             : domain::afterRelease(job, claimLimits()),
@@ -370,7 +393,11 @@ Result<void> JobQueue::complete(const domain::CallContext &call, const QUuid &jo
             if (!locked)
                 return notFound(u"job");
             const api::Job &job = *locked;
-            const JobOutcome believed = believedOutcome(job, outcome);
+            // The user of a claim that has returned to the queue is already being removed.
+            if (job.status == JobStatus::Queued && isDatabaseUserRead(job))
+                return claimLost(job, u"job.complete"_s);
+            const JobOutcome believed =
+                believedOutcome(job, withDatabaseUserChecked(tx, job, outcome));
             const auto may = domain::checkMayComplete(job, call.actor.id, outcome.claimId,
                                                       believed.succeeded ? JobStatus::Succeeded
                                                                          : JobStatus::Failed);
@@ -438,6 +465,8 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     if (!storage::jobs::finish(tx, job.id, succeeded ? JobStatus::Succeeded : JobStatus::Failed,
                                succeeded ? outcome.note : outcome.error))
         return claimLost(job, u"job.complete"_s);
+    if (job.type == api::JobType::Revoke)
+        return endRemoval(tx, job, outcome);
     if (!job.requestId)
         return takeJobReport(tx, job, reportOf(job, {}, outcome));
 
@@ -460,6 +489,8 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
     if (succeeded && !outcome.receipt.isEmpty())
         storage::requests::setReceipt(tx, requestId, outcome.receipt);
     keepUnchangedKeys(tx, job, payload, outcome);
+    if (succeeded && isDatabaseUserRead(job))
+        storage::database_users::limitValues(tx, job.claimId.value());
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
     if (domain::shredsWraps(type, to))

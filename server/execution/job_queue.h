@@ -81,6 +81,18 @@ struct JobOutcome
     bool isUnproven = false;
 };
 
+/// What an agent reports about the lease of a temporary database user.
+struct ReportedLease
+{
+    QString leaseId = {};
+    /// The rest is only for a user that the job has created.
+    QString username = {};
+    /// The lease expires within this time.
+    qint64 seconds = 0;
+    /// Passed on to the removal job.
+    QString issuer = {};
+};
+
 class JobQueue
 {
 public:
@@ -104,6 +116,14 @@ public:
     [[nodiscard]] core::Result<void> recordWrite(const domain::CallContext &call,
                                                  const QUuid &jobId, const QUuid &claimId,
                                                  const storage::WriteRecord &record) const;
+
+    /// Records the database user that a read has created, or the lease that a revoke has found. A
+    /// recorded user is the server's to remove, so repeating that call succeeds even after the
+    /// claim has ended. Returns NotFound, ClaimLost, InvalidValue if the user would outlive its
+    /// access, and WrongState if the job can't have this user.
+    [[nodiscard]] core::Result<void> recordDatabaseUser(const domain::CallContext &call,
+                                                        const QUuid &jobId, const QUuid &claimId,
+                                                        const ReportedLease &lease) const;
 
     /// Returns the job to the queue immediately. Returns ClaimLost unless the caller holds the job
     /// under `claimId`. A release does not count as an attempt, but a job that is released too

@@ -3,6 +3,7 @@
 #include "server/agents/agent_repository.h"
 #include "server/agents/job_repository.h"
 #include "server/agents/job_state.h"
+#include "server/execution/database_user_jobs.h"
 #include "server/locks/lock_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/crypto/storage_envelope.h"
@@ -175,6 +176,8 @@ Result<StoredWrap> WrapExchange::post(const domain::CallContext &call,
                            u"/request_id"_s);
         if (const auto known = checkKey(tx, *request, posted.keyName); !known)
             return failure(known);
+        if (const auto recorded = checkUserIsRecorded(tx, *job, posted.claimId); !recorded)
+            return failure(recorded);
         const auto value = openPosted(tx, call.actor.id, posted);
         if (!value)
             return failure(value);

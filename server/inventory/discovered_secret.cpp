@@ -44,7 +44,7 @@ Due dueOf(const SecretDates &dates, std::int64_t maxAgeSeconds)
     if (dates.ownDueAt)
         return {DueSource::OwnDate, dates.ownDueAt};
     Due byAge;
-    if (maxAgeSeconds > 0)
+    if (maxAgeSeconds > 0 && !api::factsOf(dates.providerType).createsDatabaseUsers)
         byAge = {DueSource::Age, dates.oldSince->plusSeconds(maxAgeSeconds), !dates.isAgeExact};
     const bool isOldBefore = api::factsOf(dates.providerType).deletesAtExpiry && byAge.at &&
                              byAge.at < dates.expiresAtSource;

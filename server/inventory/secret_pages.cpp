@@ -93,6 +93,8 @@ QStringList siblingsOf(Transaction &tx, const domain::Caller &caller, const Plac
 
 QString watchNoteOf(Transaction &tx, const SecretDetails &secret)
 {
+    if (api::factsOf(secret.location.providerType).createsDatabaseUsers)
+        return {};
     if (!secret.projectId || !secret.environment)
         return domain::unwatchedText(QString());
     if (storage::environments::noticesOutsideChanges(tx, *secret.projectId, *secret.environment))

@@ -1,5 +1,6 @@
 #include "server/inventory/store_admin.h"
 
+#include "server/agents/store_health.h"
 #include "server/agents/store_link_repository.h"
 #include "server/agents/store_reports.h"
 #include "server/agents/store_repository.h"
@@ -13,11 +14,14 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/visible_text.h"
 #include "server/policies/policy_rule_repository.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 #include "shared/model/permission.h"
 
 #include <algorithm>
+
+#include <QJsonArray>
 
 namespace sb::services {
 
@@ -330,10 +334,19 @@ Result<bool> StoreAdmin::forget(const domain::CallContext &call, const QUuid &id
                 u"settings."_s.arg(core::quoted(store->agents.front().name)));
         if (const auto free = checkNoRuleUses(tx, *store, namesOf(*store)); !free)
             return failure(free);
+        // Forgetting the store ends the attempts to remove them, and the alert.
+        const storage::UnremovedUsers users = storage::stores::unremovedUsers(tx, id);
+        if (users.lastEnd)
+            return failure(ErrorCode::Conflict,
+                           u"%1 Start an agent that can remove them, or wait until they expire at "
+                           "%2."_s.arg(domain::unremovedUsersText(users.names),
+                                       QString::fromLatin1(core::toTextTs(*users.lastEnd))));
         storage::secret_states::forget(tx, *store);
         storage::stores::forget(tx, id);
-        return Audited<bool>(
-            true, storeEvent(u"store.delete"_s, *store, {{u"secret_count"_s, store->secretCount}}));
+        QJsonObject metadata{{u"secret_count"_s, store->secretCount}};
+        if (!users.names.isEmpty())
+            metadata.insert(u"unremoved_database_users"_s, QJsonArray::fromStringList(users.names));
+        return Audited<bool>(true, storeEvent(u"store.delete"_s, *store, metadata));
     });
 }
 

@@ -72,6 +72,7 @@ void store_merges::merge(Transaction &tx, const QUuid &from, const QUuid &into, 
     static const QString moveRest = uR"(
         WITH requests AS (UPDATE access_requests SET store_id = :into WHERE store_id = :from),
         jobs AS (UPDATE sync_jobs SET store_id = :into WHERE store_id = :from),
+        leases AS (UPDATE database_users SET store_id = :into WHERE store_id = :from),
         aliases AS (UPDATE store_aliases SET store_id = :into WHERE store_id = :from),
         named AS (INSERT INTO store_aliases (provider_type, name, store_id) SELECT provider_type, name, :into FROM stores WHERE id = :from),
         listed AS (UPDATE discoveries SET store_id = :into WHERE store_id = :from)

@@ -36,6 +36,7 @@ QString isOldRequest(const QString &row)
             (SELECT false FROM secret_wraps w WHERE w.request_id = %1.id AND w.shredded_at IS NULL LIMIT 1),
             (SELECT false FROM request_accesses a WHERE a.request_id = %1.id AND a.ends_at >= least(%2, now())),
             (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
+            (SELECT false FROM database_users d WHERE (d.request_id = %1.id OR d.access_id = %1.id) AND d.removed_at IS NULL LIMIT 1),
             (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
             (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id HAVING bool_or(n.finished_at IS NULL)),
             (SELECT false FROM emergencies m WHERE m.request_id = %1.id AND m.reviewed_at IS NULL),
@@ -67,7 +68,9 @@ ArchiveSql sqlOfRequests()
                           FROM gitops_observations o WHERE o.request_id = x.id ORDER BY o.created_at, o.id),
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
             SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
-            FROM secret_wraps WHERE request_id = x.id) w ORDER BY w.created_at, w.id)))"_s;
+            FROM secret_wraps WHERE request_id = x.id) w ORDER BY w.created_at, w.id))
+        || coalesce((SELECT jsonb_build_object('database_users', jsonb_agg(to_jsonb(d) ORDER BY d.created_at, d.id))
+                     FROM database_users d WHERE d.request_id = x.id HAVING count(*) > 0), '{}'))"_s;
     return {.table = u"access_requests"_s,
             .time = u"created_at"_s,
             .isOld = isOldRequest(u"x"_s),

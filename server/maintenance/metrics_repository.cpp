@@ -61,6 +61,8 @@ DatabaseMetrics stats::read(Transaction &tx)
         SELECT greatest(0, reltuples)::bigint AS rows FROM pg_class WHERE oid = 'audit_events'::regclass)"_s;
     static const QString countReviews =
         u"SELECT count(*) AS how_many FROM emergencies WHERE reviewed_at IS NULL"_s;
+    static const QString countDatabaseUsers =
+        u"SELECT count(*) AS how_many FROM database_users_to_remove WHERE is_overdue"_s;
 
     const Row waiting = tx.queryRow(countWaiting).value();
     return {.openRequests = countsOf(tx, countRequests),
@@ -71,7 +73,8 @@ DatabaseMetrics stats::read(Transaction &tx)
             .waitingNotifications = waiting.integer("how_many"_L1),
             .oldestNotification = waiting.integer("oldest"_L1),
             .auditRows = tx.queryRow(estimateAuditRows).value().integer("rows"_L1),
-            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1)};
+            .openReviews = tx.queryRow(countReviews).value().integer("how_many"_L1),
+            .overdueDatabaseUsers = tx.queryRow(countDatabaseUsers).value().integer("how_many"_L1)};
 }
 
 TableTotals stats::readTotals(Transaction &tx)

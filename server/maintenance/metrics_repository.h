@@ -38,6 +38,8 @@ struct DatabaseMetrics
     std::int64_t auditRows = 0;
     /// Emergencies that nobody has reviewed yet.
     std::int64_t openReviews = 0;
+    /// Temporary database users whose removal is overdue.
+    std::int64_t overdueDatabaseUsers = 0;
 };
 
 /// These figures take a scan of whole tables.

@@ -102,6 +102,7 @@ QJsonObject objectSchemas()
         {u"CreatedScimToken"_s, responseWithSecretSchema<api::ScimToken>()},
         {u"CreatedUser"_s, responseSchema<api::User>()},
         {u"DefaultMountEdit"_s, changeSchema<api::DefaultMountEdit>()},
+        {u"DatabaseUser"_s, responseSchema<api::DatabaseUser>()},
         {u"DiscoveredSecret"_s, responseSchema<api::DiscoveredSecret>()},
         {u"DiscoveryResult"_s, responseSchema<api::DiscoveryResult>()},
         {u"DryRun"_s, responseSchema<api::DryRunWithLosses>()},

@@ -5,10 +5,12 @@
 #include "server/platform/common/scope_match.h"
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/approver_lint.h"
+#include "server/policies/database_user_advice.h"
 #include "server/policies/policy_resolution.h"
 #include "server/policies/protection/protection_content.h"
 #include "server/policies/selector_overlap.h"
 #include "server/policies/ticket_rules.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -95,6 +97,7 @@ public:
                 continue;
             checkLaxerInProduction(at);
             checkApprovers(rule);
+            checkDatabaseUsers(rule);
             checkStricter(rule);
             checkMountBypass(at);
             checkMissingTargets(at);
@@ -219,6 +222,18 @@ private:
         // Clients know a closed list of codes. This is the nearest one for a single approver, too.
         for (const QString &text : lintApprovers(votersOf(rule)))
             report(LintCode::QuorumTooLarge, rule, text);
+    }
+
+    void checkDatabaseUsers(const LiveRule &rule)
+    {
+        const Selector &selector = rule.policy->selector;
+        if (!api::factsOf(ruleIn(selector, providerKey)).createsDatabaseUsers)
+            return;
+        if (ruleIn(selector, typeKey) == api::toName(api::RequestType::Patch))
+            report(LintCode::NeverMatches, rule,
+                   u"This rule only matches changes, and database roles can't be changed."_s);
+        else if (rule.workflow->maxAccessSeconds == 0)
+            report(LintCode::NeverMatches, rule, timedAccessAdvice(rule.workflow->name));
     }
 
     /// Returns why no request can match the rule. Empty: some request can.

@@ -2,6 +2,8 @@
 
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/visible_text.h"
+#include "server/requests/values/database_user_rules.h"
+#include "shared/api/store_rules.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
 
@@ -101,6 +103,23 @@ core::Result<void> checkJustification(const QString &text, bool required, const 
             return character.category() == QChar::Other_Control && !isLayout(character);
         }))
         return refuse(u"must not contain control characters"_s, pointer);
+    return {};
+}
+
+core::Result<void> checkKeysToRead(const api::AccessRequest &request)
+{
+    const QString pointer = u"/target_keys"_s;
+    if (auto paired = checkDatabaseUserRead(request); !paired)
+        return paired;
+    if (auto named = checkTargetKeys(request.targetKeys, pointer); !named)
+        return named;
+    for (qsizetype i = 0; i < request.targetKeys.size(); ++i) {
+        const QString fault =
+            api::validateStoreKey(request.targetProviderType, request.targetKeys[i]);
+        if (!fault.isEmpty())
+            return core::failure(core::ErrorCode::InvalidValue, fault,
+                                 core::jsonPointer(pointer, QString::number(i)));
+    }
     return {};
 }
 

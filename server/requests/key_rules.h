@@ -31,6 +31,9 @@ core::Result<void> checkPostedKeyName(const QString &name);
 /// the list, and errors point to the offending element.
 core::Result<void> checkTargetKeys(const QStringList &names, const QString &pointer);
 
+/// Also applies the rules of the request's type of store.
+[[nodiscard]] core::Result<void> checkKeysToRead(const api::AccessRequest &request);
+
 /// Checks the options for a random value: 8 to 1,024 characters, from an alphabet of 10 to 94
 /// distinct visible ASCII characters. Returns the options with the alphabet filled in, which
 /// defaults to letters and digits. Fails with 422 invalid_value under `pointer`.

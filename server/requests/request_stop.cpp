@@ -6,9 +6,13 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_transitions.h"
+#include "server/requests/values/database_user_removal.h"
+#include "server/requests/values/database_user_rules.h"
 #include "server/requests/values/open_ask_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "server/requests/values/timed_access_repository.h"
+
+#include <algorithm>
 
 namespace sb::services {
 
@@ -76,6 +80,9 @@ std::vector<AuditEvent> RequestStop::endAccess(Transaction &tx, const AccessRequ
     if (by == AccessEnder::Disabling)
         metadata.insert(u"cause"_s, u"requester disabled"_s);
     events.insert(events.begin(), decisionEvent(u"request.end_access"_s, first, metadata));
+    // After the jobs have ended, so that this sees every user that they have recorded.
+    if (domain::createsDatabaseUser(first))
+        std::ranges::move(queueRemovalsOfAccess(tx, first.id), std::back_inserter(events));
     return events;
 }
 

@@ -1,6 +1,7 @@
 #include "server/requests/sweepers.h"
 
 #include "server/requests/submit/late_placement.h"
+#include "server/requests/values/database_user_removal.h"
 
 #include <algorithm>
 
@@ -25,6 +26,16 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
     sweepers.addBatches(u"values-reminded"_s, wrapInterval, [&](const auto &system, int max) {
         return expiry.remindOfValues(system, max);
     });
+}
+
+void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                            std::chrono::milliseconds jobInterval)
+{
+    constexpr std::chrono::milliseconds interval{5000};
+    sweepers.addBatches(u"database-users-ended"_s, std::min(interval, jobInterval),
+                        [&unitOfWork](const auto &system, int max) {
+                            return services::queueDueRemovals(unitOfWork, system, max);
+                        });
 }
 
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,

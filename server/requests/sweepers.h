@@ -16,5 +16,8 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
 /// Runs at the same interval as the store sweeper.
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                          std::optional<std::chrono::milliseconds> discoverInterval);
+/// Queues removal jobs for temporary database users that have ended, and requeues failed ones.
+void addDatabaseUserSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                            std::chrono::milliseconds jobInterval);
 
 } // namespace sb::sweepers

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "shared/api/asked_value.h"
+#include "shared/api/database_user.h"
 #include "shared/api/emergency.h"
 #include "shared/api/generated_value.h"
 #include "shared/api/key_changes.h"
@@ -277,6 +278,8 @@ struct AccessRequest
     /// Set while it runs, but not in lists.
     std::optional<bool> mayRevealAgain = {};
     std::optional<bool> mayEndAccess = {};
+    /// The temporary database users of the whole access, oldest first. Not set in lists.
+    std::vector<DatabaseUser> databaseUsers = {};
     QString rejectReason = {};
     QString failureReason = {};
     /// A sentence if the change was written but its rollout failed. Lists only have it along with
@@ -472,6 +475,7 @@ struct AccessRequest
             field("access_is_running", &R::accessIsRunning).readableIfSet().computed(),
             field("may_reveal_again", &R::mayRevealAgain).readableIfSet().computed(),
             field("may_end_access", &R::mayEndAccess).readableIfSet().computed(),
+            field("database_users", &R::databaseUsers).readableIfSet().computed(),
             field("reject_reason", &R::rejectReason).readableIfSet(),
             field("failure_reason", &R::failureReason).readableIfSet(),
             field("rollout_failure", &R::rolloutFailure).readableIfSet().computed(),

@@ -1,5 +1,7 @@
 #include "shared/api/access_text.h"
 
+#include "shared/api/provider_types.h"
+
 namespace sb::api {
 
 using namespace Qt::StringLiterals;
@@ -45,6 +47,9 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
         return what + u". Ended."_s;
     const bool canStart = request.isPending() || request.status == RequestStatus::Approved ||
                           request.isReadyToReveal();
+    // The user's own time starts earlier.
+    if (canStart && factsOf(request.targetProviderType).createsDatabaseUsers)
+        return what + u'.';
     return what + (canStart ? u", starting at the first reveal."_s : u". Never started."_s);
 }
 

@@ -31,6 +31,11 @@ QString storeSettingOf(const AgentSetup &setup, QStringView provider)
     return found == setup.stores.end() ? QString() : found->second;
 }
 
+bool usesVault(const AgentSetup &setup)
+{
+    return setup.providers.contains(u"vault"_s) || setup.providers.contains(u"vault-db"_s);
+}
+
 QStringList machineIdentityLines(const AgentSetup &setup)
 {
     QStringList lines;
@@ -65,6 +70,11 @@ QStringList storeLines(const AgentSetup &setup)
     if (setup.providers.contains(u"vault"_s)) {
         lines.append(lineOrExample(u"SB_VAULT_KV_MOUNT"_s, setup.vaultMount, u"secret"_s));
         lines.append(settingLine(u"SB_VAULT_TOKEN_FILE"_s, setup.vaultTokenFile));
+    } else if (setup.providers == QStringList{u"vault-db"_s}) {
+        const QString address = factsOf(u"vault").agentSetting.toString();
+        lines.append(lineOrExample(address.section(u'=', 0, 0), storeSettingOf(setup, u"vault"),
+                                   address.section(u'=', 1)));
+        lines.append(settingLine(u"SB_VAULT_TOKEN_FILE"_s, setup.vaultTokenFile));
     }
     lines += machineIdentityLines(setup);
     if (lines.isEmpty())
@@ -86,8 +96,8 @@ QString settingWord(QString value)
 QString configurationOf(const AgentSetup &setup)
 {
     QStringList lines{settingLine(u"SB_CP_ENDPOINT"_s, setup.server)};
-    const bool hasPlainVault = setup.providers.contains(u"vault"_s) &&
-                               storeSettingOf(setup, u"vault").startsWith("http:"_L1);
+    const bool hasPlainVault =
+        usesVault(setup) && storeSettingOf(setup, u"vault").startsWith("http:"_L1);
     if (setup.server.startsWith("http:"_L1) || hasPlainVault)
         lines.append(u"SB_INSECURE_TRANSPORT=true"_s);
     if (setup.hasOwnAuthority)
@@ -106,7 +116,7 @@ QStringList preparationsFor(const AgentSetup &setup)
         steps.append(u"First, add the agent's store to agent.env."_s);
     if (setup.hasOwnAuthority)
         steps.append(u"The agent needs the server's CA certificate in %1."_s.arg(authorityFile));
-    if (setup.providers.contains(u"vault"_s))
+    if (usesVault(setup))
         steps.append(u"The agent needs a Vault token in %1."_s.arg(setup.vaultTokenFile));
     if (!machineIdentityLines(setup).isEmpty())
         steps.append(u"In the cloud, the agent uses the identity of the machine it runs on."_s);

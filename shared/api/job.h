@@ -6,13 +6,15 @@
 
 namespace sb::api {
 
-enum class JobType { Patch, Read, Discover };
+enum class JobType { Patch, Read, Discover, Revoke };
 enum class JobStatus { Queued, Claimed, Succeeded, Failed, Expired };
 
-constexpr EnumNames<JobType, 3> enumNames(JobType)
+constexpr EnumNames<JobType, 4> enumNames(JobType)
 {
-    return {
-        {{JobType::Patch, u"patch"}, {JobType::Read, u"read"}, {JobType::Discover, u"discover"}}};
+    return {{{JobType::Patch, u"patch"},
+             {JobType::Read, u"read"},
+             {JobType::Discover, u"discover"},
+             {JobType::Revoke, u"revoke"}}};
 }
 
 constexpr EnumNames<JobStatus, 5> enumNames(JobStatus)
@@ -64,7 +66,7 @@ struct Job
     /// Unset for a discovery that somebody has started, and while the request has no store.
     std::optional<QUuid> storeId = {};
     QJsonObject payload = {};
-    /// Empty for a discovery.
+    /// Empty for a discovery, and for the removal of a database user.
     std::optional<QUuid> requestId = {};
     /// The secret and the requester of the access request, if the caller may see it.
     QString secretRef = {};

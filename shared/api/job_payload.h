@@ -80,6 +80,21 @@ struct DeletedVersion
     }
 };
 
+/// The temporary database user that a read must create.
+struct RequestedDatabaseUser
+{
+    /// Identifies the requester and the request. Only lowercase ASCII letters, digits and hyphens.
+    QString name = {};
+    /// The longest that the user may last, counted from the claim.
+    std::int64_t seconds = 0;
+
+    static constexpr auto fields()
+    {
+        return FieldList{field("name", &RequestedDatabaseUser::name).readable(),
+                         field("seconds", &RequestedDatabaseUser::seconds).readable()};
+    }
+};
+
 /// An empty text counts as absent.
 struct JobPayload
 {
@@ -122,6 +137,15 @@ struct JobPayload
     /// The version of that secret whose keys the server knows.
     QString knownVersion = {};
 
+    /// For a read in a store with ProviderType::createsDatabaseUsers. Only the claim has it.
+    std::optional<RequestedDatabaseUser> databaseUser = {};
+
+    // For a revoke.
+    QUuid databaseUserId = {};
+    QString leaseId = {};
+    /// As the agent reported it with the lease.
+    QString issuer = {};
+
     static constexpr auto fields()
     {
         using P = JobPayload;
@@ -145,7 +169,11 @@ struct JobPayload
                          field("scope", &P::scope).readableIfSet(),
                          field("label_selector", &P::labels).readableIfSet(),
                          field("secret_ref", &P::inspectedRef).readableIfSet(),
-                         field("known_version", &P::knownVersion).readableIfSet()};
+                         field("known_version", &P::knownVersion).readableIfSet(),
+                         field("database_user", &P::databaseUser).readableIfSet(),
+                         field("database_user_id", &P::databaseUserId).readableIfSet(),
+                         field("lease_id", &P::leaseId).readableIfSet(),
+                         field("issuer", &P::issuer).readableIfSet()};
     }
 };
 

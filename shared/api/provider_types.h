@@ -108,6 +108,8 @@ struct ProviderType
     bool deletesAllVersions = false;
     /// Tells the approvers of a delete what becomes of the values. Set with `canDelete`.
     QStringView afterDelete = {};
+    /// Secrets are roles, and each read creates a temporary database user. Nothing can be changed.
+    bool createsDatabaseUsers = false;
 };
 
 inline constexpr std::array vaultOptions{
@@ -248,6 +250,18 @@ inline constexpr std::array providerTypes{
         .nameRule = u"A parameter name must look like /shop/prod/DB_PASSWORD: up to 950 "
                     "ASCII letters, digits and “_.-/”, with a leading slash and no version "
                     "or label. Names under /aws/ are reserved."},
+    ProviderType{.name = u"vault-db",
+                 .label = u"Vault database users",
+                 .agentSetting = u"SB_VAULT_DB_MOUNT=database",
+                 .settingField = {.label = u"Data&base mount",
+                                  .tip = u"The mount of Vault's database secrets engine"},
+                 .needsOwnStoreName = true,
+                 .hasFolders = false,
+                 .hasReadableVersions = false,
+                 .namePattern = u"[A-Za-z0-9_](?:[A-Za-z0-9_.-]*[A-Za-z0-9_])?",
+                 .nameRule = u"A role name can only contain ASCII letters, digits and “_.-”, and "
+                             "can't start or end with “.” or “-”.",
+                 .createsDatabaseUsers = true},
     // For custom agents (docs/agent-protocol.md). Undo also requires the agent's `undo` ability.
     ProviderType{.name = u"other", .label = u"Other store", .keepsVersions = true}};
 

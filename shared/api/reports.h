@@ -143,6 +143,10 @@ struct RequestReportRow
     /// As in AccessRequest.
     bool deletesSecret = false;
     bool restoresSecret = false;
+    /// The temporary database users that this request created.
+    QStringList databaseUsers = {};
+    /// Set once all of them are confirmed as removed.
+    std::optional<core::Timestamp> databaseUsersRemovedAt = {};
 
     bool operator==(const RequestReportRow &) const = default;
 
@@ -153,42 +157,45 @@ struct RequestReportRow
     static constexpr auto fields()
     {
         using R = RequestReportRow;
-        return FieldList{field("id", &R::id).readable(),
-                         reportedTime("created_at", &R::createdAt).readable(),
-                         field("requester", &R::requester).readable(),
-                         field("type", &R::type).readable(),
-                         field("project", &R::project).readableIfSet(),
-                         field("environment", &R::environment).readableIfSet(),
-                         field("environment_type", &R::environmentType).readableIfSet(),
-                         field("provider", &R::provider).readable(),
-                         field("store", &R::store).readableIfSet(),
-                         field("kv_mount", &R::kvMount).readableIfSet(),
-                         field("secret", &R::secret).readable(),
-                         field("keys", &R::keys).readable(),
-                         field("all_keys", &R::allKeys).readable(),
-                         field("removed_keys", &R::removedKeys).readableIfSet(),
-                         field("justification", &R::justification).readableIfSet(),
-                         field("ticket", &R::ticket).readableIfSet(),
-                         field("workflow", &R::workflow).readable(),
-                         field("votes", &R::votes).readable(),
-                         field("status", &R::status).readable(),
-                         field("outcome", &R::outcome).readableIfSet(),
-                         reportedTime("decided_at", &R::decidedAt).readableIfSet(),
-                         reportedTime("finished_at", &R::finishedAt).readableIfSet(),
-                         field("version_before", &R::versionBefore).readableIfSet(),
-                         field("version_after", &R::versionAfter).readableIfSet(),
-                         reportedTime("revealed_at", &R::revealedAt).readableIfSet(),
-                         field("access_request_id", &R::accessRequestId).readableIfSet(),
-                         field("no_approver", &R::noApprover).readable(),
-                         field("self_approved", &R::selfApproved).readable(),
-                         field("emergency_by", &R::emergencyBy).readableIfSet(),
-                         field("emergency_reason", &R::emergencyReason).readableIfSet(),
-                         field("reviewed_by", &R::reviewedBy).readableIfSet(),
-                         reportedTime("reviewed_at", &R::reviewedAt).readableIfSet(),
-                         field("review_comment", &R::reviewComment).readableIfSet(),
-                         field("secret_name", &R::secretName).readableIfSet().computed(),
-                         field("deletes_secret", &R::deletesSecret).readableIfSet(),
-                         field("restores_secret", &R::restoresSecret).readableIfSet()};
+        return FieldList{
+            field("id", &R::id).readable(),
+            reportedTime("created_at", &R::createdAt).readable(),
+            field("requester", &R::requester).readable(),
+            field("type", &R::type).readable(),
+            field("project", &R::project).readableIfSet(),
+            field("environment", &R::environment).readableIfSet(),
+            field("environment_type", &R::environmentType).readableIfSet(),
+            field("provider", &R::provider).readable(),
+            field("store", &R::store).readableIfSet(),
+            field("kv_mount", &R::kvMount).readableIfSet(),
+            field("secret", &R::secret).readable(),
+            field("keys", &R::keys).readable(),
+            field("all_keys", &R::allKeys).readable(),
+            field("removed_keys", &R::removedKeys).readableIfSet(),
+            field("justification", &R::justification).readableIfSet(),
+            field("ticket", &R::ticket).readableIfSet(),
+            field("workflow", &R::workflow).readable(),
+            field("votes", &R::votes).readable(),
+            field("status", &R::status).readable(),
+            field("outcome", &R::outcome).readableIfSet(),
+            reportedTime("decided_at", &R::decidedAt).readableIfSet(),
+            reportedTime("finished_at", &R::finishedAt).readableIfSet(),
+            field("version_before", &R::versionBefore).readableIfSet(),
+            field("version_after", &R::versionAfter).readableIfSet(),
+            reportedTime("revealed_at", &R::revealedAt).readableIfSet(),
+            field("access_request_id", &R::accessRequestId).readableIfSet(),
+            field("no_approver", &R::noApprover).readable(),
+            field("self_approved", &R::selfApproved).readable(),
+            field("emergency_by", &R::emergencyBy).readableIfSet(),
+            field("emergency_reason", &R::emergencyReason).readableIfSet(),
+            field("reviewed_by", &R::reviewedBy).readableIfSet(),
+            reportedTime("reviewed_at", &R::reviewedAt).readableIfSet(),
+            field("review_comment", &R::reviewComment).readableIfSet(),
+            field("secret_name", &R::secretName).readableIfSet().computed(),
+            field("deletes_secret", &R::deletesSecret).readableIfSet(),
+            field("restores_secret", &R::restoresSecret).readableIfSet(),
+            field("database_users", &R::databaseUsers).readableIfSet(),
+            reportedTime("database_users_removed_at", &R::databaseUsersRemovedAt).readableIfSet()};
     }
 };
 

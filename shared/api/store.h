@@ -82,6 +82,8 @@ struct Store
     QString lockText = {};
     /// Names the agents that would serve its locked secrets without an order, and says what to do.
     QString lockNote = {};
+    /// Names the temporary database users whose removal is overdue.
+    QString databaseUserNote = {};
     /// Whether the server starts discoveries by itself.
     bool autoDiscover = true;
     /// The store's own time between them. In a change, 0 removes it, and unset keeps it.
@@ -112,34 +114,36 @@ struct Store
 
     static constexpr auto fields()
     {
-        return FieldList{field("id", &Store::id).readable(),
-                         field("provider_type", &Store::providerType).readable().titled("provider"),
-                         field("name", &Store::name).readable(),
-                         field("aliases", &Store::aliases).readableIfSet().computed(),
-                         field("name_note", &Store::nameNote).readableIfSet().computed(),
-                         field("is_forgotten", &Store::isForgotten).readableIfSet(),
-                         field("agents", &Store::agents).readable().computed(),
-                         field("agent_count", &Store::agentCount).readable().computed(),
-                         field("trouble", &Store::trouble).readableIfSet().computed(),
-                         field("secret_count", &Store::secretCount).readable().computed(),
-                         field("default_mount", &Store::defaultMount).readableIfSet(),
-                         field("reported_mount", &Store::reportedMount).readableIfSet().computed(),
-                         field("mount_note", &Store::mountNote).readableIfSet().computed(),
-                         field("lock_text", &Store::lockText).readableIfSet().computed(),
-                         field("lock_note", &Store::lockNote).readableIfSet().computed(),
-                         field("auto_discover", &Store::autoDiscover).readable().changeable(),
-                         field("discover_interval_seconds", &Store::discoverIntervalSeconds)
-                             .readableIfSet()
-                             .optionalToChange()
-                             .between(0, maxDiscoverSeconds),
-                         field("discover_every_seconds", &Store::discoverEverySeconds)
-                             .readableIfSet()
-                             .computed(),
-                         field("last_discovery_at", &Store::lastDiscoveryAt).readableIfSet(),
-                         field("discovery_note", &Store::discoveryNote).readableIfSet(),
-                         field("health", &Store::health).readableIfSet().computed(),
-                         field("health_text", &Store::healthText).readableIfSet().computed(),
-                         field("created_at", &Store::createdAt).readable()};
+        return FieldList{
+            field("id", &Store::id).readable(),
+            field("provider_type", &Store::providerType).readable().titled("provider"),
+            field("name", &Store::name).readable(),
+            field("aliases", &Store::aliases).readableIfSet().computed(),
+            field("name_note", &Store::nameNote).readableIfSet().computed(),
+            field("is_forgotten", &Store::isForgotten).readableIfSet(),
+            field("agents", &Store::agents).readable().computed(),
+            field("agent_count", &Store::agentCount).readable().computed(),
+            field("trouble", &Store::trouble).readableIfSet().computed(),
+            field("secret_count", &Store::secretCount).readable().computed(),
+            field("default_mount", &Store::defaultMount).readableIfSet(),
+            field("reported_mount", &Store::reportedMount).readableIfSet().computed(),
+            field("mount_note", &Store::mountNote).readableIfSet().computed(),
+            field("lock_text", &Store::lockText).readableIfSet().computed(),
+            field("lock_note", &Store::lockNote).readableIfSet().computed(),
+            field("database_user_note", &Store::databaseUserNote).readableIfSet().computed(),
+            field("auto_discover", &Store::autoDiscover).readable().changeable(),
+            field("discover_interval_seconds", &Store::discoverIntervalSeconds)
+                .readableIfSet()
+                .optionalToChange()
+                .between(0, maxDiscoverSeconds),
+            field("discover_every_seconds", &Store::discoverEverySeconds)
+                .readableIfSet()
+                .computed(),
+            field("last_discovery_at", &Store::lastDiscoveryAt).readableIfSet(),
+            field("discovery_note", &Store::discoveryNote).readableIfSet(),
+            field("health", &Store::health).readableIfSet().computed(),
+            field("health_text", &Store::healthText).readableIfSet().computed(),
+            field("created_at", &Store::createdAt).readable()};
     }
 };
 

@@ -93,6 +93,9 @@ QString validateStoreName(QStringView providerType, const QString &name)
 
 QString validateNameToChange(QStringView providerType, const QString &name)
 {
+    if (factsOf(providerType).createsDatabaseUsers)
+        return u"This is a database role, so it can't be changed or deleted here. You can only "
+               "request a temporary database user."_s;
     if (providerType != u"aws-sm" || !name.contains(u'!'))
         return {};
     return u"Secrets with “!” in their name are managed by an AWS service, so requests can only "

@@ -394,6 +394,24 @@ void AgentApi::recordWrite(const JobClaim &claim, const WriteRecord &record, QOb
                context, std::move(callback), noContent);
 }
 
+void AgentApi::recordDatabaseUser(const JobClaim &claim, const LeaseRecord &record,
+                                  QObject *context, ApiCallback<void> callback) const
+{
+    JsonWriter json;
+    json.beginObject().field(u"lease_id", record.leaseId);
+    if (!record.username.isEmpty())
+        json.field(u"username", record.username)
+            .field(u"issuer", record.issuer)
+            .field(u"seconds", static_cast<std::int64_t>(record.left.count()));
+    json.endObject();
+    send<void>({.method = "POST"_ba,
+                .path = contract::pathOf(routes::agentJobDatabaseUser, m_agentId, claim.jobId),
+                .headers = headersFor(claim),
+                .body = json.take(),
+                .timeout = shortCall},
+               context, std::move(callback), noContent);
+}
+
 void AgentApi::release(const JobClaim &claim, const JobRelease &given, QObject *context,
                        ApiCallback<void> callback) const
 {

@@ -40,6 +40,18 @@ struct WriteRecord
     QString mark = {};
 };
 
+/// The lease of a temporary database user.
+struct LeaseRecord
+{
+    QString leaseId = {};
+    /// The rest is only for a user that the job has just created.
+    QString username = {};
+    /// The lease expires within this time from now.
+    std::chrono::seconds left = {};
+    /// Identifies the mount that has the lease, also among other Vaults.
+    QString issuer = {};
+};
+
 struct ClaimedJob
 {
     JobClaim claim = {};
@@ -210,6 +222,10 @@ public:
     /// Records what the agent has read, before it writes. Without success it must not write.
     void recordWrite(const JobClaim &claim, const WriteRecord &record, QObject *context,
                      ApiCallback<void> callback) const;
+    /// Records the user that a read has created, or the lease that a revoke has found. Unless this
+    /// succeeds, the agent must not post the values or go on with the revoke.
+    void recordDatabaseUser(const JobClaim &claim, const LeaseRecord &record, QObject *context,
+                            ApiCallback<void> callback) const;
     void release(const JobClaim &claim, const JobRelease &given, QObject *context,
                  ApiCallback<void> callback) const;
     void complete(const JobClaim &claim, const JobReport &report, QObject *context,

@@ -228,7 +228,7 @@ void HttpClient::send(const HttpRequest &request, QObject *context, HttpCallback
     if (isTunnel)
         aimAt(made, route->target);
     QNetworkReply *reply = nullptr;
-    if (request.method == "GET") {
+    if (request.method == "GET" && !request.hasSideEffects) {
         reply = m_network->get(made);
     } else if (request.method == "HEAD") {
         // Qt must treat it as HEAD: no body follows, whatever length the headers announce.

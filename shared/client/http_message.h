@@ -26,6 +26,8 @@ struct HttpRequest
     std::chrono::milliseconds timeout = std::chrono::seconds(30);
     /// A longer answer is an error. It is detected before the whole answer is in memory.
     qint64 maxResponseSize = 4 * 1024 * 1024;
+    /// Set this for a GET that changes something. Otherwise Qt resends it if the connection breaks.
+    bool hasSideEffects = false;
 };
 
 struct HttpResponse

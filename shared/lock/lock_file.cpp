@@ -155,6 +155,10 @@ private:
         if (!api::findProviderType(type))
             fault(at + u"provider_type"_s,
                   u"must be "_s + core::alternatives(api::providerTypeNames()));
+        if (api::factsOf(type).createsDatabaseUsers)
+            fault(at + u"provider_type"_s,
+                  u"can't be %1, because lock files don't support temporary database users"_s.arg(
+                      type));
         // The agent's default mount may change, and people's programs do not know it.
         const bool hasMounts = api::hasMounts(type);
         if (hasMounts != object.contains("kv_mount"_L1))

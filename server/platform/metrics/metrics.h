@@ -57,6 +57,7 @@ struct DatabaseStats
     double oldestNotification = 0;
     double auditRows = 0;
     double openReviews = 0;
+    double overdueDatabaseUsers = 0;
     double overdueSecrets = 0;
 };
 

@@ -90,6 +90,9 @@ Metrics::DatabaseSeries::DatabaseSeries(prometheus::Registry &registry)
       openReviews(gauges(registry, "sb_emergency_reviews_open",
                          "Emergency approvals that have not been reviewed yet.")
                       .Add({})),
+      overdueDatabaseUsers(gauges(registry, "sb_database_users_not_removed",
+                                  "Temporary database users whose removal is overdue.")
+                               .Add({})),
       overdueSecrets(
           gauges(registry, "sb_secrets_overdue", "Secrets whose due date has passed.").Add({})),
       waitingNotifications(gauges(registry, "sb_notifications_waiting",
@@ -114,7 +117,7 @@ void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
     DatabaseStats now = figures;
     now.requests = withZeros(now.requests, {"pending", "approved", "rejected", "cancelled",
                                             "executed", "failed", "expired"});
-    now.oldestJobs = withZeros(now.oldestJobs, {"patch", "read", "discover"});
+    now.oldestJobs = withZeros(now.oldestJobs, {"patch", "read", "discover", "revoke"});
     now.secrets = withZeros(now.secrets, {"present", "missing"});
     setAll(requests, m_previous.requests, now.requests, "status");
     setAll(jobs, m_previous.jobs, now.jobs, "type", "status");
@@ -123,6 +126,7 @@ void Metrics::DatabaseSeries::set(const DatabaseStats &figures)
     setAll(stores, m_previous.stores, now.stores, "health");
     setAll(secrets, m_previous.secrets, now.secrets, "status");
     openReviews.Set(now.openReviews);
+    overdueDatabaseUsers.Set(now.overdueDatabaseUsers);
     overdueSecrets.Set(now.overdueSecrets);
     waitingNotifications.Set(now.waitingNotifications);
     oldestNotification.Set(now.oldestNotification);

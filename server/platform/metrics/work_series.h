@@ -41,6 +41,7 @@ struct Metrics::DatabaseSeries
     prometheus::Family<prometheus::Gauge> &stores;
     prometheus::Family<prometheus::Gauge> &secrets;
     prometheus::Gauge &openReviews;
+    prometheus::Gauge &overdueDatabaseUsers;
     prometheus::Gauge &overdueSecrets;
     prometheus::Gauge &waitingNotifications;
     prometheus::Gauge &oldestNotification;

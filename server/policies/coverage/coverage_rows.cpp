@@ -6,6 +6,7 @@
 #include "server/policies/coverage/path_spelling.h"
 #include "server/policies/coverage/rule_index.h"
 #include "server/policies/coverage/secret_paths.h"
+#include "server/policies/database_user_advice.h"
 #include "shared/api/access_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/rule_text.h"
@@ -133,6 +134,9 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
     notes += shortcutNotes(variants);
     if (index.isArchived(variants.place))
         notes.append(u"Its project is archived, so the server refuses requests."_s);
+    if (api::factsOf(variants.place.location.providerType).createsDatabaseUsers &&
+        read.choice.workflow && read.choice.workflow->maxAccessSeconds == 0)
+        notes.append(timedAccessAdvice(read.choice.workflow->name));
     notes.removeAll(QString());
     notes.removeDuplicates();
     row.note = notes.join(u' ');

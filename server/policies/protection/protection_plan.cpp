@@ -251,6 +251,8 @@ QString needsOfFolder(const ProtectedFolder &folder, const std::vector<FolderDec
         const api::Workflow *workflow = deciders.at(at).choice.workflow;
         return workflow ? api::needsText(*workflow) : u"a workflow"_s;
     };
+    if (api::factsOf(folder.store.providerType).createsDatabaseUsers)
+        return u"Temporary database users for %1 need %2"_s.arg(folder.name, needs(1));
     return needs(0) == needs(1)
                ? u"Changes and reads in %1 need %2"_s.arg(folder.name, needs(0))
                : u"Changes in %1 need %2, and reads need %3"_s.arg(folder.name, needs(0), needs(1));

@@ -8,9 +8,12 @@
 #include "server/platform/common/selector_keys.h"
 #include "server/platform/common/sentence_text.h"
 #include "server/policies/coverage/coverage_repository.h"
+#include "server/policies/coverage/rule_index.h"
+#include "server/policies/database_user_advice.h"
 #include "server/policies/policy_rule_repository.h"
 #include "server/policies/policy_voters.h"
 #include "server/projects/environment_repository.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
@@ -50,9 +53,11 @@ public:
         if (m_folder.store.name.isEmpty())
             addProtectionWarning(m_response, u"The store has no name, so the rules will also cover "
                                              u"any stores of this type that are added later."_s);
-        if (const domain::FolderOwner &owner = m_outcome.owner;
-            !storage::environments::noticesOutsideChanges(m_tx, owner.project.id,
-                                                          owner.environment.name))
+        if (api::factsOf(m_folder.store.providerType).createsDatabaseUsers)
+            checkTimedAccess();
+        else if (const domain::FolderOwner &owner = m_outcome.owner;
+                 !storage::environments::noticesOutsideChanges(m_tx, owner.project.id,
+                                                               owner.environment.name))
             m_response.notes.append(domain::unwatchedText(owner.name()));
         m_response.notes.removeDuplicates();
         m_response.warnings.removeDuplicates();
@@ -65,6 +70,15 @@ private:
         shortages.removeDuplicates();
         m_response.objections = domain::objectionsTo(m_outcome.input, m_folder, m_response.effect,
                                                      shortages.join(u' '));
+    }
+
+    void checkTimedAccess()
+    {
+        const domain::RuleIndex index(m_rules, m_rules, domain::Caller());
+        const api::Workflow *workflow =
+            index.choiceAt(index.withOwner(m_folder.place), api::RequestType::Read).workflow;
+        if (workflow && workflow->maxAccessSeconds == 0)
+            addProtectionWarning(m_response, domain::timedAccessAdvice(workflow->name));
     }
 
     void describeJoin()

@@ -1,6 +1,7 @@
 #include "server/requests/decide/request_job.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/requests/values/database_user_rules.h"
 #include "shared/api/literal_names.h"
 
 namespace sb::domain {
@@ -75,6 +76,8 @@ api::JobPayload payloadOf(const AccessRequest &request, const JobInputs &inputs)
 
 std::optional<QString> abilityFor(const AccessRequest &request, const api::JobPayload &payload)
 {
+    if (createsDatabaseUser(request))
+        return api::databaseUsersAbility.toString();
     if (!payload.order.isEmpty())
         return api::withAbilityForName(u"orders"_s, request.targetProviderType,
                                        request.effectiveRef);

@@ -19,6 +19,7 @@
 #include "server/requests/request_visibility.h"
 #include "server/requests/submit/undo_permission.h"
 #include "server/requests/values/asked_value_rules.h"
+#include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/api/literal_names.h"
@@ -174,6 +175,15 @@ void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessReque
         request.undone.insert(u"is_hidden"_s, true);
 }
 
+void addDatabaseUsers(Transaction &tx, AccessRequest &request)
+{
+    if (!domain::createsDatabaseUser(request) || request.isPending())
+        return;
+    for (const domain::DatabaseUser &user :
+         storage::database_users::listByAccess(tx, request.accessRequestId.value_or(request.id)))
+        request.databaseUsers.push_back(domain::describeDatabaseUser(user));
+}
+
 /// Such an access still counts as running, so that people can end it before an undo revives it.
 void markPausedAccess(Transaction &tx, AccessRequest &request)
 {
@@ -259,6 +269,7 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     request.mayUndo = offersUndo(tx, call.actor, request);
     markHiddenUndone(tx, call.actor, request);
     markPausedAccess(tx, request);
+    addDatabaseUsers(tx, request);
     return request;
 }
 

@@ -4,6 +4,7 @@
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/later_text.h"
@@ -45,6 +46,8 @@ QString valueCountText(const api::AccessRequest &request)
 
 QString participleOf(const api::AccessRequest &request)
 {
+    if (createsDatabaseUser(request))
+        return u"created"_s;
     if (request.deletesOrRestores())
         return request.deletesSecret ? u"deleted"_s : u"restored"_s;
     return request.isPatch() ? u"written"_s : u"read"_s;
@@ -61,6 +64,8 @@ QString workText(const api::AccessRequest &request, SentenceReader reader, WorkT
             return subject + u" will be "_s + participle;
         return subject + (count == 1 ? u" is being "_s : u" are being "_s) + participle;
     };
+    if (createsDatabaseUser(request))
+        return clause(u"a temporary database user"_s, 1, participleOf(request));
     const qsizetype all = request.targetKeys.size();
     if (!request.isPatch())
         return clause(valueCountText(request), all, u"read"_s) + u" for "_s +
@@ -205,10 +210,12 @@ QString executedText(const api::AccessRequest &request, SentenceReader reader)
     }
     const bool hasVersion = !request.versionRead.isEmpty() &&
                             api::factsOf(request.targetProviderType).hasReadableVersions;
-    const QString done = u"An agent read %1%2. "_s.arg(
+    QString done = u"An agent read %1%2. "_s.arg(
         valueCountText(request),
         hasVersion ? QString(u" from version "_s + withDoubledBraces(request.versionRead))
                    : QString());
+    if (createsDatabaseUser(request))
+        done = u"A temporary database user was created. "_s;
     if (request.valuesExpireAt)
         return done + u"%1 can reveal each value once, until %2."_s.arg(
                           reader.isRequester ? u"You"_s : requesterText(request),

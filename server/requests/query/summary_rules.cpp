@@ -2,6 +2,7 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/patch_outcome.h"
+#include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
@@ -124,6 +125,8 @@ int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
 /// Returns the words after `wants to`.
 QString requestedAction(const api::AccessRequest &request)
 {
+    if (createsDatabaseUser(request))
+        return actionText(request) + u" with the role "_s + request.shownName();
     if (!request.deletesOrRestores())
         return actionText(request) + u" in "_s + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
@@ -147,6 +150,8 @@ QString actionText(const api::AccessRequest &request)
     const qsizetype count = request.targetKeys.size();
     const qsizetype removed = request.removedKeys.size();
     const auto keys = [](qsizetype number) { return countText(number, u"key"_s); };
+    if (createsDatabaseUser(request))
+        return u"get a temporary database user"_s;
     if (!request.isPatch())
         return count == 0 ? u"read all keys"_s : u"read "_s + keys(count);
     if (request.deletesOrRestores())

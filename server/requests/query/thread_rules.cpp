@@ -100,6 +100,17 @@ ThreadLine rolloutLine(const AuditEvent &event)
     return {.text = u"The rollout of %1 could not be confirmed."_s.arg(application)};
 }
 
+ThreadLine databaseUserLine(const AuditEvent &event)
+{
+    const QString user = u"database user "_s + core::quoted(textIn(event, "username"_L1));
+    if (event.status != api::AuditStatus::Success)
+        return {.text = u"Could not confirm the removal of %1."_s.arg(user),
+                .quote = textIn(event, "reason"_L1)};
+    return {.text =
+                (event.action == "database_user.create"_L1 ? u"Created %1."_s : u"Removed %1."_s)
+                    .arg(user)};
+}
+
 /// Returns what a person has done, to follow their name.
 ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
 {
@@ -140,6 +151,8 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
         return resultLine(event, request);
     if (action == "request.gitops_observation_finished"_L1)
         return rolloutLine(event);
+    if (action.startsWith("database_user."_L1))
+        return databaseUserLine(event);
     // Clients hide an event without a sentence.
     if (event.status == api::AuditStatus::Failure)
         return {.text = u"The step %1 failed."_s.arg(core::quoted(model::auditActionName(action)))};

@@ -4,6 +4,7 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
 #include "shared/core/uuid_text.h"
@@ -39,6 +40,12 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
         if (const auto fresh = domain::checkFreshLogin(call, first->snapshot.freshLoginSeconds);
             !fresh)
             return failure(fresh);
+        if (domain::createsDatabaseUser(wanted)) {
+            const int users = storage::database_users::countUnremoved(tx, first->id) +
+                              storage::database_users::countUpcoming(tx, first->id);
+            if (const auto room = domain::checkRoomForDatabaseUser(users); !room)
+                return failure(room);
+        }
         return domain::asRepeatReveal(*first, std::move(wanted));
     }
     if (wanted.accessRequestId)

@@ -1,9 +1,11 @@
 #include "server/requests/values/timed_access_rules.h"
 
 #include "server/platform/common/scope_match.h"
+#include "server/policies/database_user_advice.h"
 #include "server/requests/decide/approval_rules.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
+#include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/workflow.h"
 #include "shared/core/wording.h"
@@ -21,6 +23,11 @@ core::Result<void> checkRequestedDuration(const AccessRequest &request)
     const auto refuse = [](const QString &why) {
         return core::failure(core::ErrorCode::InvalidValue, why, u"/access_seconds"_s);
     };
+    if (createsDatabaseUser(request) && request.snapshot.maxAccessSeconds == 0)
+        return refuse(timedAccessAdvice(request.snapshot.workflowName));
+    if (createsDatabaseUser(request) && !request.accessSeconds)
+        return refuse(u"A temporary database user needs a duration of up to %1. In sbctl, use "
+                      "--for."_s.arg(api::accessLengthText(request.snapshot.maxAccessSeconds)));
     if (!request.accessSeconds)
         return {};
     if (request.isPatch())

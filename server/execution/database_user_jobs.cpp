@@ -1,0 +1,194 @@
+#include "server/execution/database_user_jobs.h"
+
+#include "server/requests/access_request_repository.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/values/database_user_repository.h"
+#include "server/requests/values/secret_wrap_repository.h"
+#include "shared/api/job_payload.h"
+#include "shared/api/provider_types.h"
+#include "shared/core/timestamp_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+using storage::Transaction;
+
+namespace {
+
+QUuid userToRemoveIn(const api::Job &job)
+{
+    return api::jobPayloadFrom(job.payload).value().databaseUserId;
+}
+
+AuditEvent databaseUserEvent(Transaction &tx, const QString &action, const QUuid &accessId,
+                             const QJsonObject &metadata)
+{
+    return decisionEvent(action, storage::requests::find(tx, accessId).value(), metadata);
+}
+
+Result<MaybeAudited<bool>> recordNewUser(Transaction &tx, const api::Job &job,
+                                         const ReportedLease &lease)
+{
+    if (lease.username.isEmpty() || lease.seconds < 1)
+        return failure(ErrorCode::InvalidField,
+                       u"A read must report “username”, and at least 1 in “seconds”."_s);
+    // No job could be routed to the lease otherwise.
+    if (!job.storeId)
+        return failure(ErrorCode::WrongState,
+                       u"An agent must report its stores before it creates database users."_s);
+    const QUuid requestId = job.requestId.value();
+    const QUuid claimId = job.claimId.value();
+    if (storage::database_users::leaseOfClaim(tx, requestId, claimId))
+        return failure(ErrorCode::WrongState,
+                       u"This claim has already created another database user."_s);
+    const storage::ClaimedAccess access = storage::database_users::accessOfJob(tx, job.id);
+    if (lease.seconds > access.secondsLeft)
+        return failure(ErrorCode::InvalidValue, u"The database user would outlive its access."_s,
+                       u"/seconds"_s);
+    storage::database_users::lockAccess(tx, access.id);
+    if (const auto room = domain::checkRoomForDatabaseUser(
+            storage::database_users::countUnremoved(tx, access.id));
+        !room)
+        return failure(room);
+
+    const core::Timestamp end = storage::database_users::insert(tx, {.requestId = requestId,
+                                                                     .accessId = access.id,
+                                                                     .claimId = claimId,
+                                                                     .storeId = *job.storeId,
+                                                                     .username = lease.username,
+                                                                     .leaseId = lease.leaseId,
+                                                                     .issuer = lease.issuer,
+                                                                     .seconds = lease.seconds});
+    storage::jobs::markUsed(tx, job.id);
+    // The values of an earlier claim belong to another user.
+    for (const QString &key : api::databaseUserKeys())
+        (void)storage::wraps::supersede(tx, requestId, key);
+    return MaybeAudited<bool>{
+        .value = true,
+        .events = {databaseUserEvent(tx, u"database_user.create"_s, access.id,
+                                     {{u"username"_s, lease.username},
+                                      {u"lease"_s, lease.leaseId},
+                                      {u"ends_at"_s, QString::fromLatin1(core::toTextTn(end))},
+                                      {u"job_id"_s, core::toText(job.id)}})}};
+}
+
+} // namespace
+
+bool isDatabaseUserRead(const api::Job &job)
+{
+    return job.type == api::JobType::Read &&
+           api::factsOf(job.payload.value("target_provider_type"_L1).toString())
+               .createsDatabaseUsers;
+}
+
+void addDatabaseUserToPayload(Transaction &tx, api::Job &job)
+{
+    if (!isDatabaseUserRead(job))
+        return;
+    const storage::ClaimedAccess access = storage::database_users::accessOfJob(tx, job.id);
+    api::JobPayload payload = api::jobPayloadFrom(job.payload).value();
+    payload.databaseUser = api::RequestedDatabaseUser{
+        .name = domain::databaseUserLabel(access.requesterEmail, access.id),
+        .seconds = std::max<qint64>(access.secondsLeft - domain::databaseUserMarginSeconds, 0)};
+    job.payload = api::toJson(payload);
+}
+
+bool isLeaseRecorded(Transaction &tx, const api::Job &job, const QUuid &claimId,
+                     const QString &leaseId)
+{
+    return job.requestId &&
+           storage::database_users::leaseOfClaim(tx, *job.requestId, claimId) == leaseId;
+}
+
+Result<MaybeAudited<bool>> recordLease(Transaction &tx, const api::Job &job,
+                                       const ReportedLease &lease)
+{
+    if (isDatabaseUserRead(job))
+        return recordNewUser(tx, job, lease);
+    if (job.type != api::JobType::Revoke || job.payload.value("lease_id"_L1) != lease.leaseId)
+        return failure(ErrorCode::WrongState, u"This job is not for that database user."_s);
+    storage::database_users::markLeaseFound(tx, userToRemoveIn(job), job.claimId.value());
+    return MaybeAudited<bool>{
+        .value = true,
+        .events = {{.action = u"job.write"_s,
+                    .resource = jobResource(job.id),
+                    .metadata = {{u"job_type"_s, job.type.text()}, {u"lease"_s, lease.leaseId}},
+                    .correlationId = job.correlationId}}};
+}
+
+Result<void> checkUserIsRecorded(Transaction &tx, const api::Job &job,
+                                 const std::optional<QUuid> &claimId)
+{
+    if (!isDatabaseUserRead(job) ||
+        (claimId && storage::database_users::leaseOfClaim(tx, job.requestId.value(), *claimId)))
+        return {};
+    return failure(ErrorCode::WrongState,
+                   u"Record the database user first, and send the same X-Claim-Id with its "
+                   "values."_s);
+}
+
+JobOutcome withDatabaseUserChecked(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
+{
+    if (!outcome.succeeded || !isDatabaseUserRead(job))
+        return outcome;
+    if (checkUserIsRecorded(tx, job, job.claimId) &&
+        std::ssize(storage::wraps::listByRequest(tx, job.requestId.value())) ==
+            api::databaseUserKeys().size())
+        return outcome;
+    return {.error = u"The agent reported success without sending a database user's name and "
+                     "password."_s,
+            .claimId = outcome.claimId};
+}
+
+void noteNothingRevoked(Transaction &tx, const api::Job &job)
+{
+    if (job.type == api::JobType::Revoke && job.claimId)
+        storage::database_users::unmarkLeaseFound(tx, userToRemoveIn(job), *job.claimId);
+}
+
+std::vector<AuditEvent> endRemoval(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
+{
+    if (!outcome.succeeded && outcome.wroteNothing)
+        noteNothingRevoked(tx, job);
+    const QUuid id = userToRemoveIn(job);
+    // A job that has returned to the queue no longer has the time of its claim.
+    const auto user =
+        storage::database_users::lockUnremoved(tx, id, job.claimedAt.value_or(job.createdAt));
+    if (!user)
+        return {};
+    AuditEvent event =
+        databaseUserEvent(tx, u"database_user.remove"_s, user->accessId,
+                          {{u"username"_s, user->username}, {u"job_id"_s, core::toText(job.id)}});
+    const domain::RemovalVerdict verdict = domain::verdictOnRemoval(user->evidence);
+    if (outcome.succeeded && verdict == domain::RemovalVerdict::TooEarly) {
+        storage::database_users::retryAfterExpiry(tx, id);
+        return {};
+    }
+    if (outcome.succeeded && verdict == domain::RemovalVerdict::Removed) {
+        storage::database_users::markRemoved(tx, id);
+        return {event};
+    }
+    const QString error = outcome.succeeded
+                              ? u"Vault lost track of its lease before it expired. Check the "
+                                "database, and drop the user if it still exists."_s
+                              : outcome.error;
+    storage::database_users::markRemovalFailed(
+        tx, id,
+        {.error = error,
+         .isLeaseLost = outcome.succeeded,
+         .retrySeconds = domain::removalRetrySeconds(user->failures + 1)});
+    // The job's own events record every attempt. The request only shows new causes.
+    if (user->failures > 0 && error == user->error)
+        return {};
+    event.status = AuditStatus::Failure;
+    event.metadata.insert(u"reason"_s, error);
+    return {event};
+}
+
+} // namespace sb::services

@@ -1,0 +1,18 @@
+// What to do about a workflow that can't give out temporary database users.
+#pragma once
+
+#include "shared/api/agent_setup.h"
+#include "shared/core/wording.h"
+
+namespace sb::domain {
+
+/// For a workflow that doesn't allow timed access. The text ends with the command that fixes it.
+[[nodiscard]] inline QString timedAccessAdvice(const QString &workflowName)
+{
+    return QStringLiteral("Requests for temporary database users are refused until the workflow %1 "
+                          "allows timed access. To allow it, run: sbctl workflow update %2 "
+                          "--max-access 8h")
+        .arg(core::quoted(workflowName), api::settingWord(workflowName));
+}
+
+} // namespace sb::domain

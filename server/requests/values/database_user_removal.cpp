@@ -1,0 +1,70 @@
+#include "server/requests/values/database_user_removal.h"
+
+#include "server/agents/job_repository.h"
+#include "server/requests/values/database_user_repository.h"
+#include "shared/api/job_payload.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using storage::Transaction;
+
+namespace {
+
+api::Job removalJobFor(const storage::UserToRemove &user)
+{
+    api::Job job{.id = QUuid::createUuid(),
+                 .type = api::JobType::Revoke,
+                 .agentScope = {{u"provider"_s, user.providerType}},
+                 .scopeProvider = user.providerType,
+                 .storeId = user.storeId,
+                 .payload = api::toJson(api::JobPayload{.providerType = user.providerType,
+                                                        .clusterName = user.storeName,
+                                                        .databaseUserId = user.id,
+                                                        .leaseId = user.leaseId,
+                                                        .issuer = user.issuer}),
+                 .correlationId = user.accessId};
+    if (!user.storeName.isEmpty()) {
+        job.scopeCluster = user.storeName;
+        job.agentScope.insert(u"cluster_name"_s, user.storeName);
+    }
+    return job;
+}
+
+std::vector<AuditEvent> queueRemovals(Transaction &tx, const std::optional<QUuid> &accessId,
+                                      int limit)
+{
+    std::vector<AuditEvent> events;
+    for (const storage::UserToRemove &user :
+         storage::database_users::startRemovals(tx, accessId, limit)) {
+        const api::Job job = removalJobFor(user);
+        if (storage::jobs::insertScheduled(
+                tx, job,
+                {.target = user.jobTarget,
+                 .requiredAbility = api::databaseUsersAbility.toString()}))
+            events.push_back({.action = u"job.enqueue"_s,
+                              .resource = jobResource(job.id),
+                              .metadata = {{u"job_type"_s, job.type.text()}},
+                              .correlationId = job.correlationId});
+    }
+    return events;
+}
+
+} // namespace
+
+std::vector<AuditEvent> queueRemovalsOfAccess(Transaction &tx, const QUuid &accessId)
+{
+    return queueRemovals(tx, accessId, domain::maxDatabaseUsers);
+}
+
+int queueDueRemovals(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit)
+{
+    const auto queue = [limit](Transaction &tx) -> core::Result<MaybeAudited<int>> {
+        std::vector<AuditEvent> events = queueRemovals(tx, std::nullopt, limit);
+        const int count = static_cast<int>(events.size());
+        return MaybeAudited<int>{.value = count, .events = std::move(events)};
+    };
+    return unitOfWork.write(system, queue).value();
+}
+
+} // namespace sb::services

@@ -1,0 +1,105 @@
+// Table database_users. Transactions lock a job before its user. A removal job has the
+// `discover_target` `database_user:<id>`, which is unique among live jobs.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/values/database_user_rules.h"
+
+#include <optional>
+#include <vector>
+
+namespace sb::storage {
+
+/// The timed access of a claimed read.
+struct ClaimedAccess
+{
+    /// The ID of its first request.
+    QUuid id = {};
+    QString requesterEmail = {};
+    /// Time until the user must have ended. An access that hasn't started counts from the claim,
+    /// because it can only start later.
+    qint64 secondsLeft = 0;
+};
+
+struct NewDatabaseUser
+{
+    QUuid requestId = {};
+    QUuid accessId = {};
+    QUuid claimId = {};
+    QUuid storeId = {};
+    QString username = {};
+    QString leaseId = {};
+    QString issuer = {};
+    qint64 seconds = 0;
+};
+
+/// A user that needs a removal job.
+struct UserToRemove
+{
+    QUuid id = {};
+    QUuid accessId = {};
+    QUuid storeId = {};
+    QString providerType = {};
+    QString storeName = {};
+    QString leaseId = {};
+    QString issuer = {};
+    /// For Schedule::target.
+    QString jobTarget = {};
+};
+
+/// A user whose removal job is ending.
+struct RemovalState
+{
+    QUuid accessId = {};
+    QString username = {};
+    int failures = 0;
+    QString error = {};
+    domain::RemovalEvidence evidence = {};
+};
+
+struct RemovalFailure
+{
+    QString error = {};
+    bool isLeaseLost = false;
+    int retrySeconds = 0;
+};
+
+namespace database_users {
+
+[[nodiscard]] ClaimedAccess accessOfJob(Transaction &tx, const QUuid &jobId);
+
+/// Makes other transactions that add a user to this access wait, so that they count correctly.
+void lockAccess(Transaction &tx, const QUuid &accessId);
+[[nodiscard]] int countUnremoved(Transaction &tx, const QUuid &accessId);
+/// Counts the repeat reveals of the access that are still going to create a user.
+[[nodiscard]] int countUpcoming(Transaction &tx, const QUuid &accessId);
+/// Returns when the user ends.
+core::Timestamp insert(Transaction &tx, const NewDatabaseUser &user);
+/// Returns the lease ID of the user that this claim of the request's job has recorded.
+[[nodiscard]] std::optional<QString> leaseOfClaim(Transaction &tx, const QUuid &requestId,
+                                                  const QUuid &claimId);
+/// Makes the request's values expire no later than the user of this claim.
+void limitValues(Transaction &tx, const QUuid &claimId);
+
+/// Oldest first.
+[[nodiscard]] std::vector<domain::DatabaseUser> listByAccess(Transaction &tx,
+                                                             const QUuid &accessId);
+
+/// Returns users that have ended, are due for an attempt and have no live job, and marks their
+/// removal as started. Skips users that another transaction is handling.
+[[nodiscard]] std::vector<UserToRemove>
+startRemovals(Transaction &tx, const std::optional<QUuid> &accessId, int limit);
+void markLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
+/// Undoes `markLeaseFound` if this claim made the mark.
+void unmarkLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
+/// Returns nullopt if the user is already removed or archived. `attemptStart` is not later than the
+/// agent's lookup of the lease.
+[[nodiscard]] std::optional<RemovalState> lockUnremoved(Transaction &tx, const QUuid &id,
+                                                        core::Timestamp attemptStart);
+void markRemoved(Transaction &tx, const QUuid &id);
+void retryAfterExpiry(Transaction &tx, const QUuid &id);
+void markRemovalFailed(Transaction &tx, const QUuid &id, const RemovalFailure &failure);
+
+} // namespace database_users
+
+} // namespace sb::storage
