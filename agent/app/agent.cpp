@@ -1,6 +1,7 @@
 #include "agent/app/agent.h"
 
 #include "agent/lock/lock_guard.h"
+#include "shared/api/database_user.h"
 #include "shared/core/build_version.h"
 #include "shared/core/uuid_text.h"
 #include "shared/crypto/key_match.h"
@@ -73,6 +74,8 @@ Agent::Agent(const AgentConfig &config, const crypto::X25519KeyPair &keys, Store
     if (config.reportsKeyNames)
         m_api.addAbility(u"inspect"_s);
     m_api.addAbility(m_lock ? u"orders"_s : api::deleteAbility.toString());
+    if (hasDatabaseUsers(m_stores))
+        m_api.addAbility(api::databaseUsersAbility.toString());
     m_nextClaim.setSingleShot(true);
     connect(&m_lockCheck, &QTimer::timeout, this, &Agent::checkLock);
     connect(&m_beat, &QTimer::timeout, this, &Agent::beat);

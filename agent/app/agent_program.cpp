@@ -10,6 +10,7 @@
 #include "agent/file/file_provider.h"
 #include "agent/google/google_provider.h"
 #include "agent/kubernetes/kubernetes_provider.h"
+#include "agent/vault/vault_database.h"
 #include "agent/vault/vault_provider.h"
 #include "shared/core/build_version.h"
 #include "shared/core/wording.h"
@@ -146,6 +147,8 @@ std::unique_ptr<Provider> providerOf(const QString &type, StoreSettings &setting
         return std::make_unique<FileProvider>(settings.fileRoot);
     if (type == "vault"_L1)
         return std::make_unique<VaultProvider>(std::move(settings.vault), random);
+    if (type == "vault-db"_L1)
+        return std::make_unique<VaultDatabase>(std::move(settings.vault));
     if (type == "aws-sm"_L1)
         return std::make_unique<AwsProvider>(std::move(settings.aws), random);
     if (type == "aws-params"_L1)
@@ -194,6 +197,11 @@ int run(AgentConfig config)
     if (stores.empty()) {
         printError(u"No provider is configured. Set %1."_s.arg(
             core::alternatives(storeSettingNames() << u"SB_STORES_FILE"_s)));
+        return wrongUsage;
+    }
+    if (!config.lockFile.isEmpty() && hasDatabaseUsers(stores)) {
+        printError(u"An agent with a lock file can't serve temporary database users. Use a "
+                   "separate agent for SB_VAULT_DB_MOUNT."_s);
         return wrongUsage;
     }
     process::ProcessSignals signals_;

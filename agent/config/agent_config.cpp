@@ -342,6 +342,8 @@ const QMap<QString, QString> &variablesByFlag()
                                         u"SB_VAULT_KV_PREFIX"_s,
                                         u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s,
                                         u"SB_VAULT_CA_FILE"_s,
+                                        u"SB_VAULT_DB_MOUNT"_s,
+                                        u"SB_VAULT_DB_TOKEN_ROLE"_s,
                                         u"SB_AWS_REGION"_s,
                                         u"SB_AWS_ENDPOINT"_s,
                                         u"SB_AWS_CA_FILE"_s,

@@ -79,13 +79,15 @@ void readFileRoot(SettingSource &settings, QString &fileRoot)
 QStringList StoreSettings::types() const
 {
     QStringList types;
-    for (const auto &[type, isSet] : {std::pair(u"file"_s, !fileRoot.isEmpty()),
-                                      std::pair(u"vault"_s, !vault.address.isEmpty()),
-                                      std::pair(u"aws-sm"_s, !aws.region.isEmpty()),
-                                      std::pair(u"aws-params"_s, !parameters.aws.region.isEmpty()),
-                                      std::pair(u"gcp-sm"_s, !google.project.isEmpty()),
-                                      std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty()),
-                                      std::pair(u"azure-kv"_s, !azure.vault.isEmpty())}) {
+    for (const auto &[type, isSet] :
+         {std::pair(u"file"_s, !fileRoot.isEmpty()),
+          std::pair(vault.databaseMount.isEmpty() ? u"vault"_s : u"vault-db"_s,
+                    !vault.address.isEmpty()),
+          std::pair(u"aws-sm"_s, !aws.region.isEmpty()),
+          std::pair(u"aws-params"_s, !parameters.aws.region.isEmpty()),
+          std::pair(u"gcp-sm"_s, !google.project.isEmpty()),
+          std::pair(u"kubernetes"_s, !kubernetes.config.isEmpty()),
+          std::pair(u"azure-kv"_s, !azure.vault.isEmpty())}) {
         if (isSet)
             types.append(type);
     }

@@ -1,5 +1,6 @@
 #include "agent/jobs/job_execution.h"
 
+#include "agent/jobs/database_user_job.h"
 #include "agent/jobs/delete_job.h"
 #include "agent/jobs/discovery.h"
 #include "agent/jobs/job_work.h"
@@ -7,6 +8,7 @@
 #include "agent/providers/bundle.h"
 #include "agent/providers/plain_value.h"
 #include "agent/providers/retry.h"
+#include "shared/api/provider_types.h"
 #include "shared/contract/limits.h"
 #include "shared/core/number_text.h"
 #include "shared/core/wording.h"
@@ -79,32 +81,6 @@ Result<QString> postValue(const JobTools &tools, const ParsedJob &job, const Wor
     }
 }
 
-/// Posts the values that were read. If the request names no keys, keys whose names the server
-/// rejects are skipped. The requester still gets the other values.
-Result<QString> postAll(const JobTools &tools, const ParsedJob &job, const Work &work,
-                        const std::vector<Bundle::Value> &values, const std::stop_token &stop)
-{
-    QStringList leftOut;
-    std::size_t posted = 0;
-    for (const Bundle::Value &value : values) {
-        const QString what =
-            u"Could not send the value for %1 to the server (%2 sent, %3 remaining)."_s.arg(
-                core::quoted(value.key), QString::number(posted),
-                QString::number(values.size() - posted));
-        const auto fault = postValue(tools, job, work, value, what, stop);
-        if (!fault)
-            return failure(fault);
-        if (fault->isEmpty())
-            ++posted;
-        else
-            leftOut.append(core::quoted(value.key) + u" ("_s + *fault + u')');
-    }
-    if (posted == 0)
-        return failure(ErrorCode::InvalidValue,
-                       noteOf(u"None of the keys has a valid name"_s, leftOut));
-    return noteOf(u"Skipped keys with unsupported names"_s, leftOut);
-}
-
 /// Removes the values that the server would refuse, because sending one takes many times its size
 /// in memory. Returns their quoted keys.
 QStringList dropLargeValues(std::vector<Bundle::Value> &values)
@@ -175,6 +151,30 @@ Result<JobResult> read(const JobTools &tools, const ParsedJob &job, JobState &st
 
 } // namespace
 
+Result<QString> postAll(const JobTools &tools, const ParsedJob &job, const Work &work,
+                        const std::vector<Bundle::Value> &values, const std::stop_token &stop)
+{
+    QStringList leftOut;
+    std::size_t posted = 0;
+    for (const Bundle::Value &value : values) {
+        const QString what =
+            u"Could not send the value for %1 to the server (%2 sent, %3 remaining)."_s.arg(
+                core::quoted(value.key), QString::number(posted),
+                QString::number(values.size() - posted));
+        const auto fault = postValue(tools, job, work, value, what, stop);
+        if (!fault)
+            return failure(fault);
+        if (fault->isEmpty())
+            ++posted;
+        else
+            leftOut.append(core::quoted(value.key) + u" ("_s + *fault + u')');
+    }
+    if (posted == 0)
+        return failure(ErrorCode::InvalidValue,
+                       noteOf(u"None of the keys has a valid name"_s, leftOut));
+    return noteOf(u"Skipped keys with unsupported names"_s, leftOut);
+}
+
 Result<ParsedJob> parseJob(const client::ClaimedJob &claimed)
 {
     auto payload = api::jobPayloadFrom(claimed.payload);
@@ -197,6 +197,10 @@ Result<JobResult> executeJob(const JobTools &tools, const ParsedJob &job, JobSta
         return deleteOrRestore(tools, job, state, stop);
     if (job.jobType == "patch"_L1)
         return patch(tools, job, state, stop);
+    if (job.jobType == "read"_L1 && api::factsOf(job.payload.providerType).createsDatabaseUsers)
+        return createDatabaseUser(tools, job, stop);
+    if (job.jobType == "revoke"_L1)
+        return removeDatabaseUser(tools, job, state, stop);
     if (job.jobType == "read"_L1)
         return read(tools, job, state, stop);
     if (isInspection(job))

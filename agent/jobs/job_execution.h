@@ -2,6 +2,7 @@
 #pragma once
 
 #include "agent/jobs/store.h"
+#include "agent/providers/boot_clock.h"
 #include "shared/api/job_payload.h"
 #include "shared/client/agent_api.h"
 #include "shared/crypto/random_source.h"
@@ -21,6 +22,8 @@ struct ParsedJob
     QString jobType = {};
     api::JobPayload payload = {};
     std::optional<client::EarlierWrite> earlierWrite = {};
+    /// When the claim arrived.
+    BootClock::time_point claimedAt = BootClock::now();
 };
 
 /// Returns InvalidValue if a member of the payload is malformed.

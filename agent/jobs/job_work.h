@@ -2,6 +2,7 @@
 #pragma once
 
 #include "agent/jobs/job_execution.h"
+#include "agent/providers/bundle.h"
 
 #include <QStringList>
 #include <QUuid>
@@ -50,6 +51,13 @@ struct Work
 [[nodiscard]] core::Result<void> recordWrite(const JobTools &tools, const ParsedJob &job,
                                              const client::WriteRecord &write,
                                              const std::stop_token &stop);
+
+/// Posts the values that were read. If the request names no keys, keys whose names the server
+/// rejects are skipped. The requester still gets the other values. Returns a note about those.
+[[nodiscard]] core::Result<QString> postAll(const JobTools &tools, const ParsedJob &job,
+                                            const Work &work,
+                                            const std::vector<Bundle::Value> &values,
+                                            const std::stop_token &stop);
 
 /// Converts an error from the server. Preserves the code ClaimLost, after which this agent must not
 /// report the job's outcome.

@@ -1,5 +1,7 @@
 #include "agent/jobs/store.h"
 
+#include <algorithm>
+
 namespace sb::agent {
 
 Stores::const_iterator findStore(const Stores &stores, const QString &type, const QString &cluster)
@@ -20,6 +22,13 @@ Stores::const_iterator findStore(const Stores &stores, const QString &type, cons
         ++number;
     }
     return forAll == stores.end() && cluster.isEmpty() && number == 1 ? only : forAll;
+}
+
+bool hasDatabaseUsers(const Stores &stores)
+{
+    return std::ranges::any_of(stores, [](const auto &store) {
+        return store.second.provider->databaseUsers() != nullptr;
+    });
 }
 
 } // namespace sb::agent

@@ -33,4 +33,7 @@ using Stores = std::map<QString, Store>;
 [[nodiscard]] Stores::const_iterator findStore(const Stores &stores, const QString &type,
                                                const QString &cluster);
 
+/// Returns whether any of the stores creates temporary database users.
+[[nodiscard]] bool hasDatabaseUsers(const Stores &stores);
+
 } // namespace sb::agent

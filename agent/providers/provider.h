@@ -18,6 +18,8 @@
 
 namespace sb::agent {
 
+class DatabaseUserSource;
+
 /// A race with another writer. A store without conditional writes can only detect one afterwards.
 struct WriteRace
 {
@@ -390,6 +392,9 @@ public:
     /// Returns when this agent loses its access unless an operator renews it. Unset if no such time
     /// is known.
     [[nodiscard]] virtual std::optional<core::Timestamp> accessEnd() const { return {}; }
+
+    /// Returns null unless the store has ProviderType::createsDatabaseUsers.
+    [[nodiscard]] virtual DatabaseUserSource *databaseUsers() { return nullptr; }
 };
 
 } // namespace sb::agent

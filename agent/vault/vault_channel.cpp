@@ -8,6 +8,7 @@
 #include "shared/core/version.h"
 #include "shared/outbound/vault/refusal.h"
 
+#include <memory>
 #include <utility>
 
 #include <QUrl>
@@ -56,7 +57,8 @@ client::HttpRequest VaultChannel::requestFor(const VaultCall &call, const Secret
         .url = QUrl(client::baseOf(m_settings.address) + call.path, QUrl::StrictMode),
         .headers = {{"X-Vault-Request"_ba, "true"_ba}},
         .body = call.body,
-        .timeout = callTimeout};
+        .timeout = callTimeout,
+        .hasSideEffects = call.hasSideEffects};
     if (call.path.endsWith(vaultListQuery))
         request.maxResponseSize = largestListing;
     if (!call.contentType.isEmpty())
@@ -115,6 +117,63 @@ vault::Send VaultChannel::sender()
             return failure(response);
         return vault::Response{.status = response->status, .body = std::move(response->body)};
     };
+}
+
+vault::Send ownVaultSender(const VaultSettings &settings)
+{
+    const auto channel = std::make_shared<VaultChannel>(settings);
+    return [channel, send = channel->sender()](const vault::Call &call, const SecretBytes &token,
+                                               const std::stop_token &stop) {
+        return send(call, token, stop);
+    };
+}
+
+Result<HttpResponse> callVault(vault::Session &session, VaultChannel &channel,
+                               const VaultCall &wanted, const QString &mount,
+                               const std::stop_token &stop)
+{
+    const vault::Send send = channel.sender();
+    const auto token = session.token(send, stop);
+    if (!token)
+        return failure(token);
+    auto response = channel.send(wanted, *token, stop);
+    if (!response || response->status != 403)
+        return response;
+    const auto another = session.tokenAfter(*token, send, stop);
+    if (!another)
+        return failure(another);
+    if (!another->equals(*token)) {
+        response = channel.send(wanted, *another, stop);
+        if (!response || response->status != 403)
+            return response;
+    }
+    if (const auto lives = session.check(*another, vaultMountInfo(mount), send, stop); !lives)
+        return failure(lives);
+    // The token is valid, so a policy denied the call, unless the cause has passed since. A denial
+    // fails an approved request, so one more call confirms it.
+    return channel.send(wanted, *another, stop);
+}
+
+Result<void> probeVault(vault::Session &session, VaultChannel &channel, const QString &mount,
+                        const std::stop_token &stop)
+{
+    const vault::Send send = channel.sender();
+    const auto token = session.token(send, stop);
+    if (!token)
+        return failure(token);
+    const QString open = vaultMountInfo(mount);
+    const auto lives = session.check(*token, open, send, stop);
+    if (lives || !isStoreTrouble(lives.error()))
+        return lives;
+    const auto another = session.tokenAfter(*token, send, stop);
+    if (!another)
+        return failure(another);
+    return another->equals(*token) ? lives : session.check(*another, open, send, stop);
+}
+
+QString vaultMountInfo(const QString &mount)
+{
+    return u"sys/internal/ui/mounts/"_s + vaultPath(mount);
 }
 
 QString vaultPath(const QString &path)

@@ -27,6 +27,8 @@ struct VaultCall
     QByteArray body = {};
     /// Content type of the body. Empty means application/json.
     QByteArray contentType = {};
+    /// As in client::HttpRequest.
+    bool hasSideEffects = false;
 };
 
 /// Not thread-safe. Its connections stay open, because a listing needs thousands of calls.
@@ -59,6 +61,22 @@ private:
     const VaultSettings &m_settings;
     client::HttpClient m_http;
 };
+
+/// Returns a sender with its own channel. `settings` must outlive it.
+[[nodiscard]] vault::Send ownVaultSender(const VaultSettings &settings);
+
+/// Sends a call with the session's token, and repeats it with another token after a 403. A 403 that
+/// remains comes from a policy. An invalid token is reported as the store's fault. `mount` is one
+/// that every usable token can see.
+[[nodiscard]] core::Result<client::HttpResponse>
+callVault(vault::Session &session, VaultChannel &channel, const VaultCall &wanted,
+          const QString &mount, const std::stop_token &stop);
+/// Checks that Vault is unsealed and accepts the session's token.
+[[nodiscard]] core::Result<void> probeVault(vault::Session &session, VaultChannel &channel,
+                                            const QString &mount, const std::stop_token &stop);
+
+/// Returns the path, after `/v1/`, that describes a mount.
+[[nodiscard]] QString vaultMountInfo(const QString &mount);
 
 /// Percent-encodes a path but keeps its slashes.
 [[nodiscard]] QString vaultPath(const QString &path);

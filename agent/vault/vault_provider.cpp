@@ -45,11 +45,6 @@ QString below(const QString &prefix, const QString &path)
     return prefix.isEmpty() ? path : prefix + u'/' + path;
 }
 
-QString mountInfo(const QString &mount)
-{
-    return u"sys/internal/ui/mounts/"_s + vaultPath(mount);
-}
-
 core::Failure lacksCapability(const QString &capability, const QString &path,
                               const QString &hint = {})
 {
@@ -147,12 +142,8 @@ bool isPlainPath(const QString &path)
 
 VaultProvider::VaultProvider(VaultSettings settings, crypto::RandomSource &random)
     : m_settings(std::move(settings)), m_random(random),
-      m_session(m_settings.login.clone(), m_settings.nameSpace, [this]() -> vault::Send {
-          const auto channel = std::make_shared<VaultChannel>(m_settings);
-          return [channel, send = channel->sender()](
-                     const vault::Call &call, const SecretBytes &token,
-                     const std::stop_token &stop) { return send(call, token, stop); };
-      })
+      m_session(m_settings.login.clone(), m_settings.nameSpace,
+                [this] { return ownVaultSender(m_settings); })
 {}
 
 Result<VaultProvider::Place> VaultProvider::placeOf(const QJsonObject &config) const
@@ -196,27 +187,7 @@ Result<VaultProvider::Entry> VaultProvider::entryOf(const Target &target) const
 Result<HttpResponse> VaultProvider::call(VaultChannel &channel, const VaultCall &wanted,
                                          const std::stop_token &stop)
 {
-    const vault::Send send = channel.sender();
-    const auto token = m_session.token(send, stop);
-    if (!token)
-        return failure(token);
-    auto response = channel.send(wanted, *token, stop);
-    if (!response || response->status != 403)
-        return response;
-    const auto another = m_session.tokenAfter(*token, send, stop);
-    if (!another)
-        return failure(another);
-    if (!another->equals(*token)) {
-        response = channel.send(wanted, *another, stop);
-        if (!response || response->status != 403)
-            return response;
-    }
-    if (const auto lives = m_session.check(*another, mountInfo(m_settings.kvMount), send, stop);
-        !lives)
-        return failure(lives);
-    // The token is valid, so a policy denied the call, unless the cause has passed since. A denial
-    // fails an approved request, so one more call confirms it.
-    return channel.send(wanted, *another, stop);
+    return callVault(m_session, channel, wanted, m_settings.kvMount, stop);
 }
 
 Result<HttpResponse> VaultProvider::getData(VaultChannel &channel, const Entry &entry,
@@ -238,18 +209,7 @@ Result<HttpResponse> VaultProvider::getData(VaultChannel &channel, const Entry &
 Result<void> VaultProvider::probe(const std::stop_token &stop)
 {
     VaultChannel channel(m_settings);
-    const vault::Send send = channel.sender();
-    const auto token = m_session.token(send, stop);
-    if (!token)
-        return failure(token);
-    const QString open = mountInfo(m_settings.kvMount);
-    const auto lives = m_session.check(*token, open, send, stop);
-    if (lives || !isStoreTrouble(lives.error()))
-        return lives;
-    const auto another = m_session.tokenAfter(*token, send, stop);
-    if (!another)
-        return failure(another);
-    return another->equals(*token) ? lives : m_session.check(*another, open, send, stop);
+    return probeVault(m_session, channel, m_settings.kvMount, stop);
 }
 
 Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
@@ -271,7 +231,7 @@ Result<std::vector<HttpResponse>> VaultProvider::callAll(VaultChannel &channel,
             // If the token is no longer valid, repeat the call with another one. Otherwise a policy
             // denied it.
             if (response && response->status == 403 &&
-                !m_session.check(*token, mountInfo(m_settings.kvMount), send, stop))
+                !m_session.check(*token, vaultMountInfo(m_settings.kvMount), send, stop))
                 response = call(channel, wanted[responses.size()], stop);
             return response && response->status == 403 ? std::move(response)
                                                        : found(std::move(response));
@@ -298,7 +258,7 @@ Result<void> VaultProvider::checkMount(VaultChannel &channel, const QString &mou
         if (m_checked.contains(mount))
             return {};
     }
-    const auto response = call(channel, {.path = u"/v1/"_s + mountInfo(mount)}, stop);
+    const auto response = call(channel, {.path = u"/v1/"_s + vaultMountInfo(mount)}, stop);
     if (!response)
         return failure(response);
     if (response->status != 200) {
@@ -338,11 +298,11 @@ Result<void> VaultProvider::checkPathArrives(VaultChannel &channel, const Entry 
     for (const QString &sign : {u"?"_s, u"#"_s, u"\\"_s}) {
         if (!entry.path.contains(vaultPath(sign)))
             continue;
-        const auto plain = call(channel, {.path = u"/v1/"_s + mountInfo(entry.mount)}, stop);
+        const auto plain = call(channel, {.path = u"/v1/"_s + vaultMountInfo(entry.mount)}, stop);
         if (!plain || plain->status != 200)
             return plain ? vaultRefusal(*plain) : failure(plain);
         const auto marked =
-            call(channel, {.path = u"/v1/"_s + mountInfo(entry.mount + sign + u'x')}, stop);
+            call(channel, {.path = u"/v1/"_s + vaultMountInfo(entry.mount + sign + u'x')}, stop);
         if (!marked)
             return failure(marked);
         if (marked->status == 200)

@@ -85,8 +85,7 @@ private:
     /// Returns InvalidValue if a character of the name does not arrive at Vault as it is.
     [[nodiscard]] core::Result<void> checkPathArrives(VaultChannel &channel, const Entry &entry,
                                                       const std::stop_token &stop);
-    /// Repeats the call with another token after a 403. A 403 that remains comes from a policy. An
-    /// invalid token is reported as the store's fault.
+    /// See callVault().
     [[nodiscard]] core::Result<client::HttpResponse>
     call(VaultChannel &channel, const VaultCall &wanted, const std::stop_token &stop);
     /// Gets a version of the secret, or else its latest. The answer has status 200 or 404.

@@ -57,6 +57,17 @@ void readVault(SettingSource &settings, bool mayBePlain, VaultSettings &vault)
         settings.addProblem(u"SB_VAULT_KV_MOUNT"_s, u"must specify a mount"_s);
     vault.refusesOtherMounts = settings.flag(u"SB_VAULT_REFUSE_OTHER_MOUNTS"_s, false);
     vault.caCertificates = certificatesFrom(settings, u"SB_VAULT_CA_FILE"_s);
+    path(u"SB_VAULT_DB_MOUNT"_s, vault.databaseMount);
+    path(u"SB_VAULT_DB_TOKEN_ROLE"_s, vault.databaseTokenRole);
+    if (vault.databaseMount.isEmpty())
+        return;
+    if (vault.address.isEmpty())
+        settings.addProblem(u"SB_VAULT_DB_MOUNT"_s, u"needs SB_VAULT_ADDR"_s);
+    // The KV store would disappear without a word.
+    if (settings.text(u"SB_VAULT_KV_MOUNT"_s) || !vault.kvPrefix.isEmpty())
+        settings.addProblem(u"SB_VAULT_DB_MOUNT"_s,
+                            u"can't be combined with SB_VAULT_KV_MOUNT or SB_VAULT_KV_PREFIX. To "
+                            "serve both engines, list two stores in SB_STORES_FILE"_s);
 }
 
 } // namespace sb::agent

@@ -15,7 +15,7 @@ namespace sb::agent {
 
 struct VaultSettings
 {
-    /// Empty if this agent does not serve the provider `vault`.
+    /// Empty if this agent serves neither `vault` nor `vault-db`.
     QUrl address = {};
     vault::Credentials login = {.settings = QStringLiteral("SB_VAULT_")};
     QString nameSpace = {};
@@ -23,6 +23,9 @@ struct VaultSettings
     QString kvPrefix = {};
     bool refusesOtherMounts = false;
     QList<QSslCertificate> caCertificates = {};
+    /// If set, the store has the type `vault-db` instead of `vault`.
+    QString databaseMount = {};
+    QString databaseTokenRole = QStringLiteral("secret-broker");
 };
 
 void readVault(process::SettingSource &settings, bool mayBePlain, VaultSettings &vault);

@@ -1,0 +1,386 @@
+#include "agent/vault/vault_database.h"
+
+#include "agent/providers/json_parts.h"
+#include "shared/api/store_rules.h"
+#include "shared/core/wording.h"
+
+#include <algorithm>
+
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace sb::agent {
+
+using namespace Qt::StringLiterals;
+using client::HttpResponse;
+using core::ErrorCode;
+using core::failure;
+using core::Result;
+
+namespace {
+
+const QString databaseStoreType = u"vault-db"_s;
+
+QByteArray vaultBody(const QJsonObject &members)
+{
+    return QJsonDocument(members).toJson(QJsonDocument::Compact);
+}
+
+/// Converts an error response to a call that needs `capability` on `path`.
+core::Failure refusalOfCall(const HttpResponse &response, const QString &capability,
+                            const QString &path)
+{
+    if (response.status != 403)
+        return vaultRefusal(response);
+    return failure(ErrorCode::Forbidden,
+                   u"Vault denied access. Its policy needs the capability “%1” on %2."_s.arg(
+                       capability, core::quoted(path)));
+}
+
+Result<void> checkRoleTarget(const Target &target)
+{
+    if (const QString fault = api::validateStoreName(databaseStoreType, target.secretRef);
+        !fault.isEmpty())
+        return failure(ErrorCode::InvalidValue, fault);
+    return checkOptionNames(databaseStoreType, target.config);
+}
+
+/// Fails instead of returning 0, which would make Vault use its default duration.
+Result<qint64> wholeSecondsUntil(BootClock::time_point end)
+{
+    const qint64 seconds = std::chrono::floor<std::chrono::seconds>(end - BootClock::now()).count();
+    if (seconds < 1)
+        return failure(ErrorCode::InvalidValue,
+                       u"The access is about to end. Request a new one."_s);
+    return seconds;
+}
+
+/// Returns the latest time at which a lease from a response that just arrived can expire. Returns
+/// nullopt unless its duration is at most the `requested` one.
+std::optional<BootClock::time_point> endOfLease(const std::optional<core::SecretBytes> &duration,
+                                                qint64 requested)
+{
+    const qint64 seconds = integerFrom(duration).value_or(0);
+    if (seconds < 1 || seconds > requested)
+        return std::nullopt;
+    // Vault rounds the duration.
+    return BootClock::now() + std::chrono::seconds(seconds + 1);
+}
+
+core::SecretBytes secretIn(const std::optional<codec::JsonNode> &object, QStringView name)
+{
+    const auto member = object ? object->member(name) : std::nullopt;
+    return member && member->isString() ? member->toSecret() : core::SecretBytes();
+}
+
+/// A new lease has the role's default duration. The renewal sets the real one, also in the
+/// database. Returns when the lease ends.
+Result<BootClock::time_point> renewLeaseUntil(VaultChannel &channel, const QString &leaseId,
+                                              const core::SecretBytes &token,
+                                              BootClock::time_point end,
+                                              const std::stop_token &stop)
+{
+    const auto seconds = wholeSecondsUntil(end);
+    if (!seconds)
+        return failure(seconds);
+    const QString path = u"sys/leases/renew/"_s + leaseId;
+    const auto response = channel.send({.method = "PUT"_ba,
+                                        .path = u"/v1/"_s + vaultPath(path),
+                                        .body = vaultBody({{u"increment"_s, *seconds}})},
+                                       token, stop);
+    if (!response)
+        return failure(response);
+    if (response->status == 400)
+        return failure(ErrorCode::InvalidValue,
+                       u"Vault could not set the user's expiry. Vault's log has the cause."_s);
+    if (response->status != 200)
+        return refusalOfCall(*response, u"update"_s, path);
+    const auto endsAt = endOfLease(memberJson(response->body, u"lease_duration"_s), *seconds);
+    if (!endsAt)
+        return vaultInvalidResponse();
+    return *endsAt;
+}
+
+} // namespace
+
+VaultDatabase::VaultDatabase(VaultSettings settings)
+    : m_settings(std::move(settings)), m_session(m_settings.login.clone(), m_settings.nameSpace,
+                                                 [this] { return ownVaultSender(m_settings); })
+{}
+
+Result<HttpResponse> VaultDatabase::call(VaultChannel &channel, const VaultCall &wanted,
+                                         const std::stop_token &stop)
+{
+    return callVault(m_session, channel, wanted, m_settings.databaseMount, stop);
+}
+
+/// Other engines have `creds/`, too, but Vault can't take back everything that they issue.
+Result<QString> VaultDatabase::checkMount(VaultChannel &channel, const std::stop_token &stop)
+{
+    const QString &mount = m_settings.databaseMount;
+    const auto response = call(channel, {.path = u"/v1/"_s + vaultMountInfo(mount)}, stop);
+    if (!response)
+        return failure(response);
+    if (response->status != 200 && response->status != 400 && response->status != 403)
+        return vaultRefusal(*response);
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
+    if (textIn(data, u"type") == "database"_L1 && textIn(data, u"path") == QString(mount + u'/'))
+        return textIn(data, u"accessor");
+    return storeTrouble(
+        u"%1 is not a mount of Vault's database engine, or the agent's policy doesn't allow "
+        "listing its roles. Check SB_VAULT_DB_MOUNT.%2"_s.arg(core::quoted(mount),
+                                                              m_session.namespaceHint()));
+}
+
+Result<void> VaultDatabase::checkLeaseId(const QString &leaseId) const
+{
+    // In a namespace, the ID ends with a dot and the namespace's ID.
+    static const QRegularExpression roleAndId(uR"(\A\w[\w.-]*/\w[\w.-]*\z)"_s);
+    const QString prefix = m_settings.databaseMount + u"/creds/"_s;
+    if (leaseId.startsWith(prefix) && leaseId.sliced(prefix.size()).contains(roleAndId))
+        return {};
+    return failure(ErrorCode::InvalidValue,
+                   u"The lease doesn't belong to this agent's mount %1 (SB_VAULT_DB_MOUNT)."_s.arg(
+                       core::quoted(m_settings.databaseMount)));
+}
+
+Result<void> VaultDatabase::probe(const std::stop_token &stop)
+{
+    VaultChannel channel(m_settings);
+    const auto loggedIn = probeVault(m_session, channel, m_settings.databaseMount, stop);
+    if (!loggedIn)
+        return failure(loggedIn);
+    if (const auto checked = checkMount(channel, stop); !checked)
+        return failure(checked);
+    return {};
+}
+
+Result<QStringList> VaultDatabase::roles(const std::stop_token &stop)
+{
+    VaultChannel channel(m_settings);
+    if (const auto checked = checkMount(channel, stop); !checked)
+        return failure(checked);
+    const QString path = m_settings.databaseMount + u"/roles"_s;
+    const auto response =
+        call(channel, {.path = u"/v1/"_s + vaultPath(path) + vaultListQuery}, stop);
+    if (!response)
+        return failure(response);
+    if (const auto errors = memberJson(response->body, u"errors"_s);
+        response->status == 404 && errors && errors->view() == "[]")
+        return QStringList();
+    if (response->status != 200)
+        return refusalOfCall(*response, u"list"_s, path);
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
+    if (!data)
+        return vaultInvalidResponse();
+    QStringList names;
+    for (const codec::JsonNode &name : elementsIn(data, u"keys")) {
+        if (name.isString())
+            names.append(name.toText());
+    }
+    return names;
+}
+
+Result<StoredSecret> VaultDatabase::read(const Target &target, const std::stop_token &stop)
+{
+    if (const auto valid = checkRoleTarget(target); !valid)
+        return failure(valid);
+    const auto names = roles(stop);
+    if (!names)
+        return failure(names);
+    if (!names->contains(target.secretRef))
+        return StoredSecret{};
+    return StoredSecret{
+        .exists = true,
+        .content = core::SecretBytes::copyOf(std::string_view(R"({"username":"","password":""})"))};
+}
+
+WriteResult VaultDatabase::write(const Target &target, const StoredSecret &,
+                                 const core::SecretBytes &, const std::stop_token &)
+{
+    return notWritten(failure(ErrorCode::InvalidValue,
+                              api::validateNameToChange(databaseStoreType, target.secretRef)));
+}
+
+Result<std::vector<ListedSecret>> VaultDatabase::list(const ListTarget &target,
+                                                      const std::stop_token &stop)
+{
+    if (const auto known = checkOptionNames(databaseStoreType, target.config); !known)
+        return failure(known);
+    const auto names = roles(stop);
+    if (!names)
+        return failure(names);
+    std::vector<ListedSecret> listed;
+    for (const QString &name : *names) {
+        if (name.startsWith(target.scope.value_or(QString())))
+            listed.push_back({.secretRef = name});
+    }
+    return listed;
+}
+
+Result<VaultDatabase::UserToken> VaultDatabase::createToken(VaultChannel &channel,
+                                                            const QString &name,
+                                                            BootClock::time_point end,
+                                                            const std::stop_token &stop)
+{
+    const auto seconds = wholeSecondsUntil(end);
+    if (!seconds)
+        return failure(seconds);
+    const QString ttl = QString::number(*seconds) + u's';
+    const QString path = u"auth/token/create/"_s + m_settings.databaseTokenRole;
+    const auto response =
+        call(channel,
+             {.method = "POST"_ba,
+              .path = u"/v1/"_s + vaultPath(path),
+              .body = vaultBody(
+                  {{u"ttl"_s, ttl}, {u"explicit_max_ttl"_s, ttl}, {u"display_name"_s, name}})},
+             stop);
+    if (!response)
+        return failure(response);
+    if (response->status != 200 && response->status != 400)
+        return refusalOfCall(*response, u"update"_s, path);
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    const auto auth = body ? objectIn(body->root(), u"auth") : std::nullopt;
+    const auto orphan = auth ? auth->member(u"orphan") : std::nullopt;
+    const auto endsAt = endOfLease(
+        memberJson(memberJson(response->body, u"auth"_s), u"lease_duration"_s), *seconds);
+    core::SecretBytes token = secretIn(auth, u"client_token");
+    // A child token would expire with the agent's own, and a batch token can't be revoked.
+    if (token.isEmpty() || !endsAt || !orphan || !orphan->isBool() || !orphan->toBool() ||
+        textIn(auth, u"token_type") != "service"_L1)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Vault's token role %1 must exist, and must create orphan service tokens "
+            "(SB_VAULT_DB_TOKEN_ROLE)."_s.arg(core::quoted(m_settings.databaseTokenRole)));
+    return UserToken{.token = std::move(token), .endsAt = *endsAt};
+}
+
+Result<CreatedDatabaseUser> VaultDatabase::fetchCredentials(VaultChannel &channel,
+                                                            const Target &target,
+                                                            const UserToken &own,
+                                                            const std::stop_token &stop) const
+{
+    if (!maySend(target))
+        return claimEnded();
+    const QString path = m_settings.databaseMount + u"/creds/"_s + target.secretRef;
+    const auto response = channel.send(
+        {.path = u"/v1/"_s + vaultPath(path), .hasSideEffects = true}, own.token, stop);
+    if (!response)
+        return failure(response);
+    if (response->status == 400 && response->text().contains("unknown role"))
+        return failure(ErrorCode::NotFound,
+                       u"Vault has no database role %1."_s.arg(core::quoted(target.secretRef)));
+    if (response->status == 500)
+        return placeTrouble(u"Vault could not create the user. The database may be down. Vault's "
+                            "log has the cause."_s);
+    if (response->status != 200)
+        return refusalOfCall(*response, u"read"_s, path);
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    if (!body)
+        return vaultInvalidResponse();
+    const auto data = objectIn(body->root(), u"data");
+    CreatedDatabaseUser user{.leaseId = textIn(body->root(), u"lease_id"),
+                             .username = textIn(data, u"username"),
+                             .password = secretIn(data, u"password"),
+                             .endsAt = own.endsAt};
+    if (const auto inMount = checkLeaseId(user.leaseId); !inMount)
+        return failure(inMount);
+    if (user.username.isEmpty() || user.password.isEmpty())
+        return failure(ErrorCode::InvalidValue,
+                       u"This role doesn't issue a username and a password."_s);
+    return user;
+}
+
+Result<CreatedDatabaseUser> VaultDatabase::createUser(const Target &target, const QString &name,
+                                                      BootClock::time_point end,
+                                                      const std::stop_token &stop)
+{
+    if (const auto valid = checkRoleTarget(target); !valid)
+        return failure(valid);
+    VaultChannel channel(m_settings);
+    const auto accessor = checkMount(channel, stop);
+    if (!accessor)
+        return failure(accessor);
+    const auto own = createToken(channel, name, end, stop);
+    if (!own)
+        return failure(own);
+    auto user = fetchCredentials(channel, target, *own, stop);
+    // A token role can shorten the token, but that doesn't shorten the expiry in the database.
+    const auto earlierEnd = std::min(end, own->endsAt - std::chrono::seconds(1));
+    const auto leaseEnd =
+        user ? renewLeaseUntil(channel, user->leaseId, own->token, earlierEnd, stop)
+             : Result<BootClock::time_point>(failure(user));
+    if (!leaseEnd) {
+        if (user)
+            discardUser(*this, *user);
+        // This reaches a user whose response was lost. If it fails, the user expires with the
+        // token, and nobody has seen its password.
+        (void)channel.send({.method = "PUT"_ba, .path = u"/v1/auth/token/revoke-self"_s},
+                           own->token, {});
+        // Retries could create any number of users that the server never learns about.
+        if (leaseEnd.error().code == ErrorCode::Unavailable)
+            return failure(ErrorCode::InvalidValue, leaseEnd.error().message);
+        return failure(leaseEnd);
+    }
+    user->issuer = *accessor;
+    user->endsAt = std::min(user->endsAt, *leaseEnd);
+    return user;
+}
+
+Result<bool> VaultDatabase::hasLease(const QString &leaseId, const QString &issuer,
+                                     const std::stop_token &stop)
+{
+    if (const auto inMount = checkLeaseId(leaseId); !inMount)
+        return failure(inMount);
+    VaultChannel channel(m_settings);
+    const auto accessor = checkMount(channel, stop);
+    if (!accessor)
+        return failure(accessor);
+    if (*accessor != issuer)
+        return failure(
+            ErrorCode::InvalidValue,
+            u"The agent now uses a different Vault or mount than the one that created this user."_s);
+    const QString path = u"sys/leases/lookup"_s;
+    const auto response = call(channel,
+                               {.method = "PUT"_ba,
+                                .path = u"/v1/"_s + path,
+                                .body = vaultBody({{u"lease_id"_s, leaseId}})},
+                               stop);
+    if (!response)
+        return failure(response);
+    if (response->status == 400 && response->text().contains("invalid lease"))
+        return false;
+    if (response->status != 200)
+        return refusalOfCall(*response, u"update"_s, path);
+    // A gateway's own page can have this status, too.
+    const auto body = codec::JsonDocument::parseObject(response->text());
+    if (!body || textIn(objectIn(body->root(), u"data"), u"id") != leaseId)
+        return vaultInvalidResponse();
+    return true;
+}
+
+WriteStep<void> VaultDatabase::revokeLease(const QString &leaseId, const std::stop_token &stop)
+{
+    if (const auto inMount = checkLeaseId(leaseId); !inMount)
+        return notWritten(failure(inMount));
+    VaultChannel channel(m_settings);
+    const QString path = u"sys/leases/revoke/"_s + leaseId;
+    const auto response = call(channel,
+                               {.method = "PUT"_ba,
+                                .path = u"/v1/"_s + vaultPath(path),
+                                .body = vaultBody({{u"sync"_s, true}})},
+                               stop);
+    if (!response)
+        return lostOrRefused(failure(response));
+    if (response->status == 204)
+        return {};
+    if (response->status == 400)
+        return notWritten(failure(ErrorCode::InvalidValue,
+                                  u"The database may be down, or the user may own objects that "
+                                  "prevent dropping it. Vault's log has the cause."_s));
+    return lostOrRefused(refusalOfCall(*response, u"update"_s, path));
+}
+
+} // namespace sb::agent
