@@ -7,6 +7,7 @@
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/coverage.h"
 #include "shared/api/policy.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/reports.h"
 #include "shared/api/store_names.h"
 #include "shared/api/trust.h"
@@ -311,6 +312,8 @@ void checkStores(Report &report, Session &session)
             report.warn(u"stores"_s, u"%1: %2"_s.arg(storeTitle(store), mountAdvice(store)));
         if (!store.lockNote.isEmpty())
             report.warn(u"stores"_s, u"%1: %2"_s.arg(storeTitle(store), store.lockNote));
+        if (!store.databaseUserNote.isEmpty())
+            report.warn(u"stores"_s, u"%1: %2"_s.arg(storeTitle(store), store.databaseUserNote));
     }
 }
 
@@ -368,7 +371,10 @@ QString productionWarning(const api::CoverageRow &row)
 {
     const api::FolderRules &rules = row.rules;
     const QString lack =
-        rules.change.policy == rules.read.policy
+        api::factsOf(row.providerType).createsDatabaseUsers
+            ? u"only the default rule applies. A temporary database user needs %1"_s.arg(
+                  rules.read.text)
+        : rules.change.policy == rules.read.policy
             ? u"only the default rule applies. A change needs %1"_s.arg(rules.change.text)
             : u"either its changes or its reads fall under the default rule. A change needs %1, "
               u"and a read needs %2"_s.arg(rules.change.text, rules.read.text);

@@ -89,8 +89,9 @@ int listStores(Session &session, const Invocation &)
         if (isForPeople && !store.discoverEverySeconds)
             row[u"discover_every_seconds"] = store.autoDiscover ? u"1 h"_s : u"off"_s;
         rows.append(row);
-        for (const QString &note : {store.trouble, store.nameNote, mountAdvice(store),
-                                    store.discoveryNote, store.lockText, store.lockNote}) {
+        for (const QString &note :
+             {store.trouble, store.nameNote, mountAdvice(store), store.discoveryNote,
+              store.lockText, store.lockNote, store.databaseUserNote}) {
             if (!note.isEmpty())
                 notes.append(terminalSafe(u"%1: %2"_s.arg(storeTitle(store), note)));
         }
@@ -150,6 +151,7 @@ int showStore(Session &session, const Invocation &given)
                  {u"created"_s, u"created_at"_s},
                  {u"lock"_s, u"lock_text"_s},
                  {u"lock note"_s, u"lock_note"_s},
+                 {u"database users"_s, u"database_user_note"_s},
                  {u"aliases"_s, u"aliases"_s},
                  {u"name note"_s, u"name_note"_s},
                  {u"health"_s, u"health"_s},
@@ -270,6 +272,8 @@ int forgetStore(Session &session, const Invocation &given)
 {
     const api::Store store = namedStore(session, given);
     session.send("DELETE", contract::pathOf(contract::routes::store, store.id));
+    if (!store.databaseUserNote.isEmpty())
+        printError(u"Warning: "_s + terminalSafe(store.databaseUserNote));
     return reportChange(session,
                         u"Store %1 has been forgotten. Its secrets are no longer listed, but their "
                         u"requests are kept."_s.arg(storeTitle(store)),

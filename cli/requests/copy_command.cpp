@@ -243,6 +243,12 @@ Copy checkedCopy(Session &session, const Invocation &given)
     Copy copy{.source = sideOf({}, u"source"_s),
               .destination = sideOf(given, u"destination"_s),
               .newName = given.value(copyAs)};
+    for (const CopySide *side : {&copy.source, &copy.destination}) {
+        if (api::factsOf(side->type()).createsDatabaseUsers)
+            stop(terminalSafe(u"%1 is a database role. Temporary database users can't be "
+                              "copied."_s.arg(core::quoted(side->target.name))),
+                 exit_codes::refused);
+    }
     const RequestTarget &source = copy.source.target;
     const RequestTarget &destination = copy.destination.target;
     copy.keys = withKeyArguments(session, given, source).options.value(u"--key"_s);

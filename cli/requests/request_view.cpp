@@ -63,9 +63,16 @@ void printWarnings(const AccessRequest &request)
     printSentences(u"warning"_s, api::warningLines(request));
 }
 
+void printDatabaseUsers(const AccessRequest &request)
+{
+    for (const api::DatabaseUser &user : request.databaseUsers)
+        printSentences(u"database user"_s, {api::withLocalTimes(user.text)});
+}
+
 /// Prints what follows the fields or the state of a request.
 void printDetails(const AccessRequest &request)
 {
+    printDatabaseUsers(request);
     printLines(u"value"_s, api::askedValueLines(request.askedValues, request.isPending()));
     if (request.quorum)
         printSentences(terminalWidth() ? u"approvers"_s : u"group"_s,
@@ -417,6 +424,10 @@ void warnOfValues(const AccessRequest &request)
 void warnOfRead(const AccessRequest &request)
 {
     warnOfValues(request);
+    for (const api::DatabaseUser &user : request.databaseUsers) {
+        if (user.requestId == request.id && user.state == api::DatabaseUserState::Active)
+            printError(terminalSafe(api::withLocalTimes(user.text)));
+    }
     if (request.status == RequestStatus::Executed && !request.isPatch() && !request.note.isEmpty())
         printError(u"Warning: "_s + terminalSafe(request.note));
 }
@@ -437,8 +448,10 @@ int showRequest(Session &session, const AccessRequest &request)
     const QStringList keys = keyChangeLines(request.keyChanges);
     if (isForPrograms(session)) {
         const int shown = session.showObject(request.source, requestFieldsForPrograms());
-        if (session.form() == OutputForm::Table)
+        if (session.form() == OutputForm::Table) {
             printLines(u"key changes"_s, keys);
+            printDatabaseUsers(request);
+        }
         return shown;
     }
     printSummary(request);
@@ -520,6 +533,7 @@ int showDecided(Session &session, const QJsonValue &response, const QString &don
     printIndented(keyChangeLines(request.keyChanges));
     printAccess(request);
     print(isOpen(request) ? withProgress(done, request) : done);
+    printDatabaseUsers(request);
     return exit_codes::done;
 }
 

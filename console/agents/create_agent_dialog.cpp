@@ -32,6 +32,11 @@ bool sharesAgentEnv(const QString &provider)
     return !type.needsOwnStoreName && !type.agentSetting.isEmpty();
 }
 
+bool needsVault(const NewAgent &agent)
+{
+    return agent.providers.contains(u"vault"_s) || agent.providers.contains(u"vault-db"_s);
+}
+
 /// Returns why the agent would not start with the value, or would send values without TLS.
 QString storeFieldProblem(const QString &provider, const QString &value, const QString &beginning,
                           const QString &example)
@@ -160,7 +165,7 @@ void CreateAgentDialog::addLogin()
     line(u"vault_token_file"_s, tr("Vault t&oken file"), &NewAgent::vaultTokenFile,
          {.tip = tr("File containing the token the agent uses to sign in to Vault"),
           .whenEmpty = tr("Enter the path to a file on the agent's machine.")});
-    onlyIf([](const NewAgent &agent) { return agent.providers.contains(u"vault"_s); });
+    onlyIf([](const NewAgent &agent) { return needsVault(agent); });
     const Choices logins{{tr("One-time token (recommended)"), true}, {tr("Secret"), false}};
     choice(
         u"login"_s, tr("&Sign-in method"),
@@ -199,7 +204,9 @@ void CreateAgentDialog::addStores()
             {.tip = store.tip.toString()},
             {.read = [=](NewAgent &agent) { agent.stores[provider] = field->text().trimmed(); },
              .problem = problem});
-        onlyIf(isChosen);
+        onlyIf([=](const NewAgent &agent) {
+            return provider == "vault"_L1 ? needsVault(agent) : isChosen(agent);
+        });
         if (provider != "vault"_L1)
             continue;
         line(u"vault_mount"_s, tr("Vau&lt KV mount"), &NewAgent::vaultMount,

@@ -45,6 +45,8 @@ QString labelOfJobType(const api::OpenEnum<JobType> &type)
         return tr("change");
     if (type == JobType::Read)
         return tr("read");
+    if (type == JobType::Revoke)
+        return tr("remove database user");
     return type == JobType::Discover ? tr("discover secrets") : type.text();
 }
 

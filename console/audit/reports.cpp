@@ -148,7 +148,9 @@ std::vector<Fact> requestReportFacts(const RequestReportRow &row)
             {tr("Outcome"), row.outcome},
             {tr("Version before"), row.versionBefore},
             {tr("Version after"), row.versionAfter},
-            {tr("Revealed"), exactOr(row.revealedAt)}};
+            {tr("Revealed"), exactOr(row.revealedAt)},
+            {tr("Database users"), row.databaseUsers.join(u", "_s)},
+            {tr("Database users removed"), exactOr(row.databaseUsersRemovedAt)}};
 }
 
 template <typename Row> class ReportPage : public RecordPage<Row>

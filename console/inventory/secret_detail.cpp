@@ -12,6 +12,7 @@
 #include "console/style/time_text.h"
 #include "console/texts/key_text.h"
 #include "console/texts/secret_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
@@ -240,6 +241,10 @@ void SecretDetail::offerButtons()
         buttons << m_undoDelete;
     if (isSeveral && m_context.session.may(model::permissions::secretRequest))
         buttons << m_change;
+    if (api::factsOf(m_secret.location.providerType).createsDatabaseUsers)
+        buttons.removeIf([this](const QPushButton *button) {
+            return button == m_delete || button == m_rotate || button == m_change;
+        });
     m_change->setText(isSeveral ? tr("&Change %1…").arg(m_rows.size()) : tr("&Change…"));
     m_view->offer(buttons);
 }

@@ -224,7 +224,8 @@ std::vector<Note> notesOfStore(const Store &store, const QString &line)
         if (!line.contains(text))
             notes.push_back({.tone = tone, .text = text});
     };
-    for (const QString &text : {store.trouble, store.nameNote, store.mountNote, store.lockNote})
+    for (const QString &text :
+         {store.trouble, store.nameNote, store.mountNote, store.lockNote, store.databaseUserNote})
         add(Tone::Bad, text);
     add(store.needsAttention() ? Tone::Bad : Tone::Info, store.discoveryNote);
     add(Tone::Info, store.lockText);

@@ -187,6 +187,7 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestS
         m_request.mayComment = fetched.mayComment;
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
+        m_request.databaseUsers = std::move(fetched.databaseUsers);
         m_request.mayUndo = fetched.mayUndo;
         m_request.undone = std::move(fetched.undone);
         m_request.maySeeSecret = fetched.maySeeSecret;

@@ -220,6 +220,12 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         labelledLine(tr("Pipeline"), request.pipelineText),
         labelledLine(tr("Ticket"), request.ticket),
         lineOfCorrection(request)};
+    for (const api::DatabaseUser &user : request.databaseUsers) {
+        CardLine line = labelledLine(tr("Database user"), api::withLocalTimes(user.text));
+        if (user.state == api::DatabaseUserState::NotRemoved)
+            line.chip = {tr("Not removed"), Tone::Bad};
+        lines.push_back(std::move(line));
+    }
     std::ranges::move(linesOfQuotes(request), std::back_inserter(lines));
     return lines;
 }

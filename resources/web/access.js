@@ -48,12 +48,17 @@ export function accessField(first = 0) {
   let wanted = first;
   input.addEventListener('change', () => wanted = Number(input.value));
 
-  /** @param {number} [max] That of the workflow, once it is known. */
-  function limitTo(max) {
+  /**
+   * @param {number} [max] That of the workflow, once it is known.
+   * @param {boolean} [isForUser] A temporary database user needs a duration, and its time runs from the approval.
+   */
+  function limitTo(max, isForUser = false) {
+    const min = isForUser && max !== 0 ? 1 : 0;
     const all = [0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first, max ?? 0];
-    const lengths = [...new Set(all)].filter((seconds) => seconds <= (max ?? Infinity)).sort((one, other) => one - other);
-    update(input, ...lengths.map((value) => h('option', {value}, value ? `${lengthText(value)} from the first reveal` : 'Single reveal')));
-    input.value = String(lengths.filter((seconds) => seconds <= wanted).pop());
+    const lengths = [...new Set(all)].filter((seconds) => seconds >= min && seconds <= (max ?? Infinity)).sort((one, other) => one - other);
+    const start = isForUser ? '' : ' from the first reveal';
+    update(input, ...lengths.map((value) => h('option', {value}, value ? lengthText(value) + start : 'Single reveal')));
+    input.value = String(lengths.filter((seconds) => seconds <= (wanted || min * 3600)).pop() ?? lengths[0]);
     setText(hint, max === 0 ? 'The workflow allows only one reveal.'
       : 'During this time, you can reveal the values again without another approval. ' +
       (max ? `The workflow allows up to ${lengthText(max)}.` : 'The maximum depends on the workflow.'));

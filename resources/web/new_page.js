@@ -14,7 +14,7 @@ import {navigate} from './router.js';
 import {findSecret} from './secret_page.js';
 import {knownSecretOf, secretPicker} from './secret_picker.js';
 import {holds, me} from './session.js';
-import {typesWithValueKey} from './words.js';
+import {databaseUserType, typesWithValueKey} from './words.js';
 
 /** @param {{email?: string, note?: string}} ask */
 function askOf({email, note}) {
@@ -122,18 +122,31 @@ export function newPage() {
   const post = poster();
   let isSent = false;
   let isFirstLoad = true;
+  /** @type {number | undefined} */
+  let maxAccess;
+  const isForDatabaseUser = () => place.peek().provider === databaseUserType;
+
+  /** A temporary database user is always a read of both keys, with a duration. */
+  function followType() {
+    write.disabled = isForDatabaseUser();
+    keys.element.hidden = write.disabled || lock.isLocked();
+    if (write.disabled) read.checked = true;
+    element.classList.toggle('reads', read.checked);
+    access.limitTo(maxAccess, isForDatabaseUser());
+  }
 
   function peek() {
     const ref = picker.input.value.trim();
     return {target: ref && place.hasProvider() ? targetOf({ref, place: place.peek(), isWhole: isWhole()}) : undefined,
-      keys: {type: read.checked ? 'read' : 'patch', ...keysToCheck(keys.peek(), write.checked)}};
+      keys: {type: read.checked ? 'read' : 'patch', ...keysToCheck(isForDatabaseUser() ? [] : keys.peek(), write.checked)}};
   }
 
   /** @type {Parameters<typeof previewer>[1]} */
   function showPreview(found) {
     const rules = found?.approval_text ? found : undefined;
     keys.show(found);
-    access.limitTo(rules?.max_access_seconds);
+    maxAccess = rules?.max_access_seconds;
+    followType();
     setText(demand, rules?.justification_hint ? `${rules.justification_hint.replace(/[.!?]?$/, (end) => end || '.')} ` : '');
   }
 
@@ -150,7 +163,8 @@ export function newPage() {
     if (!place.hasProvider()) await picker.chooseTyped();
     const ref = picker.input.value.trim();
     if (lock.isLocked()) throw new Slip(picker.input, lockedSecretText);
-    const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: keys.read(write.checked),
+    followType();
+    const draft = {type: read.checked ? 'read' : 'patch', ref, place: place.read(), keys: isForDatabaseUser() ? [] : keys.read(write.checked),
       isWhole: isWhole(), dueAt: write.checked ? due.read() : undefined,
       accessSeconds: read.checked ? access.read() : undefined,
       justification: justification.value.trim(), notBefore: write.checked ? later.read() : undefined, corrects: first.corrects};
@@ -191,7 +205,6 @@ export function newPage() {
     preview.element,
   ]});
   element.classList.add('card', 'new');
-  const followType = () => element.classList.toggle('reads', read.checked);
   followType();
   element.addEventListener('change', followType);
   for (const type of ['input', 'change']) element.addEventListener(type, preview.check);

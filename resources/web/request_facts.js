@@ -82,6 +82,8 @@ export function optionalFacts(request) {
   return [
     fact('Undo', undoText(request)),
     fact('Access', accessText(request)),
+    fact('Database users', ...(request.database_users ?? []).map(({state, text}) =>
+      h('p', {}, state === 'not_removed' && tag('Not removed', 'bad'), ' ', withLocalTimes(text)))),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Secret due date', request.due_at && exact(request.due_at)),
     fact('Ticket', visible(request.ticket ?? '')),

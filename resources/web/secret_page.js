@@ -14,7 +14,7 @@ import {environmentText, secretTags} from './secret_text.js';
 import {holds, me} from './session.js';
 import {ago, exact} from './time.js';
 import {setTitle} from './title.js';
-import {counted, storeText, visible} from './words.js';
+import {counted, databaseUserType, storeText, visible} from './words.js';
 
 /** More would push the history out of sight. */
 const fewKeys = 8;
@@ -68,14 +68,16 @@ function rules({change_approval_text: change, read_approval_text: read}) {
 
 /** @param {SecretDetails} secret */
 const takesRequests = (secret) => secret.may_request && !secret.is_locked;
+/** @param {SecretDetails} secret */
+const isDatabaseRole = (secret) => secret.location.provider_type === databaseUserType;
 
 /**
  * @param {SecretDetails} secret
  * @param {SecretDetails['keys'][number]} key
  */
 function keyItem(secret, {name, last_set_at: time}) {
-  const link = (/** @type {string} */ verb) => takesRequests(secret) && h('a', {'class': 'button quiet', 'data-key': `${verb} ${name}`,
-    'aria-label': `${verb} ${visible(name)}`,
+  const link = (/** @type {string} */ verb) => takesRequests(secret) && !isDatabaseRole(secret) && h('a', {'class': 'button quiet',
+    'data-key': `${verb} ${name}`, 'aria-label': `${verb} ${visible(name)}`,
     'href': addressOf(`new?${new URLSearchParams({secret: secret.id, action: verb.toLowerCase(), key: name})}`)}, verb);
   return h('li', {}, h('span', {}, h('code', {}, visible(name)), time && h('span', {class: 'hint', title: exact(time)}, ` set ${ago(time)}`)),
     link('Change'), link('Read'));
@@ -137,6 +139,10 @@ export function secretPage(id) {
       update(part.list, ...rows);
     }
     const form = addressOf(`new?secret=${secret.id}`);
+    if (takesRequests(secret) && isDatabaseRole(secret)) {
+      update(actions, h('a', {'class': 'button primary', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Request a database user'));
+      return;
+    }
     update(actions, ...takesRequests(secret) ? [secret.state === 'present' && button('Delete…', () => requestDelete(secret)),
       h('a', {'class': 'button', 'href': `${form}&action=read`, 'data-key': 'read'}, 'Read'),
       button('Rotate…', () => rotate(secret)), h('a', {'class': 'button primary', 'href': form, 'data-key': 'change'}, 'Change')] : []);

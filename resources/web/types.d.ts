@@ -232,6 +232,7 @@ interface AccessRequest extends Warned {
   corrected_by_id?: string;
   correction?: {changes: string[]; comments: RequestComment[]};
   colleague_comment?: RequestComment;
+  database_users?: {state: string, text: string}[];
   rollout_failure?: string;
   ticket?: string;
   pipeline_text?: string;

@@ -1,7 +1,9 @@
 // Words that the pages share with the console and sbctl. A test compares the providers with theirs.
 
 /** From shared/api/provider_types.h. */
-export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file', 'azure-kv', 'gcp-sm', 'aws-params', 'other'];
+export const providerTypes = ['vault', 'aws-sm', 'kubernetes', 'file', 'azure-kv', 'gcp-sm', 'aws-params', 'vault-db', 'other'];
+/** In its stores, secrets are roles that can only be read, and each read creates a temporary database user. */
+export const databaseUserType = 'vault-db';
 /** In their stores, the key “value” is the whole content of a secret. */
 export const typesWithValueKey = ['azure-kv', 'gcp-sm', 'aws-params'];
 

@@ -37,10 +37,19 @@ void AccessField::setLimit(std::optional<std::int64_t> seconds)
         fill();
 }
 
+void AccessField::setDurationRequired(bool isRequired)
+{
+    if (std::exchange(m_isDurationRequired, isRequired) != isRequired)
+        fill();
+}
+
 void AccessField::fill()
 {
-    const qint64 chosen = std::min(m_wanted, m_limit.value_or(m_wanted));
+    const qint64 wanted = m_isDurationRequired && m_wanted == 0 ? 3'600 : m_wanted;
+    const qint64 chosen = std::min(wanted, m_limit.value_or(wanted));
     std::set<qint64> lengths = accessLengths(chosen);
+    if (m_isDurationRequired && chosen > 0)
+        lengths.erase(0);
     if (m_limit) {
         lengths.insert(*m_limit);
         lengths.erase(lengths.upper_bound(*m_limit), lengths.end());
@@ -49,7 +58,9 @@ void AccessField::fill()
     clear();
     for (const qint64 each : lengths)
         addItem(each == 0 ? tr("Single reveal")
-                          : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
+                : m_isDurationRequired
+                    ? api::accessLengthText(each)
+                    : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
                 each);
     setCurrentIndex(findData(chosen));
 }

@@ -24,12 +24,15 @@ public:
     [[nodiscard]] std::optional<std::int64_t> seconds() const;
     /// Offers no longer access than that. A longer choice returns when the limit is gone.
     void setLimit(std::optional<std::int64_t> seconds);
+    /// Offers only durations, as a temporary database user needs, unless the limit allows none.
+    void setDurationRequired(bool isRequired);
 
 private:
     void fill();
 
     qint64 m_wanted = 0;
     std::optional<qint64> m_limit;
+    bool m_isDurationRequired = false;
 };
 
 } // namespace sb::console

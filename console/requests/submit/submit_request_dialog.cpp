@@ -8,6 +8,7 @@
 #include "console/texts/key_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
@@ -232,6 +233,12 @@ void SubmitRequestDialog::openChoice()
 
 void SubmitRequestDialog::showFields()
 {
+    const bool isForUser = isForDatabaseUser();
+    m_patch->setEnabled(!isForUser);
+    if (isForUser)
+        m_read->setChecked(true);
+    setFieldVisible(*m_keys, !isForUser);
+    m_access->setDurationRequired(isForUser);
     const bool isPatch = m_patch->isChecked();
     for (QWidget *part : m_envLinks + QList<QWidget *>{m_values})
         part->setVisible(isPatch);
@@ -418,6 +425,16 @@ void SubmitRequestDialog::restoreDraft()
     m_due->setText(saved->due);
 }
 
+bool SubmitRequestDialog::isForDatabaseUser() const
+{
+    return api::factsOf(m_secret.draft().targetProviderType).createsDatabaseUsers;
+}
+
+QStringList SubmitRequestDialog::keysToRead() const
+{
+    return isForDatabaseUser() ? api::databaseUserKeys() : m_ticks->keys();
+}
+
 bool SubmitRequestDialog::offersWholeValue() const
 {
     return m_patch->isChecked() && m_secret.draft().targetProviderType == api::typeWithWholeValues;
@@ -445,7 +462,7 @@ RequestDraft SubmitRequestDialog::draft() const
 api::PlacedDraft SubmitRequestDialog::draftToPreview() const
 {
     if (!m_patch->isChecked())
-        return placedDraftOf(draft(), api::RequestType::Read, m_ticks->keys());
+        return placedDraftOf(draft(), api::RequestType::Read, keysToRead());
     api::PlacedDraft wanted =
         placedDraftOf(draft(), api::RequestType::Patch, m_values->keys(), m_values->removed());
     if (isWholeValue())
@@ -508,7 +525,7 @@ void SubmitRequestDialog::send()
     if (!isComplete)
         return;
     if (!m_patch->isChecked())
-        return submit(asked, {.keys = m_ticks->keys()});
+        return submit(asked, {.keys = keysToRead()});
     if (const QStringList empty = m_values->keysWithoutValue(); !empty.isEmpty())
         return askWhetherEmpty(asked, empty);
     submitPatch(asked);

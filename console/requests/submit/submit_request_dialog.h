@@ -64,6 +64,9 @@ private:
     void keepDraft();
     void restoreDraft();
 
+    /// Such a request is always a read of both keys, with a duration.
+    [[nodiscard]] bool isForDatabaseUser() const;
+    [[nodiscard]] QStringList keysToRead() const;
     [[nodiscard]] bool offersWholeValue() const;
     /// Like the values, this choice holds for all secrets of the form.
     [[nodiscard]] bool isWholeValue() const;
