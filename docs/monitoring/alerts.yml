@@ -154,6 +154,15 @@ groups:
           summary: "An emergency approval is awaiting review"
           description: "Someone approved a request without votes. Run “sbctl request list --to-review” to see these requests. One of their approvers can clear this alert with “sbctl request review”."
 
+      - alert: SecretBrokerDatabaseUserNotRemoved
+        expr: max(sb_database_users_not_removed) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Temporary database users that should be gone may still work: {{ $value }}"
+          description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. See “When a user is not removed” in database-users.md."
+
       - alert: SecretBrokerSecretsOverdue
         expr: max(sb_secrets_overdue) > 0
         for: 1h

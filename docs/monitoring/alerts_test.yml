@@ -553,6 +553,25 @@ tests:
         exp_alerts: []
 
   - interval: 1m
+    name: database users until their removal is confirmed
+    input_series:
+      - series: 'sb_database_users_not_removed{instance="a"}'
+        values: '0x5 2x10 0x10'
+      - series: 'sb_database_users_not_removed{instance="b"}'
+        values: '0x5 2x10 0x10'
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SecretBrokerDatabaseUserNotRemoved
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Temporary database users that should be gone may still work: 2"
+              description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. See “When a user is not removed” in database-users.md."
+      - eval_time: 20m
+        alertname: SecretBrokerDatabaseUserNotRemoved
+        exp_alerts: []
+
+  - interval: 1m
     name: a notification that is not delivered, and one that is late
     input_series:
       - series: 'sb_notification_oldest_waiting_age_seconds{instance="a"}'
