@@ -70,6 +70,29 @@ private Q_SLOTS:
         QCOMPARE(readWithStores(firstStore + entry + "params\n").problems, QStringList());
     }
 
+    void aDatabaseMountReplacesTheKvStore()
+    {
+        QProcessEnvironment environment = goodEnvironment();
+        environment.insert(u"SB_VAULT_DB_MOUNT"_s, u"database"_s);
+        const auto isRefused = [&] {
+            return readAgentConfig(environment)
+                .problems.value(0)
+                .startsWith("SB_VAULT_DB_MOUNT"_L1);
+        };
+        QVERIFY(isRefused());
+        environment.insert(u"SB_VAULT_ADDR"_s, u"https://vault.example"_s);
+        environment.insert(u"SB_VAULT_TOKEN"_s, u"hvs.x"_s);
+        QCOMPARE(readAgentConfig(environment).problems, QStringList());
+        QCOMPARE(readAgentConfig(environment).config.types(), QStringList{u"vault-db"_s});
+        environment.insert(u"SB_VAULT_KV_MOUNT"_s, u"kv"_s);
+        QVERIFY(isRefused());
+
+        const QByteArray entry =
+            "  - <<: *first\n    SB_VAULT_DB_MOUNT: database\n    cluster_name: ";
+        QCOMPARE(readWithStores(firstStore + entry + "eu\n").problems.size(), 1);
+        QCOMPARE(readWithStores(firstStore + entry + "shop-db\n").problems, QStringList());
+    }
+
     void unsetSettingsUseTheirDefaults()
     {
         const AgentReading reading = readAgentConfig(goodEnvironment());

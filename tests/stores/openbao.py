@@ -32,7 +32,7 @@ def program(directory):
 class OpenBao:
     """A server with integrated storage, initialised and unsealed as in OpenBao's guides."""
 
-    def __init__(self, bao, directory, *more_listeners):
+    def __init__(self, bao, directory, *more_listeners, **more_settings):
         port = free_port()
         self.url = f"http://127.0.0.1:{port}"
         plain = {"address": f"127.0.0.1:{port}", "cluster_address": f"127.0.0.1:{free_port()}", "tls_disable": True}
@@ -40,7 +40,7 @@ class OpenBao:
         with open(f"{directory}/bao.json", "w", encoding="utf-8") as settings:
             json.dump({"storage": {"raft": {"path": f"{directory}/raft", "node_id": "one"}},
                        "listener": [{"tcp": listener} for listener in (plain, *more_listeners)],
-                       "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{free_port()}"}, settings)
+                       "api_addr": self.url, "cluster_addr": f"http://127.0.0.1:{free_port()}", **more_settings}, settings)
         self.process = start([bao, "server", "-config", f"{directory}/bao.json"], home(directory), f"{directory}/bao.log")
         self.token = ""
         with stopped_on_error(self):

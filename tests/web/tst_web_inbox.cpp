@@ -1,4 +1,5 @@
 // The everyday jobs in the browser, with the keys, taps and pixels that they take.
+#include "tests/support/broker/database_user.h"
 #include "tests/support/broker/notified_workflows.h"
 #include "tests/support/fakes/authenticator_app.h"
 #include "tests/web/company.h"
@@ -450,6 +451,23 @@ private Q_SLOTS:
                                     provider.toLatin1() + "'"),
                      1);
         }
+    }
+
+    void formRequestsADatabaseUser()
+    {
+        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 7200");
+        test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
+        person.press(u"Store, project and environment"_s);
+        person.select(u"Provider"_s, u"vault-db"_s);
+        person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
+        person.press(u"Create request"_s);
+        person.see(u"get a temporary database user"_s);
+        QCOMPARE(broker().count("access_requests WHERE access_seconds = 3600"), 1);
+        test::leaveUnremovedUser(broker());
+        person.see(u"Not removed"_s);
+        person.see(u"“dora-1” may still work until"_s);
+        person.checkLayout(u"database-user"_s);
+        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 0");
     }
 
     void restIsTenTimesTheLoadWithinBounds()

@@ -32,8 +32,10 @@ const QString parameters = u"aws-params"_s;
 QStringList servedTypes()
 {
     QStringList types = sb::api::providerTypeNames();
-    types.removeIf(
-        [](const QString &type) { return sb::api::factsOf(type).agentSetting.isEmpty(); });
+    types.removeIf([](const QString &type) {
+        const auto &facts = sb::api::factsOf(type);
+        return facts.agentSetting.isEmpty() || facts.createsDatabaseUsers;
+    });
     return types;
 }
 

@@ -238,6 +238,25 @@ private Q_SLOTS:
         QVERIFY(!reveal->isVisible());
     }
 
+    void aDatabaseUserIsRequestedAndShown()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+        fixture.signIn(u"developer"_s);
+        auto *page = fixture.allRequests();
+        page->open(u"new"_s);
+        auto *form = fixture.dialog<console::SubmitRequestDialog>();
+        form->startWith(api::AccessRequest{.justification = u"OPS-123"_s,
+                                           .targetProviderType = u"vault-db"_s,
+                                           .targetSecretRef = u"shop-read"_s});
+        auto *send = ConsoleFixture::child<QPushButton>(form, u"send"_s);
+        QVERIFY(ConsoleFixture::waitFor([&] { return send->isEnabled(); }));
+        ConsoleFixture::click(send);
+        QTRY_COMPARE(fixture.broker.count("access_requests WHERE access_seconds = 3600"), 1);
+        test::leaveUnremovedUser(fixture.broker);
+        QTRY_VERIFY(test::factIn(page, u"Database user"_s).contains(u"dora-1"));
+    }
+
     void theRequestSaysHowLongItsValuesWait()
     {
         ConsoleFixture fixture;
@@ -534,4 +553,5 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestReveal)
+#include "tests/support/broker/database_user.h"
 #include "tst_reveal.moc"

@@ -196,6 +196,7 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/agents/{id}/jobs/claim", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/renew", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/write", u"agent"_s},
+        {"POST /api/v1/agents/{id}/jobs/{job_id}/database-user", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/release", u"agent"_s},
         {"POST /api/v1/agents/{id}/jobs/{job_id}/complete", u"agent"_s},
         {"POST /api/v1/agents/{id}/dek", u"agent"_s},

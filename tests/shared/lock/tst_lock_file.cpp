@@ -140,6 +140,8 @@ private Q_SLOTS:
             << u"overlaps with the prefix in places[2]"_s;
         QTest::newRow("whole store")
             << with("- {provider_type: file, approvals: 0}\n") << u"overlaps"_s;
+        QTest::newRow("database users")
+            << with("- {provider_type: vault-db, approvals: 0}\n") << u"vault-db"_s;
         QTest::newRow("no mount") << changed("kv_mount: kv, ", "") << u"kv_mount is required"_s;
         QTest::newRow("pattern") << changed("prod/", "prod/*") << u"without “*”"_s;
         QTest::newRow("parameters without a slash")

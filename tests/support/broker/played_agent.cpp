@@ -108,12 +108,17 @@ void PlayedAgent::fail(const QJsonObject &job, const QString &error, QJsonObject
     orEnd(call(job, u"complete"_s, body));
 }
 
-void PlayedAgent::sendValue(const QJsonObject &job, const QString &key)
+Reply PlayedAgent::trySendValue(const QJsonObject &job, const QString &key)
 {
     const QJsonObject wrap{{u"request_id"_s, job["payload"_L1]["request_id"_L1]},
                            {u"key_name"_s, key},
                            {u"value"_s, u"dg=="_s}};
-    orEnd(m_fixture.asAgent(m_agent, "POST", u"/wraps"_s, jsonText(wrap), claimHeader(job)));
+    return m_fixture.asAgent(m_agent, "POST", u"/wraps"_s, jsonText(wrap), claimHeader(job));
+}
+
+void PlayedAgent::sendValue(const QJsonObject &job, const QString &key)
+{
+    orEnd(trySendValue(job, key));
 }
 
 void PlayedAgent::write(const QJsonObject &job, const QJsonObject &before, const QJsonObject &after)

@@ -38,6 +38,7 @@ public:
     Reply call(const QJsonObject &job, const QString &verb, const QJsonObject &body);
     void complete(const QJsonObject &job, QJsonObject body = {});
     void fail(const QJsonObject &job, const QString &error, QJsonObject body = {});
+    Reply trySendValue(const QJsonObject &job, const QString &key);
     void sendValue(const QJsonObject &job, const QString &key);
     /// Ends a patch as a success.
     void write(const QJsonObject &job, const QJsonObject &before, const QJsonObject &after);

@@ -43,8 +43,8 @@ private Q_SLOTS:
                                                       u"expired"_s},
                                           &api::fromName));
         QVERIFY(roundTrips<Decision>(QStringList{u"approve"_s, u"reject"_s}, &api::fromName));
-        QVERIFY(roundTrips<api::JobType>(QStringList{u"patch"_s, u"read"_s, u"discover"_s},
-                                         &api::fromName));
+        QVERIFY(roundTrips<api::JobType>(
+            QStringList{u"patch"_s, u"read"_s, u"discover"_s, u"revoke"_s}, &api::fromName));
         QVERIFY(roundTrips<api::JobStatus>(
             QStringList{u"queued"_s, u"claimed"_s, u"succeeded"_s, u"failed"_s, u"expired"_s},
             &api::fromName));

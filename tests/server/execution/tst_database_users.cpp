@@ -1,0 +1,539 @@
+// Temporary database users at the server, with a played agent. tests/stores/test_database_users.py
+// logs in to a real database.
+#include "server/maintenance/archive_repository.h"
+#include "server/maintenance/metrics_repository.h"
+#include "server/maintenance/recovery.h"
+#include "server/platform/sweepers/sweeper.h"
+#include "server/requests/values/database_user_removal.h"
+#include "server/requests/values/database_user_rules.h"
+#include "tests/support/broker/secret_fixture.h"
+#include "tests/support/json_text.h"
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::eachOf;
+using test::PlayedAgent;
+using test::Reply;
+
+namespace {
+
+const QString developer = u"developer"_s;
+const QStringList active{u"active"_s};
+const QStringList removed{u"removed"_s};
+const QStringList notRemoved{u"not_removed"_s};
+const QJsonObject shopStore{{u"provider_type"_s, u"vault-db"_s}, {u"cluster_name"_s, u"shop-db"_s}};
+
+QJsonObject forRole(const QString &role, QJsonObject body)
+{
+    body.insert(u"target_provider_type"_s, u"vault-db"_s);
+    body.insert(u"target_secret_ref"_s, role);
+    body.insert(u"justification"_s, u"OPS-123"_s);
+    return body;
+}
+
+QJsonObject readOfRole(const QString &role = u"shop-read"_s, const QJsonArray &keys = {})
+{
+    return forRole(role, {{u"target_keys"_s, keys}, {u"access_seconds"_s, 3600}});
+}
+
+int secondsIn(const QJsonObject &job)
+{
+    return job[u"payload"][u"database_user"][u"seconds"].toInt();
+}
+
+class Shop : public test::SecretFixture
+{
+public:
+    Shop()
+    {
+        sql("UPDATE workflow_definitions SET max_access_seconds = 7200");
+        agent.discover({{u"shop-read"_s, 0}});
+    }
+
+    Reply record(const QJsonObject &job, const QString &name, int seconds = 600)
+    {
+        return agent.call(job, u"database-user"_s,
+                          {{u"lease_id"_s, QString(u"database/creds/shop-read/"_s + name)},
+                           {u"username"_s, name},
+                           {u"issuer"_s, u"database_1"_s},
+                           {u"seconds"_s, seconds}});
+    }
+
+    void deliver(const QJsonObject &job, const QString &name)
+    {
+        QCOMPARE(record(job, name).status, 204);
+        for (const QString &key : api::databaseUserKeys())
+            agent.sendValue(job, key);
+        agent.complete(job);
+    }
+
+    /// Returns an executed request whose values are not revealed yet.
+    QString withUser(const QString &name = u"dora"_s)
+    {
+        QString id = submitApproved(readOfRole());
+        deliver(agent.claim(u"read"_s), name);
+        return id;
+    }
+
+    QString withRunningAccess()
+    {
+        QString id = withUser();
+        for (const QString &wrap :
+             eachOf(read(u"/requests/%1/wraps"_s.arg(id), developer), u"id"_s))
+            (void)read(u"/requests/%1/wraps/%2"_s.arg(id, wrap), developer);
+        return id;
+    }
+
+    Reply act(const QString &id, const QString &verb, const QJsonObject &body = {})
+    {
+        return send("POST", u"/requests/%1/%2"_s.arg(id, verb), body, developer);
+    }
+
+    /// Claims a removal, and records that Vault knows the lease.
+    QJsonObject findLease()
+    {
+        QJsonObject job = agent.claim(u"revoke"_s);
+        const QJsonObject lease{{u"lease_id"_s, std::as_const(job)[u"payload"][u"lease_id"]}};
+        if (agent.call(job, u"database-user"_s, lease).status != 204)
+            qFatal("The lease was not recorded.");
+        return job;
+    }
+
+    /// Runs the sweeper as if the pause after a failure were over. Returns the number of new jobs.
+    int sweep()
+    {
+        sql("UPDATE database_users SET retry_at = NULL");
+        return sweepNow();
+    }
+
+    int sweepNow()
+    {
+        const services::AuditLog log;
+        return services::queueDueRemovals(services::UnitOfWork(db.database, log),
+                                          sweepers::systemCall(), 100);
+    }
+
+    void lapseClaims()
+    {
+        sql("UPDATE sync_jobs SET claim_expires_at = now() WHERE status = 'claimed'");
+    }
+
+    void passEnd() { sql("UPDATE database_users SET ends_at = now() - interval '1 minute'"); }
+
+    QStringList states(const QString &id)
+    {
+        return eachOf(request(id)[u"database_users"], u"state"_s);
+    }
+
+    QJsonObject store() { return read(u"/stores"_s)[0].toObject(); }
+
+    qint64 overdue()
+    {
+        storage::Transaction tx(db.database.connection());
+        return storage::stats::read(tx).overdueDatabaseUsers;
+    }
+
+    std::vector<storage::OldRecord> archivable()
+    {
+        storage::Transaction tx(db.database.connection());
+        return storage::ArchiveRepository(QDate::currentDate().addDays(2))
+            .list(tx, domain::ArchiveKind::Request, {}, 10);
+    }
+
+    PlayedAgent agent{*this, shopStore, {u"database_users"_s}};
+};
+
+} // namespace
+
+class TestDatabaseUsers : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+
+    void labelsAreSafeInSql()
+    {
+        const QUuid id(u"96ce97ed-0000-4000-8000-000000000000"_s);
+        QCOMPARE(domain::databaseUserLabel(u"Dora@example.org"_s, id),
+                 u"dora-example-org-96ce97ed"_s);
+        QCOMPARE(domain::databaseUserLabel(u"o'hara\";--@x"_s, id), u"o-hara-x-96ce97ed"_s);
+        QCOMPARE(domain::databaseUserLabel(u"ü@ö"_s, id), u"96ce97ed"_s);
+        QCOMPARE(domain::databaseUserLabel(QString(200, u'a'), id).size(), 41);
+    }
+
+    void retriesSlowDownToFiveMinutes()
+    {
+        QCOMPARE(domain::removalRetrySeconds(1), 5);
+        QCOMPARE(domain::removalRetrySeconds(3), 20);
+        QCOMPARE(domain::removalRetrySeconds(1000), 300);
+    }
+
+    void refusesWhatCannotWorkBeforeAnybodyApproves()
+    {
+        Shop shop;
+        const QString role = u"shop-read"_s;
+        QJsonObject withMount = readOfRole();
+        withMount.insert(u"target_provider_config"_s, QJsonObject{{u"kvMount"_s, u"kv"_s}});
+        std::vector<QJsonObject> bodies{
+            forRole(role, {{u"key_values"_s, QJsonObject{{u"password"_s, u"v"_s}}}}),
+            forRole(role, {{u"deletes_secret"_s, true}}),
+            forRole(role, {{u"target_keys"_s, QJsonArray()}}),
+            readOfRole(role, {u"password"_s}),
+            readOfRole(role, {u"username"_s, u"password"_s, u"host"_s}),
+            withMount};
+        for (const char *name : {"a/b", "../roles", "shop-", ".shop", "shöp", "a b", "a?b", "a%2f"})
+            bodies.push_back(readOfRole(QString::fromUtf8(name)));
+        for (const QJsonObject &body : bodies)
+            QVERIFY2(shop.trySubmit(body).status / 100 == 4, test::jsonText(body).constData());
+        shop.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
+        QVERIFY(shop.trySubmit(readOfRole()).body.contains("--max-access"));
+        QCOMPARE(shop.count("access_requests"), 0);
+
+        shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
+        const QString id = shop.withUser();
+        QCOMPARE(shop.act(id, u"undo"_s, {{u"justification"_s, u"no"_s}}).status / 100, 4);
+        QCOMPARE(shop.trySubmit(readOfRole(u"_a.b-c"_s, {u"password"_s, u"username"_s})).status,
+                 201);
+    }
+
+    void onlyAnAgentWithTheAbilityGetsTheJobs()
+    {
+        Shop shop;
+        PlayedAgent older(shop, shopStore, {u"versions"_s});
+        const QString id = shop.submitApproved(readOfRole());
+        QVERIFY(older.claim().isEmpty());
+        const QJsonObject job = shop.agent.claim(u"read"_s);
+        QCOMPARE(job[u"payload"][u"database_user"][u"name"].toString(),
+                 QString(u"developer-example-org-"_s + id.first(8)));
+        shop.deliver(job, u"dora"_s);
+        QCOMPARE(shop.act(id, u"cancel"_s).status, 200);
+        QCOMPARE(shop.sweep(), 1);
+        QVERIFY(older.claim().isEmpty());
+    }
+
+    void valuesNeedARecordedUser()
+    {
+        Shop shop;
+        const QString id = shop.submitApproved(readOfRole());
+        const QJsonObject job = shop.agent.claim(u"read"_s);
+        QCOMPARE(shop.agent.trySendValue(job, u"password"_s).error(), u"wrong_state"_s);
+        QCOMPARE(shop.record({{u"id"_s, id}, {u"claim_id"_s, id}}, u"dora"_s).status, 404);
+        QCOMPARE(shop.record(job, {}).status, 400);
+        QCOMPARE(shop.record(job, u"dora"_s).status, 204);
+        QCOMPARE(shop.record(job, u"dora"_s).status, 204);
+        QCOMPARE(shop.record(job, u"second"_s).error(), u"wrong_state"_s);
+        QCOMPARE(shop.count("audit_events WHERE action = 'database_user.create'"), 1);
+        // A password without its name is no success.
+        shop.agent.sendValue(job, u"password"_s);
+        shop.agent.complete(job);
+        QCOMPARE(shop.statusOf(id), u"failed"_s);
+        QCOMPARE(shop.states(id), notRemoved);
+    }
+
+    void aUserCannotOutliveItsAccess()
+    {
+        Shop shop;
+        const QString id = shop.submitApproved(readOfRole());
+        QJsonObject job = shop.agent.claim(u"read"_s);
+        QVERIFY(secondsIn(job) > 3400 && secondsIn(job) <= 3590);
+        shop.sql("UPDATE sync_jobs SET claimed_at = claimed_at - interval '1 minute'");
+        QCOMPARE(shop.record(job, u"late"_s, 3590).status, 422);
+        shop.deliver(job, u"dora"_s);
+        QCOMPARE(shop.count("secret_wraps w, database_users u WHERE w.expires_at <= u.ends_at"), 2);
+
+        shop.sql("INSERT INTO request_accesses VALUES ('" + id.toLatin1() +
+                 "', now(), now() + interval '5 minutes')");
+        QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
+        job = shop.agent.claim(u"read"_s);
+        QVERIFY(secondsIn(job) > 100 && secondsIn(job) <= 290);
+        QCOMPARE(shop.record(job, u"again"_s, 301).status, 422);
+    }
+
+    void eachClaimHasItsOwnUser()
+    {
+        Shop shop;
+        const QString id = shop.submitApproved(readOfRole());
+        const QJsonObject first = shop.agent.claim(u"read"_s);
+        QCOMPARE(shop.record(first, u"first"_s).status, 204);
+        shop.agent.sendValue(first, u"password"_s);
+        QCOMPARE(shop.sweep(), 0);
+        shop.lapseClaims();
+        const QJsonObject second = shop.agent.claim(u"read"_s);
+        QCOMPARE(shop.record(first, u"late"_s).error(), u"claim_lost"_s);
+        QCOMPARE(shop.record(second, u"second"_s).status, 204);
+        QCOMPARE(shop.count("secret_wraps WHERE encrypted_value IS NOT NULL"), 0);
+        shop.deliver(second, u"second"_s);
+        QCOMPARE(shop.sweep(), 1);
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.states(id), removed + active);
+    }
+
+    void endingTheAccessCatchesARunningJob()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        for (int repeat = 0; repeat < 2; ++repeat)
+            QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
+        const QJsonObject recorded = shop.agent.claim(u"read"_s);
+        const QJsonObject slow = shop.agent.claim(u"read"_s);
+        QCOMPARE(shop.record(recorded, u"recorded"_s).status, 204);
+        QCOMPARE(shop.act(id, u"end-access"_s).status, 200);
+        QCOMPARE(shop.record(slow, u"slow"_s).error(), u"claim_lost"_s);
+        QCOMPARE(shop.states(id), notRemoved + notRemoved);
+        // No sweeper has run.
+        QCOMPARE(shop.count("sync_jobs WHERE job_type = 'revoke' AND request_id IS NULL AND "
+                            "store_id IS NOT NULL"),
+                 2);
+        QCOMPARE(shop.sweep(), 0);
+        for (int user = 0; user < 2; ++user)
+            shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.states(id), removed + removed);
+    }
+
+    void repeatsTakeBothKeysAndStopAtTenUsers()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        QCOMPARE(
+            shop.act(id, u"reveal-again"_s, {{u"target_keys"_s, QJsonArray{u"password"_s}}}).status,
+            422);
+        for (int user = 2; user < 10; ++user) {
+            QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
+            shop.deliver(shop.agent.claim(u"read"_s), QString::number(user));
+        }
+        QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
+        QCOMPARE(shop.act(id, u"reveal-again"_s).error(), u"wrong_state"_s);
+        // As if two submissions had raced for the last place.
+        shop.sql("UPDATE database_users SET removed_at = now()");
+        QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
+        shop.sql("UPDATE database_users SET removed_at = NULL");
+        shop.deliver(shop.agent.claim(u"read"_s), u"tenth"_s);
+        QCOMPARE(shop.record(shop.agent.claim(u"read"_s), u"eleventh"_s).error(), u"wrong_state"_s);
+        QCOMPARE(shop.act(id, u"reveal-again"_s).error(), u"wrong_state"_s);
+        QCOMPARE(shop.states(id), QStringList(10, u"active"_s));
+    }
+
+    void aUserThatNobodyRevealedIsRemoved_data()
+    {
+        QTest::addColumn<QString>("ending");
+        for (const char *ending : {"reject", "cancel", "expiry", "disabled"})
+            QTest::newRow(ending) << QString::fromLatin1(ending);
+    }
+
+    void aUserThatNobodyRevealedIsRemoved()
+    {
+        QFETCH(const QString, ending);
+        Shop shop;
+        const QString id = shop.withUser();
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(shop.states(id), active);
+        if (ending == "expiry"_L1)
+            shop.sql("UPDATE secret_wraps SET expires_at = now()");
+        else if (ending == "disabled"_L1)
+            shop.send(
+                "PUT",
+                u"/users/%1/enabled"_s.arg(shop.idOf(developer).toString(QUuid::WithoutBraces)),
+                {{u"enabled"_s, false}});
+        else if (ending == "reject"_L1)
+            shop.send("POST", u"/requests/%1/reject"_s.arg(id), {{u"reason"_s, u"no"_s}},
+                      u"approver"_s);
+        else
+            shop.act(id, ending);
+        QCOMPARE(shop.sweep(), 1);
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.states(id), removed);
+    }
+
+    void anExpiredUserStillNeedsAConfirmation()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        // An unknown lease proves nothing while the database may still accept the password.
+        shop.sql("UPDATE database_users SET ends_at = now()");
+        QCOMPARE(shop.sweep(), 1);
+        const QJsonObject early = shop.agent.claim(u"revoke"_s);
+        shop.sql("UPDATE database_users SET ends_at = (SELECT max(claimed_at) FROM sync_jobs)");
+        shop.agent.complete(early);
+        QCOMPARE(shop.count("database_users WHERE failed_removals = 0 AND retry_at > ends_at"), 1);
+        shop.passEnd();
+        QCOMPARE(shop.states(id), notRemoved);
+        QCOMPARE(shop.sweep(), 1);
+        shop.agent.complete(shop.agent.claim(u"revoke"_s));
+        QCOMPARE(shop.states(id), removed);
+    }
+
+    void aFailedRemovalIsReportedAndRetried()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.act(id, u"end-access"_s);
+        QCOMPARE(shop.overdue(), 0);
+        shop.agent.fail(shop.findLease(), u"owns a table"_s, {{u"wrote_nothing"_s, true}});
+        QCOMPARE(shop.states(id), notRemoved);
+        QVERIFY(eachOf(shop.request(id)[u"database_users"], u"text"_s)
+                    .first()
+                    .contains(u"owns a table"));
+        QCOMPARE(shop.overdue(), 1);
+        QVERIFY(shop.store()[u"database_user_note"].toString().contains(u"dora"));
+        shop.sql("UPDATE database_users SET retry_at = retry_at + interval '1 hour'");
+        QCOMPARE(shop.sweepNow(), 0);
+        QCOMPARE(shop.sweep(), 1);
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.states(id), removed);
+        QCOMPARE(shop.overdue(), 0);
+        QVERIFY(!shop.store().contains(u"database_user_note"));
+    }
+
+    void anEarlierAttemptExplainsAnUnknownLease()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.act(id, u"end-access"_s);
+        const QJsonObject job = shop.findLease();
+        QCOMPARE(shop.record(job, u"other"_s).error(), u"wrong_state"_s);
+        shop.lapseClaims();
+        shop.agent.complete(shop.agent.claim(u"revoke"_s));
+        QCOMPARE(shop.states(id), removed);
+    }
+
+    void aLostLeaseIsNeverConfirmed()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.act(id, u"end-access"_s);
+        // This attempt revoked nothing, so it explains nothing.
+        shop.agent.fail(shop.findLease(), u"down"_s, {{u"wrote_nothing"_s, true}});
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            QCOMPARE(shop.sweep(), 1);
+            shop.agent.complete(shop.agent.claim(u"revoke"_s));
+            QCOMPARE(shop.states(id), notRemoved);
+            shop.passEnd();
+        }
+        shop.sql("UPDATE database_users SET ends_at = now() - interval '25 hours'");
+        QCOMPARE(shop.sweep(), 0);
+        QVERIFY(shop.store()[u"database_user_note"].toString().contains(u"dora"));
+        QVERIFY(test::jsonText(shop.request(id)).contains("stopped trying"));
+        QCOMPARE(shop.states(id), notRemoved);
+    }
+
+    void removalsSurviveARecovery()
+    {
+        Shop shop;
+        const QString ended = shop.withRunningAccess();
+        shop.act(ended, u"end-access"_s);
+        const QJsonObject lost = shop.agent.claim(u"revoke"_s);
+        (void)shop.withRunningAccess();
+        (void)services::Recovery(shop.db.database).recover(sweepers::systemCall());
+        QCOMPARE(shop.record(lost, u"dora"_s).error(), u"claim_lost"_s);
+        QCOMPARE(shop.sweep(), 2);
+        for (int user = 0; user < 2; ++user)
+            shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.count("database_users WHERE removed_at IS NOT NULL"), 2);
+    }
+
+    void aRestoreThatKeepsOpenWorkEndsNoUser()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.sql(
+            "CREATE TABLE unfinished_restore AS SELECT true AS keeps_open, now() AS last_event_at");
+        const storage::Database asOwner({.url = test::PostgresFixture::ownerUrl(shop.db.url)});
+        QVERIFY(services::Recovery(asOwner).finishRestore(sweepers::systemCall()));
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(shop.states(id), active);
+    }
+
+    void usersFollowAMergedStoreAndKeepTheirIssuer()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        const QString path = u"/stores/%1/name"_s.arg(shop.store().value(u"id").toString());
+        QCOMPARE(shop.send("POST", u"/agents/%1/revoke"_s.arg(shop.agent.id()), {}).status, 204);
+        PlayedAgent successor(shop,
+                              {{u"provider_type"_s, u"vault-db"_s}, {u"cluster_name"_s, u"new"_s}},
+                              {u"database_users"_s});
+        QCOMPARE(shop.send("PUT", path, {{u"name"_s, u"new"_s}, {u"merge"_s, true}}).status, 200);
+        shop.passEnd();
+        QCOMPARE(shop.sweep(), 1);
+        const QJsonObject job = successor.claim(u"revoke"_s);
+        QCOMPARE(job[u"payload"][u"issuer"].toString(), u"database_1"_s);
+        QCOMPARE(shop.states(id), notRemoved);
+    }
+
+    void reportsAndArchivesWaitForTheRemoval()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        const auto known = [&] {
+            return eachOf(
+                shop.read(u"/reports/known-values?email=developer@example.org"_s)[u"items"],
+                u"state"_s);
+        };
+        const auto reported = [&] {
+            return shop.read(u"/reports/requests"_s)[u"items"][0].toObject();
+        };
+        QCOMPARE(known(), QStringList(2, u"current"_s));
+        shop.act(id, u"end-access"_s);
+        QCOMPARE(known(), QStringList(2, u"unclear"_s));
+        QCOMPARE(test::textsOf(reported().value(u"database_users")), QStringList{u"dora"_s});
+        QVERIFY(!reported().contains(u"database_users_removed_at"));
+        QVERIFY(shop.archivable().empty());
+
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(known(), QStringList());
+        QVERIFY(reported().contains(u"database_users_removed_at"));
+        QCOMPARE(shop.count("audit_events WHERE action LIKE 'database_user.%' AND metadata ->> "
+                            "'username' = 'dora'"),
+                 2);
+        QCOMPARE(shop.archivable().size(), 1U);
+        QVERIFY(shop.archivable().front().record.contains("shop-read/dora"));
+    }
+
+    void forgettingAStoreNamesItsUsers()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        const QString path = u"/stores/"_s + shop.store().value(u"id").toString();
+        shop.sql("DELETE FROM store_agents");
+        const Reply refused = shop.send("DELETE", path, {});
+        QCOMPARE(refused.status, 409);
+        QVERIFY(refused.body.contains("dora"));
+        shop.passEnd();
+        QCOMPARE(shop.sweep(), 1);
+        QCOMPARE(shop.send("DELETE", path, {}).status, 204);
+        QCOMPARE(
+            shop.count("audit_events WHERE metadata -> 'unremoved_database_users' = '[\"dora\"]'"),
+            1);
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(shop.states(id), notRemoved);
+    }
+
+    void protectCoverageAndLintNameTheMissingTimedAccess()
+    {
+        Shop shop;
+        shop.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
+        const auto protect = [&] {
+            return shop.send("POST", u"/protections"_s,
+                             {{u"folder"_s, u"shop-db:shop-"_s},
+                              {u"production"_s, true},
+                              {u"approvers"_s, QJsonArray{u"approver@example.org"_s}}});
+        };
+        const auto hints = [&] {
+            const QByteArray hint = "--max-access";
+            return int{protect().body.contains(hint)} +
+                   int{shop.get(u"/api/v1/coverage"_s, u"admin"_s).body.contains(hint)} +
+                   int{shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body.contains(hint)};
+        };
+        QCOMPARE(protect().status, 200);
+        QCOMPARE(shop.value("SELECT secret_ref_prefix FROM environment_targets"), u"shop-"_s);
+        QCOMPARE(hints(), 3);
+        shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600 WHERE NOT is_default");
+        QCOMPARE(hints(), 0);
+        QCOMPARE(shop.states(shop.withUser()), active);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestDatabaseUsers)
+#include "tst_database_users.moc"
