@@ -78,9 +78,11 @@ enum class LintCode {
     LaxWhenLeftOut,
     /// Concerns a workflow, not a policy: the server is not configured for one of its channels.
     ChannelNotServed,
+    /// A rule for `shop/` misses known secrets under `/shop/`.
+    MissingLeadingSlash,
 };
 
-constexpr EnumNames<LintCode, 7> enumNames(LintCode)
+constexpr EnumNames<LintCode, 8> enumNames(LintCode)
 {
     return {{{LintCode::NeverMatches, u"never_matches"},
              {LintCode::Shadowed, u"shadowed"},
@@ -88,7 +90,8 @@ constexpr EnumNames<LintCode, 7> enumNames(LintCode)
              {LintCode::PrefixWithoutSlash, u"prefix_without_slash"},
              {LintCode::LaxByEnvironment, u"lax_by_environment"},
              {LintCode::LaxWhenLeftOut, u"lax_when_left_out"},
-             {LintCode::ChannelNotServed, u"channel_not_served"}}};
+             {LintCode::ChannelNotServed, u"channel_not_served"},
+             {LintCode::MissingLeadingSlash, u"missing_leading_slash"}}};
 }
 
 struct LintFinding

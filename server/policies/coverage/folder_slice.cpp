@@ -2,7 +2,6 @@
 
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/coverage/rule_index.h"
-#include "shared/api/name_prefix.h"
 
 #include <algorithm>
 
@@ -108,21 +107,18 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
     }
     if (prefixes.isEmpty())
         return std::nullopt;
-    const QString folder = commonAsciiPrefix(prefixes);
-    // The path check of a rule for `shop/` also looks at the secrets and rules under `/shop/`.
-    const bool needsRooted = std::ranges::any_of(after.stores, [&](const RuleStore &store) {
-        return !api::validateLeadingSlash({.providerType = store.providerType, .text = folder})
-                    .isEmpty();
-    });
-    return needsRooted ? QString() : folder;
+    return commonAsciiPrefix(prefixes);
 }
 
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
 {
     QSet<QStringList> mentions;
     QSet<QUuid> unneeded;
+    // The path check of a rule for `shop/` also looks at the rules under `/shop/`.
+    const QString rooted = u'/' + folder;
     for (const Policy &policy : after.policies) {
-        if (overlapsFolder(prefixOfPolicy(policy), folder))
+        const QString prefix = prefixOfPolicy(policy);
+        if (overlapsFolder(prefix, folder) || prefix.startsWith(rooted))
             continue;
         const qsizetype known = mentions.size();
         addMentions(policy, mentions);

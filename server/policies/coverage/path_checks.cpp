@@ -14,6 +14,8 @@
 #include <map>
 #include <optional>
 
+#include <QSet>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -30,6 +32,9 @@ struct TypedPath
     /// The whole selector or scope.
     Scope scope = {};
     bool isInForce = true;
+    /// Only for a grant.
+    QString firstHolder = {};
+    int holders = 0;
 };
 
 void addTypedTargets(const RuleSet &before, const RuleSet &after, std::vector<TypedPath> &paths)
@@ -70,7 +75,11 @@ std::vector<TypedPath> typedPaths(const RuleSet &before, const RuleSet &after)
         holders[{grants.role, grants.scope}] = grants.holders;
     for (const GrantGroup &grants : after.grants) {
         if (grants.holders > holders[{grants.role, grants.scope}])
-            paths.push_back({.kind = RuleKind::Grant, .rule = grants.role, .scope = grants.scope});
+            paths.push_back({.kind = RuleKind::Grant,
+                             .rule = grants.role,
+                             .scope = grants.scope,
+                             .firstHolder = grants.firstHolder,
+                             .holders = grants.holders});
     }
     std::erase_if(paths, [](const TypedPath &path) { return !namesPlace(path.scope); });
     return paths;
@@ -91,6 +100,25 @@ Scope placeIn(const Scope &scope)
     for (const QString &key : {providerKey, clusterKey, mountKey, refPrefixKey})
         place = withRule(std::move(place), key, ruleIn(scope, key));
     return place;
+}
+
+/// Whether `other` does for parameters what `path` does for other secrets. A broader rule doesn't
+/// count, because it may require less. `rooted` is the prefix of `path` with a leading slash.
+bool standsInFor(const TypedPath &other, const TypedPath &path, const QString &rooted)
+{
+    if (!other.isInForce || other.kind != path.kind ||
+        !ruleIn(other.scope, refPrefixKey).startsWith(rooted))
+        return false;
+    for (const QString &key : {typeKey, projectKey, environmentKey, environmentTypeKey}) {
+        if (other.scope.contains(key) && ruleIn(other.scope, key) != ruleIn(path.scope, key))
+            return false;
+    }
+    // Only the first holder is known by name, so a grant with more holders is assumed to include
+    // all of them.
+    return path.kind != RuleKind::Grant ||
+           (other.rule == path.rule &&
+            (other.holders > path.holders ||
+             (other.holders == path.holders && other.firstHolder == path.firstHolder)));
 }
 
 /// Returns `the path “a/” in the store “eu”`, with the parts that `known` does not have.
@@ -162,7 +190,7 @@ public:
     }
 
     /// Prefixes are literal, so `shop/` doesn't cover the parameter `/shop/db`. Returns advice if
-    /// the rule misses such secrets, and no comparable rule covers them. Otherwise empty.
+    /// the rule misses such secrets, and no other rule stands in for it. Otherwise empty.
     [[nodiscard]] QString leadingSlashAdvice(const TypedPath &path) const
     {
         const QString prefix = ruleIn(path.scope, refPrefixKey);
@@ -176,7 +204,7 @@ public:
             const api::ProviderType &type = api::factsOf(spot.bare.location.providerType);
             if (type.leadingSlash != api::LeadingSlash::Required)
                 continue;
-            if (const int count = countUncovered(path, covered(path, place, spot), spot);
+            if (const int count = countUncovered(path, rooted, covered(path, place, spot), spot);
                 count > 0) {
                 missed += count;
                 labels.append(type.label.toString());
@@ -217,31 +245,37 @@ private:
         return matches ? below : std::span<const QString>();
     }
 
-    /// Counts the secrets that no rule comparable to `path` covers. For a grant, that is another
-    /// grant of the same role. For a policy, it is any policy or environment.
-    [[nodiscard]] int countUncovered(const TypedPath &path, std::span<const QString> secrets,
-                                     const Spot &spot) const
+    /// Counts the secrets for which no rule stands in for `path`. Reads and changes can have
+    /// separate rules.
+    [[nodiscard]] int countUncovered(const TypedPath &path, const QString &rooted,
+                                     std::span<const QString> secrets, const Spot &spot) const
     {
         if (secrets.empty())
             return 0;
         if (!m_allPaths)
             m_allPaths = typedPaths(RuleSet(), m_rules);
-        std::vector<std::span<const QString>> ranges;
-        for (const TypedPath &other : *m_allPaths) {
-            const bool isComparable = path.kind == RuleKind::Grant
-                                          ? other.kind == RuleKind::Grant && other.rule == path.rule
-                                          : other.kind != RuleKind::Grant;
-            if (!isComparable || !other.isInForce)
-                continue;
-            if (const auto range = covered(other, placeIn(other.scope), spot); !range.empty())
-                ranges.push_back(range);
+        QSet<const QString *> uncovered;
+        for (const api::RequestType type : ruledTypes) {
+            TypedPath ofType = path;
+            const QString typeName = api::toName(type);
+            // An existing key stays, so a rule for one type is only checked for that type.
+            ofType.scope.emplace(typeKey, typeName);
+            std::vector<std::span<const QString>> ranges;
+            for (const TypedPath &other : *m_allPaths) {
+                if (!standsInFor(other, ofType, rooted))
+                    continue;
+                if (const auto range = covered(other, placeIn(other.scope), spot); !range.empty())
+                    ranges.push_back(range);
+            }
+            // All ranges are parts of `spot.paths`, so addresses can be compared.
+            for (const QString &secret : secrets) {
+                if (std::ranges::none_of(ranges, [&](std::span<const QString> range) {
+                        return &secret >= &range.front() && &secret <= &range.back();
+                    }))
+                    uncovered.insert(&secret);
+            }
         }
-        // All ranges are parts of `spot.paths`, so addresses can be compared.
-        return static_cast<int>(std::ranges::count_if(secrets, [&](const QString &secret) {
-            return std::ranges::none_of(ranges, [&](std::span<const QString> range) {
-                return &secret >= &range.front() && &secret <= &range.back();
-            });
-        }));
+        return static_cast<int>(uncovered.size());
     }
 
     [[nodiscard]] int countOf(const TypedPath &path, const Scope &place) const

@@ -187,6 +187,8 @@ public:
             [&] { m_tx.execute(u"DELETE FROM policy_rules WHERE name = ?"_s, {text(selector)}); });
     }
 
+    QString lintNotes() { return linesOf(services::PolicyFindings().notes(m_tx, callerListing())); }
+
 private:
     static QString text(const char *utf8) { return QString::fromUtf8(utf8); }
 
@@ -339,6 +341,19 @@ private Q_SLOTS:
         company.compareAddingAndRemoving("a/", 0);
     }
 
+    void aRuleIsCheckedAgainstParametersUnderItsRootedFolder()
+    {
+        Scenario company(m_fixture);
+        company.store("aws-params", "params");
+        company.secret("eu", "a/db");
+        company.secret("params", "/a/db");
+        company.secret("params", "/a/b/db");
+        company.policy("/a/b/", 2);
+        company.compareChange([&] { company.policy("a/", 2); });
+        const QString notes = company.lintNotes();
+        QVERIFY2(notes.contains(uR"("code":"missing_leading_slash")"_s), qPrintable(notes));
+    }
+
     /// The comparison would also pass if nothing were ever sliced.
     void aSliceOmitsOtherFolders()
     {
@@ -346,6 +361,7 @@ private Q_SLOTS:
         for (const QString &prefix : {u"shop/"_s, u"shop/prod/"_s, u"shop/dev/"_s, u"crm/"_s})
             before.policies.push_back(
                 {.id = QUuid::createUuid(), .selector = {{u"secret_ref_prefix"_s, prefix}}});
+        before.stores.emplace_back().providerType = u"aws-params"_s;
         domain::RuleSet after = before;
         QVERIFY(!domain::changedFolder(before, after));
         ++after.policies[1].priority;
@@ -353,7 +369,6 @@ private Q_SLOTS:
         QCOMPARE(folder, u"shop/prod/"_s);
         domain::sliceForEffect(before, after, folder);
         QCOMPARE(std::ssize(after.policies), 2);
-        after.stores.emplace_back();
         QVERIFY(domain::isLintConclusive(after, folder, {after.policies[1].id}, {}));
     }
 
