@@ -10,6 +10,8 @@
 #include "shared/codec/json_writer.h"
 #include "shared/core/wording.h"
 
+#include <limits>
+
 #include <QSet>
 
 namespace sb::agent {
@@ -70,6 +72,26 @@ core::Failure parameterVersionGone(const QString &version)
     return failure(ErrorCode::InvalidValue,
                    u"Parameter Store no longer has version %1. It keeps only the last 100 "
                    u"versions, and deleting a parameter removes them all."_s.arg(version));
+}
+
+QString parameterLabelNote(const QStringList &labels, const QString &version)
+{
+    if (labels.isEmpty())
+        return {};
+    return u"Applications that request %1 will still receive version %2. Move the label in AWS."_s
+        .arg(core::alternatives(labels), version);
+}
+
+/// Describes the write that created version `number`, after the agent had read version `read`.
+Settled parameterWriteOf(const QString &read, qint64 number, const QString &labelNote)
+{
+    Settled written = numberedWriteOf(read, number);
+    QStringList notes{written.race.note};
+    if (written.race.replaced)
+        notes.append(u"Check whether that write also changed the KMS key or description."_s);
+    notes.append(labelNote);
+    written.race.note = notes.join(u' ').trimmed();
+    return written;
 }
 
 } // namespace
@@ -215,7 +237,8 @@ Result<StoredSecret> ParameterProvider::readVersion(const Target &target,
 }
 
 Result<ParameterProvider::Attributes>
-ParameterProvider::latestInHistory(const QString &name, const std::stop_token &stop)
+ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
+                                   const std::stop_token &stop)
 {
     Attributes latest;
     QString next;
@@ -227,7 +250,8 @@ ParameterProvider::latestInHistory(const QString &name, const std::stop_token &s
         if (!page)
             return page.error().code == ErrorCode::NotFound ? changedMeanwhile() : failure(page);
         for (const JsonNode &entry : elementsIn(page->root(), u"Parameters")) {
-            if (parameterVersionIn(entry) <= latest.version)
+            if (parameterVersionIn(entry) <= latest.version ||
+                parameterVersionIn(entry) > maxVersion)
                 continue;
             const QString type = textIn(entry, u"Type");
             latest = {.version = parameterVersionIn(entry),
@@ -251,6 +275,20 @@ ParameterProvider::latestInHistory(const QString &name, const std::stop_token &s
     return latest;
 }
 
+QString ParameterProvider::lookUpLabelNote(const QString &name, const QString &read,
+                                           const std::stop_token &stop)
+{
+    if (read.isEmpty())
+        return {};
+    const auto attributes = retryProvider<Attributes>(
+        random(), stop, [&] { return latestInHistory(name, read.toLongLong(), stop); });
+    // The write has succeeded, so the job doesn't fail if the history is unavailable.
+    if (!attributes)
+        return u"The agent couldn't check whether version %1 has labels. If it does, move them in "
+               "AWS."_s.arg(read);
+    return parameterLabelNote(attributes->labels, read);
+}
+
 Result<ParameterProvider::Attributes>
 ParameterProvider::attributesToKeep(const Target &target, const StoredSecret &before,
                                     const std::stop_token &stop)
@@ -258,7 +296,7 @@ ParameterProvider::attributesToKeep(const Target &target, const StoredSecret &be
     // No second read is needed, because AWS refuses to create a parameter that exists.
     if (!before.exists)
         return Attributes{.name = target.secretRef, .kmsKey = m_kmsKey};
-    auto latest = latestInHistory(target.secretRef, stop);
+    auto latest = latestInHistory(target.secretRef, std::numeric_limits<qint64>::max(), stop);
     if (!latest)
         return latest;
     // This read comes last, to keep the window for a race short. A recreated parameter starts at
@@ -315,15 +353,8 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
     if (number < 1)
         return maybeWritten(awsInvalidResponse());
     rememberWrite(target.secretRef, number);
-    Settled written = numberedWriteOf(before.version, number);
-    QStringList notes{written.race.note};
-    if (written.race.replaced)
-        notes.append(u"Check whether that write also changed the KMS key or description."_s);
-    if (!kept->labels.isEmpty())
-        notes.append(
-            u"Applications that request %1 will still receive version %2. Move the label in AWS."_s
-                .arg(core::alternatives(kept->labels), before.version));
-    written.race.note = notes.join(u' ').trimmed();
+    Settled written =
+        parameterWriteOf(before.version, number, parameterLabelNote(kept->labels, before.version));
     // The write has succeeded, so the job doesn't fail if its time is unavailable.
     if (const auto created = creationTimeOf(target.secretRef, written.version, stop))
         written.times.createdAt = *created;
@@ -345,8 +376,11 @@ Result<Settled> ParameterProvider::settle(const Target &target, const QString &v
         if (!later->exists)
             return Settled{};
         const Holds found = holds(*later);
-        if (found == Holds::Yes)
-            return numberedWriteOf(version, number);
+        if (found == Holds::Yes) {
+            rememberWrite(target.secretRef, newest);
+            return parameterWriteOf(version, number,
+                                    lookUpLabelNote(target.secretRef, version, stop));
+        }
         isCertain = isCertain && found == Holds::No;
     }
     return Settled{.outcome = isCertain ? WriteOutcome::NotWritten : WriteOutcome::Unknown};

@@ -74,8 +74,12 @@ private:
     /// Returns Conflict unless the parameter is still as in `before`.
     [[nodiscard]] core::Result<Attributes>
     attributesToKeep(const Target &target, const StoredSecret &before, const std::stop_token &stop);
-    [[nodiscard]] core::Result<Attributes> latestInHistory(const QString &name,
+    /// Ignores versions after `maxVersion`.
+    [[nodiscard]] core::Result<Attributes> latestInHistory(const QString &name, qint64 maxVersion,
                                                            const std::stop_token &stop);
+    /// Returns a note if version `read` has labels, or if that can't be checked.
+    [[nodiscard]] QString lookUpLabelNote(const QString &name, const QString &read,
+                                          const std::stop_token &stop);
     [[nodiscard]] static QByteArray putBody(const Attributes &kept, const core::SecretBytes &value);
     void rememberWrite(const QString &name, qint64 version);
     /// True if this agent has just written a later version than the one that a read returned.

@@ -2,6 +2,7 @@
 // once, and is only possible under the parameter's one accepted name.
 #include "tests/agent/agent_fixture.h"
 #include "tests/support/fakes/aws_parameters_server.h"
+#include "tests/support/long_run.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -87,6 +88,21 @@ private:
             m_aws->put(name, value, members);
             return std::nullopt;
         });
+    }
+
+    static void addResponseRows()
+    {
+        QTest::addColumn<bool>("losesResponse");
+        QTest::newRow("with response") << false;
+        QTest::newRow("response lost") << true;
+    }
+
+    /// Returns what happens to the write in the current row of `addResponseRows`.
+    static std::optional<AwsFault> faultOfRow()
+    {
+        QFETCH(const bool, losesResponse);
+        return losesResponse ? std::optional(AwsFault{.kind = AwsFault::Kind::CutAfter})
+                             : std::nullopt;
     }
 
     [[nodiscard]] QJsonObject attributesOf(const QString &name) const
@@ -251,6 +267,42 @@ private Q_SLOTS:
         QCOMPARE(writes(), 1);
     }
 
+    void aWriteThatNeverArrivesIsLeftToTheNextClaim_data()
+    {
+        QTest::addColumn<bool>("isCut");
+        QTest::addColumn<bool>("isKilled");
+        QTest::newRow("server error") << false << true;
+        QTest::newRow("connection cut") << true << true;
+        if (isLongRun())
+            QTest::newRow("the agent gives up after a minute") << false << false;
+    }
+
+    void aWriteThatNeverArrivesIsLeftToTheNextClaim()
+    {
+        QFETCH(const bool, isCut);
+        QFETCH(const bool, isKilled);
+        before("PutParameter", [=] {
+            return isCut ? AwsFault{.kind = AwsFault::Kind::CutBefore}
+                         : AwsFault{.type = "InternalServerError", .status = 500};
+        });
+        m_fixture->start();
+        const QUuid job =
+            m_fixture->plane.addPatch(m_type, m_db, {{.key = u"value"_s, .value = "new"}});
+        QTRY_COMPARE(writes(), 1);
+        // The agent keeps looking for the write, without repeating it or ending the job.
+        const auto reads = m_aws->calls("GetParameter").size();
+        QTRY_VERIFY(m_aws->calls("GetParameter").size() >= reads + 3);
+        QCOMPARE(writes(), 1);
+        QVERIFY(!m_fixture->plane.endOf(job));
+        if (isKilled) {
+            m_fixture->agent.reset();
+            m_fixture->plane.lapse();
+        }
+        QCOMPARE(outcomeOf(endOf(job)), u"succeeded 1>2"_s);
+        QCOMPARE(m_aws->content(m_db), "new"_ba);
+        QCOMPARE(writes(), 2);
+    }
+
     void anotherWriterBeforeTheLastReadLosesNothing()
     {
         m_aws->put(m_db, R"({"A":"1"})");
@@ -264,10 +316,15 @@ private Q_SLOTS:
         QCOMPARE(m_aws->content(u"/shop/new"_s), R"({"A":"1","B":"x"})"_ba);
     }
 
+    void aLostRaceIsReportedAndNeverRemovesEncryption_data() { addResponseRows(); }
+
     void aLostRaceIsReportedAndNeverRemovesEncryption()
     {
         m_aws->put(m_db, "old", {{u"Type"_s, u"String"_s}});
-        putBefore("PutParameter", m_db, "other", {{u"Type"_s, u"SecureString"_s}});
+        before("PutParameter", [this, fault = faultOfRow()] {
+            m_aws->put(m_db, "other", {{u"Type"_s, u"SecureString"_s}});
+            return fault;
+        });
         const JobEnd end = patch(m_db, "new");
         QCOMPARE(outcomeOf(end), u"succeeded 3>4"_s);
         QVERIFY2(end.note.contains("version 3"_L1) && end.note.contains("KMS key"_L1),
@@ -291,17 +348,35 @@ private Q_SLOTS:
         QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/other"_s);
     }
 
+    void aStaleReadAfterAWriteIsRetried_data() { addResponseRows(); }
+
     void aStaleReadAfterAWriteIsRetried()
     {
+        before("PutParameter", [fault = faultOfRow()] { return fault; });
         QCOMPARE(patch(m_db, "new").error, QString());
         m_aws->lagReads(1);
         QCOMPARE(read(m_db), u"new"_s);
     }
 
+    void aLabelLeftBehindIsNoted_data() { addResponseRows(); }
+
     void aLabelLeftBehindIsNoted()
     {
         m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"live"_s}}});
-        QVERIFY(patch(m_db, "new").note.contains(u"“live”"_s));
+        before("PutParameter", [fault = faultOfRow()] { return fault; });
+        const QString note = patch(m_db, "new").note;
+        QVERIFY2(note.contains(u"“live”"_s) && note.contains("version 2"_L1), qPrintable(note));
+    }
+
+    void aFoundWriteSucceedsWithoutTheHistory()
+    {
+        before("PutParameter", [this] {
+            before("GetParameterHistory", [] { return AwsFault{.type = "AccessDeniedException"}; });
+            return AwsFault{.kind = AwsFault::Kind::CutAfter};
+        });
+        const JobEnd end = patch(m_db, "new");
+        QCOMPARE(outcomeOf(end), u"succeeded 1>2"_s);
+        QVERIFY2(end.note.contains("labels"_L1), qPrintable(end.note));
     }
 
     void anUndoNeedsTheVersionsOfItsChange()
