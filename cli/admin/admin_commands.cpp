@@ -2,6 +2,7 @@
 #include "cli/core/listing.h"
 #include "cli/core/named_objects.h"
 #include "cli/core/object_commands.h"
+#include "cli/core/parsed_object.h"
 #include "cli/core/report.h"
 #include "cli/core/value_text.h"
 #include "cli/inventory/stores.h"
@@ -20,6 +21,8 @@
 #include "shared/contract/routes.h"
 #include "shared/core/private_file.h"
 #include "shared/core/uuid_text.h"
+
+#include <algorithm>
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -103,8 +106,8 @@ void confirmForAgent(const Invocation &given, const QString &question)
         stop(u"Nothing was changed."_s, exit_codes::refused);
 }
 
-/// Does not refuse, because a newer server may know more types.
-void confirmUnknownProviders(const Invocation &given)
+/// Does not refuse, because a newer server may know more types. Returns whether it warned.
+bool warnOfUnknownProviders(const Invocation &given)
 {
     const QStringList &known = api::providerTypeNames();
     QStringList unknown = given.options.value(u"--provider"_s);
@@ -121,9 +124,38 @@ void confirmUnknownProviders(const Invocation &given)
             u"Warning: The agent will not receive jobs for “%1” because that is not a known store "
             u"type.%2 Valid types: %3."_s.arg(provider, advice, known.join(u", "_s))));
     }
-    if (!unknown.isEmpty())
-        confirmForAgent(given, u"Agent names cannot be reused. Create “%1” anyway?"_s.arg(
-                                   given.argument(u"name"_s)));
+    return !unknown.isEmpty();
+}
+
+/// An agent can only check the names of its own stores. Returns whether it warned.
+bool warnOfSharedStoreNames(Session &session, const Invocation &given)
+{
+    const QStringList providers = given.options.value(u"--provider"_s);
+    const QStringList names = given.options.value(u"--store"_s);
+    if (providers.isEmpty() || names.isEmpty())
+        return false;
+    // Creating an agent must also work for someone who can't list stores.
+    const auto page = session.tryGet(contract::pathOf(routes::stores), {{u"limit"_s, u"1000"_s}});
+    if (!page)
+        return false;
+    const auto needsOwnName = [](const QString &type) {
+        return api::factsOf(type).needsOwnStoreName;
+    };
+    bool hasWarned = false;
+    const QJsonArray items = page->value.toArray();
+    for (const QJsonValue &item : items) {
+        const auto store = parsed<api::Store>(item.toObject());
+        if (store.isForgotten || !names.contains(store.name) ||
+            providers.contains(store.providerType) ||
+            !(needsOwnName(store.providerType) || std::ranges::any_of(providers, needsOwnName)))
+            continue;
+        printError(terminalSafe(
+            u"Warning: A store of type %1 is already named “%2”. Once this agent connects, names "
+            "like %2:PATH will be ambiguous, and commands that use them will fail. Choose a "
+            "different name with --store."_s.arg(store.providerType, store.name)));
+        hasWarned = true;
+    }
+    return hasWarned;
 }
 
 /// Returns the sentence that says where the file of an option belongs.
@@ -254,7 +286,10 @@ int createAgent(Session &session, const Invocation &given)
         stop(u"An identity file contains a secret, so it cannot be combined with %1, %2 or %3."_s
                  .arg(asToken, enrollmentFile, enrollmentValid));
     session.requireLogin();
-    confirmUnknownProviders(given);
+    const bool hasUnknownType = warnOfUnknownProviders(given);
+    if (warnOfSharedStoreNames(session, given) || hasUnknownType)
+        confirmForAgent(given, u"Agent names cannot be reused. Create “%1” anyway?"_s.arg(
+                                   given.argument(u"name"_s)));
     return hasToken ? createWithToken(session, given) : createWithSecret(session, given);
 }
 
@@ -410,7 +445,7 @@ std::vector<Command> adminCommands()
                      {enrollmentValid, u"DURATION"_s,
                       u"How long the token is valid, up to 7d (default: 1h)"_s},
                      identityFile,
-                     {u"--yes"_s, {}, u"Accept an unknown store type without prompting"_s}},
+                     {u"--yes"_s, {}, u"Create the agent despite warnings, without prompting"_s}},
          .help = u"Create an agent\n\nWith a token, the agent creates its own secret when it first "
                  u"starts and renews it every month. Without a token, the agent gets an ID and a "
                  u"secret that you rotate yourself. Tokens and secrets are shown only once. In a "

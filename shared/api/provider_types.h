@@ -58,8 +58,8 @@ struct ProviderType
     SettingField settingField = {};
     /// The setting that makes an agent log in with its machine's identity, if it needs one.
     QStringView machineIdentitySetting = {};
-    /// An agent won't start if this store shares its name with a store of another type, because
-    /// `STORE:PATH` would be ambiguous. Set this for every new type.
+    /// Sharing a name with a store of another type makes `STORE:PATH` ambiguous, so an agent won't
+    /// serve both, and `sbctl agent create` warns. Set this for every new type.
     bool needsOwnStoreName = false;
     std::span<const ProviderOption> options = {};
     /// Slashes divide names into folders.
@@ -263,7 +263,10 @@ inline constexpr std::array providerTypes{
                              "can't start or end with “.” or “-”.",
                  .createsDatabaseUsers = true},
     // For custom agents (docs/agent-protocol.md). Undo also requires the agent's `undo` ability.
-    ProviderType{.name = u"other", .label = u"Other store", .keepsVersions = true}};
+    ProviderType{.name = u"other",
+                 .label = u"Other store",
+                 .needsOwnStoreName = true,
+                 .keepsVersions = true}};
 
 /// The key of `ProviderType::hasValueKey`.
 inline constexpr QStringView valueKey = u"value";

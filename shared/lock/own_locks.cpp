@@ -129,18 +129,20 @@ std::vector<api::Location> readingsOfName(const QString &name)
     const auto parts = api::readSecretName(name);
     if (!parts)
         return readings;
-    // A store that is called like a type is always printed with its own type.
     const bool isType =
         parts->providerType.isEmpty() && parts->store && api::findProviderType(*parts->store);
-    const QString namedType = isType ? *parts->store : parts->providerType;
+    // A store that is named after a type is printed with its own type. But an older server doesn't
+    // know the newer types, so their names can also mean a store.
+    const bool isOnlyType = isType && !api::factsOf(*parts->store).needsOwnStoreName;
+    const QString namedType = isOnlyType ? *parts->store : parts->providerType;
     for (const QString &type : api::providerTypeNames()) {
         if ((!namedType.isEmpty() && namedType != type) || (parts->mount && !api::hasMounts(type)))
             continue;
-        readings.push_back(
-            {.providerType = type,
-             .clusterName = isType || api::isEmpty(parts->store) ? std::nullopt : parts->store,
-             .kvMount = parts->mount,
-             .effectiveRef = api::foldedName(type, parts->path)});
+        const bool namesStore = !api::isEmpty(parts->store) && !(isType && parts->store == type);
+        readings.push_back({.providerType = type,
+                            .clusterName = namesStore ? parts->store : std::nullopt,
+                            .kvMount = parts->mount,
+                            .effectiveRef = api::foldedName(type, parts->path)});
     }
     return readings;
 }

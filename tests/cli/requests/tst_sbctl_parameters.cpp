@@ -115,9 +115,10 @@ private Q_SLOTS:
             VERIFY_MATCH(request(name), suggestion);
         for (const QString &name : QStringList{m_password + u":1"_s, arn})
             VERIFY_MATCH(m_fixture->run(m_developer, {u"read"_s, name}).ending(), suggestion);
-        for (const QString &name : {m_password, u"/shop/dev/../prod/DB_PASSWORD"_s,
-                                    u"/aws/reference/secretsmanager/shop"_s})
-            VERIFY_MATCH(request(name), u"^[1-9]"_s);
+        VERIFY_MATCH(request(m_password), u"^[1-9].*permission secret\\.request"_s);
+        VERIFY_MATCH(request(u"/shop/dev/../prod/DB_PASSWORD"_s), u"^[1-9].*must look like"_s);
+        VERIFY_MATCH(request(u"/aws/reference/secretsmanager/shop"_s),
+                     u"^[1-9].*/aws/ are reserved"_s);
         // Even for somebody who may read everything.
         VERIFY_MATCH(
             outputOf(u"request read aws-params /aws/reference/secretsmanager/shop --reason x"_s),
@@ -139,7 +140,7 @@ private Q_SLOTS:
             admin(u"run --secret %1 --env P=value --reason check -- printenv P"_s.arg(m_password))
                 .out,
             "fresh\n"_ba);
-        QVERIFY(admin(u"read /shop/dev/json --reason check"_s).out.contains('A'));
+        QCOMPARE(admin(u"read /shop/dev/json --reason check"_s).out, "A=1\n"_ba);
         for (const QString &name : {u"json"_s, u"broken"_s, u"missing"_s}) {
             const auto other = open(u"change params:/shop/dev/%1 --reason x"_s.arg(name));
             QVERIFY2(other->has("Key to change"), other->shown());
@@ -171,6 +172,23 @@ private Q_SLOTS:
                 VERIFY_MATCH(outputOf(line.arg(type)),
                              u"For AWS Parameter Store, use “?aws-params"_s);
         }
+    }
+
+    void aStoreNameOfAnotherTypeIsPointedOut()
+    {
+        int count = 0;
+        const auto create = [&](const QString &type, const QString &store) {
+            return outputOf(
+                u"agent create new-%1 --provider %2 --store %3"_s.arg(++count).arg(type, store));
+        };
+        VERIFY_MATCH(create(u"aws-params"_s, u"files"_s), u"(?s)^0 .*file .*“files”"_s);
+        VERIFY_MATCH(create(u"other"_s, u"files"_s), u"(?s)^0 .*file .*“files”"_s);
+        VERIFY_MATCH(create(u"vault"_s, u"params"_s), u"(?s)^0 .*aws-params .*“params”"_s);
+        const QString noWarning = u"(?s)^0 (?!.*Warning)"_s;
+        VERIFY_MATCH(create(u"aws-params"_s, u"params"_s), noWarning);
+        VERIFY_MATCH(create(u"aws-params"_s, u"unused"_s), noWarning);
+        // The older types can share a name.
+        VERIFY_MATCH(create(u"vault"_s, u"files"_s), noWarning);
     }
 
     void aPrefixWithoutItsSlashIsRefused()

@@ -242,6 +242,22 @@ private Q_SLOTS:
         QCOMPARE(outcome(u"vault/us:prod/db"_s, u"eu"_s, u"prod/db"_s), u"refused"_s);
     }
 
+    void aStoreNamedAfterANewerTypeStaysLocked()
+    {
+        const lock::OwnLocks locks{read(usualFile().replace("name: eu", "name: other")).value()};
+        const QString name = u"other:prod/db"_s;
+        api::Location resolved{.providerType = u"vault"_s,
+                               .clusterName = u"other"_s,
+                               .kvMount = u"kv"_s,
+                               .effectiveRef = u"prod/db"_s};
+        QVERIFY(lock::typedSecretsOf(locks, name, resolved));
+        resolved = {.providerType = u"other"_s, .effectiveRef = u"prod/db"_s};
+        QVERIFY(!lock::typedSecretsOf(locks, name, resolved));
+        // The name of an older type never means another type's unnamed store.
+        const lock::OwnLocks unnamed{read(usualFile().replace("cluster_name: eu,", "")).value()};
+        QVERIFY(!lock::mayNameLockedSecret(unnamed, u"aws-sm:prod/db"_s));
+    }
+
     void aRequestCannotBorrowALockedName()
     {
         const lock::OwnLocks locks{read(usualFile()).value()};
