@@ -179,7 +179,7 @@ client::ApiResult<AccessRequest> sendVote(Session &session, const Invocation &gi
     const client::RequestApi &requests = session.requests();
     if (!isApproval)
         return session.tryCall(requests.reject, request.id, text, client::makeIdempotencyKey());
-    return approveAsShown(session, given, request, [&](const auto &seenWarnings) {
+    auto response = approveAsShown(session, given, request, [&](const auto &seenWarnings) {
         // With the count, nobody gives the last approval without knowing it.
         const client::ApprovalVote vote{
             .comment = text, .seenApprovals = request.approveCount, .seenWarnings = seenWarnings};
@@ -188,11 +188,32 @@ client::ApiResult<AccessRequest> sendVote(Session &session, const Invocation &gi
             requests.approve(request.id, vote, key, context, done);
         });
     });
+    if (response)
+        return std::move(*response);
+    return client::apiFailure(
+        client::ApiError{.kind = client::ApiError::Kind::Refused,
+                         .status = 412,
+                         .error = {.code = core::ErrorCode::PreconditionFailed,
+                                   .message = u"The request has a new warning or comment."_s}});
 }
 
-bool confirmNewWarnings(const AccessRequest &request, const QStringList &seen)
+/// Returns `warning` or `comment` if `current` has one that the user hasn't seen.
+QString newConcernIn(const AccessRequest &current, const AccessRequest &seen)
 {
-    QStringList lines{u"Not approved: the request has a new warning."_s};
+    if (std::ranges::any_of(current.warnings, [&](const QString &code) {
+            return !model::isQueueWarning(code) && !seen.warnings.contains(code);
+        }))
+        return u"warning"_s;
+    const auto &comment = current.colleagueComment;
+    return comment && (!seen.colleagueComment || seen.colleagueComment->id != comment->id)
+               ? u"comment"_s
+               : QString();
+}
+
+bool confirmNewConcern(const AccessRequest &request, const QString &concern,
+                       const QStringList &seen)
+{
+    QStringList lines{u"Not approved: the request has a new %1."_s.arg(concern)};
     if (request.colleagueComment)
         lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
     const QStringList warnings = api::warningLines(request);
@@ -217,23 +238,33 @@ bool mayAskBeforeVote(const Invocation &given)
     return !given.has(withoutQuestion) && canAsk();
 }
 
-client::ApiResult<AccessRequest> approveAsShown(Session &session, const Invocation &given,
-                                                const AccessRequest &shown,
-                                                const SendApproval &send)
+std::optional<client::ApiResult<AccessRequest>> approveAsShown(Session &session,
+                                                               const Invocation &given,
+                                                               const AccessRequest &shown,
+                                                               const SendApproval &send)
 {
-    // --delete answers the only question about a delete.
-    if (!mayAskBeforeVote(given) || given.has(deleteOption().name))
+    if (!mayAskBeforeVote(given))
         return send(std::nullopt);
-    for (QStringList seen = shown.warnings;;) {
-        auto response = send(seen);
-        if (response || !client::isUnseenWarning(response.error()))
-            return response;
+    std::optional<client::ApiResult<AccessRequest>> response;
+    // The server doesn't check comments, and older servers don't check warnings either.
+    for (AccessRequest seen = shown;;) {
         auto current = fetchRequest(session, shown.id);
         if (!current)
             return current;
-        if (!current->isPending() || !confirmNewWarnings(*current, seen))
+        const QString concern = current->isPending() ? newConcernIn(*current, seen) : QString();
+        if (!concern.isEmpty()) {
+            if (!confirmNewConcern(*current, concern, seen.warnings))
+                return std::nullopt;
+            seen = std::move(*current);
+            response.reset();
+            continue;
+        }
+        // The server refused the vote because of a warning that is no longer there.
+        if (response)
             return response;
-        seen = current->warnings;
+        response = send(seen.warnings);
+        if (*response || !client::isUnseenWarning(response->error()))
+            return response;
     }
 }
 
@@ -260,8 +291,10 @@ void confirmDespiteWarnings(const Invocation &given, const AccessRequest &reques
         return;
     // The question whether to sign an order follows anyway. But a comment and doubts about keys get
     // their own, because a long order would push them off the screen.
-    const bool asks = (showsComment || namesKeys || (needsReview && !request.isSigned())) &&
-                      mayAskBeforeVote(given);
+    const bool precedesSigning = request.isSigned() && !given.has(orderOption().name);
+    const bool asks =
+        (namesKeys || (showsComment && precedesSigning) || (needsReview && !request.isSigned())) &&
+        mayAskBeforeVote(given);
     // At a terminal, the question and the result name the request. The question cuts a long title.
     if (const QString title = requestTitle(request);
         !terminalWidth() || title != shortTitle(request))

@@ -15,7 +15,7 @@ namespace sb::cli {
 [[nodiscard]] bool mayAskBeforeVote(const Invocation &given);
 
 /// Prints the warnings before an approval. At a terminal, also shows a colleague's comment. It then
-/// asks unless there are only warnings about the queue, and ends the command unless the answer is
+/// asks if there is a warning that isn't about the queue, and ends the command unless the answer is
 /// yes.
 void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &request);
 
@@ -23,12 +23,11 @@ void confirmDespiteWarnings(const Invocation &given, const api::AccessRequest &r
 using SendApproval =
     std::function<client::ApiResult<api::AccessRequest>(const std::optional<QStringList> &)>;
 
-/// Approves the request that the user was shown. If the server reports a new warning, shows it and
-/// asks again. A user who declines gets that error back (client::isUnseenWarning).
-[[nodiscard]] client::ApiResult<api::AccessRequest> approveAsShown(Session &session,
-                                                                   const Invocation &given,
-                                                                   const api::AccessRequest &shown,
-                                                                   const SendApproval &send);
+/// Approves the request that the user was shown. If it has a new warning or comment by now, shows
+/// that and asks again. Returns nullopt if the user declines.
+[[nodiscard]] std::optional<client::ApiResult<api::AccessRequest>>
+approveAsShown(Session &session, const Invocation &given, const api::AccessRequest &shown,
+               const SendApproval &send);
 
 /// Returns the command with a repeatable argument, and with the options and the help for that.
 [[nodiscard]] Command forSeveralRequests(Command command);

@@ -75,7 +75,7 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
     const bool asks = mayAskBeforeVote(given) && !given.has(option) && request.mayDecide;
     QStringList lines{request.summary ? terminalSafe(request.summary->sentence)
                                       : u"Request "_s + requestTitle(request)};
-    if (asks && request.colleagueComment)
+    if (request.colleagueComment && mayAskBeforeVote(given))
         lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
     for (const QString &warning : api::warningLines(request))
         lines.append(u"Warning: "_s + terminalSafe(warning));

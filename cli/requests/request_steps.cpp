@@ -55,9 +55,9 @@ api::AccessRequest approveOne(Session &session, const Invocation &given, const Q
                                                         QDeadlineTimer(maxWaitForKeys));
     vote = confirmApproval(session, given, request, role);
     auto response = approveAsShown(session, given, request, send);
-    if (!response && client::isUnseenWarning(response.error()))
-        stop(u"Nothing was decided."_s, exit_codes::refused);
-    return session.orStop(std::move(response));
+    if (!response)
+        stop(u"No vote was cast."_s, exit_codes::refused);
+    return session.orStop(std::move(*response));
 }
 
 } // namespace

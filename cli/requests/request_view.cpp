@@ -366,9 +366,10 @@ QString historyText(const AccessRequest &request)
 QString colleagueCommentText(const AccessRequest &request)
 {
     const auto &comment = request.colleagueComment;
-    return comment ? u"%1: “%2”"_s.arg(core::personText(comment->authorName, comment->authorEmail),
-                                       comment->text)
-                   : QString();
+    if (!comment)
+        return {};
+    return (comment->requestId == request.id ? u"%1: “%2”"_s : u"%1 on the earlier request: “%2”"_s)
+        .arg(core::personText(comment->authorName, comment->authorEmail), comment->text);
 }
 
 QString requestTitle(const AccessRequest &request)

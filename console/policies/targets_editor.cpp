@@ -117,9 +117,8 @@ TargetsEditor::Line &TargetsEditor::addLine(const EnvironmentTarget &target)
     const auto followProvider = [made] {
         const QString type = made->provider->currentData().toString();
         const QString example = api::examplePrefix(type);
-        made->path->setPlaceholderText(example.endsWith(u'/')
-                                           ? tr("Path, such as %1").arg(example)
-                                           : tr("Prefix, such as %1").arg(example));
+        made->path->setPlaceholderText(example.endsWith(u'/') ? tr("Path, e.g. %1").arg(example)
+                                                              : tr("Prefix, e.g. %1").arg(example));
         const auto options = api::providerOptions(type);
         made->mount->setEnabled(
             std::any_of(options.begin(), options.end(), [](const api::ProviderOption &option) {

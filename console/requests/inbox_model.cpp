@@ -68,13 +68,17 @@ void addChips(const AccessRequest &request, std::vector<Chip> &chips)
     };
     if (request.isProduction())
         add(tr("Production"), Tone::Production);
+    const std::vector<api::RequestTag> tags = summaryOf(request).tags;
+    // A warning without room still turns the “+1” red, but a comment would go unnoticed there.
+    if (const auto comment = std::ranges::find(tags, u"comment"_s, &api::RequestTag::code);
+        comment != tags.end())
+        add(oneLine(comment->text), Tone::Info);
     const std::chrono::seconds left(request.expiresAt.seconds() - currentTime().seconds());
     if (const ShownStatus status = statusOf(request); !request.isPending())
         add(status.text, status.tone);
     else if (left < std::chrono::hours(1))
         add(tr("expires in %1").arg(spanText(left)), Tone::Warning);
     // The gravest come first, because the last ones may have no room.
-    const std::vector<api::RequestTag> tags = summaryOf(request).tags;
     for (const Tone tone : {Tone::Bad, Tone::Info, Tone::Neutral}) {
         for (const api::RequestTag &tag : tags) {
             if (tag.code == "production"_L1)

@@ -418,7 +418,7 @@ void RequestDetail::renderNext()
     if (next.isEmpty())
         m_next->hide();
     else
-        m_next->showMessage(Tone::Info, withBoldStart(next));
+        m_next->showMessage(Tone::Info, next);
 }
 
 void RequestDetail::renderDetails()

@@ -179,12 +179,13 @@ void RequestThread::setRequest(const api::AccessRequest &request,
 void RequestThread::renderEvents()
 {
     std::vector<TimelineEntry> entries;
-    const bool hasOneComment =
+    const bool isOnlyCommentShown =
+        m_request.colleagueComment && m_request.colleagueComment->requestId == m_request.id &&
         std::ranges::count(m_events, u"request.comment"_s, &api::TimelineEvent::type) == 1;
     for (const api::TimelineEvent &event : m_events) {
         // The page already shows these above the keys. A longer discussion stays complete.
         if (event.type == "request.submit"_L1 ||
-            (event.type == "request.comment"_L1 && hasOneComment && m_request.colleagueComment))
+            (event.type == "request.comment"_L1 && isOnlyCommentShown))
             continue;
         TimelineEntry entry = timelineEntry(event, m_request);
         if (m_request.summary) {

@@ -153,21 +153,6 @@ CardLine lineOfFullText(const QString &caption, const QString &text)
     return {.name = caption, .text = isLongQuote(text) ? text : QString(), .caption = caption};
 }
 
-/// Returns the comment to show above the keys. Correcting a request must not hide an objection, so
-/// this falls back to the comments on the corrected request.
-const api::Comment *featuredCommentOf(const AccessRequest &request)
-{
-    if (request.colleagueComment)
-        return &*request.colleagueComment;
-    if (!request.isPending() || !request.correction)
-        return nullptr;
-    const std::vector<api::Comment> &earlier = request.correction->comments;
-    const auto newest = std::find_if(earlier.rbegin(), earlier.rend(), [&](const auto &comment) {
-        return comment.authorId != request.requesterId;
-    });
-    return newest == earlier.rend() ? nullptr : &*newest;
-}
-
 QString captionOfComment(const AccessRequest &request, const api::Comment &comment)
 {
     return (comment.requestId == request.id ? tr("%1 commented %2")
@@ -182,10 +167,8 @@ std::vector<CardLine> linesOfQuotes(const AccessRequest &request)
         lines.push_back(lineOfFullText(tr("Full comment"), request.colleagueComment->text));
     if (!request.correction)
         return lines;
-    const std::vector<api::Comment> &earlier = request.correction->comments;
-    for (const api::Comment &comment : earlier) {
-        if (earlier.size() > 1 || &comment != featuredCommentOf(request) ||
-            isLongQuote(comment.text))
+    for (const api::Comment &comment : request.correction->comments) {
+        if (!request.colleagueComment || request.colleagueComment->id != comment.id)
             lines.push_back({.name = tr("Earlier comment"),
                              .text = comment.text,
                              .caption = captionOfComment(request, comment)});
@@ -287,7 +270,7 @@ RequestView::RequestView(QWidget *parent)
 void RequestView::setRequest(const AccessRequest &request)
 {
     showWarnings(request);
-    if (const api::Comment *comment = featuredCommentOf(request))
+    if (const auto &comment = request.colleagueComment)
         m_comment->showMessage(Tone::Info,
                                Sentence()
                                    .add(captionOfComment(request, *comment), Emphasis::Bold)

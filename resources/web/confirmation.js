@@ -62,6 +62,8 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
   const effect = h('p', {class: `note ${tone}`});
   const keys = h('div', {'class': 'remarks', 'aria-live': 'polite'});
   let shown = first;
+  // A background reload can draw a warning out of view or just before a click, so it doesn't count as seen.
+  let seen = first;
   let timer = 0;
 
   /** @param {AccessRequest} request */
@@ -91,7 +93,6 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
    * @param {(seen: AccessRequest) => Promise<AccessRequest>} send
    */
   async function approve(send) {
-    const seen = shown;
     /** @type {AccessRequest} */
     let current;
     let message = '';
@@ -104,8 +105,10 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
       if (error.code === 'signed_in_again') message = error.message;
       current = await get(`requests/${first.id}`);
     }
+    message ||= reviewAgainText(changeText(seen, current));
+    seen = current;
     show(current);
-    throw new NeedsReview(message || reviewAgainText(changeText(seen, current)));
+    throw new NeedsReview(message);
   }
 
   show(first);

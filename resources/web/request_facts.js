@@ -32,21 +32,22 @@ export function reasonBlock({requester_name: name = '', requester_email: email =
 }
 
 /** @param {RequestComment} comment */
-const commentHeader = (comment) => h('p', {class: 'hint'}, h('strong', {}, personText(comment.author_name, comment.author_email)), ' commented ',
-  timeAgo(comment.created_at));
+const commentHeader = (comment, verb = 'commented') => h('p', {class: 'hint'},
+  h('strong', {}, personText(comment.author_name, comment.author_email)), ` ${verb} `, timeAgo(comment.created_at));
 
 /** @param {AccessRequest} request */
-export const colleagueComment = ({colleague_comment: comment}) =>
-  comment && h('div', {class: 'remark accent comment'}, commentHeader(comment), userText(prose(comment.text)));
+export const colleagueComment = ({id, colleague_comment: comment}) => comment && h('div', {class: 'remark accent comment'},
+  commentHeader(comment, comment.request_id === id ? 'commented' : 'commented on the previous request'), userText(prose(comment.text)));
 
 /** @param {AccessRequest} request The newest comment comes first, because the others may scroll out of view. */
-export function correctionBlocks({correction}) {
+export function correctionBlocks({correction, colleague_comment: shownAbove}) {
   if (!correction) return [];
-  const {changes, comments} = correction;
+  const {changes} = correction;
+  const comments = correction.comments.filter(({id}) => id !== shownAbove?.id);
   return [changes.length > 0 && h('div', {class: 'remark accent correction'}, h('p', {class: 'hint'}, 'Changes since the previous request'),
     h('ul', {}, ...changes.map((text) => h('li', {}, withLocalTimes(text))))),
   comments.length > 0 && h('div', {class: 'remark accent earlier-comments'}, h('p', {class: 'hint'}, 'Comments on the previous request'),
-    userText(...[...comments].reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
+    userText(...comments.reverse().flatMap((comment) => [commentHeader(comment), prose(comment.text)])))];
 }
 
 /** @param {AccessRequest} request Returns its keys for one line. Only a change without warnings needs no more. */

@@ -96,6 +96,7 @@ interface TimelineEvent {
 
 interface RequestComment {
   id: string;
+  request_id: string;
   author_name: string;
   author_email: string;
   text: string;

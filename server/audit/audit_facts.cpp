@@ -198,8 +198,11 @@ QString noteOfEvent(const api::AuditEvent &event, const NamedObjects &objects,
         return scope.isEmpty() ? u"The role applies everywhere."_s : u"Only for %1."_s.arg(scope);
     }
     if (event.action == "protection.weaken"_L1 && data.value("is_mixed"_L1).toBool()) {
-        usedMembers += {u"is_mixed"_s, u"summaries"_s, u"weaker_secrets"_s};
-        return withDoubledBraces(data.value("summaries"_L1).toVariant().toStringList().join(u' '));
+        usedMembers += {u"is_mixed"_s, u"summaries"_s, u"weaker_secrets"_s, u"has_more_folders"_s};
+        QStringList sentences = data.value("summaries"_L1).toVariant().toStringList();
+        if (data.value("has_more_folders"_L1).toBool())
+            sentences.append(u"Only the first %1 folders are listed."_s.arg(sentences.size()));
+        return withDoubledBraces(sentences.join(u' '));
     }
     return effectNote(data.value("effect"_L1).toObject());
 }

@@ -101,6 +101,8 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"protection.remove", u"removed|remove protection from a folder"},
     {u"protection.set", u"protected|protect the folder {folder:folder}"},
     {u"protection.set", u"protected|protect an entire store"},
+    {u"protection.weaken", u"changed|change the approval requirements for {#weaker_secrets:secret}",
+     u"is_mixed&weaker_secrets"},
     {u"protection.weaken", u"changed|change the approval requirements", u"is_mixed"},
     {u"protection.weaken", u"weakened|weaken the rules for {#weaker_secrets:secret}",
      u"weaker_secrets"},

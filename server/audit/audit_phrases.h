@@ -21,8 +21,9 @@ struct AuditPhrase
     /// | `{role:role_id}` | a member of the metadata, as a name of this kind. `word` is none. |
     /// | `{#count:key}`   | a member of the metadata, as a number: `2 keys`                   |
     QStringView words;
-    /// `member` or `member=value`. Besides the metadata, there are `status`, `by` and `on` for the
-    /// types of actor and resource, `own` if both are the same, and `deed` for what a request does.
+    /// `member` or `member=value`, or several of them joined by `&`. Besides the metadata, there
+    /// are `status`, `by` and `on` for the types of actor and resource, `own` if both are the same,
+    /// and `deed` for what a request does.
     QStringView condition = {};
 };
 

@@ -73,7 +73,7 @@ public:
     void write()
     {
         for (const AuditPhrase &phrase : auditPhrases()) {
-            if (phrase.action == m_event.action && holds(phrase.condition) &&
+            if (phrase.action == m_event.action && allHold(phrase.condition) &&
                 writePhrase(phrase.words))
                 return;
         }
@@ -111,6 +111,12 @@ private:
         const QJsonValue value = m_data.value(condition);
         return condition.isEmpty() || value.toBool() || value.toInteger() != 0 ||
                !value.toString().isEmpty();
+    }
+
+    [[nodiscard]] bool allHold(QStringView conditions) const
+    {
+        return std::ranges::all_of(conditions.split(u'&'),
+                                   [this](QStringView one) { return holds(one); });
     }
 
     QString take(const QString &member)

@@ -122,8 +122,14 @@ class Life(LockedTest):
     def test_a_signed_vote_is_sent_again_after_a_new_warning(self):
         request = site.request("patch file prod/raced --generate A")
 
+        def hide_the_warning_once(response):
+            del site.proxy.lies[f"GET /requests/{request['id']}"]
+            return response | {"warnings": [], "warning_levels": [], "warning_texts": []}
+
         def compete_and_agree():
             site.request("patch file prod/raced --generate A")
+            # As if the warning arrived between sbctl's last check and the vote.
+            site.proxy.lies[f"GET /requests/{request['id']}"] = hide_the_warning_once
             return "y\n"
         run = site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n"))
         self.check(run, 0, "New warning")

@@ -18,13 +18,15 @@ const QString reason = u"The passwords were in a log, OPS-822"_s;
 const QString signInNotice = u"Signing in did not submit your decision."_s;
 
 /// Runs before the page's scripts. `poll()` stands in for the 30-second timer, `votes` has the
-/// bodies of all decisions, and `holdsVote` pauses the next one until `sendVote()`.
+/// bodies of all decisions, and `holdsVote` pauses the next one until `sendVote()`. All calls wait
+/// for the promise `gate`, if there is one.
 const QString spy = uR"({
     const [realInterval, realFetch] = [setInterval, fetch];
     Object.assign(window, {votes: [], paths: [], running: 0});
     window.setInterval = (work, time) => time === 30000 ? void (window.poll = work) : realInterval(work, time);
     window.fetch = async (url, options) => {
         paths.push(url.pathname);
+        if (window.gate) await window.gate;
         if (window.isOffline) throw new TypeError();
         if (/\/(approve|reject|emergency)$/.test(url.pathname)) {
             votes.push(JSON.parse(options.body));
@@ -284,6 +286,29 @@ private Q_SLOTS:
             u"votes.map((vote) => `[${vote.seen_warnings}]`).join() === '[],[other_request_waits]'"_s);
     }
 
+    void warningFromABackgroundReloadIsNotSeenYet()
+    {
+        const QString ref = u"shop/staging/reloaded"_s;
+        m_fixture->addSecrets({ref});
+        const QString id = change(ref);
+        test::Visitor &person = visit(u"/requests/"_s + id);
+        person.see(u"Approve…"_s);
+        person.expect(
+            u"running === 0 && "
+            u"Boolean(window.gate = new Promise((resolve) => window.openGate = resolve))"_s);
+        person.press(u"Approve…"_s);
+        person.expect(u"front.matches('.settled')"_s);
+        m_fixture->submit(u"developer"_s, ref, oneValue);
+        person.expect(u"!openGate()"_s);
+        person.expect(u"all('.remark.bad').length === 1"_s);
+        person.press(u"Approve"_s);
+        person.see(u"This request has a new warning."_s);
+        person.expect(u"votes.length === 0"_s);
+        person.press(u"Approve"_s);
+        person.expect(u"String(votes[0]?.seen_warnings) === 'other_request_waits'"_s);
+        QTRY_COMPARE(votesOn(id), 1);
+    }
+
     void newWarningStopsOneApprovalOfABatch()
     {
         const QStringList ids = submitBatch(u"warned"_s);
@@ -442,6 +467,7 @@ private Q_SLOTS:
     void correctionShowsChangesAndEarlierComments()
     {
         const QString first = change(u"shop/staging/db"_s);
+        post(first, u"comments"_s, u"samira"_s, {{u"text"_s, u"Which key?"_s}});
         object(first);
         const QString project = broker().value("SELECT id FROM projects WHERE name = 'shop'");
         const QJsonObject body{{u"target_provider_type"_s, u"file"_s},
@@ -457,12 +483,16 @@ private Q_SLOTS:
         QVERIFY2(reply.status == 201, reply.body.constData());
         test::Visitor &person = visit(u"/requests/"_s + reply.object()["id"_L1].toString());
         const QString showsChanges = u"all('.correction')[0].innerText.includes('PASSWORD')"_s;
+        const QString showsEachCommentOnce =
+            uR"(front.innerText.split('hotfix is live').length === 2 &&
+            /on the previous request.*hotfix is live/s.test(all('.comment')[0].innerText) &&
+            all('.earlier-comments')[0].innerText.includes('Which key?'))"_s;
         person.expect(showsChanges);
-        person.see(objection);
+        person.expect(showsEachCommentOnce);
         person.checkLayout(u"corrected-request"_s);
         openDialog(u"Approve…"_s);
         person.expect(showsChanges);
-        person.see(objection);
+        person.expect(showsEachCommentOnce);
     }
 
     /// The approver loses their role, so this test comes last.

@@ -17,6 +17,7 @@
 #include "shared/api/request_text.h"
 #include "shared/client/call_series.h"
 #include "shared/core/uuid_text.h"
+#include "shared/model/request_warning.h"
 
 #include <algorithm>
 #include <functional>
@@ -363,8 +364,14 @@ void DecideBatchDialog::deselectIfUnusual(Row &row, const AccessRequest &update)
 {
     const bool isCommented = hasNewComment(row.request, update);
     // An agent may report a misspelt key only now, and the row may be below the edge.
-    const bool isWarned =
-        isApproval() && summaryOf(row.request).isRoutine && !summaryOf(update).isRoutine;
+    const bool isNoLongerRoutine = summaryOf(row.request).isRoutine && !summaryOf(update).isRoutine;
+    // Until its first fetch, a row comes from a list, which has no warnings to compare with.
+    const bool hasUnseenWarning =
+        row.state != State::Loading &&
+        std::ranges::any_of(update.warnings, [&](const QString &code) {
+            return !model::isQueueWarning(code) && !row.request.warnings.contains(code);
+        });
+    const bool isWarned = isApproval() && (isNoLongerRoutine || hasUnseenWarning);
     if (!row.tick->isChecked() || !(isCommented || isWarned))
         return;
     row.tick->setChecked(false);

@@ -114,10 +114,10 @@ void DecideRequestDialog::showFacts()
         m_order->follow(m_request);
     const QString effect = isApproval ? approvalEffect(m_request) : rejectionEffect(m_request);
     if (m_request.isProduction())
-        m_effect->showMessage(Tone::Production, withBoldStart(tr("Production. %1").arg(effect)));
+        m_effect->showMessage(Tone::Production,
+                              Sentence().add(tr("Production."), Emphasis::Bold).add(u' ' + effect));
     else
-        m_effect->showMessage(!isApproval && isStop() ? Tone::Warning : Tone::Info,
-                              withBoldStart(effect));
+        m_effect->showMessage(!isApproval && isStop() ? Tone::Warning : Tone::Info, effect);
     sendButton().setAccessibleDescription(m_effect->text());
 }
 

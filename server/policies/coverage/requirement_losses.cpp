@@ -120,6 +120,23 @@ std::set<QUuid> approvingRoles(const Workflow &workflow)
     return roles;
 }
 
+/// Returns the roles that lose their say, unless as many other roles replace them.
+QStringList droppedRoleNames(const Workflow &before, const Workflow &after)
+{
+    std::set<QUuid> rolesBefore = approvingRoles(before);
+    std::set<QUuid> rolesAfter = approvingRoles(after);
+    rolesBefore.erase(QUuid());
+    rolesAfter.erase(QUuid());
+    QStringList names;
+    if (rolesAfter.size() >= rolesBefore.size())
+        return names;
+    for (const api::ApproverGroup &group : api::groupsOf(before)) {
+        if (rolesBefore.erase(group.roleId) > 0 && !rolesAfter.contains(group.roleId))
+            names.append(core::quoted(group.roleName));
+    }
+    return names;
+}
+
 /// Fills in everything that depends only on who approves.
 WorkflowComparison compareApprovals(const Workflow &before, const Workflow &after)
 {
@@ -127,12 +144,14 @@ WorkflowComparison compareApprovals(const Workflow &before, const Workflow &afte
                                   .approvalsAfter = api::approvalsNeeded(after)};
     const bool losesRole = !keepsRoles(before, after);
     const bool gainsRole = !keepsRoles(after, before);
-    if (losesRole && gainsRole)
+    if (losesRole && gainsRole) {
+        comparison.droppedRoles = droppedRoleNames(before, after);
         comparison.differentApprovers =
             before.furtherGroups.empty() && after.furtherGroups.empty()
                 ? u"%1 instead of %2"_s.arg(core::quoted(after.approverRoleName),
                                             core::quoted(before.approverRoleName))
                 : u"%1 instead of %2"_s.arg(api::needsText(after), api::needsText(before));
+    }
     const bool addsRole =
         gainsRole && !losesRole && approvingRoles(before) != approvingRoles(after);
     if (comparison.approvalsAfter > comparison.approvalsBefore)
@@ -143,7 +162,8 @@ WorkflowComparison compareApprovals(const Workflow &before, const Workflow &afte
     const bool isOpened = opensApprovals(before, after);
     if (isOpened)
         comparison.allowances.append(u"any approver in place of %1"_s.arg(api::needsText(before)));
-    comparison.isRealLoss = isOpened || comparison.approvalsAfter < comparison.approvalsBefore;
+    comparison.isRealLoss = isOpened || !comparison.droppedRoles.isEmpty() ||
+                            comparison.approvalsAfter < comparison.approvalsBefore;
     return comparison;
 }
 
@@ -198,14 +218,19 @@ QString comparisonText(const WorkflowComparison &comparison, const QString &scop
     const bool needsMore = comparison.approvalsAfter > comparison.approvalsBefore;
     const QString gains = comparison.gains.join(u", "_s);
     const QString allowances = comparison.allowances.join(u", "_s);
+    QStringList losses;
     if (needsFewer)
-        add(u"Weaker"_s, approvalCountChange(comparison));
+        losses.append(approvalCountChange(comparison));
+    if (!comparison.droppedRoles.isEmpty())
+        losses.append(u"no longer needs approval from "_s +
+                      core::enumeration(comparison.droppedRoles));
     if (needsMore)
         add(u"Stricter"_s, gains);
+    add(u"Weaker"_s, losses.join(u", "_s));
     add(u"Different approvers"_s, comparison.differentApprovers);
     if (!needsMore && !comparison.isRealLoss)
         add(u"Stricter"_s, gains);
-    if (comparison.isRealLoss && !needsFewer && !allowances.isEmpty())
+    if (comparison.isRealLoss && losses.isEmpty() && !allowances.isEmpty())
         add(u"Weaker"_s, u"allows "_s + allowances);
     else
         add(u"Also allows"_s, allowances);

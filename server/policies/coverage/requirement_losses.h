@@ -20,13 +20,16 @@ struct WorkflowComparison
     int approvalsAfter = 0;
     /// `“security” instead of “leads”`, if approvals move from one role to another.
     QString differentApprovers = {};
+    /// Quoted names of the roles that no longer have to approve, if fewer roles take their place.
+    QStringList droppedRoles = {};
     /// Phrases such as `ticket required`. More approvals come first.
     QStringList gains = {};
     /// Phrases that follow “allows”, such as `self-approval`. They don't include fewer approvals.
     QStringList allowances = {};
     /// False if nothing is lost, if only the approvers differ, or if gains offset the losses:
     ///
-    /// - Nothing offsets fewer approvals, self-approval, or opening a role's approval to anybody.
+    /// - Nothing offsets fewer approvals, fewer approving roles, self-approval, or opening a role's
+    ///   approval to anybody.
     /// - More approvals offset all other losses, and nothing else offsets a new emergency role.
     /// - Otherwise there must be at least as many gains as losses.
     bool isRealLoss = false;

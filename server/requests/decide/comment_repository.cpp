@@ -63,20 +63,28 @@ std::vector<api::Comment> comments::listByRequest(Transaction &tx, const QUuid &
     return comments;
 }
 
-QHash<QUuid, api::Comment>
+QHash<QUuid, std::vector<api::Comment>>
 comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId)
 {
+    // The subquery hides the number of IDs. Otherwise PostgreSQL would expect a huge recursion for
+    // a long list, and compile the statement first.
     static const QString findNewest = uR"(
-        SELECT newest.* FROM unnest(?::uuid[]) AS wanted (id) CROSS JOIN LATERAL (%1
-            WHERE c.request_id = wanted.id AND c.author_id <> ?
-              AND c.author_id <> (SELECT r.requester_id FROM access_requests r WHERE r.id = wanted.id)
-            ORDER BY c.created_at DESC, c.id DESC LIMIT 1) AS newest)"_s.arg(selectComments());
+        WITH RECURSIVE chain (wanted_id, id, depth) AS (
+            SELECT id, id, 0 FROM unnest((SELECT ?::uuid[])) AS wanted (id)
+            UNION ALL
+            SELECT wanted_id, (SELECT r.corrects_id FROM access_requests r WHERE r.id = chain.id), depth + 1
+            FROM chain WHERE id IS NOT NULL)
+        SELECT chain.wanted_id, newest.* FROM chain CROSS JOIN LATERAL (%1
+            WHERE c.request_id = chain.id AND c.author_id <> ?
+              AND c.author_id <> (SELECT r.requester_id FROM access_requests r WHERE r.id = chain.id)
+            ORDER BY c.created_at DESC, c.id DESC LIMIT 1) AS newest
+        ORDER BY chain.depth)"_s.arg(selectComments());
 
-    QHash<QUuid, api::Comment> found;
+    QHash<QUuid, std::vector<api::Comment>> found;
     if (requestIds.isEmpty())
         return found;
     for (const Row &row : tx.query(findNewest, {arrayOf(requestIds), viewerId}))
-        found.insert(row.uuid("request_id"_L1), commentFrom(row));
+        found[row.uuid("wanted_id"_L1)].push_back(commentFrom(row));
     return found;
 }
 

@@ -20,9 +20,9 @@ namespace comments {
 [[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId);
 /// Oldest first.
 [[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx, const QUuid &requestId);
-/// Returns each request's newest comment by somebody other than its requester or the viewer, keyed
-/// by request ID.
-[[nodiscard]] QHash<QUuid, api::Comment>
+/// Returns, by request ID, the newest comment by somebody other than the requester or the viewer:
+/// first the one on the request itself, then one for each request in its chain of corrections.
+[[nodiscard]] QHash<QUuid, std::vector<api::Comment>>
 newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId);
 /// Overwrites one of the request's texts. For TextPart::Comment, `commentId` identifies a comment
 /// or a vote. Returns the text's author (a null ID for a rejection without a vote), or nullopt if

@@ -89,7 +89,35 @@ QString codeOfMissingAbility(const api::AccessRequest &request)
 
 bool mayHaveColleagueComment(const api::AccessRequest &request)
 {
-    return request.isPending() && request.commentCount > 0;
+    return request.isPending() && (request.commentCount > 0 || request.correctsId);
+}
+
+/// Correcting a request must not shed an objection. So a request without a colleague's comment gets
+/// the one from the latest request that it replaces and that the caller may see.
+QHash<QUuid, api::Comment> colleagueCommentsOf(Transaction &tx, const domain::Caller &caller,
+                                               const QSet<QUuid> &requestIds)
+{
+    const auto candidates = storage::comments::newestByColleagues(tx, requestIds, caller.id);
+    QSet<QUuid> correctedIds;
+    for (const auto &[id, comments] : candidates.asKeyValueRange()) {
+        for (const api::Comment &comment : comments) {
+            if (comment.requestId != id)
+                correctedIds.insert(comment.requestId);
+        }
+    }
+    const auto corrected = storage::requests::findMany(tx, correctedIds);
+    QHash<QUuid, api::Comment> found;
+    for (const auto &[id, comments] : candidates.asKeyValueRange()) {
+        for (const api::Comment &comment : comments) {
+            const auto earlier = corrected.find(comment.requestId);
+            if (comment.requestId == id ||
+                (earlier != corrected.end() && domain::maySee(caller, *earlier))) {
+                found.insert(id, comment);
+                break;
+            }
+        }
+    }
+    return found;
 }
 
 void addSummaries(Transaction &tx, const domain::Caller &caller,
@@ -101,7 +129,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller,
         if (mayHaveColleagueComment(request))
             commented.insert(request.id);
     }
-    const auto comments = storage::comments::newestByColleagues(tx, commented, caller.id);
+    const auto comments = colleagueCommentsOf(tx, caller, commented);
     const core::Timestamp now = core::SystemClock().now();
     for (api::AccessRequest &request : requests) {
         if (comments.contains(request.id))
@@ -120,7 +148,7 @@ void addColleagueComment(Transaction &tx, const domain::Caller &caller, AccessRe
 {
     if (!mayHaveColleagueComment(request))
         return;
-    const auto comments = storage::comments::newestByColleagues(tx, {request.id}, caller.id);
+    const auto comments = colleagueCommentsOf(tx, caller, {request.id});
     if (comments.contains(request.id))
         request.colleagueComment = comments.value(request.id);
 }

@@ -162,18 +162,49 @@ private Q_SLOTS:
         }
     }
 
-    void colleaguesCommentIsConfirmedOnlyAtATerminal()
+    void newCommentDuringTheQuestionIsAskedAgain()
     {
-        const QString id = submit(u"patch file objected --generate K"_s);
-        piped(u"admin"_s, u"request comment --text Objection "_s + id);
-        Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, id},
+        const QString first = submit(u"patch file late/a --generate K"_s);
+        const QString second = submit(u"patch file late/b --generate K"_s);
+        Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, first, second},
                           m_fixture->environmentOf(u"approver"_s), 120);
-        QVERIFY2(terminal.hasNext("“Objection”") && terminal.hasNext("[y/N]"), terminal.shown());
-        terminal.type("\n");
-        QCOMPARE(terminal.exitCode(), 1);
-        const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + id);
+        QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+        for (const QString &id : {first, second})
+            piped(u"admin"_s, u"request comment --text Objection "_s + id);
+        for (const char *typed : {"y\n", "n\n"}) {
+            terminal.type(typed);
+            QVERIFY2(terminal.hasNext("“Objection”") && terminal.hasNext("[y/N]"),
+                     terminal.shown());
+        }
+        terminal.type("y\n");
+        QCOMPARE(terminal.exitCode(), 6);
+        QCOMPARE(statusOf(first), u"pending"_s);
+        QVERIFY(statusOf(second) != u"pending"_s);
+    }
+
+    void colleaguesCommentIsShownAtATerminalWithoutAQuestion()
+    {
+        const auto objected = [&](const QString &name) {
+            QString id = submit(u"patch file objected/%1 --generate K"_s.arg(name));
+            piped(u"admin"_s, u"request comment --text Objection "_s + id);
+            return id;
+        };
+        const QByteArray shown = seen(u"approver"_s, u"approve "_s + objected(u"a"_s));
+        QVERIFY2(shown.contains("“Objection”") && !shown.contains("[y/N]"), shown.constData());
+        const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + objected(u"b"_s));
         QCOMPARE(scripted.exitCode, 0);
         QVERIFY(!QByteArray(scripted.out + scripted.error).contains("Objection"));
+    }
+
+    void deleteOptionStillShowsTheComment()
+    {
+        carryOut(submit(u"patch file retired --generate K"_s));
+        const QString id = tried(u"developer"_s, u"delete retired --reason old -o json"_s)
+                               .json()[u"id"]
+                               .toString();
+        piped(u"admin"_s, u"request comment --text Objection "_s + id);
+        const QByteArray shown = seen(u"approver"_s, u"approve --delete "_s + id);
+        QVERIFY2(shown.contains("“Objection”") && !shown.contains("[y/N]"), shown.constData());
     }
 
     void correctionShowsChangesAndEarlierComments()
@@ -186,6 +217,8 @@ private Q_SLOTS:
                 .toString();
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + second);
         QVERIFY2(shown.contains("Reason changed.") && shown.contains("| Why?"), shown.constData());
+        const QByteArray approval = seen(u"approver"_s, u"approve "_s + second);
+        QVERIFY2(approval.contains("on the earlier request: “Why?”"), approval.constData());
     }
 
     void aNarrowListHasTheTimeAndNoNeedlessTag()

@@ -4,6 +4,7 @@
 #include "console/style/time_text.h"
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/detail_reader.h"
+#include "tests/console/support/painted_texts.h"
 #include "tests/console/support/proxied_fixture.h"
 #include "tests/console/support/sample_company.h"
 #include "tests/console/support/screen.h"
@@ -15,6 +16,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QTest>
+#include <QTextBlock>
 
 using namespace Qt::StringLiterals;
 using namespace sb;
@@ -87,6 +89,18 @@ class TestRequestReview : public QObject
         return texts.join(u'\n');
     }
 
+    static QString boldTextOf(const QWidget *banner)
+    {
+        QString bold;
+        const QTextBlock block =
+            banner->findChild<console::TextBlock *>()->document()->firstBlock();
+        for (const QTextLayout::FormatRange &range : block.textFormats()) {
+            if (range.format.fontWeight() > QFont::Normal)
+                bold += block.text().mid(range.start, range.length);
+        }
+        return bold;
+    }
+
     static void savePictures(ConsoleFixture &fixture, QWidget &widget, const QString &name)
     {
         const QString folder = qEnvironmentVariable("SB_TEST_PICTURES");
@@ -142,6 +156,40 @@ private Q_SLOTS:
 
         ConsoleFixture::child<Banner>(inbox, u"warnings"_s)->findChild<QPushButton *>()->click();
         QTRY_COMPARE(inbox->detail().request().justification, u"Hotfix, OPS-823"_s);
+    }
+
+    void theEffectIsNotSplitIntoSentences()
+    {
+        ConsoleFixture fixture;
+        test::SampleCompany company(fixture.broker);
+        InboxPage *inbox =
+            showRequest(fixture, u"ben"_s,
+                        company.ask(u"emil"_s, u"shop/prod/database"_s, newPassword, "OPS-1"));
+        const QString effect = inbox->detail().request().approvalEffect;
+        QVERIFY2(effect.contains(u". "_s), qPrintable(effect));
+        const auto *next = ConsoleFixture::child<Banner>(inbox, u"next"_s);
+        QCOMPARE(next->text(), effect);
+        QCOMPARE(boldTextOf(next), QString());
+        test::press(inbox, u"approve"_s);
+        const auto *confirmed =
+            ConsoleFixture::child<Banner>(fixture.dialog<console::FormDialog>(), u"effect"_s);
+        QVERIFY(confirmed->text().endsWith(effect));
+        QCOMPARE(boldTextOf(confirmed), u"Production."_s);
+    }
+
+    void theCommentTagStaysVisibleInACrowdedRow()
+    {
+        ConsoleFixture fixture;
+        test::SampleCompany company(fixture.broker);
+        company.ask(u"emil"_s, u"shop/prod/database"_s, newPassword, "Hotfix, OPS-823");
+        addComment(fixture, company.openChange, u"carla"_s, objection);
+        InboxPage *inbox = showRequest(fixture, u"ben"_s, company.openChange);
+        QStringList painted;
+        for (const test::PaintedText &each :
+             test::textsPaintedBy(*inbox->panel().view().viewport()))
+            painted.append(each.text);
+        QVERIFY2(painted.contains(u"comment"_s) && painted.contains(u"+1"_s),
+                 qPrintable(painted.join(u'|')));
     }
 
     void detailsAppearOnlyWhereTheyAddSomething()
@@ -264,6 +312,36 @@ private Q_SLOTS:
         QCOMPARE(statusOf(fixture, id), u"approved"_s);
     }
 
+    void aSecondWarningDeselectsTheRequestAgain()
+    {
+        ConsoleFixture fixture;
+        test::SampleCompany company(fixture.broker);
+        const QString id =
+            fixture.broker.value("SELECT id FROM access_requests WHERE status = "
+                                 "'pending' AND effective_ref = 'billing/staging/mail'");
+        fixture.signIn(u"ben"_s);
+        auto *inbox = fixture.page<InboxPage>(u"inbox"_s);
+        test::chooseRow(inbox, u"billing/staging/database"_s);
+        test::press(inbox, u"approve"_s);
+        auto *dialog = fixture.dialog<console::FormDialog>();
+        awaitSend(dialog);
+        auto *tick = ConsoleFixture::child<QCheckBox>(dialog, u"tick-"_s + id);
+        company.ask(u"dora"_s, u"billing/staging/mail"_s, newPassword, "Hotfix");
+        Q_EMIT fixture.session().refreshDue();
+        QTRY_VERIFY(!tick->isChecked());
+        tick->click();
+        test::settle(fixture.session());
+        QVERIFY(tick->isChecked());
+
+        const QString before = tick->accessibleDescription();
+        fixture.broker.sql("UPDATE users SET enabled = false WHERE id = "
+                           "(SELECT requester_id FROM access_requests WHERE id = '" +
+                           id.toUtf8() + "')");
+        Q_EMIT fixture.session().refreshDue();
+        QTRY_VERIFY(tick->accessibleDescription() != before);
+        QVERIFY(tick->isEnabled() && !tick->isChecked());
+    }
+
     void aCommentTakesARequestOutOfItsBatch_data()
     {
         QTest::addColumn<bool>("isLive");
@@ -348,10 +426,12 @@ private Q_SLOTS:
                                        R"("key_values":{"REPLICA_PASSWORD":"v"},"corrects_id":")" +
                                            company.openChange.toUtf8() + '"',
                                        "Only the replica, OPS-822");
+        addComment(fixture, id, u"dora"_s, u"Please look again."_s);
         InboxPage *inbox = showRequest(fixture, u"ben"_s, id);
         savePictures(fixture, fixture.window(), u"correction"_s);
         const QStringList changes = inbox->detail().request().correction.value().changes;
         QVERIFY(!changes.isEmpty());
+        QTRY_VERIFY(textOf(inbox).contains(u"Please look again."_s));
         test::press(inbox, u"approve"_s);
         auto *dialog = fixture.dialog<console::FormDialog>();
         for (QWidget *view : std::initializer_list<QWidget *>{inbox, dialog}) {
@@ -359,6 +439,7 @@ private Q_SLOTS:
             QVERIFY(ConsoleFixture::child<Banner>(view, u"colleagueComment"_s)
                         ->text()
                         .endsWith(objection));
+            QCOMPARE(textOf(view).count(objection), 1);
             QVERIFY(textOf(view).contains(u"I'll only change the replica."_s));
         }
     }

@@ -264,6 +264,34 @@ private Q_SLOTS:
                  qPrintable(event[u"text"].toString()));
         QVERIFY(event[u"note"].toString().contains(
             u"Stricter: 2 approvals instead of 1. Also allows: longer read access."));
+        QVERIFY(!event[u"metadata"].toObject().contains(u"has_more_folders"));
+    }
+
+    void aTradeOffInManyFoldersIsAuditedWithItsReach()
+    {
+        Shop shop;
+        const QString workflow =
+            shop.make(u"/workflows"_s, {{u"name"_s, u"teams"_s}, {u"min_approvers"_s, 1}});
+        test::PlayedAgent::Listing secrets;
+        for (int team = 0; team < 11; ++team) {
+            const QString folder = u"team%1/"_s.arg(team);
+            secrets.emplace(folder + u"db"_s, 1);
+            shop.make(u"/policies"_s,
+                      {{u"name"_s, u"team%1"_s.arg(team)},
+                       {u"workflow_id"_s, workflow},
+                       {u"selector"_s, QJsonObject{{u"secret_ref_prefix"_s, folder}}},
+                       {u"priority"_s, 200 + team}});
+        }
+        shop.eu.discover(secrets);
+        VERIFY_STATUS(shop.send("PUT", u"/workflows/"_s + workflow,
+                                {{u"name"_s, u"teams"_s},
+                                 {u"min_approvers"_s, 2},
+                                 {u"max_access_seconds"_s, 3600}}),
+                      200);
+        const QJsonValue event = shop.read(u"/audit-events?action=protection.weaken"_s)[0];
+        const QString text = event[u"text"].toString();
+        QVERIFY2(text.endsWith(u"approval requirements for 11 secrets."), qPrintable(text));
+        QVERIFY(event[u"note"].toString().endsWith(u"Only the first 10 folders are listed."));
     }
 
     void namesTheRequestsThatKeepTheirRules()

@@ -267,6 +267,28 @@ private Q_SLOTS:
         QVERIFY(!domain::lossesOf(before, after, api::RequestType::Read).isEmpty());
     }
 
+    void droppingARequiredRoleIsARealLoss()
+    {
+        Workflow before = twoLeadsWithTicket();
+        before.minApprovers = 1;
+        before.furtherGroups.push_back({securityId, u"security"_s, 1});
+        const auto compareWith = [&](const Workflow &after) {
+            return domain::compareWorkflows(before, after, api::RequestType::Patch);
+        };
+        const QString dropped = u"Weaker: no longer needs approval from “security”. "_s;
+        Workflow onlyLeads = twoLeadsWithTicket();
+        QVERIFY(compareWith(onlyLeads).isRealLoss);
+        QVERIFY(domain::comparisonText(compareWith(onlyLeads)).startsWith(dropped));
+        onlyLeads.minApprovers = 3;
+        QVERIFY(compareWith(onlyLeads).isRealLoss);
+        QVERIFY(domain::comparisonText(compareWith(onlyLeads))
+                    .startsWith(u"Stricter: 3 approvals instead of 2. "_s + dropped));
+
+        Workflow replaced = before;
+        replaced.furtherGroups = {{QUuid::createUuid(), u"operations"_s, 1}};
+        QVERIFY(!compareWith(replaced).isRealLoss);
+    }
+
     void anyApprovalIsMoreThanNone()
     {
         const Workflow none{.minApprovers = 0};

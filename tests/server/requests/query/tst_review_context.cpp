@@ -209,6 +209,23 @@ private Q_SLOTS:
         QCOMPARE(correction[u"comments"][0][u"text"].toString(), u"B is wrong"_s);
     }
 
+    void correctionsKeepAColleaguesComment()
+    {
+        const QByteArray members =
+            R"("target_secret_ref":"app/db","justification":"fixed","key_values":{"A":"1"})";
+        comment(u"zoe"_s, "Do not approve");
+        correct(members);
+        QCOMPARE(colleagueCommentFor(u"approver"_s), u"Do not approve"_s);
+        QCOMPARE(colleagueCommentFor(u"zoe"_s), QString());
+        comment(u"developer"_s, "Fixed");
+        correct(members);
+        QCOMPARE(colleagueCommentFor(u"approver"_s), u"Do not approve"_s);
+        comment(u"zoe"_s, "Better");
+        QCOMPARE(colleagueCommentFor(u"approver"_s), u"Better"_s);
+        correct(members);
+        QCOMPARE(colleagueCommentFor(u"approver"_s), u"Better"_s);
+    }
+
     void correctionNeedsAccessToTheCorrectedRequest()
     {
         m_fixture->grant(m_fixture->addUser(u"web"_s), u"approver"_s,
@@ -219,6 +236,8 @@ private Q_SLOTS:
         const test::Reply limited = m_fixture->get(path(), u"web"_s);
         QCOMPARE(limited.status, 200);
         QVERIFY(!limited.object().contains(u"correction"));
+        QCOMPARE(colleagueCommentFor(u"approver"_s), u"Wrong secret"_s);
+        QCOMPARE(colleagueCommentFor(u"web"_s), QString());
     }
 
     void correctionChanges_data()
