@@ -105,7 +105,7 @@ export function liveFacts(first, {tone, effectOf, isAllowed}) {
       if (error.code === 'signed_in_again') message = error.message;
       current = await get(`requests/${first.id}`);
     }
-    message ||= reviewAgainText(changeText(seen, current));
+    if (!message) message = reviewAgainText(changeText(seen, current));
     seen = current;
     show(current);
     throw new NeedsReview(message);
