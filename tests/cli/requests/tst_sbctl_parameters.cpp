@@ -116,7 +116,7 @@ private Q_SLOTS:
         for (const QString &name : QStringList{m_password + u":1"_s, arn})
             VERIFY_MATCH(m_fixture->run(m_developer, {u"read"_s, name}).ending(), suggestion);
         VERIFY_MATCH(request(m_password), u"^[1-9].*permission secret\\.request"_s);
-        VERIFY_MATCH(request(u"/shop/dev/../prod/DB_PASSWORD"_s), u"^[1-9].*must look like"_s);
+        VERIFY_MATCH(request(u"/shop/dev/../prod/DB_PASSWORD"_s), u"^[1-9].*path segment"_s);
         VERIFY_MATCH(request(u"/aws/reference/secretsmanager/shop"_s),
                      u"^[1-9].*/aws/ are reserved"_s);
         // Even for somebody who may read everything.
