@@ -57,6 +57,7 @@ class DatabaseUsers:
     def add_account(cls, name, *roles):
         cls.broker.users[name] = {"email": f"{name}@example.org", "password": PASSWORD}
         account = cls.call("admin", "POST /users", cls.broker.users[name])
+        psql(cls.broker.server.database_url, "UPDATE users SET needs_new_password = false")
         for role in roles:
             cls.broker.sbctl("admin", "grant", "add", f"{name}@example.org", role)
         return account["id"]
@@ -147,6 +148,7 @@ class DatabaseUsers:
         query.write_text("SELECT current_user, id FROM orders", encoding="utf-8")
         with query.open("rb") as typed:
             command = start(["bash", "-c", REQUEST], self.environment("developer"), stdin=typed, stdout=subprocess.PIPE, text=True)
+        self.addCleanup(kill, command)
         request = wait_for(lambda: self.call("ben", "GET /requests?status=pending"), "the request is submitted")[0]["id"]
         self.assertEqual(self.creations(), before)
         self.call("ben", f"POST /requests/{request}/approve", {})
