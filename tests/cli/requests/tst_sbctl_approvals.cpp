@@ -164,6 +164,10 @@ private Q_SLOTS:
 
     void newCommentDuringTheQuestionIsAskedAgain()
     {
+        piped(u"admin"_s, u"project create shop"_s);
+        piped(u"admin"_s, u"environment create shop test --type staging"_s);
+        piped(u"admin"_s, u"environment set-targets shop/test --target "
+                          "provider_type=file,secret_ref_prefix=late/"_s);
         const QString first = submit(u"patch file late/a --generate K"_s);
         const QString second = submit(u"patch file late/b --generate K"_s);
         Terminal terminal(programPath(u"sbctl"_s), {u"approve"_s, first, second},
@@ -185,7 +189,10 @@ private Q_SLOTS:
     void colleaguesCommentIsShownAtATerminalWithoutAQuestion()
     {
         const auto objected = [&](const QString &name) {
-            QString id = submit(u"patch file objected/%1 --generate K"_s.arg(name));
+            const QString patch = u"patch file objected/%1 --generate K"_s.arg(name);
+            // An unknown secret would have a warning.
+            carryOut(submit(patch));
+            QString id = submit(patch);
             piped(u"admin"_s, u"request comment --text Objection "_s + id);
             return id;
         };
@@ -209,6 +216,7 @@ private Q_SLOTS:
 
     void correctionShowsChangesAndEarlierComments()
     {
+        carryOut(submit(u"patch file corrected --generate K"_s));
         const QString first = submit(u"patch file corrected --generate K"_s);
         piped(u"admin"_s, u"request comment --text Why? "_s + first);
         const QString second =

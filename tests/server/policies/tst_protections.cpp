@@ -283,11 +283,11 @@ private Q_SLOTS:
                        {u"priority"_s, 200 + team}});
         }
         shop.eu.discover(secrets);
-        VERIFY_STATUS(shop.send("PUT", u"/workflows/"_s + workflow,
-                                {{u"name"_s, u"teams"_s},
-                                 {u"min_approvers"_s, 2},
-                                 {u"max_access_seconds"_s, 3600}}),
-                      200);
+        const QString path = u"/workflows/"_s + workflow;
+        QJsonObject rules = shop.read(path).toObject();
+        rules.insert(u"min_approvers"_s, 2);
+        rules.insert(u"max_access_seconds"_s, 3600);
+        VERIFY_STATUS(shop.send("PUT", path, rules), 204);
         const QJsonValue event = shop.read(u"/audit-events?action=protection.weaken"_s)[0];
         const QString text = event[u"text"].toString();
         QVERIFY2(text.endsWith(u"approval requirements for 11 secrets."), qPrintable(text));
