@@ -439,11 +439,11 @@ private Q_SLOTS:
         QVERIFY(fails(m_stores->inspect(u"file"_s, u"../x"_s), u"“..”"_s));
         QVERIFY(fails(m_stores->inspect(u"file"_s, u""_s), u"secret_ref"_s));
         m_stores->cluster.deny(u"shop"_s);
-        QVERIFY(fails(m_stores->inspect(u"kubernetes"_s), u"denies"_s));
+        QVERIFY(fails(m_stores->inspect(u"kubernetes"_s), u"does not allow the agent"_s));
         m_stores->aws.intercept([](const QByteArray &) {
             return std::optional(AwsFault{.type = "AccessDeniedException"});
         });
-        QVERIFY(fails(m_stores->inspect(u"aws-sm"_s), u"denies"_s));
+        QVERIFY(fails(m_stores->inspect(u"aws-sm"_s), u"denied the agent"_s));
         QVERIFY(QDir(m_stores->root.path()).removeRecursively());
         QVERIFY(fails(m_stores->inspect(u"file"_s), u"SB_FILE_ROOT"_s));
     }

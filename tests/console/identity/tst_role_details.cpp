@@ -219,7 +219,7 @@ private Q_SLOTS:
                            "FROM roles WHERE name = 'leads')");
         fixture.signIn(u"admin"_s);
         TablePage *page = openRow(fixture, u"roles"_s, u"leads"_s);
-        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"retained from a former group"));
+        QTRY_VERIFY(sectionIn(page, u"holders"_s).contains(u"kept from a former group"));
         press(page, u"revokeGrant"_s);
         sendDialog(fixture.dialog<console::ConfirmDialog>());
         QCOMPARE(fixture.broker.count("user_roles WHERE from_group"), 0);

@@ -265,7 +265,7 @@ void TestAuthorizationMatrix::agentsAreOnlyThemselves()
         QVERIFY2(statusOf(u"not-an-id"_s, own) == 400, title.constData());
         ++tried;
     }
-    QCOMPARE(tried, 13);
+    QCOMPARE(tried, 14);
 }
 
 /// The most powerful credentials of people do not open the routes of identity providers either.

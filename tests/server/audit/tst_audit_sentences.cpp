@@ -136,7 +136,7 @@ private Q_SLOTS:
     void everyPhraseIsWellFormed()
     {
         static const QRegularExpression form(
-            uR"(^([a-z]+\|[a-z]+|The)( [^{}|]*| ?\{(it|request|secret|key|job|store|#?\w+:\w+)\}|,[^{}|]*)*$)"_s);
+            uR"(^((re-)?[a-z]+\|(re-)?[a-z]+|The)( [^{}|]*| ?\{(it|request|secret|key|job|store|#?\w+:\w+)\}|,[^{}|]*)*$)"_s);
         for (const domain::AuditPhrase &phrase : domain::auditPhrases())
             QVERIFY2(form.match(phrase.words.toString()).hasMatch(),
                      qPrintable(phrase.words.toString()));
@@ -215,10 +215,10 @@ private Q_SLOTS:
             worded(u"user:ADA user_role.grant user_role:GONE"_s,
                    uR"({"user_id":"ADA","role":"🚀 {it} <b>%1","role_id":"ROLE"})"_s, u"{key}|"_s);
         QCOMPARE(namesIn(event),
-                 (QStringList{u"user={key}|"_s, u"address=(ada@x.org)"_s, u"user={key}|"_s,
-                              u"address=(ada@x.org)"_s, u"role=🚀 {it} <b>%1"_s}));
+                 (QStringList{u"user={key}|"_s, u"address=(ada@x.org)"_s, u"role=🚀 {it} <b>%1"_s,
+                              u"user={key}|"_s, u"address=(ada@x.org)"_s}));
         QCOMPARE(event.names.front().id, ada);
-        QCOMPARE(event.names.back().id, role);
+        QCOMPARE(event.names.at(2).id, role);
         // A name cannot pass for the address of somebody else.
         QCOMPARE(worded(u"user:ADA auth.login user:ADA"_s, {}, u"boss@x.org"_s).text,
                  u"ada@x.org signed in."_s);

@@ -5,6 +5,7 @@
 #include "tests/support/json_text.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -356,8 +357,12 @@ private Q_SLOTS:
               u"/api/v1/requests"_s, u"/api/v1/jobs"_s, u"/api/v1/audit-events"_s,
               u"/api/v1/reports/requests"_s}) {
             const Reply reply = firm.get(address, u"admin"_s);
-            QVERIFY2(reply.status == 200 && !reply.body.contains("CANARY") &&
-                         !reply.body.contains("unchanged"),
+            // The summary counts the keys that the request does not name.
+            const QString body =
+                QString::fromUtf8(reply.body)
+                    .remove(QRegularExpression(uR"((\d+ keys?|Other keys) unchanged\.)"_s));
+            QVERIFY2(reply.status == 200 && !body.contains(u"CANARY") &&
+                         !body.contains(u"unchanged"),
                      qPrintable(address));
         }
         const auto resultOf = [&](const QString &id) {

@@ -477,7 +477,7 @@ void TestCoverageRoutes::theLintFailsOnlyForDeadPaths()
 {
     const auto lintDetails = [&](const QString &query) {
         return eachOf(m_fixture->read(u"/policies/lint"_s + query), u"detail"_s)
-            .filter(u"Covers "_s);
+            .filter(QRegularExpression(u"Covers |Does not cover any "_s));
     };
     const auto target = [&](const QByteArray &prefix) {
         return change("PUT", "/environments/{environments:prod}/targets",

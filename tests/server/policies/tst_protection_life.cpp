@@ -172,7 +172,7 @@ private Q_SLOTS:
         VERIFY_SAYS(unprotect(shop, R"("dry_run":true)"), 200, "2 secrets get WEAKER");
         VERIFY_SAYS(unprotect(shop, {}), 409, "set “weaken”");
         const QString open = shop.ask(u"shop/prod/db"_s);
-        VERIFY_SAYS(unprotect(shop), 409, "An open request");
+        VERIFY_SAYS(unprotect(shop), 409, "is still needed for an open request");
         QCOMPARE(shop.objects(), before);
         VERIFY_STATUS(shop.send("POST", u"/requests/%1/cancel"_s.arg(open), {}, u"developer"_s),
                       200);

@@ -58,7 +58,7 @@ QStringList notesOf(BrokerFixture &fixture, const QString &name = u"admin"_s)
     QStringList notes = detailsAt(fixture, lintPath + u"?notes=true"_s, name);
     notes.removeIf([](const QString &note) {
         return note.contains(u"does not notify anyone"_s) || note.startsWith(u"Covers "_s) ||
-               note.contains(u"” applies to "_s);
+               note.startsWith(u"Does not cover any "_s) || note.contains(u"” applies to "_s);
     });
     return notes;
 }

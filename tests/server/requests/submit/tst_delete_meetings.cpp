@@ -179,11 +179,11 @@ private Q_SLOTS:
         broker.approvedDelete();
         const QString approved = broker.submitApproved(changeOfOld());
         broker.runDelete();
-        QVERIFY(failureAtClaim(broker, approved).contains(u"The secret may have been deleted"));
+        QVERIFY(failureAtClaim(broker, approved).contains(u"was or may have been deleted"));
         QVERIFY(!broker.warningsOf(pending).contains(u"ends_undo"_s));
         QVERIFY(!broker.warningsOf(pending).contains(u"newer_change"_s));
         broker.approve(pending);
-        QVERIFY(failureAtClaim(broker, pending).contains(u"The secret may have been deleted"));
+        QVERIFY(failureAtClaim(broker, pending).contains(u"was or may have been deleted"));
     }
 
     void notEvenAChangeThatWasApprovedToCreateIt()
@@ -196,7 +196,7 @@ private Q_SLOTS:
         broker.executedDelete();
         broker.sql(
             "UPDATE sync_jobs SET not_before = NULL, created_at = now() WHERE not_before > now()");
-        QVERIFY(failureAtClaim(broker, id).contains(u"The secret may have been deleted"));
+        QVERIFY(failureAtClaim(broker, id).contains(u"was or may have been deleted"));
     }
 
     void noEarlierRequestReachesTheNextSecret_data()
@@ -247,7 +247,7 @@ private Q_SLOTS:
         QCOMPARE(broker.agent.call(job, u"write"_s, record).error(), u"wrong_state"_s);
         QCOMPARE(broker.page()[u"state"], u"present"_s);
         QCOMPARE(broker.agent.call(job, u"release"_s, {}).status, 204);
-        QVERIFY(failureAtClaim(broker, id).contains(u"The secret may have been deleted"));
+        QVERIFY(failureAtClaim(broker, id).contains(u"was or may have been deleted"));
         QCOMPARE(broker.request(id)[u"outcome"], u"unknown"_s);
     }
 
@@ -378,7 +378,7 @@ private Q_SLOTS:
         const QJsonObject deletion = broker.begin();
         QVERIFY(broker.agent.claim().isEmpty());
         broker.agent.complete(deletion, {{u"secret"_s, noSecret()}});
-        QVERIFY(failureAtClaim(broker, read).contains(u"The secret may have been deleted"));
+        QVERIFY(failureAtClaim(broker, read).contains(u"was or may have been deleted"));
         const QJsonObject paused = broker.request(access, developer);
         QVERIFY(paused[u"progress_text"].toString().startsWith(u"Access is paused"));
         QCOMPARE(paused[u"may_reveal_again"], false);

@@ -124,7 +124,7 @@ private Q_SLOTS:
         SecretFixture fixture;
         const test::Reply reply = askName(fixture, u"shop/db"_s);
         QCOMPARE(reply.status, 404);
-        QVERIFY2(reply.body.contains("No stores connected yet."), reply.body.constData());
+        QVERIFY2(reply.body.contains("No store is connected yet."), reply.body.constData());
     }
 
     void aTypedNameMeansOneSecretOrIsRefused()
