@@ -8,6 +8,7 @@
 #include "tests/console/support/admin_clicks.h"
 #include "tests/console/support/seeded_data.h"
 #include "tests/console/support/settle.h"
+#include "tests/support/broker/database_user.h"
 
 #include <QClipboard>
 #include <QFile>
@@ -255,6 +256,9 @@ private Q_SLOTS:
         QTRY_COMPARE(fixture.broker.count("access_requests WHERE access_seconds = 3600"), 1);
         test::leaveUnremovedUser(fixture.broker);
         QTRY_VERIFY(test::factIn(page, u"Database user"_s).contains(u"dora-1"));
+        test::settle();
+        if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty())
+            QVERIFY(page->window()->grab().save(folder + u"/console-database-user.png"_s));
     }
 
     void theRequestSaysHowLongItsValuesWait()
@@ -553,5 +557,4 @@ private Q_SLOTS:
 };
 
 QTEST_MAIN(TestReveal)
-#include "tests/support/broker/database_user.h"
 #include "tst_reveal.moc"

@@ -526,7 +526,9 @@ private Q_SLOTS:
                    int{shop.get(u"/api/v1/coverage"_s, u"admin"_s).body.contains(hint)} +
                    int{shop.get(u"/api/v1/policies/lint"_s, u"admin"_s).body.contains(hint)};
         };
-        QCOMPARE(protect().status, 200);
+        const Reply first = protect();
+        QCOMPARE(first.status, 200);
+        QVERIFY2(!first.body.contains("for changes"), first.body.constData());
         QCOMPARE(shop.value("SELECT secret_ref_prefix FROM environment_targets"), u"shop-"_s);
         QCOMPARE(hints(), 3);
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600 WHERE NOT is_default");
