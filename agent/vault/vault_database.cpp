@@ -91,8 +91,9 @@ Result<BootClock::time_point> renewLeaseUntil(VaultChannel &channel, const QStri
     if (!response)
         return failure(response);
     if (response->status == 400)
-        return failure(ErrorCode::InvalidValue,
-                       u"Vault could not set the user's expiry. Vault's log has the cause."_s);
+        return failure(
+            ErrorCode::InvalidValue,
+            u"Vault could not set the user's expiry. Check the Vault logs for the cause."_s);
     if (response->status != 200)
         return refusalOfCall(*response, u"update"_s, path);
     const auto endsAt = endOfLease(memberJson(response->body, u"lease_duration"_s), *seconds);
@@ -273,8 +274,8 @@ Result<CreatedDatabaseUser> VaultDatabase::fetchCredentials(VaultChannel &channe
         return failure(ErrorCode::NotFound,
                        u"Vault has no database role %1."_s.arg(core::quoted(target.secretRef)));
     if (response->status == 500)
-        return placeTrouble(u"Vault could not create the user. The database may be down. Vault's "
-                            "log has the cause."_s);
+        return placeTrouble(u"Vault could not create the user. The database may be down. Check the "
+                            "Vault logs for the cause."_s);
     if (response->status != 200)
         return refusalOfCall(*response, u"read"_s, path);
     const auto body = codec::JsonDocument::parseObject(response->text());
@@ -379,7 +380,7 @@ WriteStep<void> VaultDatabase::revokeLease(const QString &leaseId, const std::st
     if (response->status == 400)
         return notWritten(failure(ErrorCode::InvalidValue,
                                   u"The database may be down, or the user may own objects that "
-                                  "prevent dropping it. Vault's log has the cause."_s));
+                                  "prevent dropping it. Check the Vault logs for the cause."_s));
     return lostOrRefused(refusalOfCall(*response, u"update"_s, path));
 }
 

@@ -24,7 +24,7 @@ using client::RequestDraft;
 
 namespace {
 
-const QString undoneHeading = u"Order to undo"_s;
+const QString undoneHeading = u"Order to be undone"_s;
 
 core::Result<lock::NewOrder> orderFor(const lock::LockedSecret &locked, const RequestDraft &draft,
                                       const lock::OrderOptions &options)

@@ -382,8 +382,8 @@ void FormDialog::sendUnlessDead()
     if (m_preview && m_preview->lacksEffect())
         return problemNote().showMessage(
             Tone::Warning,
-            tr("Not saved yet. Click “%1” to try again. If you continue anyway, you will see the "
-               "effect only after saving.")
+            tr("Not saved yet. Click “%1” to try again. If you continue anyway, the change will be "
+               "saved before you see what it affects.")
                 .arg(m_send->text().remove(u'&')),
             tr("Continue anyway"));
     send();

@@ -421,7 +421,7 @@ def moved_to(secret, request):
 
 
 class DishonestServer(LockedTest):
-    UNDONE = f"Order to undo\n  Reason: rotation\n  Set B to 32 random characters from {ALPHABET}\n  Change A and B in file prod/db"
+    UNDONE = f"Order to be undone\n  Reason: rotation\n  Set B to 32 random characters from {ALPHABET}\n  Change A and B in file prod/db"
 
     @classmethod
     def setUpClass(cls):

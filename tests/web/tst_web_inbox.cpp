@@ -461,7 +461,7 @@ private Q_SLOTS:
         person.select(u"Provider"_s, u"vault-db"_s);
         person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
         person.press(u"Create request"_s);
-        person.see(u"get a temporary database user"_s);
+        person.see(u"a temporary database user with the role"_s);
         QCOMPARE(broker().count("access_requests WHERE access_seconds = 3600"), 1);
         test::leaveUnremovedUser(broker());
         person.see(u"Not removed"_s);

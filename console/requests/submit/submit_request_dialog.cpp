@@ -158,7 +158,7 @@ void SubmitRequestDialog::addFolds()
     m_due->setObjectName(u"due"_s);
     m_due->setPlaceholderText(tr("Optional. When the new values expire (YYYY-MM-DD)"));
     m_due->setToolTip(tr("The secret will be due for rotation on this date. Leave empty to keep "
-                         "its current due date or rule"));
+                         "its current due date or rotation schedule"));
     addField(u"/due_at"_s, tr("Next d&ue"), m_due);
     m_advanced = &fold(tr("Show provider, mount, store, project and environment"));
     for (const PlaceFields::Row &row : m_secret.place().rows())

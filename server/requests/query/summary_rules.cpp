@@ -122,16 +122,16 @@ int urgencyOf(const api::AccessRequest &request, core::Timestamp now)
     return request.lacksValues() || api::waitsUntil(request, now) ? 1 : 2;
 }
 
-/// Returns the words after `wants to`.
+/// Returns the words after `wants` or `requested`.
 QString requestedAction(const api::AccessRequest &request)
 {
     if (createsDatabaseUser(request))
-        return actionText(request) + u" with the role "_s + request.shownName();
+        return u"a temporary database user with the role "_s + request.shownName();
     if (!request.deletesOrRestores())
-        return actionText(request) + u" in "_s + request.shownName();
+        return u"to "_s + actionText(request) + u" in "_s + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
     // Released consoles find the secret's name by the words `with all`.
-    return u"%1 %2 with all its keys%3"_s.arg(
+    return u"to %1 %2 with all its keys%3"_s.arg(
         request.deletesSecret ? u"DELETE"_s : u"restore"_s, request.shownName(),
         showsVersion ? QString(u", version "_s + request.targetVersion) : QString());
 }
@@ -188,7 +188,7 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
                                 .tags = tagsOf(request, now),
                                 .urgency = urgencyOf(request, now)};
     summary.sentence = shortName(request.requesterName, request.requesterEmail) +
-                       (request.isPending() ? u" wants to "_s : u" requested to "_s) +
+                       (request.isPending() ? u" wants "_s : u" requested "_s) +
                        requestedAction(request) + u'.';
     summary.isRoutine = request.isPatch() && std::ranges::all_of(summary.tags, [](const auto &tag) {
                             return tag.level == infoLevel;
