@@ -261,8 +261,11 @@ void RuleDialog::addWorkflowChoice()
 {
     const auto textOf = [this](const NameDirectory::Entry &entry) {
         const Workflow each = m_names.workflow(entry.first).value_or(Workflow());
-        return oneLine(u"%1 (%2)"_s.arg(
-            entry.second, each.enabled ? needsOf(each, std::cref(m_names)) : tr("disabled")));
+        // The list is too narrow for the names of several roles.
+        const QString needs = each.furtherGroups.empty()
+                                  ? needsOf(each, std::cref(m_names))
+                                  : tr("%1 approvals").arg(api::approvalsNeeded(each));
+        return oneLine(u"%1 (%2)"_s.arg(entry.second, each.enabled ? needs : tr("disabled")));
     };
     // No existing workflow is preset, because it could let requests through without approval.
     reference(u"workflow_id"_s, m_mayEditWorkflow ? tr("Wor&kflow") : tr("A&pprovers"),
