@@ -582,7 +582,7 @@ private Q_SLOTS:
         scene.aws.setPrimaryRegion(name, {});
         scene.aws.setOwner(name, u"rds"_s);
         const JobEnd end = scene.endOf(scene.addDelete());
-        QVERIFY(failsWith(end, u"“rds” manages"_s) && end.wroteNothing);
+        QVERIFY(failsWith(end, u"managed by the AWS service “rds”"_s) && end.wroteNothing);
         QCOMPARE(scene.changes.load(), 0);
     }
 

@@ -46,7 +46,7 @@ private Q_SLOTS:
         row("AccessDeniedException", "Access to KMS is not allowed", ErrorCode::Forbidden,
             u"kms:Decrypt"_s);
         row("AccessDeniedException", "because no VPC endpoint policy allows the action",
-            ErrorCode::Forbidden, u"A VPC endpoint policy"_s);
+            ErrorCode::Forbidden, u"An AWS VPC endpoint policy"_s);
         row("AccessDeniedException", "with an explicit deny in a resource-based policy",
             ErrorCode::Forbidden, u"Exempt the agent from the Deny"_s);
         row("DecryptionFailure", "", ErrorCode::InvalidValue, u"KMS key"_s);

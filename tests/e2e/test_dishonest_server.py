@@ -432,7 +432,7 @@ class Time(AgentTest):
     def test_an_order_that_has_written_nothing_is_not_undone(self):
         idle = Order("set: A", age=10)
         self.assert_executed(idle, self.send(idle, values=[("A", idle.seal("A", OLD["A"]))]), 1)
-        self.assert_refused(self.send(Order(f"undo: {idle.id}")), "no record of which version")
+        self.assert_refused(self.send(Order(f"undo: {idle.id}")), "no record that the original order created a version")
 
 
 class Start(AgentTest):

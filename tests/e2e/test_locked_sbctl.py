@@ -140,7 +140,7 @@ class Life(LockedTest):
     def test_several_secrets_get_an_order_and_a_vote_each(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
         self.check(site.attempt("approver", f"request approve {rows[0]['id']} {rows[1]['id']} --yes"), 2,
-                   "not supported for locked secrets")
+                   "locked secrets must be reviewed individually")
         self.assertEqual(len(site.sent("/signed")), 2)
         self.check_canary_is_unseen()
 

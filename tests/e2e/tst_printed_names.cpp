@@ -181,7 +181,7 @@ private Q_SLOTS:
             for (const QString &line :
                  {u"read %1 --key K"_s, u"run --secret %1 --key K -- true"_s}) {
                 const auto waiting = start(line.arg(words));
-                QVERIFY2(waiting->has("read K of " + secret.name.toUtf8() + '\r'),
+                QVERIFY2(waiting->has("read K in " + secret.name.toUtf8() + '\r'),
                          waiting->shown());
             }
         }

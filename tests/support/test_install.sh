@@ -67,7 +67,7 @@ imitate sleep ''
 imitate apt-get 'mkdir "$1" || mkdir "$1/again" || exit 0; echo "E: Could not get lock /$1. It is held by process 7"; exit 100'
 says '^[^/]*waiting[^/]*/update[^/]*/install. It is held by process 7$' "$root/scripts/install-packages" jq
 imitate apt-get 'echo "E: Could not get lock /lists"; exit 100'
-says 'waiting.*could not be installed' fails "$root/scripts/install-packages" jq
+says 'waiting.*Could not install the packages' fails "$root/scripts/install-packages" jq
 imitate apt-get 'echo "E: No space left"; exit 100'
 says 'jq.E: No space left' fails "$root/scripts/install-packages" jq
 

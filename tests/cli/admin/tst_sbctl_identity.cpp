@@ -272,7 +272,7 @@ void TestSbctlIdentity::tokens()
         m_fixture->run(u"developer"_s, {u"token"_s, u"create"_s, u"me"_s, u"laptop"_s});
     QVERIFY2(own.exitCode == 0, own.error.constData());
     QVERIFY(own.out.contains("sbt_"));
-    QVERIFY(own.error.contains("once"));
+    QVERIFY(own.error.contains("won't be shown again"));
     const QJsonObject shown =
         m_fixture->run(u"developer"_s, {u"token"_s, u"list"_s, u"me"_s, u"-o"_s, u"json"_s})
             .json()

@@ -98,7 +98,8 @@ private Q_SLOTS:
 
         const SbctlRun saved = run(protect + u"--anyway --approvals 2 --production"_s);
         VERIFY_MATCH(saved.ending(), u"^0 .*Warning: "_s);
-        VERIFY_MATCH(QString::fromUtf8(saved.out), u"Saved\\. .* need 2 of shop/prod approvers"_s);
+        VERIFY_MATCH(QString::fromUtf8(saved.out),
+                     u"Saved\\. .* need 2 approvals from shop/prod approvers"_s);
         VERIFY_MATCH(exported(), u"approver_role: .?shop/prod approvers"_s);
         VERIFY_MATCH(run(protect + u"--anyway"_s).ending(), u"^6 .*pass --weaken"_s);
         QVERIFY(run(protect + u"--anyway --weaken -o json"_s).json()[u"is_saved"].toBool());

@@ -80,7 +80,7 @@ private Q_SLOTS:
     void aRuleForSeveralProjectsNamesThoseWithoutApprovers()
     {
         const QByteArray note = "Too few people can approve in “crm/prod”, where the rule "
-                                "“production” requires 1 of security.";
+                                "“production” requires 1 approval from security.";
         expect(u"policy lint"_s, note);
         QVERIFY(outputOf(u"doctor"_s).contains(note));
         expect(u"grant add cem@example.org security --scope project=crm"_s);

@@ -275,7 +275,8 @@ void TestCommandLine::completes_data()
     row("policy create x --enabled y", {u"yes"_s});
     row("policy create x --match pro", {u"project="_s, u"provider_type="_s});
     row("policy create x --match project=", {u"project=some project"_s});
-    row("policy create x --match provider_type=v", {u"provider_type=vault"_s});
+    row("policy create x --match provider_type=v",
+        {u"provider_type=vault"_s, u"provider_type=vault-db"_s});
     row("policy create x --enabled yes --en", {});
     row("environment delete ", {u"some project/environment"_s});
     row("policy simulate f", {u"file"_s});

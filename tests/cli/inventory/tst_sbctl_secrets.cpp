@@ -210,7 +210,7 @@ private Q_SLOTS:
               u"  DB_USER +removed"_s, u"  1 key unchanged."_s, u"store: +file, cli-site"_s})
             VERIFY_MATCH(waiting, line);
         const auto refused = open(u"approver"_s, u"request approve "_s + id);
-        QVERIFY2(refused->has("Did you mean") && refused->has("Approve it anyway?"),
+        QVERIFY2(refused->has("The name is one letter away") && refused->has("Approve it anyway?"),
                  refused->shown());
         QCOMPARE(QByteArray(refused->shown()).count(id.first(8).toLatin1()), 1);
         refused->type("\n");
@@ -373,7 +373,7 @@ private Q_SLOTS:
         VERIFY_MATCH(shown(u"secret list"_s), u"1 changed outside.\n+SECRET"_s);
         QCOMPARE(developer(u"secret acknowledge shop/db"_s).exitCode, 4);
         VERIFY_MATCH(m_fixture->shownBy(u"admin"_s, u"secret acknowledge shop/db"_s).simplified(),
-                     u"marked this as expected on "_s);
+                     u"Marked the outside change detected on .* as expected"_s);
         QCOMPARE(listed(u"--changed-outside"_s), QStringList());
         VERIFY_MATCH(admin(u"secret acknowledge shop/db"_s).ending(), u"^1 .*is not marked"_s);
         QCOMPARE(admin(u"secret set-watch --on shop/tls"_s).exitCode, 0);
@@ -401,7 +401,7 @@ private Q_SLOTS:
         QCOMPARE(admin(u"environment set-watch shop/prod --max-age 20d"_s).exitCode, 0);
         const QString page = shown(u"secret show shop/db"_s).simplified();
         VERIFY_MATCH(page, u"changed: .* or earlier. The value's exact age is unknown. due: Due on "
-                           u".* or earlier:"_s);
+                           u".* or earlier \\(its environment"_s);
         VERIFY_MATCH(shown(u"secret list --prefix shop/db"_s), u"in (19|20) days or earlier"_s);
     }
 

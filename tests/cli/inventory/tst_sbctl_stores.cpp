@@ -113,7 +113,8 @@ private Q_SLOTS:
     void aStoreGetsItsOwnInterval()
     {
         const QString set = u"store set-discovery vault eu "_s;
-        VERIFY_MATCH(shown(set + u"--interval 6h"_s), uR"(is on\. It runs every 6 h\.)"_s);
+        VERIFY_MATCH(shown(set + u"--interval 6h"_s),
+                     uR"(is on for store vault “eu”\. It runs every 6 h\.)"_s);
         const SbctlRun piped = admin(u"store list"_s);
         VERIFY_MATCH(QString::fromUtf8(piped.out), uR"(kv\s+(yes|true))"_s);
         VERIFY_MATCH(piped.ending(), u"^0 .*HOURLY .*Some stores use a different interval"_s);
@@ -214,7 +215,7 @@ private Q_SLOTS:
         report(u"twin"_s, unnamed);
         VERIFY_MATCH(
             shown(u"doctor"_s),
-            uR"(warn +stores: +vault \(no name\): The server can bypass the lock, because “twin”)"_s);
+            uR"(warn +stores: +vault \(no name\): The server can bypass the lock because “twin”)"_s);
         QCOMPARE(admin(u"agent revoke twin"_s).exitCode, 0);
         QVERIFY(!shown(u"doctor"_s).contains(u"bypass"));
     }
@@ -232,16 +233,17 @@ private Q_SLOTS:
         report(u"edge"_s,
                R"({"provider_type":"vault","cluster_name":"eu","default_mount":"secret"})");
         const QString id = store(u"vault eu"_s)[u"id"].toString().first(8);
-        VERIFY_MATCH(shown(u"doctor"_s),
-                     u"warn +stores: +vault “eu”: .*default mount “secret”.*confirm-mount "_s + id);
+        VERIFY_MATCH(
+            shown(u"doctor"_s),
+            u"warn +stores: +vault “eu”: .*“secret” as the default mount.*confirm-mount "_s + id);
         VERIFY_MATCH(admin(u"protect eu:pay/prod/ --approver-group leads"_s).ending(),
                      u"Check the store vault “eu” first. .*“secret”.*confirm-mount "_s + id);
         QCOMPARE(admin(u"store confirm-mount vault eu"_s).exitCode, 2);
         VERIFY_MATCH(admin(u"store confirm-mount vault eu --mount other"_s).ending(),
-                     u"^6 .*“secret”, not “other”"_s);
+                     u"^6 .*“secret” as the default mount, not “other”"_s);
         QCOMPARE(store(id)[u"default_mount"], u"kv"_s);
         VERIFY_MATCH(shown(u"store confirm-mount %1 --mount secret"_s.arg(id)),
-                     u"“eu” is “secret”"_s);
+                     u"“eu” is now “secret”"_s);
         QCOMPARE(store(id)[u"default_mount"], u"secret"_s);
         QVERIFY(!shown(u"doctor"_s).contains(u"default mount"));
     }

@@ -105,7 +105,7 @@ private Q_SLOTS:
         whoami.start(programPath(u"sbctl"_s), {u"whoami"_s});
         QVERIFY(whoami.waitForFinished(deadlineMs));
         const QByteArray output = whoami.readAllStandardError();
-        QVERIFY2(output.contains("Log in: sbctl login <email>, or sbctl login --sso"),
+        QVERIFY2(output.contains("To log in, run: sbctl login <email>, or sbctl login --sso"),
                  output.constData());
     }
 

@@ -128,7 +128,7 @@ private Q_SLOTS:
     {
         const auto change = open(m_developer, u"change shop/db --reason x"_s);
         QVERIFY2(typeAtPrompt(*change, "Key to change: ", "hunter2") &&
-                     typeAtPrompt(*change, "Use it as a key name? [y/N] ", "") &&
+                     typeAtPrompt(*change, "Use it as a key name anyway? [y/N] ", "") &&
                      typeAtPrompt(*change, "Key to change: ", ""),
                  change->shown());
         QCOMPARE(change->exitCode(), 1);

@@ -466,7 +466,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         piped(admin, u"policy create both --workflow both --match secret_ref_prefix=pay/"_s);
         QVERIFY(shows(seen(admin, u"workflow show both"_s), "security=1"));
         QVERIFY(shows(m_fixture->run(admin, {u"policy"_s, u"lint"_s}).out,
-                      "1 of “security”, but nobody can approve"));
+                      "1 approval from “security”, but nobody can approve"));
         QVERIFY(
             shows(seen(admin, u"policy simulate file pay/key"_s), "Too few people can approve."));
         QVERIFY(

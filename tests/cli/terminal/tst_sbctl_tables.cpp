@@ -298,7 +298,7 @@ void TestSbctlTables::namesReplaceIds()
         hasLine({u"grant"_s, u"list"_s}, {u"developer@secret-broker.dev"_s, u"approver"_s,
                                           u"admin@secret-broker.dev"_s, u"environment=prod"_s}));
     QVERIFY(hasLine({u"policy"_s, u"list"_s},
-                    {u"unused"_s, u"two"_s, u"Environment prud"_s, u"1 of approver"_s}));
+                    {u"unused"_s, u"two"_s, u"Environment prud"_s, u"1 approval from approver"_s}));
     QVERIFY(hasLine({u"policy"_s, u"show"_s, u"unused"_s}, {u"where"_s, u"Environment prud"_s}));
     QVERIFY(hasLine({u"environment"_s, u"list"_s}, {u"商店"_s, u"file prod/"_s}));
     // Permissions are words, and `show` keeps the keys that people type.

@@ -125,7 +125,7 @@ private Q_SLOTS:
         test::settle(fixture.session());
         QVERIFY(!fixture.window().isVisible());
         QVERIFY(!fixture.window().loginDialog()->isVisible());
-        QVERIFY(fixture.console().tray().trayIcon().toolTip().contains(u"sign in"_s));
+        QVERIFY(fixture.console().tray().trayIcon().toolTip().contains(u"Sign in"_s));
         fixture.window().raiseUp();
         QVERIFY(fixture.dialog<console::LoginDialog>());
         fixture.signIn(u"approver"_s);

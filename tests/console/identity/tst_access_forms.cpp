@@ -167,7 +167,7 @@ private Q_SLOTS:
         const QString previewText = ConsoleFixture::awaitPreview(form);
         for (const QString &part : {u"is meant for"_s, u"Grants are additive"_s, u"Covers"_s})
             QVERIFY2(previewText.contains(part), qPrintable(previewText));
-        QVERIFY(!test::effectIn(form).contains(u"wider"));
+        QVERIFY(!test::effectIn(form).contains(u"broader"));
     }
 
     void aScopeBeyondAllHoldersWarns_data()
@@ -193,7 +193,7 @@ private Q_SLOTS:
         test::settle(m_fixture->session());
         test::boundIn(form, u"secret_ref_prefix"_s)->setEditText(u"crm/"_s);
         ConsoleFixture::awaitPreview(form);
-        QVERIFY(test::effectIn(form).contains(u"wider"));
+        QVERIFY(test::effectIn(form).contains(u"broader"));
     }
 
     void aNewUserGetsAFoldersRoleOnlyThere()

@@ -128,7 +128,7 @@ private Q_SLOTS:
         type(dialog, u"short"_s, u"short"_s);
         QVERIFY2(dialog->problem().contains(u"at least 12"_s), qPrintable(dialog->problem()));
         type(dialog, newPassword, u"another long passwort"_s);
-        QVERIFY2(dialog->problem().contains(u"differ"_s), qPrintable(dialog->problem()));
+        QVERIFY2(dialog->problem().contains(u"do not match"_s), qPrintable(dialog->problem()));
         type(dialog, u"approver@example.org"_s, u"approver@example.org"_s);
         QVERIFY(ConsoleFixture::waitFor(
             [&] { return dialog->problem().contains(u"ust not be the same as the email"_s); }));

@@ -172,7 +172,7 @@ private Q_SLOTS:
         dialog->reject();
         QVERIFY(dialog->isVisible());
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return textIn(dialog).startsWith(u"Second factor disabled."_s); }));
+            [&] { return textIn(dialog).startsWith(u"Your second factor is disabled."_s); }));
         QCOMPARE(dialog->problem(), QString());
     }
 
@@ -242,7 +242,7 @@ private Q_SLOTS:
         typeInto(dialog, u"code"_s, QString::fromLatin1(app.code()));
         clickOn(dialog, u"send"_s);
         QVERIFY(ConsoleFixture::waitFor(
-            [&] { return textIn(dialog).startsWith(u"Second factor disabled."_s); }));
+            [&] { return textIn(dialog).startsWith(u"Your second factor is disabled."_s); }));
         QCOMPARE(fixture.broker.count("users WHERE second_factor"), 0);
         dialog->reject();
         test::waitUntilClosed(dialog.data());

@@ -151,7 +151,7 @@ private Q_SLOTS:
                 test::setCondition(form, u"cluster_name"_s, store);
             ConsoleFixture::child<QPushButton>(form, u"send"_s)->click();
             const QString previewText = ConsoleFixture::awaitPreview(form);
-            QVERIFY2(previewText.startsWith(u"Covers nothing"_s),
+            QVERIFY2(previewText.startsWith(u"Covers no"_s),
                      qPrintable(path + u": "_s + previewText));
             QVERIFY2(!form->problem().isEmpty(), qPrintable(path));
             test::settle(shop.session());

@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
         const auto *note = part<console::Banner>(u"outranked"_s);
         QVERIFY2(note->isVisible() &&
-                     note->text().contains(u"The rule “production” takes precedence"),
+                     note->text().contains(u"because the rule “production” takes precedence"),
                  qPrintable(note->text()));
         QCOMPARE(test::ruleIn(m_form), u"Another rule applies to these requests."_s);
         QCOMPARE(test::sectionIn(m_form, u"terms"_s), QString());
@@ -197,10 +197,11 @@ private Q_SLOTS:
         QCOMPARE(ConsoleFixture::awaitPreview(m_form), QString());
         part<console::Banner>(u"outranked"_s)->findChild<QPushButton *>()->click();
         const QString text = ConsoleFixture::awaitPreview(m_form);
-        QVERIFY2(text.contains(u"Different approvers: 2 approvals from security instead of"),
+        QVERIFY2(text.contains(u"no longer needs approval from “team-leads”") &&
+                     text.contains(u"Different approvers: 2 approvals from security instead of"),
                  qPrintable(text));
-        QCOMPARE(toneOfPreview(*m_form), console::toneName(console::Tone::Info));
-        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Create rule"_s);
+        QCOMPARE(toneOfPreview(*m_form), console::toneName(console::Tone::Warning));
+        QCOMPARE(part<QPushButton>(u"send"_s)->text(), u"&Save weaker rule"_s);
         clickOn(m_form, u"send"_s);
         test::waitUntilClosed(m_form.data());
 

@@ -64,7 +64,8 @@ private Q_SLOTS:
             << api::Selector{{u"secret_ref_prefix"_s, u"web"_s}}
             << u"A request in paths starting with web needs 1 approver. “web” also matches longer "
                u"names, such as “web-2”. To match a folder, add a trailing “/”. However, adding "
-               u"the slash excludes all secrets in azure-kv and gcp-sm. To include them, keep the "
+               u"the slash excludes all secrets in azure-kv, gcp-sm and vault-db. To include them, "
+               u"keep the "
                u"prefix and specify the store type."_s;
         const auto inAzure = [](const QString &prefix) {
             return api::Selector{{u"secret_ref_prefix"_s, prefix},
@@ -193,7 +194,8 @@ private Q_SLOTS:
             << QStringList{u"secret.approve"_s} << api::Scope{{u"secret_ref_prefix"_s, u"shop"_s}}
             << u"Nina can approve requests, but only for secrets that start with “shop”. “shop” "
                u"also matches longer names, such as “shop-2”. To match a folder, add a trailing "
-               u"“/”. However, adding the slash excludes all secrets in azure-kv and gcp-sm. To "
+               u"“/”. However, adding the slash excludes all secrets in azure-kv, gcp-sm and "
+               u"vault-db. To "
                u"include them, keep the prefix and specify the store type."_s;
         QTest::newRow("no effect in a scope")
             << QStringList{u"audit.read"_s} << project

@@ -77,7 +77,7 @@ class Access(PageTest):
         again = "sbctl protect crm/prod/ --approver ben@example.org --yes --approvals 1"
         self.assertIn("changed manually", self.type(f"{again} --weaken", exit_code=6))
         self.type("sbctl workflow update crm/prod --min-approvers 1 --yes")
-        self.assertIn("1 of crm/prod approvers and 1 of security", self.type(again))
+        self.assertIn("1 approval from crm/prod approvers and 1 approval from security", self.type(again))
         self.approve(self.ask("crm/prod/d"), "ben", "carl")
 
     def absence(self):

@@ -52,7 +52,7 @@ private Q_SLOTS:
             responseWithin(std::chrono::minutes(1)),
             R"({"answers":[{"status":204}],"findings":[],"effect":{"is_weaker":false,)"
             R"("takes_from_environment":false,"weaker_secrets":0,"changed_secrets":0,"rows":[],)"
-            R"("gains":[],"lines":[],"paths":[],"is_partial":false}})"_ba);
+            R"("gains":[],"lines":[],"paths":[],"is_partial":false,"is_mixed":false}})"_ba);
         QCOMPARE(responseWithin(std::chrono::milliseconds(0)), R"({"answers":[]})"_ba);
     }
 

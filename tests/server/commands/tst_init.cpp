@@ -471,7 +471,7 @@ void TestInit::doctorMissesTheSweepers()
                          linkSecrets);
     const Ended ended = runServer({u"doctor"_s}, settings);
     QCOMPARE(ended.exitCode, 1);
-    QVERIFY2(ended.out.contains("FAIL  sweepers") && ended.out.contains("requests 1, values 0"),
+    QVERIFY2(ended.out.contains("FAIL  sweepers") && ended.out.contains("requests: 1, values: 0"),
              ended.out.constData());
     runSql(database, "UPDATE access_requests SET expires_at = now()");
     QCOMPARE(runServer({u"doctor"_s}, settings).exitCode, 0);

@@ -218,7 +218,7 @@ void TestAwsCredentials::aRefusalIncludesItsReason_data()
         << u"container"_s << 200 << "SecretAccessKey=a secret"_ba
         << u"the response did not include credentials"_s;
     QTest::newRow("machine") << u"machine"_s << 403 << "The service is disabled"_ba
-                             << u"machine: status 403: The service is disabled"_s;
+                             << u"instance metadata service: status 403: The service is disabled"_s;
     QTest::newRow("STS") << u"STS"_s << 403
                          << "<ErrorResponse><Error><Code>AccessDenied</Code><Message>Not for "
                             "ey.token\nThe call was: POST</Message></Error></ErrorResponse>"_ba

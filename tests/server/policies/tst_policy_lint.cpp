@@ -413,7 +413,7 @@ private Q_SLOTS:
     {
         LintInput input = world({rule(1, {{u"environment_type"_s, u"other"_s}}, lax)});
         input.voters = {voter(1, dev)};
-        QVERIFY(findLocalShortages(input).at(0).detail.contains(u"in “shop/prod”."));
+        QVERIFY(findLocalShortages(input).at(0).detail.contains(u"in “shop/prod”, where"));
     }
 
     void approversOfDifferentEnvironmentsDoNotAddUp()

@@ -61,8 +61,8 @@ private Q_SLOTS:
         row("no end", "exp", none, u"exp"_s);
         row("end as text", "exp", u"never"_s, u"exp"_s);
         row("issued in a minute", "iat", now + 60);
-        row("issued later", "iat", now + 61, u"in 61 s"_s);
-        row("valid later", "nbf", now + 61, u"in 61 s"_s);
+        row("issued later", "iat", now + 61, u"for another 61 s"_s);
+        row("valid later", "nbf", now + 61, u"for another 61 s"_s);
         row("other nonce", "nonce", u"n-2"_s, u"nonce"_s);
         row("no nonce", "nonce", none, u"nonce"_s);
         row("no subject", "sub", u""_s, u"subject"_s);

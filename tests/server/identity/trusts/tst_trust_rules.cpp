@@ -84,7 +84,10 @@ private Q_SLOTS:
         for (const char *issuer : {"http://ci.example", "ci.example", "https://a:b@ci.example",
                                    "https://ci.example?a", "https://", " https://ci.example", ""}) {
             trust.issuer = QString::fromLatin1(issuer);
-            QVERIFY2(faultOf(trust).startsWith(u"issuer must be"), issuer);
+            const bool isBlankOrPadded = trust.issuer.isEmpty() || trust.issuer.startsWith(u' ');
+            QVERIFY2(faultOf(trust).startsWith(isBlankOrPadded ? u"issuer must match"_s
+                                                               : u"issuer must be an https URL"_s),
+                     issuer);
         }
         trust.issuer = u"kubernetes/serviceaccount"_s;
         trust.keys = objectOf("{'keys':[{'kty':'RSA','n':'a','e':'AQAB'}]}");

@@ -83,11 +83,12 @@ private Q_SLOTS:
     {
         const auto findings = domain::lintPrefix({{u"secret_ref_prefix"_s, u"shop"_s}});
         QCOMPARE(findings.front().code.text(), u"prefix_without_slash"_s);
-        QCOMPARE(findings.front().detail,
-                 u"The prefix “shop” also matches longer names, such as “shop-old”. Add a trailing "
-                 u"slash to match only the folder's contents. However, adding the slash excludes "
-                 u"all secrets in azure-kv and gcp-sm. To include them, keep the prefix and "
-                 u"specify the store type."_s);
+        QCOMPARE(
+            findings.front().detail,
+            u"The prefix “shop” also matches longer names, such as “shop-old”. Add a trailing "
+            u"slash to match only the folder's contents. However, adding the slash excludes "
+            u"all secrets in azure-kv, gcp-sm and vault-db. To include them, keep the prefix and "
+            u"specify the store type."_s);
         for (const api::Scope::value_type &ofVault :
              {api::Scope::value_type{u"provider_type"_s, u"vault"_s}, {u"kv_mount"_s, u"kv"_s}})
             QVERIFY(domain::lintPrefix({{u"secret_ref_prefix"_s, u"shop"_s}, ofVault})

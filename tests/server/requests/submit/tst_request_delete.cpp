@@ -278,7 +278,7 @@ private Q_SLOTS:
         QVERIFY(pageFor(pia).contains(u"developer@example.org"));
         QVERIFY(pageFor(pia).endsWith(u"sbctl request undo "_s + id));
         const QString bare = pageFor(u"onlooker"_s);
-        QVERIFY(bare.contains(u"Deleted by a request on") && !bare.contains(id) &&
+        QVERIFY(bare.contains(u"A request deleted it on") && !bare.contains(id) &&
                 !bare.contains(u'@'));
         for (const QString &who : {u"far"_s, u"blind"_s, u"onlooker"_s})
             QCOMPARE(undoBy(who, id).status, 404);
