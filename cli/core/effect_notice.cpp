@@ -124,14 +124,15 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
     }
     for (const QString &line : effect.displayLines()) {
         const auto row = std::ranges::find(effect.rows, line, &api::EffectRow::displayLine);
+        const bool isRow = row != effect.rows.end();
+        const bool isWeaker = isRow ? row->isWeaker : effect.isWeaker;
+        const bool isMixed = isRow ? row->isMixed : effect.isMixed;
         if (line == effect.keptRules ||
             std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
             std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
             printIfNew({}, line);
-        else if (row == effect.rows.end() ? effect.isWeaker : row->isWeaker)
-            printIfNew((row == effect.rows.end() ? effect.isMixed : row->isMixed) ? QString()
-                                                                                  : u"Warning: "_s,
-                       line);
+        else if (isWeaker)
+            printIfNew(isMixed ? QString() : u"Warning: "_s, line);
     }
 }
 

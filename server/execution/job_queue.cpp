@@ -187,6 +187,28 @@ QString overtakenText(const api::Job &job)
            u"new request."_s;
 }
 
+domain::RequestType requestTypeOf(const api::Job &job)
+{
+    return job.type == api::JobType::Patch ? domain::RequestType::Patch : domain::RequestType::Read;
+}
+
+AuditEvent transitionEventOf(const api::Job &job, RequestStatus to,
+                             const storage::TransitionFields &fields)
+{
+    const QUuid requestId = job.requestId.value();
+    AuditEvent event{.action = u"request.transition"_s,
+                     .resource = requestResource(requestId),
+                     .metadata =
+                         withDeleteFlagOfJob({{u"target"_s, domain::toName(to)},
+                                              {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
+                                             job),
+                     .correlationId = requestId,
+                     .actor = u"system"_s};
+    if (fields.outcome)
+        event.metadata.insert(u"outcome"_s, *fields.outcome);
+    return event;
+}
+
 } // namespace
 
 /// A claim reports stores like a heartbeat, and may come first. Requests that have waited for a
@@ -471,8 +493,6 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
         return takeJobReport(tx, job, reportOf(job, {}, outcome));
 
     const QUuid requestId = *job.requestId;
-    const auto type =
-        job.type == api::JobType::Patch ? domain::RequestType::Patch : domain::RequestType::Read;
     const auto to = succeeded ? RequestStatus::Executed : RequestStatus::Failed;
     storage::TransitionFields fields = endingOf(tx, job, outcome);
     const api::JobPayload payload = payloadOf(job);
@@ -493,18 +513,9 @@ Result<std::vector<AuditEvent>> JobQueue::end(Transaction &tx, const api::Job &j
         storage::database_users::limitValues(tx, job.claimId.value());
     // The requester can still reveal the values of an executed read. All other values are no longer
     // needed.
-    if (domain::shredsWraps(type, to))
+    if (domain::shredsWraps(requestTypeOf(job), to))
         storage::wraps::shredByRequest(tx, requestId);
-    std::vector<AuditEvent> events{
-        {.action = u"request.transition"_s,
-         .resource = requestResource(requestId),
-         .metadata = withDeleteFlagOfJob({{u"target"_s, domain::toName(to)},
-                                          {u"job_id"_s, job.id.toString(QUuid::WithoutBraces)}},
-                                         job),
-         .correlationId = requestId,
-         .actor = u"system"_s}};
-    if (fields.outcome)
-        events.front().metadata.insert(u"outcome"_s, *fields.outcome);
+    std::vector<AuditEvent> events{transitionEventOf(job, to, fields)};
     if (succeeded && (payload.undo || payload.toRestore))
         storage::requests::nameUndo(tx, requestId);
     for (AuditEvent &event : patch ? std::move(patch->events) : takeJobReport(tx, job, report))
