@@ -143,7 +143,7 @@ Section permissionSection(const Role &role)
     return section;
 }
 
-/// Adds e.g. `1 of leads and 1 of security.`, with the part of the role in bold.
+/// Adds the approvals that a workflow needs, with this role's part in bold.
 void addNeeds(Sentence &sentence, const api::Workflow &workflow, const Role &role,
               const NameDirectory &names)
 {

@@ -1,5 +1,5 @@
-// Editor for who approves, in lines that read “Needs 1 of leads”, “and 1 of security”, and “In an
-// emergency on-call”.
+// Editor for who approves, in lines that read “Needs 1 from leads”, “and 1 from security”, and “In
+// an emergency on-call”.
 #pragma once
 
 #include "console/session/name_directory.h"

@@ -10,7 +10,6 @@
 #include "shared/model/permission.h"
 
 #include <QFileDialog>
-#include <QRegularExpression>
 #include <QSaveFile>
 
 namespace sb::console {
@@ -30,12 +29,9 @@ QString folderEnvironment(const CoverageRow &row)
     return row.rules.environment.isEmpty() ? tr("none") : row.rules.environment;
 }
 
-/// Shortens a requirement with several roles to fit a column: `1 from leads, 1 from security`.
-QString shortRequirement(QString text)
+QString columnText(const api::Requirement &needed)
 {
-    static const QRegularExpression conjunction(uR"( and (?=\d+ approvals? from ))"_s);
-    static const QRegularExpression noun(uR"((?<=\d) approvals?(?= from ))"_s);
-    return text.contains(conjunction) ? text.replace(conjunction, u", "_s).remove(noun) : text;
+    return needed.shortText.isEmpty() ? needed.text : needed.shortText;
 }
 
 QString uncoveredText(const api::PathCheck &path)
@@ -252,16 +248,15 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
          .isHidden = true},
         {.id = u"change"_s,
          .title = tr("Change"),
-         .text = [](const Row &row) { return shortRequirement(row.rules.change.text); },
+         .text = [](const Row &row) { return columnText(row.rules.change); },
          .width = 240,
          .exact = [](const Row &row) { return row.rules.change.text; }},
         {.id = u"read"_s,
          .title = tr("Read"),
          .text =
              [](const Row &row) {
-                 return row.rules.read.text == row.rules.change.text
-                            ? tr("same")
-                            : shortRequirement(row.rules.read.text);
+                 return row.rules.read.text == row.rules.change.text ? tr("same")
+                                                                     : columnText(row.rules.read);
              },
          .width = 160,
          .rank = 1,

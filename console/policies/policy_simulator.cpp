@@ -24,7 +24,7 @@ PlaceFields::Place testedPlace(const QString &provider, const QString &store, co
             .isStoreUnnamed = store.isEmpty()};
 }
 
-/// Returns a line for each group: `1 of leads: Ben, Carla`.
+/// Returns a line for each group: `1 from leads: Ben, Carla`.
 QString testedApprovers(const api::Explanation &explanation)
 {
     if (!explanation.quorum)

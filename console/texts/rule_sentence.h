@@ -9,7 +9,7 @@ namespace sb::console {
 
 /// Returns what a server would say about a selector that is not saved: `Folder crm/prod/`.
 [[nodiscard]] QString whereOf(const api::Selector &selector, const NameOf &nameOf);
-/// Joins the two texts of a policy: `A request in folder crm/prod/ needs 1 of leads.`
+/// Joins the two texts of a policy: `A request in folder crm/prod/ needs 1 approver.`
 [[nodiscard]] Sentence ruleSentence(const api::Selector &selector, const QString &where,
                                     const QString &needs);
 [[nodiscard]] Sentence workflowSentence(const QString &needs);

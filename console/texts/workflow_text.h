@@ -6,7 +6,7 @@
 
 namespace sb::console {
 
-/// Returns what a server would say about a workflow that is not saved: `2 of leads`.
+/// Returns the server's text for a workflow that is not saved: `2 approvals from leads`.
 [[nodiscard]] QString needsOf(const api::Workflow &workflow, const NameOf &nameOf);
 /// Returns e.g. `14 days`, `1 hour 30 minutes` or `20 seconds`.
 [[nodiscard]] QString durationText(std::int64_t seconds);

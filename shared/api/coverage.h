@@ -60,8 +60,10 @@ struct Requirement
 {
     static constexpr QLatin1StringView schemaName{"Requirement"};
 
-    /// `2 of leads`, `no approval` or `refused`.
+    /// `2 approvals from leads`, `no approval` or `refused`.
     QString text = {};
+    /// `1 from leads, 1 from security`. Empty unless several roles must approve.
+    QString shortText = {};
     /// Null if the server refuses the request.
     QUuid workflowId = {};
     QString workflow = {};
@@ -79,6 +81,7 @@ struct Requirement
     {
         using R = Requirement;
         return FieldList{field("text", &R::text).readable(),
+                         field("short_text", &R::shortText).readableIfSet(),
                          field("workflow_id", &R::workflowId).readableIfSet(),
                          field("workflow", &R::workflow).readableIfSet(),
                          field("policy", &R::policy).readableIfSet(),

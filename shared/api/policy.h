@@ -28,7 +28,7 @@ struct Policy
     /// For people: `Folder crm/prod/`, `Every production environment`. Empty from servers before
     /// 0.6.0, like the next one.
     QString whereText = {};
-    /// For people: `1 of team-leads and 1 of security`.
+    /// For people: `2 approvals from team-leads`.
     QString needsText = {};
     /// Protecting a folder has made it. Only the list of policies tells this.
     bool isProtection = false;

@@ -114,6 +114,18 @@ QString needsText(const Workflow &workflow)
     return parts.isEmpty() ? u"no approval"_s : core::enumeration(parts);
 }
 
+QString shortNeedsText(const Workflow &workflow)
+{
+    QStringList parts;
+    for (const ApproverGroup &group : groupsOf(workflow)) {
+        if (group.minApprovers > 0)
+            parts.append(
+                u"%1 from %2"_s.arg(QString::number(group.minApprovers),
+                                    group.roleId.isNull() ? u"any approver"_s : group.roleName));
+    }
+    return parts.size() > 1 ? parts.join(u", "_s) : QString();
+}
+
 qsizetype endOfProduction(const QString &name)
 {
     static const QRegularExpression word(uR"((?<![a-z0-9])(?<!(?<![a-z0-9])(?:non|not|pre)[-_. ]))"

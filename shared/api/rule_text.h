@@ -13,8 +13,11 @@ namespace sb::api {
 [[nodiscard]] QString whereText(const Selector &selector, const QString &projectName,
                                 const SecretNames *names = nullptr);
 
-/// Returns `2 of leads`, `1 of team and 1 of security`, `1 approver` or `no approval`.
+/// Returns `2 approvals from leads`, `1 approval from team and 1 approval from security`,
+/// `1 approver` or `no approval`.
 [[nodiscard]] QString needsText(const Workflow &workflow);
+/// Returns `1 from team, 1 from security`, or an empty text unless several groups must approve.
+[[nodiscard]] QString shortNeedsText(const Workflow &workflow);
 
 /// Returns where the first word for production ends in a name, with the separator behind it. 0:
 /// there is none. `non-prod`, `not-prod` and `pre-prod` are no such words.

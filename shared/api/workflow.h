@@ -61,7 +61,7 @@ struct Workflow
     std::int64_t revision = 1;
     core::Timestamp createdAt = {};
     core::Timestamp updatedAt = {};
-    /// For people: `1 of team-leads and 1 of security`. Empty from servers before 0.6.0.
+    /// For people: `2 approvals from team-leads`. Empty from servers before 0.6.0.
     QString needsText = {};
     /// The answer that a client read, for display.
     QJsonObject source = {};

@@ -8,7 +8,7 @@
 namespace sb::domain {
 
 /// Returns the requirements that a request loses from `before` to `after`, in words that can follow
-/// the name of a folder, such as `needs 1 of anybody instead of 2 of leads`. Channels, reminders
+/// the name of a folder, such as `needs 1 approver instead of 2 approvers`. Channels, reminders
 /// and times of waiting are no requirements.
 [[nodiscard]] QStringList lossesOf(const api::Workflow &before, const api::Workflow &after,
                                    api::RequestType type);
