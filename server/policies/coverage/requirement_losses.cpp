@@ -56,6 +56,20 @@ struct RelaxedSetting
     Severity severity = Severity::Minor;
 };
 
+std::optional<RelaxedSetting> relaxedReason(const Workflow &before, const Workflow &after)
+{
+    const bool neededTicket = !before.justificationPattern.isEmpty();
+    if (needsJustification(before) && !needsJustification(after))
+        return RelaxedSetting{u"does not require a reason"_s, u"requests without a reason"_s,
+                              neededTicket ? u"ticket required"_s : u"reason required"_s};
+    if (!neededTicket || after.justificationPattern == before.justificationPattern)
+        return std::nullopt;
+    if (after.justificationPattern.isEmpty())
+        return RelaxedSetting{u"does not require a ticket"_s, u"requests without a ticket"_s,
+                              u"ticket required"_s};
+    return RelaxedSetting{u"accepts different tickets"_s, u"different tickets"_s};
+}
+
 std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workflow &after,
                                             api::RequestType type)
 {
@@ -89,16 +103,8 @@ std::vector<RelaxedSetting> relaxedSettings(const Workflow &before, const Workfl
         (after.freshLoginSeconds == 0 || after.freshLoginSeconds > before.freshLoginSeconds))
         found.push_back(
             {u"accepts an older login"_s, u"older logins"_s, u"more recent login required"_s});
-    if (needsJustification(before) && !needsJustification(after))
-        found.push_back(
-            {u"does not require a reason"_s, u"requests without a reason"_s,
-             before.justificationPattern.isEmpty() ? u"reason required"_s : u"ticket required"_s});
-    else if (!before.justificationPattern.isEmpty() && after.justificationPattern.isEmpty())
-        found.push_back(
-            {u"does not require a ticket"_s, u"requests without a ticket"_s, u"ticket required"_s});
-    else if (!before.justificationPattern.isEmpty() &&
-             after.justificationPattern != before.justificationPattern)
-        found.push_back({u"accepts different tickets"_s, u"different tickets"_s});
+    if (const auto reason = relaxedReason(before, after))
+        found.push_back(*reason);
     return found;
 }
 
