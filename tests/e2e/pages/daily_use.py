@@ -1,6 +1,7 @@
 """Steps that the tests of the pages for requesters, approvers and auditors share."""
 
 import csv
+import json
 
 from manual_pages import PageTest
 
@@ -13,6 +14,14 @@ def entering(key):
 
 class DailyUse(PageTest):
     """Dora requests, Ben approves, and Ana has no role."""
+
+    def open_shop(self):
+        """Starts a site whose Vault `eu` has eight secrets. The last two are old, and have not been discovered yet."""
+        self.open_site(dora="developer", ben="approver")
+        self.add_store({"shop/db": {"USER": "shop", "PASSWORD": "old"},
+                        **{f"shop/{name}": {"A": "1"} for name in ("stripe", "ca", "pay", "prod/db", "prod/tls")}}, "vault", "eu")
+        for name, days in (("kafka", 400), ("sms", 86)):
+            self.order_vault("eu", "put", f"kv/data/shop/prod/{name}", json.dumps({"A": "1"}), days)
 
     def newest(self):
         return self.sbctl_json("ada", "request", "list")[0]["id"]
