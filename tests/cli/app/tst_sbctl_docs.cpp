@@ -1,4 +1,4 @@
-// docs/sbctl.md and docs/sbctl-commands.md match the program.
+// docs/reference/sbctl.md and docs/sbctl-commands.md match the program.
 #include "cli/core/help_text.h"
 #include "cli/terminal/exit_codes.h"
 
@@ -45,7 +45,7 @@ private Q_SLOTS:
 
     void everyExitCodeIsThere()
     {
-        const QString page = pageOf(u"sbctl.md"_s);
+        const QString page = pageOf(u"reference/sbctl.md"_s);
         const QString help = cli::fullHelpText();
         for (const int code :
              {cli::exit_codes::done, cli::exit_codes::refused, cli::exit_codes::usage,

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the recipes of docs/requests.md and the last one of docs/approving.md, and checks what they claim."""
+"""Types the recipes of docs/requests.md and its reference, and the last one of docs/approving.md, and checks what they claim."""
 
 import base64
 import unittest
@@ -24,7 +24,7 @@ class Requests(DailyUse):
         self.follow(watch, "dora")
         self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE, "OLD_PASSWORD": "older"})
         self.follow(*recipes_of("requests", "Read a value"), "dora", [self.approve_when_asked()])
-        self.follow_section("requests", "A secret in a text")
+        self.follow_section("reference/requests", "Redact a reason or comment")
         self.assertNotIn("rotation", self.type("sbctl show 1f0c9a77"))
 
     def copy(self):
@@ -33,7 +33,7 @@ class Requests(DailyUse):
         self.assertEqual(self.stored("shop/replica"), {"USER": "shop", "PASSWORD": VALUE})
 
     def create_and_remove(self):
-        self.follow_section("requests", "Creating a secret", "dora")
+        self.follow_section("requests", "Create a secret", "dora")
         self.carry_out()
         self.assertEqual(list(self.stored("shop/cache")), ["PASSWORD"])
         self.carry_out(self.change("shop/cache", "--remove", "PASSWORD"))
@@ -47,7 +47,7 @@ class Requests(DailyUse):
         self.carry_out(self.change("shop/cache", "--generate", "A"))
         self.assertEqual(list(self.stored("shop/cache")), ["A"])
 
-        self.follow_section("requests", "Removing keys", "dora")
+        self.follow_section("requests", "Remove keys", "dora")
         self.carry_out()
         self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE})
 
@@ -65,12 +65,12 @@ class Requests(DailyUse):
     def correct_and_undo(self):
         before = self.stored("shop/db")
         self.replaced["1f0c9a77"] = self.change("shop/db", "--value-stdin", "PASSWORD", typed="typed-only-once")
-        comment, correct = recipes_of("requests", "Asking and correcting")
+        comment, correct = recipes_of("requests", "Comment on or correct a request")
         self.follow(comment, "ben")
         self.follow(correct, "dora")
         self.carry_out()
         self.assertEqual(self.stored("shop/db")["PASSWORD"], "typed-only-once")
-        self.follow_section("requests", "Undoing a change", "dora")
+        self.follow_section("requests", "Undo a change", "dora")
         self.carry_out()
         self.assertEqual(self.stored("shop/db"), before)
 
@@ -104,7 +104,7 @@ class Requests(DailyUse):
         self.type("sbctl environment create shop dev --type dev; "
                   "sbctl environment set-targets shop/dev --target provider_type=vault,kv_mount=kv,secret_ref_prefix=dev/ --yes")
         self.replaced["741e50f4"], other = (self.change(secret, "--generate", "A") for secret in ("dev/a", "dev/b"))
-        self.follow_section("approving", "Several requests at once", "ben")
+        self.follow_section("approving", "Approve several requests at once", "ben")
         self.sbctl("dora", "request", "watch", other)
 
     def binary_file(self):
@@ -113,7 +113,7 @@ class Requests(DailyUse):
             file.write(keystore)
         self.put("shop/tls", {"KEYSTORE": "old"})
         self.discover()
-        self.follow_section("requests", "Binary files", "dora")
+        self.follow_section("reference/requests", "Binary files", "dora")
         self.carry_out()
         self.assertEqual(base64.b64decode(self.stored("shop/tls")["KEYSTORE"], validate=True), keystore)
 
@@ -124,14 +124,14 @@ class Requests(DailyUse):
         self.assertIn("You cannot correct this request", self.type(f"! sbctl request correct {request} --reason again", "dora"))
 
     def ask_a_colleague(self):
-        ask, enter = recipes_of("requests", "A value that you do not know")
+        ask, enter = recipes_of("requests", "Ask someone else for a value")
         self.follow(ask, "dora")
         self.follow(enter, "ana", entering("API_KEY"))
         self.carry_out()
         self.assertEqual(self.stored("shop/pay"), {"API_KEY": VALUE})
 
     def change_later(self):
-        self.follow_section("requests", "Changing later", "dora")
+        self.follow_section("requests", "Schedule a change", "dora")
         self.assertRegex(self.type(f"sbctl approve {self.newest()} --yes", "ben"), r"1 value will be written on Sat \S+ 22:00 UTC")
 
 

@@ -12,7 +12,7 @@ class Sbctl(DailyUse):
         self.open_site(dora="developer", ben="approver")
         self.add_store({path: {"PASSWORD": "old"} for path in ("shop/db", "shop/stripe", "shop/prod/db", "app/db")}, "vault", "eu")
         self.protect_production()
-        login, daily = recipes_of("sbctl", "Every day")
+        login, daily = recipes_of("sbctl", "Everyday commands")
         self.replaced["https://broker.example.org"] = self.url
         self.follow(login, typed_answers=[("assword", PASSWORD)])
 

@@ -22,7 +22,7 @@ class Secrets(DailyUse):
         self.follow_section("secrets", "Due dates")
         self.assertIn("[Production]", self.type("sbctl request list"))
 
-        find, acknowledge, ignore = recipes_of("secrets", "Changes outside")
+        find, acknowledge, ignore = recipes_of("secrets", "Outside changes")
         self.follow(ignore)
         for name in ("db", "tls"):
             self.put(f"shop/prod/{name}", {"A": "2"})
@@ -31,7 +31,7 @@ class Secrets(DailyUse):
         self.follow(acknowledge)
         self.assertNotIn("shop/prod/db", self.type(find.commands))
 
-        self.follow_section("secrets", "How often")
+        self.follow_section("secrets", "Change the schedule")
         self.assertRegex(self.type("sbctl store list"), "vault +eu +1 +8 +kv +6 h")
 
 
