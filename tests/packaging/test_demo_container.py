@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types the README's line for a container, with podman and a clean Debian 13. It builds the programs once more."""
+"""Types the container command of docs/try.md, with podman and a clean Debian 13. It builds the programs once more."""
 
 import json
 import os
@@ -37,8 +37,8 @@ class DemoContainer(unittest.TestCase):
         podman = "podman", "--root", f"{directory}/storage", "--runroot", f"{directory}/run", "--runtime", "/usr/sbin/runc"
         output_of(*podman, "import", tarball("trixie"), "debian:13")
         self.addCleanup(output_of, *podman, "rm", "--force", "--ignore", "demo")
-        with open(f"{SOURCE}/README.md", encoding="utf-8") as readme:
-            line = re.search(r"(?s)\n    docker run (.*?)\n\n", readme.read())[1].replace("8080", str(port))
+        with open(f"{SOURCE}/docs/try.md", encoding="utf-8") as page:
+            line = re.search(r"(?s)\n    docker run (.*?)\n\n", page.read())[1].replace("8080", str(port))
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)
         process = subprocess.Popen(f"exec {shlex.join(podman)} run --name demo {OPTIONS} {line}", shell=True, cwd=f"{directory}/clone",

@@ -92,9 +92,9 @@ for script in demo test; do
     says 'no Qt.*the build failed; full log.*docker run' fails "clone/scripts/$script"
 done
 
-echo "the README has the same line"
+echo "docs/try.md has the same line"
 line=$(sed -n '/^    docker run/,/^$/p' "$root/scripts/system.sh")
-[[ $line && $(<"$root/README.md") == *"$line"* ]]
+[[ $line && $(<"$root/docs/try.md") == *"$line"* ]]
 
 echo "Git for Windows leaves the scripts' line ends alone"
 cp "$root/.gitattributes" clone
