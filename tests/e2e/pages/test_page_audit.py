@@ -23,7 +23,7 @@ class Audit(DailyUse):
         self.follow_section("audit", "Audit", "ana")
         self.assertIn(waiting[:8], self.follow(*recipes_of("audit", "Known values"), "ana", exit_code=1))
 
-        for command in re.findall(r"(?m)^\| .*\? \| `(.*?)`", section_of("audit", "An auditor's questions")):
+        for command in re.findall(r"(?m)^\| .*\? \| `(.*?)`", section_of("audit", "Common questions")):
             self.type(command.replace(":ID", f":{waiting}").replace("ID", waiting), "ana")
 
         today = datetime.date.today()

@@ -100,7 +100,7 @@ class Pipelines(Site):
         self.type("kubectl get --raw /openid/v1/jwks > keys.json")
         whoami = "SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={} sbctl whoami"
 
-        self.follow_section("pipelines", "Logging in without a stored token")
+        self.follow_section("pipelines", "Log in without a stored token")
         issuer = "https://token.actions.githubusercontent.com"
         claims = {"repository_id": "456789", "ref": "refs/heads/main", "event_name": "push",
                   "workflow_ref": "acme/shop/.github/workflows/deploy.yml@refs/heads/main"}
@@ -112,9 +112,9 @@ class Pipelines(Site):
 
         self.put("ci/deploy", {"TOKEN": "the-token"})
         self.type("sbctl job discover vault --wait")
-        self.follow_section("pipelines", "A job that reads unattended")
+        self.follow_section("pipelines", "Read without approval")
         self.write_script("deploy", 'echo "deploy has $TOKEN"')
-        step = blocks_of("pipelines", "A job that reads unattended", "yaml")[0].partition("run: ")[2]
+        step = blocks_of("pipelines", "Read without approval", "yaml")[0].partition("run: ")[2]
         output = self.type(f"export SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN={self.id_token(issuer, **claims)}\n{step}", "GitHub")
         self.assertIn("deploy has the-token", output)
 
@@ -127,10 +127,21 @@ class Pipelines(Site):
         output = self.type(f"umask 077; echo {token} >pod; SB_SERVICE_ACCOUNT=ci@example.org SB_ID_TOKEN_FILE=pod sbctl whoami", "pod")
         self.assertIn("ci@example.org", output)
 
-        (create,) = recipes_of("pipelines", "Other systems")
+        (create,) = recipes_of("pipelines", "Use an API token")
         self.assertIn("ci@example.org", self.follow(Recipe(create.commands + "sbctl whoami", create.shown)))
 
-        one, several = recipes_of("pipelines", "Running a command with secrets")
+        # “Coding assistants”: a service account cannot vote, whatever its roles.
+        self.type("sbctl user add bot@example.org --service; sbctl grant add bot@example.org developer --scope secret_ref_prefix=shop/; "
+                  "sbctl grant add bot@example.org approver; sbctl token create bot@example.org assistant --token-file bot")
+        self.write_script("deploy", 'echo "the assistant has $DB_URL"')
+        assistant = "SB_TOKEN_FILE=bot sbctl"
+        output = self.type(f"{assistant} run --secret shop/db --key DB_URL --reason tests -- ./deploy", "assistant", self.approve())
+        self.assertIn("the assistant has the-database", output)
+        request = json.loads(self.type(CHANGE, "dora"))["id"]
+        self.assertIn("Service accounts cannot vote", self.type(f"{assistant} approve {request} --yes", "assistant", exit_code=None))
+        self.sbctl("ben", "request", "approve", request)
+
+        one, several = recipes_of("pipelines", "Run a command with secrets")
         self.write_script("psql", 'echo "psql has $PGPASSWORD"')
         self.write_script("deploy", 'echo "deploy has $DB_URL and $SMTP_URL"')
         self.replaced["-- psql"] = "-- ./psql"
@@ -176,11 +187,11 @@ class OtherPages(Site):
         self.replaced.update({"sbctl events": f"sbctl events --last-id {position}", "1f0c9a77": request})
         self.follow(*recipes_of("events", "The event stream"), "ben", [("request.transition", CTRL_C)], exit_code=None)
         output = self.type(f"grep --max-count 1 ^data:.*request.submit < <({stream} --header 'Last-Event-ID: {position}')", "dora")
-        shown = blocks_of("events", "Reading the stream in your own program", "text")[0].replace("{…}", "{}")
+        shown = blocks_of("events", "Read the stream from your own program", "text")[0].replace("{…}", "{}")
         self.assertEqual(*(json.loads(text.partition("data: ")[2]).keys() for text in (output, shown)))
 
         wait_for(lambda: "applied" in self.sbctl("dora", "request", "gitops", request), "the observation has a result")
-        (result,) = recipes_of("gitops", "GitOps: checking applications after a change")
+        (result,) = recipes_of("gitops", "Check rollouts with Argo CD")
         self.follow(result, "dora")
 
 

@@ -69,7 +69,7 @@ class Notifications(PageTest):
         self.assertNotIn("the private reason", chat + body)
         self.assert_has_members(body, *recipes_of("notifications", "Webhooks"))
 
-        secret = self.follow_section("notifications", "Verifying a webhook", "operator").strip()
+        secret = self.follow_section("notifications", "Verify a webhook", "operator").strip()
         signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.{body}".encode()
         signature = hmac.digest(base64.b64decode(secret.removeprefix("whsec_")), signed, "sha256")
         self.assertEqual(headers["webhook-signature"], f"v1,{base64.b64encode(signature).decode()}")
