@@ -79,8 +79,7 @@ function(sb_package component package program section)
     set(package_files ${package_files} PARENT_SCOPE)
     install(PROGRAMS ${CMAKE_CURRENT_BINARY_DIR}/${program} DESTINATION bin COMPONENT ${component})
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${program}.${section}.gz DESTINATION share/man/man${section} COMPONENT ${component})
-    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz ${PROJECT_SOURCE_DIR}/CHANGELOG.md debian/copyright
-        DESTINATION share/doc/${package} COMPONENT ${component})
+    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/changelog.gz debian/copyright DESTINATION share/doc/${package} COMPONENT ${component})
     install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${component}.spdx.json DESTINATION share/doc/${package} RENAME sbom.spdx.json
         COMPONENT ${component})
 endfunction()
@@ -98,26 +97,20 @@ function(sb_service component)
 endfunction()
 
 sb_generate(changelog.gz DEPENDS ${changelog} COMMAND gzip -9nc ${changelog})
-# The pages link to each other, so each of these packages has all of them. Only the console's page
-# goes into the console's package.
-file(GLOB page_sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*.md)
-set(pages)
-foreach(page README.md SECURITY.md ${page_sources})
-    string(REPLACE docs/README.md index.md page_name ${page})
-    cmake_path(GET page_name FILENAME page_name)
-    sb_generate(${page_name} DEPENDS ${PROJECT_SOURCE_DIR}/${page} ${generate}/packed_page.py
-        COMMAND ${Python3_EXECUTABLE} ${generate}/packed_page.py ${PROJECT_SOURCE_DIR} ${page})
-    list(APPEND pages ${CMAKE_CURRENT_BINARY_DIR}/${page_name})
+file(GLOB_RECURSE manual_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/*)
+list(APPEND manual_sources ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/SECURITY.md ${PROJECT_SOURCE_DIR}/CHANGELOG.md)
+foreach(edition main console)
+    sb_generate(manual-${edition}.stamp DEPENDS ${manual_sources} ${generate}/pack_manual.py
+        COMMAND ${Python3_EXECUTABLE} ${generate}/pack_manual.py ${PROJECT_SOURCE_DIR} ${edition} manual-${edition})
 endforeach()
-list(REMOVE_ITEM pages ${CMAKE_CURRENT_BINARY_DIR}/console.md)
+# The pages link to each other, so each package has all of them, except that the console's pages
+# and their large pictures are only in the console's package.
 foreach(component IN LISTS SB_PROGRAMS)
-    if(NOT component STREQUAL "console")
-        install(FILES ${pages} DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
-        install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/monitoring ${PROJECT_SOURCE_DIR}/docs/reference-agent
-            DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
-        install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-${component} COMPONENT ${component}
-            PATTERN console-* EXCLUDE)
+    set(edition main)
+    if(component STREQUAL "console")
+        set(edition console)
     endif()
+    install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/manual-${edition}/ DESTINATION share/doc/secret-broker-${component} COMPONENT ${component})
 endforeach()
 
 if("server" IN_LIST SB_PROGRAMS)
@@ -154,8 +147,6 @@ endif()
 
 if("console" IN_LIST SB_PROGRAMS)
     sb_package(console secret-broker-console sb-console 1)
-    install(FILES ${CMAKE_CURRENT_BINARY_DIR}/console.md DESTINATION share/doc/secret-broker-console COMPONENT console)
-    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/images DESTINATION share/doc/secret-broker-console COMPONENT console)
     execute_process(COMMAND date --utc --date "@${epoch}" +%F OUTPUT_VARIABLE release_day OUTPUT_STRIP_TRAILING_WHITESPACE
         COMMAND_ERROR_IS_FATAL ANY)
     set(metainfo org.secret_broker.console.metainfo.xml)

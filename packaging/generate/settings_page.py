@@ -16,7 +16,7 @@ class Setting:
 
     @property
     def has_literal_default(self):
-        """True if the default is a real value and not a description such as "system's roots"."""
+        """True if the default is a real value and not a description such as "system CAs"."""
         return bool(re.fullmatch(r"`[^`]*`", self.default))
 
 

@@ -70,10 +70,7 @@ def main(build: Path, prefix: Path, version: str, installer: Path) -> None:
     # Otherwise Qt would look for plugins above its own folder.
     (stage / "qt.conf").write_text("[Paths]\nPrefix = .\n", encoding="utf-8")
     add_licences(stage / "licenses", prefix)
-    shutil.copytree(SOURCE / "docs/images", stage / "docs/images")
-    shutil.copy(SOURCE / "CHANGELOG.md", stage / "docs")
-    page = output_of(sys.executable, SOURCE / "packaging/generate/packed_page.py", SOURCE, "docs/console.md")
-    (stage / "docs/console.md").write_text(page, encoding="utf-8")
+    run(sys.executable, SOURCE / "packaging/generate/pack_manual.py", SOURCE, "console", stage / "docs")
     (build / "files.nsh").write_text(macros_for(stage), encoding="utf-8")
     # Windows wants four numbers.
     numbers = ".".join([*re.findall(r"\d+", version), "0", "0", "0"][:3] + ["0"])

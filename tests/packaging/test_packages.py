@@ -67,9 +67,8 @@ class Packages(unittest.TestCase):
         for name in self.packages:
             folder = f"{self.trees[name]}/usr/share/doc/secret-broker-{name}"
             pages = glob.glob(f"{folder}/**/*.md", recursive=True)
-            self.assertTrue(pages, name)
-            if name != "console":
-                self.assertLessEqual({f"{folder}/README.md", f"{folder}/SECURITY.md"}, set(pages))
+            expected = ["console.md", "reference/console.md"] if name == "console" else ["README.md", "SECURITY.md", "reference/glossary.md"]
+            self.assertLessEqual({f"{folder}/{page}" for page in (*expected, "reference/older-versions.md")}, set(pages))
             for path in pages:
                 with open(path, encoding="utf-8") as page:
                     links = set(re.findall(r"\]\((?!https?:)([^)#\s]+)", page.read()))
@@ -79,7 +78,9 @@ class Packages(unittest.TestCase):
     def test_each_has_the_changes_of_its_version(self):
         for name in self.packages:
             with open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/CHANGELOG.md", encoding="utf-8") as changes:
-                self.assertIn(f"\n## {self.field(name, 'Version')}", changes.read())
+                text = changes.read()
+            self.assertIn(f"\n## {self.field(name, 'Version')}", text)
+            self.assertIn("](reference/older-versions.md", text)
             with gzip.open(f"{self.trees[name]}/usr/share/doc/secret-broker-{name}/changelog.gz", "rt", encoding="utf-8") as changes:
                 newest = changes.read().split("\n -- ")[0]
             self.assertEqual(newest.count("\n  * "), 1, "Changes belong in CHANGELOG.md only.")

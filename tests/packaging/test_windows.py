@@ -20,6 +20,7 @@ import socketserver
 import ssl
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import unittest
@@ -310,8 +311,9 @@ class Windows(programs.ProgramTest):
         """The console quits, and returns with the login from the Credential Manager."""
         self.assertEqual(self.wine.start(self.installer, "/S").wait(300), 0)
         self.assertEqual(self.console.wait(DEADLINE_SECONDS), 0)
-        self.assertEqual(content_of(f"{self.files}/docs/console.md"),
-                         run(sys.executable, f"{SOURCE}/packaging/generate/packed_page.py", SOURCE, "docs/console.md"))
+        with tempfile.TemporaryDirectory() as folder:
+            run(sys.executable, f"{SOURCE}/packaging/generate/pack_manual.py", SOURCE, "console", f"{folder}/docs")
+            self.assertEqual(content_of(f"{self.files}/docs/console.md"), content_of(f"{folder}/docs/console.md"))
         self.wine.wait_at("(1) Secret Broker")
         self.assertIn(f'"{CONSOLE}"', self.wine.exported(AUTOSTART))
 
