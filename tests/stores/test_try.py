@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """The promises of scripts/try, in each type of store. OpenBao, Kubernetes and their command lines are real. All others are imitated."""
 
+import concurrent.futures
 import json
 import os
 import re
+import shlex
 import shutil
 import socket
 import ssl
@@ -141,6 +143,24 @@ class Promises:
         self.assertEqual([call for call in self.calls(self.reads) if "/db" in call], [])
         self.assertEqual(trial.files() + [process for process in running if fact_of(process, "cmdline")], [])
         self.assertIn("PASSWORD", self.stored(trial.secret, see))
+
+    def test_the_suggested_commands_work(self):
+        trial = self.start("--yes", *self.arguments)
+        trial.await_request()
+        trial.sbctl("ben", "approve", trial.request)
+        advice = trial.wait_for_output(r"(?s)Now make your own requests.*“Next steps” in docs/try\.md")[0]
+        _, read, change = (shlex.split(line)[1:] for line in advice.splitlines() if line.startswith("    "))
+
+        with concurrent.futures.ThreadPoolExecutor() as background:
+            trial.sbctl("dora", "whoami")
+            revealed = background.submit(trial.sbctl, "dora", *read)
+            (request,) = wait_for(lambda: trial.sbctl("ben", "request", "list", "--status", "pending")["items"], "the read is pending")
+            trial.sbctl("ben", "approve", request["id"])
+            self.assertIn('"old"', json.dumps(revealed.result()))
+
+        change[change.index("--key")] = "--generate"
+        request = trial.sbctl("dora", *change)
+        self.assertEqual(request["secret_name"], trial.sbctl("dora", "request", "show", trial.request)["secret_name"])
 
 
 class VaultPromises(Promises):
