@@ -1,4 +1,4 @@
-// Table of all sbctl commands. Parsing, help, docs/sbctl.md, the manual page and shell completion
+// Table of all sbctl commands. Parsing, help, the command reference, the man page and completion
 // use it.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Exit codes of sbctl (docs/sbctl.md).
+// Exit codes of sbctl (docs/reference/sbctl.md).
 #pragma once
 
 #include "shared/client/api_error.h"

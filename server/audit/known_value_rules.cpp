@@ -13,7 +13,7 @@ using api::KnownValueState;
 
 namespace {
 
-/// The notes of unclear rows. docs/audit.md explains each.
+/// The notes of unclear rows. docs/reference/audit.md explains each.
 namespace doubts {
 constexpr QStringView outside = u"changed outside";
 constexpr QStringView missing = u"secret is missing";

@@ -90,7 +90,7 @@ void printRecovered(const services::Recovered &recovered)
     printEnded(*recovered.ended);
     if (recovered.lastEventAt)
         print(u"The database has no records after %1. Anything revoked since then is active again. "
-              u"Follow “After a restore” in docs/operations.md."_s.arg(
+              u"Follow “After a restore” in docs/backup.md."_s.arg(
                   QString::fromLatin1(core::toTextTs(*recovered.lastEventAt))));
 }
 

@@ -45,7 +45,7 @@ Result<storage::CurrentKey> KmsRewrap::currentKey() const
     return failure(core::ErrorCode::WrongState,
                    u"The key service cannot decrypt the stored values because its key was replaced "
                    u"by another with the same name. Restore the old key. If it is permanently "
-                   u"lost, follow “A lost key” in docs/operations.md."_s);
+                   u"lost, follow “A lost key” in docs/backup.md."_s);
 }
 
 api::KmsStatus KmsRewrap::lookedUp(Transaction &tx, const storage::CurrentKey &key) const

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <QDir>
+#include <QDirIterator>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QTest>
@@ -38,6 +39,18 @@ QStringList anchorsOf(const QString &page)
     return anchors;
 }
 
+/// Returns the pages in docs/ and its folders, relative to docs/.
+QStringList manualPages()
+{
+    const QDir docs(sourceRoot() + u"/docs"_s);
+    QStringList pages;
+    for (QDirIterator files(docs.path(), {u"*.md"_s}, QDir::Files, QDirIterator::Subdirectories);
+         files.hasNext();)
+        pages.append(docs.relativeFilePath(files.next()));
+    pages.sort();
+    return pages;
+}
+
 /// The pages for those who change the code.
 QStringList guides()
 {
@@ -60,11 +73,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("page");
         for (const QString &page :
-             guides() + QStringList{u"README.md"_s, u"SECURITY.md"_s, u"tests/company/README.md"_s})
+             guides() + QStringList{u"README.md"_s, u"SECURITY.md"_s, u"CHANGELOG.md"_s,
+                                    u"benchmarks/README.md"_s, u"tests/company/README.md"_s})
             QTest::newRow(qPrintable(page)) << page;
-        const QStringList pages =
-            QDir(sourceRoot() + u"/docs"_s).entryList({u"*.md"_s}, QDir::Files);
-        for (const QString &page : pages)
+        for (const QString &page : manualPages())
             QTest::newRow(qPrintable(u"docs/"_s + page)) << u"docs/"_s + page;
     }
 
@@ -128,10 +140,28 @@ private Q_SLOTS:
     void indexListsEveryPage()
     {
         const QString index = sourceText(u"docs/README.md"_s);
-        QStringList pages = QDir(sourceRoot() + u"/docs"_s).entryList({u"*.md"_s}, QDir::Files);
+        QStringList pages = manualPages();
         QVERIFY(pages.removeOne(u"README.md"_s));
         for (const QString &page : std::as_const(pages))
             QVERIFY2(index.contains(u"]("_s + page + u')'), qPrintable(page));
+    }
+
+    void headingsThatReleasedProgramsNameExist_data()
+    {
+        QTest::addColumn<QString>("link");
+        for (const char *link :
+             {"agents.md#kubernetes", "containers.md#backup-and-restore", "containers.md#restore",
+              "database-users.md#when-a-user-is-not-removed", "install.md#a-key-file",
+              "install.md#ending-the-trial", "operations.md#a-lost-key",
+              "operations.md#after-a-restore", "operations.md#upgrade", "try.md#next-steps",
+              "tutorial.md#2-the-key-service"})
+            QTest::newRow(link) << QString::fromLatin1(link);
+    }
+
+    void headingsThatReleasedProgramsNameExist()
+    {
+        QFETCH(QString, link);
+        QVERIFY(anchorsOf(u"docs/"_s + link.section(u'#', 0, 0)).contains(link.section(u'#', 1)));
     }
 
     /// The README shows these scripts. CI runs scripts/test --full.

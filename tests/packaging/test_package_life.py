@@ -298,7 +298,7 @@ class PackageLife(unittest.TestCase):
     def restore(self):
         """Backs up and restores the database as in the documentation."""
         request = self.ask("read", "first --key PASSWORD")
-        backup, restore, start = commands_of("operations", "Backup and restore")
+        (backup,), (restore, start) = commands_of("backup", "Back up"), commands_of("backup", "Restore")
         self.machine.run(backup)
         self.assertNotIn("WARNING", self.machine.run(restore + start))
         for role in PEOPLE:
@@ -310,7 +310,7 @@ class PackageLife(unittest.TestCase):
         """Root archives as the owner, although the service's settings name another role."""
         self.machine.run("runuser -u postgres -- psql secret_broker <<<\"SET session_replication_role = replica; UPDATE audit_events "
                          "SET occurred_at = occurred_at - interval '3 years' WHERE action = 'agent.mint'\"")
-        (archive,) = commands_of("operations", "Old data")
+        (archive,) = commands_of("operations", "Archive old data")
         self.assertIn("Deleted 0 requests, 0 other jobs and 1 audit event", self.machine.run(archive))
         self.assertEqual(self.machine.run("stat -c %a:%U /var/backups/secret-broker-archives/*").strip(), "600:root")
         checksum = self.machine.run("sha256sum /var/backups/secret-broker-archives/*").split()[0]

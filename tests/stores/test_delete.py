@@ -23,6 +23,11 @@ def page(name):
         return file.read()
 
 
+def policy_in(name, heading):
+    """Returns the statements of the first IAM policy after a heading."""
+    return json.loads(re.search(rf"(?s)# {heading}\n.*?```json\n(.*?)```", page(name))[1])["Statement"]
+
+
 class Delete:
     """The tests. A class for a store adds `start_store`, which returns the agent's settings, and `put` and `read`."""
 
@@ -250,7 +255,7 @@ class InAws(Delete, unittest.TestCase):
     def start_store(cls):
         cls.aws = Aws(f"{BUILD}/tests", cls.directory)
         cls.addClassCleanup(cls.aws.stop)
-        cls.for_changes, cls.for_deletes = (json.loads(block)["Statement"] for block in re.findall(r"(?s)```json\n(.*?)```", page("agents")))
+        cls.for_changes, cls.for_deletes = policy_in("agents", "AWS Secrets Manager"), policy_in("reference/stores", "Deleting in AWS")
         cls.gate = PolicyGate(cls.aws, cls.for_changes + cls.for_deletes)
         threading.Thread(target=cls.gate.serve_forever, daemon=True).start()
         cls.addClassCleanup(cls.gate.server_close)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types docs/locked.md, with a real OpenBao: makes keys, locks a place, changes, reads, undoes, and removes a leaver."""
+"""Types docs/locked.md and its reference with a real OpenBao: makes keys, locks a location, changes, reads, undoes, and removes a leaver."""
 
 import os
 import pty
@@ -9,13 +9,13 @@ import shlex
 import tempfile
 import time
 import unittest
+from pathlib import Path
 
 from broker import Broker
 from harness import BIN, BUILD, DEADLINE_SECONDS, SOURCE, wait_for
 from openbao import OpenBao, program
 
-with open(f"{SOURCE}/docs/locked.md", encoding="utf-8") as page:
-    PAGE = page.read()
+PAGE = "".join(Path(SOURCE, "docs", name).read_text(encoding="utf-8") for name in ("locked.md", "reference/locked.md"))
 COMMANDS = re.findall(r"^    (\S.*)", re.sub(r"(?s)```.*?```", "", PAGE), re.M)
 CARL, ANA = "developer", "approver"
 REPLIES = {"passphrase": "", "[y/N]": "y", "Value for PASSWORD": "the-new-one", "Repeat": "the-new-one"}

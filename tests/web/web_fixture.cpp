@@ -84,7 +84,7 @@ QString WebFixture::startStrictServer()
 
 void WebFixture::startProxy(quint16 port)
 {
-    const QStringList rules = sourceText(u"docs/operations.md"_s)
+    const QStringList rules = sourceText(u"docs/reference/proxies.md"_s)
                                   .split(u'\n')
                                   .filter(QRegularExpression(u"^ +http-request .*/broker"_s));
     const QString file = m_folder.filePath(u"haproxy.cfg"_s);

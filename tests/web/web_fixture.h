@@ -1,5 +1,5 @@
 // Everything around the pages: a server with an identity provider and a mail server, an agent with
-// files, and haproxy, which publishes the server below a path as docs/operations.md describes.
+// files, and haproxy, which publishes the server below a path (docs/reference/proxies.md).
 #pragma once
 
 #include "tests/support/broker/broker_fixture.h"

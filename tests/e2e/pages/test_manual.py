@@ -75,8 +75,8 @@ class Manual(TrialTest):
 
     def back_up_before_and_after(self, project):
         """The first backup has a name of its own, which comes after every date. A backup's time is exact to the second."""
-        (backup,) = blocks_of("operations", "Backup and restore")
-        nightly = re.search(r"(?m)^    0 3 \* \* \* root (.*)", section_of("operations", "Backup and restore")).group(1).replace("\\%", "%")
+        (backup,) = blocks_of("backup", "Back up")
+        nightly = re.search(r"(?m)^    0 3 \* \* \* root (.*)", section_of("backup", "Back up")).group(1).replace("\\%", "%")
         self.type(backup.splitlines()[0] + "; sb-server backup --file /var/backups/secret-broker/before-upgrade.dump")
         self.type(f"sleep 1; sbctl project create {project}; {nightly}")
         return backup
@@ -85,10 +85,10 @@ class Manual(TrialTest):
         request = self.ask("app/db")
         backup = self.back_up_before_and_after("later")
         self.type("sbctl project create lost")
-        output = self.type("".join(blocks_of("operations", "Restore")))
+        output = self.type("".join(blocks_of("backup", "Restore")))
         self.log_in()
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["later"])
-        assert_shows(blocks_of("operations", "Restore", "text")[0].splitlines(), output)
+        assert_shows(blocks_of("backup", "Restore", "text")[0].splitlines(), output)
         self.assertNotIn("Warning", output)
         self.assertEqual(json.loads(self.type(f"sbctl request show {request['id']} -o json"))["status"], "expired")
         self.carry_out(self.ask("app/db"))
@@ -100,7 +100,7 @@ class Manual(TrialTest):
         # As after a copy to another machine, the times of the files say nothing.
         self.type("touch /var/backups/secret-broker/before-upgrade.dump; echo text >/var/backups/secret-broker/other.dump; "
                   "touch --date yesterday /var/backups/secret-broker/other.dump")
-        output = self.type(blocks_of("operations", "Restore")[0])
+        output = self.type(blocks_of("backup", "Restore")[0])
         self.assertRegex(output, r"restore: /var/backups/secret-broker/before-upgrade.dump was created at \d{4}-")
         self.assertRegex(output, r"Warning: This is not the newest backup. /var/backups/secret-broker/\d{4}-\S+ was created at")
         self.assertNotIn("sb-server", self.services)
@@ -110,8 +110,8 @@ class Manual(TrialTest):
         self.systemctl("stop", "sb-server")
         self.sql("CREATE DATABASE restored TEMPLATE secret_broker OWNER sb_owner")
         self.type("sed --in-place '/^DATABASE_URL/s/secret_broker/restored/' /etc/secret-broker/server.env; systemctl start sb-server")
-        self.type(blocks_of("operations", "Backup and restore")[0] + "sbctl project create lost")
-        output = self.type("".join(blocks_of("operations", "Restore")))
+        self.type(blocks_of("backup", "Back up")[0] + "sbctl project create lost")
+        output = self.type("".join(blocks_of("backup", "Restore")))
         self.log_in()
         self.assertEqual(json.loads(self.type("sbctl project list -o json")), [])
         aside = re.search(r"The old database restored was renamed to (\w+)", output).group(1)
@@ -141,8 +141,8 @@ class Manual(TrialTest):
         self.carry_out(request)
 
     def test_a_killed_restore_and_the_way_back(self):
-        self.type(blocks_of("operations", "Backup and restore")[0] + "sbctl project create kept")
-        restore, start = blocks_of("operations", "Restore")
+        self.type(blocks_of("backup", "Back up")[0] + "sbctl project create kept")
+        restore, start = blocks_of("backup", "Restore")
         # The script starts pg_restore with `setpriv`. This one kills the command when the load begins.
         self.append("/root/setpriv", '#!/bin/sh\ncase $* in *--no-owner*) kill -KILL 0;; esac\nexec /usr/bin/setpriv "$@"\n')
         self.systemctl("stop", "sb-server")
@@ -152,22 +152,22 @@ class Manual(TrialTest):
         aside = re.search(r"was renamed to (\w+)", self.type(restore)).group(1)
         self.assertEqual(self.databases(), ["secret_broker", aside])
 
-        way_back = re.search(r"(?m)^(    .*\n)+", section_of("operations", "Restore")).group()
+        way_back = re.search(r"(?m)^(    .*\n)+", section_of("backup", "Undo a restore")).group()
         self.assertEqual(self.type(way_back.replace("NAME RENAME", f"{aside} RENAME") + start).replace("ALTER DATABASE\n", ""), "")
         self.assertEqual(self.databases(), ["secret_broker"])
         self.assertEqual([project["name"] for project in json.loads(self.type("sbctl project list -o json"))], ["kept"])
 
     def test_a_restore_with_postgresql_on_another_machine(self):
         """As on Azure, a role of the administrator owns the schema of a new database."""
-        self.type(*blocks_of("operations", "Backup and restore"))
+        self.type(*blocks_of("backup", "Back up"))
         self.sql("CREATE ROLE cloud_admin; CREATE ROLE installer LOGIN CREATEDB PASSWORD 'its-password' IN ROLE sb_owner, cloud_admin; "
                  "ALTER DATABASE template0 ALLOW_CONNECTIONS true")
         self.sql("ALTER SCHEMA public OWNER TO cloud_admin", "template0")
         self.addCleanup(self.sql, "ALTER SCHEMA public OWNER TO pg_database_owner", "template0")
         self.replaced = {"db.example.org": "127.0.0.1", "password=…": "password=its-password", "--replace": "--replace --app-role sb_app",
                          "sslmode=verify-full": "sslmode=disable"}
-        login = re.search("DATABASE_URL='.*?'", section_of("operations", "The database")).group()
-        self.type(f"export {login}\n" + "".join(blocks_of("operations", "Restore")))
+        login = re.search("DATABASE_URL='.*?'", section_of("operations", "Migrate the database")).group()
+        self.type(f"export {login}\n" + "".join(blocks_of("backup", "Restore")))
         self.log_in()
         self.carry_out(self.ask("app/db"))
 
@@ -196,7 +196,7 @@ class Manual(TrialTest):
 
     def test_mail_with_a_wrong_password_and_then_the_right_one(self):
         recipients = self.start_mail_server()
-        step = "5. Identity provider and mail"
+        step = "5. Identity provider and email"
         # test_tutorial.py has an identity provider.
         commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", step)[0])
         output = self.type(f"touch oidc-secret; echo wrong >smtp-password\n{commands}", exit_code=1)
@@ -216,7 +216,7 @@ class Manual(TrialTest):
 
     def test_invitations_by_mail(self):
         recipients = self.start_mail_server()
-        commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and mail")[0])
+        commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and email")[0])
         self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
         # The trial already has Ben.
         output = self.type(blocks_of("sign-in", "Invite people")[0].replace("ben@", "bea@"))
@@ -225,7 +225,7 @@ class Manual(TrialTest):
 
     def test_doctor_names_a_mail_to_an_unknown_mailbox(self):
         self.start_mail_server()
-        commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and mail")[0])
+        commands = re.sub(r"(?m)^SB_OIDC_.*\n", "", blocks_of("tutorial", "5. Identity provider and email")[0])
         self.type(f"touch oidc-secret; echo {MAIL_PASSWORD} >smtp-password\n{commands}")
         self.type(blocks_of("tutorial", "6. A rule for production")[0].splitlines()[-1])
         self.sql("UPDATE users SET email = 'mistyped@example.org' WHERE email = 'ben@example.org'", "secret_broker")

@@ -64,7 +64,7 @@ class Access(PageTest):
         self.type(outside, "carl")
 
     def policies(self):
-        for heading in ("Policies and workflows", "Checking your rules", "No approval for development", "Ticket numbers"):
+        for heading in ("Policies and workflows", "Check your rules", "No approval for development", "Ticket numbers"):
             self.section(heading)
         self.sbctl("ada", "grant", "add", "ben@example.org", "sre")
         self.approve(self.ask("prod/db"), "carl", "ben")
@@ -85,7 +85,7 @@ class Access(PageTest):
         self.assertEqual(self.sbctl_json("ada", "workflow", "show", "crm/prod")["remind_after_seconds"], 4 * 3600)
         request = self.ask("crm/prod/a")
         self.cannot_approve(request, "eva")
-        self.assertNotIn("Warning", self.section("Grants that end"))
+        self.assertNotIn("Warning", self.section("Temporary grants"))
         self.approve(request, "eva", "carl")
 
         prepare, emergency, review = recipes_of("access", "Emergencies")
@@ -111,7 +111,7 @@ class Access(PageTest):
 
     def times(self):
         workflow = self.sbctl_json("ada", "workflow", "show", "standard")
-        rows = re.findall(r"\| (\d+) (day|hour)s? \| `--([\w-]+)`", section_of("access", "How long things last"))
+        rows = re.findall(r"\| (\d+) (day|hour)s? \| `--([\w-]+)`", section_of("reference/access", "Time limits"))
         self.assertEqual(len(rows), 4)
         for count, unit, option in rows:
             self.assertEqual(workflow[f"{option.replace('-', '_')}_seconds"], int(count) * {"day": 86400, "hour": 3600}[unit], option)

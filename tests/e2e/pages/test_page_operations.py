@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Types recipes of docs/operations.md on a trial. test_manual.py has the restore in place."""
+"""Types the recipes for operations, backups, troubleshooting and personal data on a trial. test_manual.py has the restore in place."""
 
 import json
 import os
@@ -15,7 +15,7 @@ from trial_machine import TrialTest
 
 def steps_of(heading):
     """Returns the commands and the shown lines of the fenced blocks in a numbered list."""
-    found = re.findall(r"(?ms)^   ```sh\n(.*?)^   ```\n(?:   ```text\n(.*?)^   ```)?", section_of("operations", heading))
+    found = re.findall(r"(?ms)^   ```sh\n(.*?)^   ```\n(?:   ```text\n(.*?)^   ```)?", section_of("backup", heading))
     return [(textwrap.dedent(commands), shown.splitlines()) for commands, shown in found]
 
 
@@ -34,7 +34,7 @@ class Operations(TrialTest):
 
     def test_a_new_machine(self):
         request = self.ask("open at the backup")
-        backup, _, settings = recipes_of("operations", "Backup and restore")
+        backup, _, settings = recipes_of("backup", "Back up")
         self.type("touch /etc/ssl/broker.crt /etc/ssl/broker.key")
         self.follow(*backup)
         self.type(f"{settings.commands}mv /var/backups/secret-broker/*.dump backup.dump")
@@ -44,7 +44,7 @@ class Operations(TrialTest):
         for lost in ("DATABASE secret_broker", "ROLE sb_app", "ROLE sb_owner"):
             self.sql(f"DROP {lost}")
 
-        (put_back, _), restore, start = steps_of("On a new machine")
+        (put_back, _), restore, start = steps_of("Restore on a new machine")
         password = re.search("password='(.+?)'", self.type(put_back)).group(1)
         create = "runuser -u postgres -- createuser --pwprompt sb_app"
         # Without a terminal, createuser reads the password from its input.
@@ -58,7 +58,7 @@ class Operations(TrialTest):
     def test_a_database_that_is_gone(self):
         self.type("sb-server backup --file backup.dump; systemctl stop sb-server")
         self.sql("DROP DATABASE secret_broker")
-        _, (commands, shown), _ = steps_of("On a new machine")
+        _, (commands, shown), _ = steps_of("Restore on a new machine")
         self.follow(re.sub(r".* createuser .*\n", "", commands), shown)
         self.assertEqual(self.sql("SELECT DISTINCT tableowner FROM pg_tables WHERE schemaname = 'public'", "secret_broker"), "sb_owner\n")
         self.type("systemctl start sb-server")
@@ -66,8 +66,8 @@ class Operations(TrialTest):
 
     def test_checks_and_rotations(self):
         self.carry_out(self.ask("first"), "first")
-        self.follow(*recipes_of("operations", "Finding what is wrong")[0])
-        self.follow(*recipes_of("operations", "The database")[0])
+        self.follow(*recipes_of("troubleshooting", "Diagnose a problem")[0])
+        self.follow(*recipes_of("operations", "Migrate the database")[0])
 
         # The steps for SB_JWT_SECRET end no login.
         old = self.type(". /etc/secret-broker/server.env; printf %s $SB_JWT_SECRET")
@@ -76,10 +76,30 @@ class Operations(TrialTest):
             self.append("/etc/secret-broker/server.env", f"SB_JWT_SECRET={current}\nSB_JWT_SECRET_PREVIOUS={previous}\n")
             self.type("systemctl restart sb-server; sbctl whoami")
 
-        rotate = re.search("`(sbctl agent rotate NAME.*?)`", section_of("operations", "Rotating secrets")).group(1)
+        rotate = re.search("`(sbctl agent rotate NAME.*?)`", section_of("operations", "Rotate credentials")).group(1)
         self.type(f"{rotate.replace('NAME', 'trial')} --grace 0s; mv identity.json /etc/secret-broker/; rm $MACHINE/agent/agent.key; "
                   "systemctl restart sb-agent")
         self.carry_out(self.ask("second"), "second")
+
+    def test_personal_data_is_exported_and_erased(self):
+        self.replaced = {"dora@": "ben@"}
+        voted = self.ask("first")
+        self.carry_out(voted, "first")
+        self.ask("without a vote")
+        self.type("sbctl grant add ben@example.org developer; sbctl user update ben@example.org --name Benno")
+        own = json.loads(self.type("sbctl request read file app/db --key PASSWORD --reason mine -o json 2>/dev/null", "ben"))["id"]
+        (export,) = recipes_of("personal-data", "Export a person's data")
+        self.type(export.commands)
+        self.assertEqual([request["id"] for request in json.loads(self.type("cat requests.json"))], [own, voted])
+        for file, length in (("roles.json", 2), ("sessions.json", 1)):
+            self.assertEqual(len(json.loads(self.type(f"cat {file}"))), length, file)
+        self.assertIn("request.approve", self.type("cat actions.ndjson"))
+        self.assertIn("user.update", self.type("cat account-events.ndjson"))
+
+        erase = re.search("`(sbctl user erase-name .*?)`", section_of("personal-data", "Erase a person's name")).group(1)
+        self.type(f"sbctl user disable ben@example.org; {erase} --yes")
+        self.assertNotRegex(self.type("sbctl user list -o json; sbctl report requests -o json"), "ben@|Benno")
+        self.assertIn("ben@example.org", self.type("sbctl audit export"))
 
     def test_the_log_names_a_proxy_that_adds_no_address(self):
         def warnings_after_a_login(**headers):

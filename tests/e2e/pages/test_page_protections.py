@@ -38,7 +38,7 @@ class Protections(DailyUse):
         self.assertIn("pass --weaken", self.type("sbctl unprotect crm/prod/ --yes", exit_code=6))
         self.type("sbctl unprotect crm/prod/ --dry-run --weaken")
         self.type("sbctl unprotect crm/prod/", typed_answers=[("[y/N]", "n")], exit_code=1)
-        self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Take a protection back"))
+        self.assertIn("1 secret gets WEAKER", self.follow_section("access", "Remove a protection"))
         self.sbctl("ana", "approve", self.change("crm/prod/db", "--generate", "K"))
         self.protect("crm/prod/")
         self.type("sbctl unprotect crm/prod/ --environment --weaken --yes")
@@ -47,7 +47,7 @@ class Protections(DailyUse):
     def join(self):
         self.assertIn("no production rule", self.type("sbctl protect hr/prod/ --production", exit_code=2))
         self.type("sbctl workflow create two --min-approvers 2; sbctl policy create production --workflow two --match environment_type=prod")
-        self.follow_section("access", "Join the rule for production")
+        self.follow_section("access", "Use your production rule")
         self.assertRegex(self.type("sbctl coverage"), "hr/prod/ .*2 approvers")
         self.type("sbctl unprotect hr/prod/ --environment --weaken --yes")
         self.assertEqual(self.sbctl_json("ada", "environment", "list"), [])

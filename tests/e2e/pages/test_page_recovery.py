@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""What docs/operations.md says of a restore, a snapshot, a lost key and a replica, on a trial."""
+"""What the manual says of a restore, a snapshot, a lost key and a replica, on a trial."""
 
 import hashlib
 import json
@@ -205,8 +205,8 @@ class Recovery(TrialTest):
         steps = {"Stop all servers": lambda: self.type("systemctl stop sb-server"), "Recover PostgreSQL": put_back,
                  "Run `sb-server recover`": lambda: self.assertIn("Closed all open items: 1 request,", self.type("sb-server recover")),
                  "Start the servers": self.start_and_log_in}
-        with open(f"{SOURCE}/docs/operations.md", encoding="utf-8") as page:
-            section = page.read().partition("### Snapshots and point-in-time recovery")[2]
+        with open(f"{SOURCE}/docs/backup.md", encoding="utf-8") as page:
+            section = page.read().partition("## Snapshots and point-in-time recovery")[2]
         for step in re.findall(rf"(?m)^\d\. \**({'|'.join(steps)})", section)[:len(steps)]:
             steps.pop(step)()
         self.assertEqual(list(steps), [])
@@ -225,7 +225,7 @@ class Recovery(TrialTest):
         key = self.call("POST /auth/second-factor", {"password": PASSWORD}, "ben")["secret"]
         self.call("POST /auth/second-factor/confirm", {"code": code_of(key)}, "ben")
         pending = self.ask(key_values={"PASSWORD": "unreadable"})
-        (recipe,) = recipes_of("operations", "A lost key")
+        (recipe,) = recipes_of("backup", "A lost key")
         new_key = "sb-server recover --new-key"
 
         self.assertIn("Stop all servers", self.type(f"{new_key} --yes", exit_code=1))

@@ -30,14 +30,14 @@ class Rules(PageTest):
         self.add_store({f"{folder}/{at}": {"A": "1"} for folder, count in folders.items() for at in range(count)}, provider="vault")
         self.write("broker.yaml", SHOP)
         self.type("sbctl apply --yes -f broker.yaml")
-        self.follow_section("coverage", "The coverage")
-        for heading in ("Paths that cover nothing", "The effect of a change"):
+        self.follow_section("coverage", "View coverage")
+        for heading in ("Catch mistyped paths", "Preview the effect of a change"):
             self.follow(*recipes_of("coverage", heading), exit_code=1)
         self.write("broker.yaml", SHOP.replace("min_approvers: 2", "min_approvers: 1"))
         self.follow(*recipes_of("coverage", "In a pull request"), exit_code=8)
         self.type("sbctl apply --yes -f broker.yaml --fail-if-weaker", exit_code=8)
         # None of these commands has changed a rule.
-        self.follow_section("coverage", "The coverage")
+        self.follow_section("coverage", "View coverage")
 
     def test_configuration_as_code(self):
         self.open_site(anna="", ben="")
@@ -94,7 +94,7 @@ class Rules(PageTest):
         self.type("sbctl diff -f config/")
 
     def watches(self):
-        self.write("watch.yaml", *blocks_of("configuration-as-code", "Watches and stores", "yaml"))
+        self.write("watch.yaml", *blocks_of("configuration-as-code", "Monitoring and stores", "yaml"))
         self.type("sbctl store set-discovery vault eu-1 --off; sbctl apply --yes -f watch.yaml")
         exported = self.sbctl_json("ada", "export", "--stores")
         self.assertEqual(exported["projects"][0]["environments"][0]["watch"],

@@ -29,7 +29,7 @@ class SignIn(PageTest):
         self.type("sbctl request list", person)
 
     def forgotten_password(self):
-        (reset,) = recipes_of("sign-in", "A forgotten password")
+        (reset,) = recipes_of("sign-in", "Reset a password")
         self.follow(reset, typed_answers=twice(TEMPORARY))
         self.replace_temporary_password("ben")
 
@@ -37,11 +37,11 @@ class SignIn(PageTest):
         for _ in range(5):
             self.try_login("ben", "not the password", exit_code=3)
         self.type(f"! sbctl login ben@example.org --password-stdin <<<'{CHOSEN}'", "ben")
-        self.follow_section("sign-in", "Locked out")
+        self.follow_section("sign-in", "Unlock an account")
         self.try_login("ben", CHOSEN)
 
     def password_of_the_administrator(self):
-        add, reset = recipes_of("sign-in", "The only administrator's password")
+        add, reset = recipes_of("sign-in", "If no administrator can log in")
         with open(f"{self.folder}/ready.json", encoding="utf-8") as ready:
             database = json.load(ready)["database_url"]
         once = re.search(r"at the first login: (\S+)", self.type(f'export DATABASE_URL="{database}"\n{add.commands}', "root")).group(1)
@@ -51,7 +51,7 @@ class SignIn(PageTest):
 
     def somebody_leaves(self):
         self.add_store({"app/db": {"PASSWORD": "old"}})
-        disable, report = re.findall(r"(?m)^   (sbctl .*)", section_of("sign-in", "When somebody leaves"))
+        disable, report = re.findall(r"(?m)^   (sbctl .*)", section_of("sign-in", "When someone leaves"))
 
         def change(person, value):
             request = self.sbctl_json(person, "request", "patch", "file", "app/db", *value, "--reason", "new", typed="Dora knows this")["id"]

@@ -162,7 +162,7 @@ void TestStockPostgres::theManualsBackupFollowsItsRestore()
 {
     if (::geteuid() != 0)
         QSKIP("only root is let in as PostgreSQL's administrator");
-    const QString page = u"operations.md"_s;
+    const QString page = u"backup.md"_s;
     const QString url = settingsFrom(m_envFile).at(u"DATABASE_URL"_s);
     const auto succeeds = [&](const QString &commands) {
         const Ended ended = type(commands);
@@ -171,7 +171,7 @@ void TestStockPostgres::theManualsBackupFollowsItsRestore()
             qWarning("%s", ended.out.constData());
         return ended.exitCode == 0 && isQuiet;
     };
-    QVERIFY(succeeds(quoteFromManual(page, u"## Backup and restore.*?```sh\n(.*?)```"_s)));
+    QVERIFY(succeeds(quoteFromManual(page, u"## Back up\n.*?```sh\n(.*?)```"_s)));
     QVERIFY(succeeds(u"sb-server user add --email lost@example.org"_s));
     const Ended full = type(u"sb-server restore --file /var/backups/secret-broker/*.dump"_s);
     QVERIFY2(full.out.contains("secret_broker is not empty"), full.out.constData());
@@ -181,7 +181,7 @@ void TestStockPostgres::theManualsBackupFollowsItsRestore()
     runAsAdministrator(
         u"postgres"_s,
         "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'sb_app'");
-    QVERIFY(succeeds(quoteFromManual(page, u"### Restore.*?```sh\n(.*?)```"_s)));
+    QVERIFY(succeeds(quoteFromManual(page, u"## Restore\n.*?```sh\n(.*?)```"_s)));
     QVERIFY(succeeds(quoteFromManual(u"sign-in.md"_s, u"\n    (sb-server user add [^\n]*)"_s)));
     QCOMPARE(sqlValue(url, "SELECT string_agg(email, ' ' ORDER BY email) FROM users"),
              u"ada@example.org admin2@example.org"_s);
