@@ -1,5 +1,5 @@
-// The identity that an agent makes with an enrolment token, and renews. Each step is on disk before
-// the server learns of it, so that the agent can continue after a crash at any point.
+// The identity that an agent makes with an enrollment token, and renews. Each step is on disk
+// before the server learns of it, so that the agent can continue after a crash at any point.
 #pragma once
 
 #include "agent/config/agent_config.h"
@@ -16,7 +16,7 @@ public:
     /// Returns NotFound if there is no file.
     [[nodiscard]] static core::Result<OwnIdentity> open(const QString &path);
 
-    /// Null before the enrolment.
+    /// Null before the enrollment.
     [[nodiscard]] const QUuid &agentId() const { return m_agentId; }
 
     [[nodiscard]] const core::SecretBytes &secret() const { return m_secret; }

@@ -127,7 +127,7 @@ Result<storage::EnrolledAgent> AgentEnrollment::enroll(const domain::CallContext
             if (!agent)
                 return failure(
                     ErrorCode::AgentAuthRejected,
-                    u"The enrolment token is unknown, has expired or has already been used."_s);
+                    u"The enrollment token is unknown, has expired or has already been used."_s);
             MaybeAudited<storage::EnrolledAgent> done{.value = *agent};
             if (agent->isNew)
                 done.events.push_back({.action = u"agent.enroll"_s,

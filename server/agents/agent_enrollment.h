@@ -30,7 +30,7 @@ struct InvitedAgent
 {
     QUuid id = {};
     QString name = {};
-    /// The enrolment token. The server returns the token only once, and accepts it for only one
+    /// The enrollment token. The server returns the token only once, and accepts it for only one
     /// secret.
     core::SecretBytes token = {};
     core::Timestamp expiresAt = {};

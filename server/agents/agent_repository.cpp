@@ -196,7 +196,7 @@ std::optional<core::Timestamp> agents::rotateSecret(Transaction &tx, const QUuid
     static const QString rotate = uR"(
         UPDATE agents a
         SET secret_hash = new.hash,
-            -- An unused enrolment token must not replace the new secret.
+            -- An unused enrollment token must not replace the new secret.
             enrolled_at = CASE WHEN a.enrollment_hash IS NOT NULL THEN coalesce(a.enrolled_at, now()) END,
             former_secret_hash = CASE WHEN new.grace > 0 THEN a.secret_hash END,
             previous_secret_until = CASE WHEN new.grace > 0 THEN now() + new.grace * interval '1 second' END

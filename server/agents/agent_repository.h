@@ -111,7 +111,7 @@ rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int
 /// Marks active agents as stale that were last seen, or created and never seen, more than `seconds`
 /// ago. Skips agents that have yet to enrol. Returns the ids of the marked agents.
 [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds);
-/// Revokes agents whose enrolment token has expired unused. Returns their ids.
+/// Revokes agents whose enrollment token has expired unused. Returns their ids.
 [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx);
 
 void rememberDek(Transaction &tx, const IssuedDek &dek, const QUuid &agentId, int validSeconds);

@@ -18,7 +18,7 @@ Swept markStaleAgents(const services::UnitOfWork &unitOfWork, std::chrono::secon
                 outcome.events.push_back(
                     {.action = u"agent.revoke"_s,
                      .resource = u"agent:"_s + id.toString(QUuid::WithoutBraces),
-                     .metadata = {{u"reason"_s, u"The enrolment token has expired."_s}}});
+                     .metadata = {{u"reason"_s, u"The enrollment token has expired."_s}}});
                 ++outcome.value;
             }
             for (const QUuid &id :

@@ -278,7 +278,7 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
                     [--env-file FILE] [--service-user USER]
       Restore a backup into the service's database, migrate it and print when the backup
       was taken. Closes any open requests, timed access, logins, invitations and
-      enrolment tokens. Use --keep-open only if no server has run since the backup. The
+      enrollment tokens. Use --keep-open only if no server has run since the backup. The
       database must be empty, unless you pass --replace, which restores into a new
       database and keeps the old one under another name. Connects as the owner, like
       migrate. If you set DATABASE_URL, specify the server's role with --app-role.

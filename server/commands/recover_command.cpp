@@ -78,7 +78,7 @@ void printEnded(const storage::EndedWork &ended)
          ended.accesses.size() == 1 ? u"1 timed access"_s
                                     : u"%1 timed accesses"_s.arg(ended.accesses.size()),
          countText(ended.logins, u"login"_s), countText(ended.invitations, u"invitation"_s),
-         countText(ended.enrolments, u"enrolment token"_s)})));
+         countText(ended.enrollments, u"enrollment token"_s)})));
 }
 
 void printRecovered(const services::Recovered &recovered)
@@ -136,7 +136,7 @@ void printKeyLosses(const services::KeyLosses &losses)
 {
     print(u"This also discards data that the configured key can still decrypt.\nWith a new key, "
           u"you will permanently lose:\n  all open requests, stored values, timed access, logins, "
-          u"invitations and enrolment tokens"_s);
+          u"invitations and enrollment tokens"_s);
     for (const storage::KeyUser &user : losses.secondFactors)
         print(u"  the second factor for "_s + user.name);
     for (const storage::KeyUser &server : losses.argocdServers)

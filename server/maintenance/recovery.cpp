@@ -29,7 +29,7 @@ std::vector<AuditEvent> eventsOfEnded(AuditEvent summary, const EndedWork &ended
     summary.metadata.insert(u"accesses"_s, static_cast<qint64>(ended.accesses.size()));
     summary.metadata.insert(u"logins"_s, ended.logins);
     summary.metadata.insert(u"invitations"_s, ended.invitations);
-    summary.metadata.insert(u"enrollment_tokens"_s, ended.enrolments);
+    summary.metadata.insert(u"enrollment_tokens"_s, ended.enrollments);
     std::vector<AuditEvent> events{std::move(summary)};
     for (const storage::EndedRequest &request : ended.requests)
         events.push_back(requestEvent(u"request.expire"_s, request.id,

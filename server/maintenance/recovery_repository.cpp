@@ -105,7 +105,7 @@ EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool has
         UPDATE running_accesses SET is_stopped = true, ends_at = clock_timestamp() RETURNING request_id)"_s;
     static const QString endInvitations = uR"(
         UPDATE invitations SET token_hash = NULL, sealed_link = NULL WHERE token_hash IS NOT NULL AND expires_at > now())"_s;
-    static const QString endEnrolments = uR"(
+    static const QString endEnrollments = uR"(
         UPDATE agents SET enrollment_until = now() WHERE enrolled_at IS NULL AND enrollment_until > now())"_s;
 
     EndedWork ended;
@@ -120,7 +120,7 @@ EndedWork recovery::endOpenWork(Transaction &tx, const QString &reason, bool has
         ended.accesses.push_back(row.uuid("request_id"_L1));
     ended.logins = endAllLogins(tx);
     ended.invitations = tx.execute(endInvitations);
-    ended.enrolments = tx.execute(endEnrolments);
+    ended.enrollments = tx.execute(endEnrollments);
     return ended;
 }
 

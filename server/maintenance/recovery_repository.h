@@ -40,7 +40,7 @@ struct EndedWork
     std::vector<QUuid> accesses = {};
     int logins = 0;
     int invitations = 0;
-    int enrolments = 0;
+    int enrollments = 0;
 };
 
 /// A user with a second factor, or an ArgoCD server.

@@ -1,4 +1,4 @@
-// sb-agent makes its own identity with an enrolment token, and renews it. A kill between two steps
+// sb-agent makes its own identity with an enrollment token, and renews it. A kill between two steps
 // costs neither the token nor the agent.
 #include "shared/core/private_file.h"
 #include "tests/support/broker/broker_fixture.h"
@@ -166,9 +166,9 @@ private Q_SLOTS:
         QCOMPARE(audited("agent.rotate"), 1);
     }
 
-    void aKillDuringTheEnrolment_data() { addReached(); }
+    void aKillDuringTheEnrollment_data() { addReached(); }
 
-    void aKillDuringTheEnrolment()
+    void aKillDuringTheEnrollment()
     {
         QFETCH(Reached, reached);
         const ScriptedRequest call = killDuring("/agents/enroll");

@@ -1,4 +1,4 @@
-// Agent secrets, API tokens, SCIM tokens and enrolment tokens: 32 random bytes as 43 base64url
+// Agent secrets, API tokens, SCIM tokens and enrollment tokens: 32 random bytes as 43 base64url
 // characters. The server stores only the SHA-256. 256 random bits need no slow hash.
 #pragma once
 

@@ -91,12 +91,12 @@ class Recovery(TrialTest):
         pending = self.ask(key_values={"PASSWORD": "pending"})
         invitation = {"token": re.split("[#=]", self.call("POST /invitations", {"email": "guest@example.org"})["url"])[-1]}
         self.assertEqual(self.send("POST /invitations/open", invitation)[0], 200)
-        enrolment = {"token": self.call("POST /agents/enrollments", {"name": "late"})["token"], "secret_sha256": hashlib.sha256(b"x").hexdigest()}
+        enrollment = {"token": self.call("POST /agents/enrollments", {"name": "late"})["token"], "secret_sha256": hashlib.sha256(b"x").hexdigest()}
         self.type("sb-server backup --file backup.dump")
 
         output = self.type(RESTORE)
         self.assertRegex(output,
-                         r"Closed all open items: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrolment token")
+                         r"Closed all open items: 3 requests, 4 stored values, 1 timed access, \d logins, 1 invitation and 1 enrollment token")
         self.type("systemctl start sb-server sb-agent")
         self.assertEqual(self.attempt("GET /requests")[0], 401)
         self.start_and_log_in()
@@ -108,7 +108,7 @@ class Recovery(TrialTest):
         self.assertEqual(self.reveal(unseen), 410)
         self.assertEqual(self.attempt(f"POST /requests/{access}/reveal-again", {})[0], 409)
         self.assertGreaterEqual(self.send("POST /invitations/open", invitation)[0], 400)
-        self.assertEqual(self.send("POST /agents/enroll", enrolment)[0], 401)
+        self.assertEqual(self.send("POST /agents/enroll", enrollment)[0], 401)
         (event,) = self.call("GET /audit-events?action=database.restore")
         self.assertEqual((event["metadata"]["requests"], event["metadata"]["kept_open"]), (3, False))
         self.assertLess(event["metadata"]["last_event_at"], event["occurred_at"])

@@ -1,5 +1,5 @@
-// Enrolment: a token is used once, for one agent, and a lost answer costs neither the token nor the
-// agent.
+// Enrollment: a token is used once, for one agent, and a lost answer costs neither the token nor
+// the agent.
 #include "shared/crypto/sha256.h"
 #include "tests/support/broker/broker_fixture.h"
 

@@ -63,7 +63,7 @@ private Q_SLOTS:
     void liveLeaseHoldsARequest();
     void wrapsOfOpenRequestsWaitForTheRequest();
     void agentsBecomeStale();
-    void unusedEnrolmentTokensEndTheirAgents();
+    void unusedEnrollmentTokensEndTheirAgents();
     void housekeepingForgetsOnlyTheOld();
     void housekeepingAuditsFailedAttempts();
     void aFullBatchAsksForMore();
@@ -172,7 +172,7 @@ void TestSweepers::agentsBecomeStale()
 }
 
 /// Whoever finds an old token must not be able to make an agent of it.
-void TestSweepers::unusedEnrolmentTokensEndTheirAgents()
+void TestSweepers::unusedEnrollmentTokensEndTheirAgents()
 {
     RequestFixture fixture;
     fixture.sql("INSERT INTO agents (name, secret_hash, enrollment_hash, enrollment_until, "
