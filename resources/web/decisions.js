@@ -42,7 +42,7 @@ async function confirm(request, {fields = [], isDecision, ...dialog}, decide) {
 export function approve(request) {
   const comment = h('textarea', {name: 'comment', rows: 2, maxlength: 4000});
   const facts = liveFacts(request, {tone: isProduction(request) ? 'production' : 'plain', effectOf: approvalEffect, isAllowed: (now) => now.may_decide});
-  const fields = [...facts.elements, field('Comment', comment, 'Optional. Visible to the requester.')];
+  const fields = [...facts.elements, field('Comment', comment, 'Optional. Visible to anyone who can see this request.')];
   const words = request.deletes_secret ? {title: 'Approve this deletion?', submit: 'Approve deletion', isDangerous: true}
     : {title: 'Approve this request?', submit: 'Approve'};
   // With the count, nobody gives the last approval without knowing it.
