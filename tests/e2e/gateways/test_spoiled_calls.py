@@ -54,7 +54,7 @@ class Sweep(GatewayTest):
             return True
         self.assertIn(run.returncode, (7, 125), run)
         self.assertIn(FOREIGN, run.stderr)
-        doubts = ("The operation may have", "May have been", "Could not confirm whether")
+        doubts = ("The operation may have", "The server may have", "May have been", "Could not confirm whether")
         self.assertEqual(any(doubt in run.stderr for doubt in doubts), way == "outage", run)
         for each in self.requests:
             self.end_of(each)
