@@ -6,7 +6,7 @@ import secrets
 
 from company_rows import MOUNT
 from harness import ProgramError
-from large_company import ABILITIES
+from large_company import ABILITIES, seal
 from request_steps import in_base64
 from stage import at_scale, once, repeated
 
@@ -77,6 +77,49 @@ def life_of_an_agent(stage):
     stage.api(f"POST {path}/rotate", {})
     stage.api(f"POST {path}/revoke", {})
     stage.api("DELETE " + store)
+
+
+@repeated
+def database_user(stage):
+    """A timed access creates a temporary database user, and ending the access removes it."""
+    name = stage.name()
+    path, agent = stage.create("agents", name=name, scope={"provider_type": "vault-db"})
+    headers = {"X-Agent-Secret": agent["agent_secret"]}
+    about = {"stores": [{"provider_type": "vault-db", "cluster_name": name}], "abilities": ["database_users"]}
+    lease = {"lease_id": "database/creds/shop-read/" + name}
+
+    def claim(job_type):
+        """Returns the path and headers of the next job of this type. A new store also gets a discovery."""
+        while job := stage.api(f"POST {path}/jobs/claim", about, headers, Prefer="wait=12"):
+            if job["job_type"] == job_type:
+                return f"{path}/jobs/{job['id']}", headers | {"X-Claim-Id": job["claim_id"]}
+        raise ProgramError(f"The agent got no {job_type} job.")
+
+    stage.api(f"POST {path}/heartbeat", about, headers)
+    _, workflow = stage.create("workflows", name=name, min_approvers=1, allow_self_approval=True, max_access_seconds=3600)
+    policy, _ = stage.create("policies", name=name, workflow_id=workflow["id"], priority=900, selector={"provider_type": "vault-db"})
+    read = stage.api("POST requests/read", {"target_provider_type": "vault-db", "cluster_name": name, "target_secret_ref": "shop-read",
+                                            "justification": "Investigate an outage.", "access_seconds": 3600})
+    request = "requests/" + read["id"]
+    stage.api(f"POST {request}/approve", {})
+
+    job, claimed = claim("read")
+    stage.api(f"POST {job}/database-user", lease | {"username": name, "seconds": 1800, "issuer": "database_1"}, claimed)
+    for key in ("username", "password"):
+        envelope = seal(stage.api(f"POST {path}/dek", {}, headers))
+        stage.api(f"POST {path}/wraps", {"request_id": read["id"], "key_name": key, "envelope": envelope}, claimed)
+    stage.api(f"POST {job}/complete", {"status": "succeeded"}, claimed)
+    for wrap in stage.api(f"GET {request}/wraps"):
+        stage.api(f"POST {request}/wraps/{wrap['id']}/consume", {})
+
+    stage.api(f"POST {request}/end-access", {})
+    job, claimed = claim("revoke")
+    stage.api(f"POST {job}/database-user", lease, claimed)
+    stage.api(f"POST {job}/complete", {"status": "succeeded"}, claimed)
+    if not stage.api("GET " + request)["database_users"][0].get("removed_at"):
+        raise ProgramError("The temporary database user was not removed.")
+    stage.api(f"POST {path}/revoke", {})
+    stage.api("DELETE " + policy)
 
 
 @repeated
