@@ -522,7 +522,7 @@ private Q_SLOTS:
                     .error.contains("not a valid key set"));
         const SbctlRun made =
             admin(withKeys + writeFile(m_dir.path(), u"keys"_s, m_issuer.keySet()));
-        QVERIFY2(made.exitCode == 0 && made.error.contains("role: secret.list."),
+        QVERIFY2(made.exitCode == 0 && made.error.contains("later: secret.list."),
                  made.error.constData());
         QVERIFY(admin(u"trust list ci@example.org"_s)
                     .out.contains("ref=refs/heads/main or refs/tags/*, repository_id=456789"));

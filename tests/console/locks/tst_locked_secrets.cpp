@@ -510,7 +510,7 @@ private Q_SLOTS:
         SB_TRY_CONTAINS(console::noticeOf(request, request.requesterId).value().text,
                         lock::unconfirmedText);
         QTRY_COMPARE(console::statusOf(fixture().listed(id)).text, u"not confirmed"_s);
-        SB_TRY_CONTAINS(console::noticeOfSubmissions({request}), u"not confirmed"_s);
+        SB_TRY_CONTAINS(console::noticeOfSubmissions({request}), u"not been confirmed"_s);
     }
 
     void earlierRequestDoesNotPassForANewOne()

@@ -177,7 +177,7 @@ private Q_SLOTS:
                      isLive);
             dialog->reject();
         }
-        QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"first request in this project"_s));
+        QTRY_VERIFY(test::factIn(page, u"About"_s).contains(u"First request in this project"_s));
     }
 
     void anOlderServerLeavesTheNameOfTheEnvironment()
@@ -522,7 +522,7 @@ private Q_SLOTS:
         // The value that was typed before is not sent.
         QCOMPARE(fixture.broker.count("secret_wraps"), 0);
         press(u"valueLink"_s);
-        QVERIFY2(page->notice().contains(u"waiting for a value"_s), qPrintable(page->notice()));
+        QVERIFY2(page->notice().contains(u"Waiting for a value"_s), qPrintable(page->notice()));
         auto *link = fixture.dialog<ValueLinkDialog>();
         clickOn(link, u"send"_s);
         QVERIFY(test::shownOnce(link).startsWith("https://sb.example.org/enter#"));
