@@ -102,7 +102,7 @@ class Promises:
         self.assertEqual(trial.end(), 1)
         piped = subprocess.run([TRY, "--port", "0", *self.arguments], env=self.shell, cwd=self.directory, input="y\n", capture_output=True, text=True,
                                check=False, timeout=DEADLINE_SECONDS)
-        self.assertIn("pass --yes", piped.stderr)
+        self.assertIn("Pass --yes", piped.stderr)
         self.assertEqual(self.calls() + trial.files(), [])
         commands = Path(f"{self.directory}/commands")
         commands.touch()
@@ -154,7 +154,7 @@ class Promises:
         with concurrent.futures.ThreadPoolExecutor() as background:
             trial.sbctl("dora", "whoami")
             revealed = background.submit(trial.sbctl, "dora", *read)
-            (request,) = wait_for(lambda: trial.sbctl("ben", "request", "list", "--status", "pending")["items"], "the read is pending")
+            (request,) = wait_for(lambda: trial.sbctl("ben", "request", "list", "--status", "pending"), "the read is pending")
             trial.sbctl("ben", "approve", request["id"])
             self.assertIn('"old"', json.dumps(revealed.result()))
 
@@ -171,7 +171,7 @@ class VaultPromises(Promises):
         self.check_ada_is_refused(trial, "vault", "db", "--kv-mount", "team/other")
         discover = "job", "discover", "vault", "--store", "trial", "--wait"
         self.assertIn("_REFUSE_OTHER_", trial.sbctl("ada", *discover, "--config", "kvMount=team/other"))
-        self.assertIn("must not contain percent-encoded", trial.sbctl("ada", *discover, "--scope", "../other/"))
+        self.assertIn("must not contain a “..” segment", trial.sbctl("ada", *discover, "--scope", "../other/"))
         self.assertEqual(self.calls("other"), [])
 
     def test_a_wrong_mount_is_named(self):

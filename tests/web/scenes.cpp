@@ -131,7 +131,7 @@ void removeAndUndo(Visitor &person, BrokerFixture &broker)
             return real(url, options);
         };)"_s);
     person.press(u"Request undo"_s);
-    person.see(u"wants to undo a change to"_s);
+    person.see(u"wants to undo a change in"_s);
     person.expect(u"window.sentUndo?.overwrite_newer === true"_s);
     person.checkLayout(u"undo"_s);
     const QString first = newest();

@@ -105,7 +105,7 @@ void rotateAndUndo(Visitor &person, BrokerFixture &broker, PlayedStore &store)
     person.press(u"Undo…"_s);
     person.type(u"Reason"_s, u"The database has the old one"_s);
     person.press(u"Request undo"_s);
-    person.see(u"wants to undo a change to"_s);
+    person.see(u"wants to undo a change in"_s);
     QVERIFY(!QTest::currentTestFailed());
     const QString undo = newestRequest(broker);
     broker.approve(undo);

@@ -223,7 +223,7 @@ private Q_SLOTS:
         person.see(u"Waiting for an agent to look them up."_s);
         store.work();
         person.see(u"1 request at the top has a warning or comment."_s);
-        person.expect(u"all('.alike > li')[0].innerText.includes('did you mean')"_s);
+        person.expect(u"all('.alike > li')[0].innerText.includes('one letter away')"_s);
         person.checkLayout(u"set-with-warning"_s);
         person.press(u"Approve 2 requests"_s);
         person.see(u"You approved 2 requests."_s);
@@ -453,23 +453,6 @@ private Q_SLOTS:
         }
     }
 
-    void formRequestsADatabaseUser()
-    {
-        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 7200");
-        test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
-        person.press(u"Store, project and environment"_s);
-        person.select(u"Provider"_s, u"vault-db"_s);
-        person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
-        person.press(u"Create request"_s);
-        person.see(u"a temporary database user with the role"_s);
-        QCOMPARE(broker().count("access_requests WHERE access_seconds = 3600"), 1);
-        test::leaveUnremovedUser(broker());
-        person.see(u"Not removed"_s);
-        person.see(u"“dora-1” may still work until"_s);
-        person.checkLayout(u"database-user"_s);
-        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 0");
-    }
-
     void restIsTenTimesTheLoadWithinBounds()
     {
         test::Visitor &person = visit(u"approver"_s, u"/"_s);
@@ -609,7 +592,7 @@ private Q_SLOTS:
         person.see(u"Not set up."_s);
     }
 
-    /// It leaves requests of other people behind, so it is the last.
+    /// Runs late because it leaves other people's requests behind.
     void noPersonAndNoSecretIsCut()
     {
         const QString id = test::fillInbox(*m_fixture);
@@ -634,6 +617,23 @@ private Q_SLOTS:
         person.see(u"Raghunathan-Whitfield wants to read"_s);
         person.expect(isWhole);
         person.checkLayout(u"forty"_s);
+    }
+
+    /// Runs last because it adds a second store, after which secret names include their store.
+    void formRequestsADatabaseUser()
+    {
+        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 7200");
+        test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
+        person.press(u"Store, project and environment"_s);
+        person.select(u"Provider"_s, u"vault-db"_s);
+        person.expect(u"document.querySelector('[name=type][value=patch]').disabled"_s);
+        person.press(u"Create request"_s);
+        person.see(u"a temporary database user with the role"_s);
+        QCOMPARE(broker().count("access_requests WHERE access_seconds = 3600"), 1);
+        test::leaveUnremovedUser(broker());
+        person.see(u"Not removed"_s);
+        person.see(u"“dora-1” may still work until"_s);
+        person.checkLayout(u"database-user"_s);
     }
 };
 
