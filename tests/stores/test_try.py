@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The promises of scripts/try, in each type of store. OpenBao, Kubernetes and their command lines are real. All others are imitated."""
 
+import base64
 import concurrent.futures
 import json
 import os
@@ -156,7 +157,7 @@ class Promises:
             revealed = background.submit(trial.sbctl, "dora", *read)
             (request,) = wait_for(lambda: trial.sbctl("ben", "request", "list", "--status", "pending"), "the read is pending")
             trial.sbctl("ben", "approve", request["id"])
-            self.assertIn('"old"', json.dumps(revealed.result()))
+            self.assertEqual(base64.b64decode(revealed.result()["K"]), b"old")
 
         change[change.index("--key")] = "--generate"
         request = trial.sbctl("dora", *change)

@@ -622,7 +622,8 @@ private Q_SLOTS:
     /// Runs last because it adds a second store, after which secret names include their store.
     void formRequestsADatabaseUser()
     {
-        broker().sql("UPDATE workflow_definitions SET max_access_seconds = 7200");
+        broker().sql(
+            "UPDATE workflow_definitions SET max_access_seconds = 7200, further_groups = '[]'");
         test::Visitor &person = visit(u"developer"_s, u"/new?ref=shop-read&justification=j"_s);
         person.press(u"Store, project and environment"_s);
         person.select(u"Provider"_s, u"vault-db"_s);
