@@ -4,6 +4,7 @@ Each release is built from its commit once, and kept in build/released-packages.
 """
 
 import collections
+import fcntl
 import glob
 import os
 import shutil
@@ -55,37 +56,47 @@ def build(version, source, target):
     return folder
 
 
+def built_once(target, create):
+    """Returns the folder, which `create` fills if it's missing. Tests that need it at the same time wait for the first one."""
+    os.makedirs(os.path.dirname(target), exist_ok=True)
+    with open(f"{target}.lock", "w", encoding="utf-8") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not os.path.exists(target):
+            os.makedirs(f"{target}.new", exist_ok=True)
+            create(f"{target}.new")
+            os.rename(f"{target}.new", target)
+    return target
+
+
 def packages_of(version):
     """Returns the paths of the release's Debian packages."""
-    target = f"{CACHE}/{RELEASES[version].commit}"
-    if not os.path.exists(target):
+    def create(folder):
         with tempfile.TemporaryDirectory(prefix="sb-released-") as source:
             unpack_sources(version, source)
             must_run("sed", "--in-place", "/^ *sb_package(console /d", f"{source}/packaging/CMakeLists.txt")
             built = build(version, source, "package_files")
-            must_run("cpack", "--config", f"{built}/CPackConfig.cmake", "-G", "DEB", "-B", f"{target}.new", *COMPONENTS)
-        shutil.rmtree(f"{target}.new/_CPack_Packages")
-        os.rename(f"{target}.new", target)
-    return glob.glob(f"{target}/*.deb")
+            must_run("cpack", "--config", f"{built}/CPackConfig.cmake", "-G", "DEB", "-B", folder, *COMPONENTS)
+        shutil.rmtree(f"{folder}/_CPack_Packages")
+
+    return glob.glob(built_once(f"{CACHE}/{RELEASES[version].commit}", create) + "/*.deb")
 
 
 def console_of(version):
     """Returns the path of the release's sb-console."""
-    target = f"{CACHE}/{RELEASES[version].commit}-console"
-    if not os.path.exists(target):
-        os.makedirs(f"{target}.new", exist_ok=True)
+    def create(folder):
         with tempfile.TemporaryDirectory(prefix="sb-released-") as source:
             unpack_sources(version, source)
-            shutil.copy(f"{build(version, source, 'sb-console')}/bin/sb-console", f"{target}.new")
-        os.rename(f"{target}.new", target)
-    return f"{target}/sb-console"
+            shutil.copy(f"{build(version, source, 'sb-console')}/bin/sb-console", folder)
+
+    return built_once(f"{CACHE}/{RELEASES[version].commit}-console", create) + "/sb-console"
 
 
 def programs_of(version):
     """Returns the folder with the release's sb-server, sb-agent and sbctl."""
-    target = f"{CACHE}/{RELEASES[version].commit}/unpacked"
-    if not os.path.exists(target):
-        for package in packages_of(version):
-            must_run("dpkg-deb", "--extract", package, f"{target}.new")
-        os.rename(f"{target}.new", target)
-    return f"{target}/usr/bin"
+    packages = packages_of(version)
+
+    def create(folder):
+        for package in packages:
+            must_run("dpkg-deb", "--extract", package, folder)
+
+    return built_once(f"{CACHE}/{RELEASES[version].commit}/unpacked", create) + "/usr/bin"
