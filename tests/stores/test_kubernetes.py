@@ -80,7 +80,7 @@ class BesideKubernetes(unittest.TestCase):
         self.assertEqual(self.broker.pipeline(token("deploy"), "whoami"), "aud")
         self.assertEqual(self.broker.pipeline(token("other", "--audience", AUDIENCE), "whoami"), "sub")
         made = self.broker.pipeline(token("deploy", "--audience", AUDIENCE), "request", "read", "kubernetes", "shop/pod", "--justification", "a test")
-        self.assertEqual(made["pipeline_text"], "Requested by a pipeline as “system:serviceaccount:shop:deploy”.")
+        self.assertEqual(made["pipeline_text"], "Requested by a pipeline running as “system:serviceaccount:shop:deploy”.")
 
     def test_the_life_of_a_secret(self):
         self.ended(self.broker.patch("shop/new", "K", "first"), "executed")
