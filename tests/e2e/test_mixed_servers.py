@@ -216,10 +216,46 @@ class MixedServers(DatabaseTest):
         self.wait_until_executed(delete)
         self.assertFalse(os.path.exists(f"{self.folder}/secrets/db.json"))
 
+    def add_stores_of_new_types(self):
+        """Adds a store of each type that 0.8.0 doesn't know, with a pending read, and a database user that is being removed."""
+        self.edit_workflow(max_access_seconds=3600)
+        reads = {}
+        for store_type, secret in (("aws-params", "/shop/db"), ("other", "shop/db"), ("vault-db", "shop-read")):
+            agent = f"/agents/{self.create_agent(store_type)['id']}"
+            report = {"stores": [{"provider_type": store_type, "cluster_name": f"eu-{store_type}"}], "abilities": ["database_users"]}
+            self.ask(204, store_type, f"POST {agent}/heartbeat", report)
+            target = {"target_provider_type": store_type, "cluster_name": f"eu-{store_type}", "target_keys": [], "access_seconds": 3600}
+            reads[store_type] = self.submit(secret, **target)
+
+        ended = self.approve(self.submit(secret, **target))
+        while (job := self.ask(200, "vault-db", f"POST {agent}/jobs/claim", report))["job_type"] != "read":
+            pass
+        path, claim = f"{agent}/jobs/{job['id']}", {"X-Claim-Id": job["claim_id"]}
+        self.ask(204, "vault-db", f"POST {path}/database-user", {"lease_id": "lease", "username": "dora-1", "seconds": 600}, claim)
+        self.ask(204, "vault-db", f"POST {path}/complete", {"status": "failed", "error": "The agent crashed."}, claim)
+        wait_for(lambda: self.sql("SELECT id FROM sync_jobs WHERE job_type = 'revoke'"), "the removal is queued")
+        return reads, ended
+
+    def test_the_old_sbctl_handles_stores_of_new_types(self):
+        self.start_release(built_release())
+        self.migrate(NEW)
+        self.start(NEW)
+        reads, ended = self.add_stores_of_new_types()
+        for who in ("admin", "approver"):
+            self.sbctl(who, f"login {who}@example.org --password-stdin", PASSWORD)
+        for words in ("store list", "agent list", "job list", "request list", "report requests", "audit"):
+            self.assertIn("vault-db", self.sbctl("admin", f"-o json {words}"), words)
+        self.assertIn("database_user.create", self.sbctl("admin", f"request timeline {ended}"))
+        for request in reads.values():
+            self.assertIn("shop", self.sbctl("approver", f"request show {request}"))
+            self.sbctl("approver", f"request approve {request}")
+            self.assertEqual(self.status_of(request), "approved")
+
     def test_the_old_sbctl_and_agent_work_with_the_new_server(self):
         self.start_release(built_release())
         self.migrate(NEW)
         self.start(NEW)
+        self.add_stores_of_new_types()
         self.start_agent(self.released, self.agent)
         for who in ("admin", "approver", "developer"):
             self.sbctl(who, f"login {who}@example.org --password-stdin", PASSWORD)
