@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <libpq-fe.h>
+#include <mutex>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -21,6 +22,22 @@ using namespace Qt::StringLiterals;
 namespace {
 
 Q_LOGGING_CATEGORY(noticeLog, "sb.storage")
+
+/// Qt has its own lock for the list of connections, but TSan reports a race inside that lock when
+/// two threads compete for it.
+std::mutex connectionListMutex;
+
+QSqlDatabase addDatabase(const QString &name)
+{
+    const std::scoped_lock lock(connectionListMutex);
+    return QSqlDatabase::addDatabase(u"QPSQL"_s, name);
+}
+
+void removeDatabase(const QString &name)
+{
+    const std::scoped_lock lock(connectionListMutex);
+    QSqlDatabase::removeDatabase(name);
+}
 
 /// libpq would print notices on standard error, between the lines of the JSON log. The details of a
 /// notice may quote values.
@@ -150,7 +167,7 @@ void Connection::close()
 void Connection::drop()
 {
     m_database = QSqlDatabase();
-    QSqlDatabase::removeDatabase(m_name);
+    removeDatabase(m_name);
     // After the driver. Before, each query would ask PostgreSQL to forget its statement.
     m_prepared.clear();
 }
@@ -201,7 +218,7 @@ void Connection::ensureOpen()
 
 void Connection::open()
 {
-    m_database = QSqlDatabase::addDatabase(u"QPSQL"_s, m_name);
+    m_database = addDatabase(m_name);
     try {
         applyConninfo(m_options, m_database);
         if (!m_database.open()) {
