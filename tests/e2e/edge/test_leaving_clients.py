@@ -89,7 +89,10 @@ class LeavingClients(WatchedServerTest):
 
     def catch_up(self):
         """Returns when the server has handled a later call."""
-        self.get("/api/v1/users/me")
+        try:
+            self.get("/api/v1/users/me")
+        except ConnectionError as error:
+            self.fail(f"{error}. The server's exit code is {self.server.poll()}, and its log ends with:\n{self.server_log()[-4000:]}")
 
     @contextlib.contextmanager
     def paused(self):
