@@ -230,11 +230,17 @@ void Dispatcher::loop(Pool &pool)
         m_finished.push_back(std::move(call));
         // The event loop collects all results at once.
         if (m_finished.size() == 1)
-            Q_EMIT hasFinished();
+            notifyFinished();
     }
     lock.unlock();
     if (m_onThreadEnd)
         m_onThreadEnd();
+}
+
+/// A separate function so that cmake/tsan_suppressions.txt can name it.
+void Dispatcher::notifyFinished()
+{
+    Q_EMIT hasFinished();
 }
 
 void Dispatcher::takeFinished()

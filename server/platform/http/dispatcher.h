@@ -177,6 +177,7 @@ private:
     void enqueue(const std::shared_ptr<Call> &call);
     static void insertInTurn(Calls &queue, const std::shared_ptr<Call> &call);
     void turnAway(const std::shared_ptr<Call> &call);
+    void notifyFinished();
     void takeFinished();
     void gatherWakes();
     void finish(const std::shared_ptr<Call> &call);
