@@ -18,12 +18,9 @@ Reply replyOf(const ApiResult<HttpResponse> &response)
 {
     if (!response)
         return {};
-    Reply reply{.status = response->status, .headers = {}, .body = response->text().toByteArray()};
-    // Deep copies, because TSan can't see Qt's network thread release a shared buffer.
-    for (const auto &[name, value] : response->headers)
-        reply.headers.emplace_back(QByteArrayView(name).toByteArray(),
-                                   QByteArrayView(value).toByteArray());
-    return reply;
+    return {.status = response->status,
+            .headers = response->headers,
+            .body = response->text().toByteArray()};
 }
 
 } // namespace
