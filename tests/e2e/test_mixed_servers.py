@@ -216,18 +216,26 @@ class MixedServers(DatabaseTest):
         self.wait_until_executed(delete)
         self.assertFalse(os.path.exists(f"{self.folder}/secrets/db.json"))
 
-    def add_stores_of_new_types(self):
-        """Adds a store of each type that 0.8.0 doesn't know, with a pending read, and a database user that is being removed."""
-        self.edit_workflow(max_access_seconds=3600)
-        reads = {}
-        for store_type, secret in (("aws-params", "/shop/db"), ("other", "shop/db"), ("vault-db", "shop-read")):
-            agent = f"/agents/{self.create_agent(store_type)['id']}"
-            report = {"stores": [{"provider_type": store_type, "cluster_name": f"eu-{store_type}"}], "abilities": ["database_users"]}
-            self.ask(204, store_type, f"POST {agent}/heartbeat", report)
-            target = {"target_provider_type": store_type, "cluster_name": f"eu-{store_type}", "target_keys": [], "access_seconds": 3600}
-            reads[store_type] = self.submit(secret, **target)
+    def add_store(self, store_type):
+        """Returns the API path of the store's agent, and what the agent reports about itself."""
+        agent = f"/agents/{self.create_agent(store_type)['id']}"
+        report = {"stores": [{"provider_type": store_type, "cluster_name": f"eu-{store_type}"}], "abilities": ["database_users"]}
+        self.ask(204, store_type, f"POST {agent}/heartbeat", report)
+        return agent, report
 
-        ended = self.approve(self.submit(secret, **target))
+    def request_access(self, store_type, secret):
+        return self.submit(secret, target_provider_type=store_type, cluster_name=f"eu-{store_type}", target_keys=[], access_seconds=3600)
+
+    def add_stores_of_new_types(self):
+        """Adds a store of each type that 0.8.0 doesn't know. Returns a pending read for each, and a read whose database user is being removed."""
+        self.edit_workflow(max_access_seconds=3600)
+        self.add_store("aws-params")
+        self.add_store("other")
+        agent, report = self.add_store("vault-db")
+        reads = [self.request_access(*each) for each in (("aws-params", "/shop/db"), ("other", "shop/db"), ("vault-db", "shop-read"))]
+
+        ended = self.approve(self.request_access("vault-db", "shop-read"))
+        # A new store also gets a discovery job.
         while (job := self.ask(200, "vault-db", f"POST {agent}/jobs/claim", report))["job_type"] != "read":
             pass
         path, claim = f"{agent}/jobs/{job['id']}", {"X-Claim-Id": job["claim_id"]}
@@ -246,7 +254,7 @@ class MixedServers(DatabaseTest):
         for words in ("store list", "agent list", "job list", "request list", "report requests", "audit"):
             self.assertIn("vault-db", self.sbctl("admin", f"-o json {words}"), words)
         self.assertIn("database_user.create", self.sbctl("admin", f"request timeline {ended}"))
-        for request in reads.values():
+        for request in reads:
             self.assertIn("shop", self.sbctl("approver", f"request show {request}"))
             self.sbctl("approver", f"request approve {request}")
             self.assertEqual(self.status_of(request), "approved")
