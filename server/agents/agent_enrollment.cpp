@@ -103,7 +103,7 @@ Result<InvitedAgent> AgentEnrollment::invite(const domain::CallContext &call,
     if (!agent)
         return failure(agent);
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<InvitedAgent>> {
-        // Nobody learns this secret. The agent replaces the secret with its own when it enrols.
+        // Nobody learns this secret. The agent replaces the secret with its own when it enrolls.
         auto event = create(tx, *agent, crypto::makeAgentSecret(m_random));
         if (!event)
             return failure(event);

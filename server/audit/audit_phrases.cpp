@@ -7,8 +7,8 @@ namespace {
 constexpr AuditPhrase phrasesOfActions[] = {
     {u"agent.auth", u"signed|sign in as the agent {it}", u"on=agent"},
     {u"agent.auth", u"signed|sign in as an agent"},
-    {u"agent.enroll", u"enrolled|enrol", u"own"},
-    {u"agent.enroll", u"enrolled|enrol an agent"},
+    {u"agent.enroll", u"enrolled|enroll", u"own"},
+    {u"agent.enroll", u"enrolled|enroll an agent"},
     {u"agent.lock.set", u"reported|report its lock file"},
     {u"agent.looks_alike", u"The agent {it} has a name similar to an existing one"},
     {u"agent.mint", u"created|create the agent {it}"},

@@ -101,6 +101,8 @@ class Demo(programs.ProgramTest):
         newest_read = self.requests_of("dora", "--type", "read")[0]["id"]
         self.assertRegex(self.sbctl("dora", "reveal", newest_read), r"^PASSWORD=\w+$")
         self.check_nothing_is_red()
+        short_texts = {row["rules"]["change"].get("short_text") for row in self.sbctl_json("ada", "coverage")["rows"]}
+        self.assertIn("1 from team-leads, 1 from security", short_texts)
 
         inbox = self.requests_of("ben", "--inbox")
         self.assertEqual(len(inbox), 6)
