@@ -109,7 +109,7 @@ rotateSecret(Transaction &tx, const QUuid &id, const QByteArray &secretHash, int
 [[nodiscard]] AgentMatches countMatching(Transaction &tx, const api::AccessRequest &request);
 [[nodiscard]] api::AgentStats countByStatus(Transaction &tx);
 /// Marks active agents as stale that were last seen, or created and never seen, more than `seconds`
-/// ago. Skips agents that have yet to enrol. Returns the ids of the marked agents.
+/// ago. Skips agents that have yet to enroll. Returns the ids of the marked agents.
 [[nodiscard]] std::vector<QUuid> markStale(Transaction &tx, int seconds);
 /// Revokes agents whose enrollment token has expired unused. Returns their ids.
 [[nodiscard]] std::vector<QUuid> revokeUnenrolled(Transaction &tx);

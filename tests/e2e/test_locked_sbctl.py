@@ -253,7 +253,7 @@ class Keys(LockedTest):
     def test_an_old_lock_file_is_not_taken_for_a_forgery(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/laptop"}
         site.attempt("developer", "key create", **variables)
-        self.enrol("developer", variables, people=("developer",))
+        self.enroll("developer", variables, people=("developer",))
         self.addCleanup(site.sbctl, "approver", "lock", "add", site.lock, "--yes")
         request = json.loads(site.attempt("developer", "request read file prod/db --justification new -o json", **variables).out)
         self.check(site.attempt("approver", f"request approve {request['id']}"), 1, "sbctl lock add FILE")
@@ -297,7 +297,7 @@ class Keys(LockedTest):
         self.assertEqual(site.sbctl_json("newcomer", "lock", "list"), [])
         self.assertEqual([call for call in site.proxy.calls if "/agents/" not in call.name], [])
 
-    def enrol(self, person, variables, people=("developer", "approver")):
+    def enroll(self, person, variables, people=("developer", "approver")):
         """Adds the key that the variables name to the lock file of the agent and of `people`."""
         site.keys[site.email_of(person)].append(site.attempt(person, "key show", **variables).out.strip())
         os.replace(site.write_lock("next.json"), site.lock)
@@ -308,7 +308,7 @@ class Keys(LockedTest):
     def test_a_hardware_key_signs(self):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/hardware", "SSH_SK_PROVIDER": SK_DUMMY}
         self.check(site.attempt("approver", "key create --hardware", **variables), 0, "sk-ssh-ed25519@openssh.com ")
-        self.enrol("approver", variables)
+        self.enroll("approver", variables)
         request = site.request("patch file prod/hardware --generate A")
         self.check(site.attempt("approver", f"request approve {request['id']} --order {id_of(request['order'])}", **variables), 0, "approved")
         self.check(site.attempt("developer", f"request watch {request['id']}"), 0, CONFIRMED)
@@ -317,7 +317,7 @@ class Keys(LockedTest):
         variables = {"SB_SIGNING_KEY": f"{site.folder}/guarded"}
         self.check(site.at_terminal("developer", "key create", ("no passphrase):", "open sesame\n"), ("again:", "open sesame\n"), **variables),
                    0, "ssh-ed25519 ")
-        self.enrol("developer", variables)
+        self.enroll("developer", variables)
         line = "request read file prod/db --justification look"
         self.check(site.attempt("developer", line, **variables), 1, "Nothing was signed")
         self.check(site.at_terminal("developer", line, ("passphrase", "open sesame\n"), **variables), 0, "Requested")
