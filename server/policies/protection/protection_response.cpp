@@ -77,8 +77,12 @@ private:
         const domain::RuleIndex index(m_rules, m_rules, domain::Caller());
         const api::Workflow *workflow =
             index.choiceAt(index.withOwner(m_folder.place), api::RequestType::Read).workflow;
-        if (workflow && workflow->maxAccessSeconds == 0)
-            addProtectionWarning(m_response, domain::timedAccessAdvice(workflow->name));
+        if (!workflow || workflow->maxAccessSeconds != 0)
+            return;
+        const QString advice = domain::timedAccessAdvice(workflow->name);
+        // The lint gives the same advice for a new rule, but only as a note.
+        m_response.notes.removeIf([&](const QString &note) { return note.endsWith(advice); });
+        addProtectionWarning(m_response, advice);
     }
 
     void describeJoin()

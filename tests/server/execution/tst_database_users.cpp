@@ -529,6 +529,8 @@ private Q_SLOTS:
         const Reply first = protect();
         QCOMPARE(first.status, 200);
         QVERIFY2(!first.body.contains("for changes"), first.body.constData());
+        const QStringList notes = first.object().value(u"notes").toVariant().toStringList();
+        QCOMPARE(notes.filter(u"--max-access"_s).size(), 1);
         QCOMPARE(shop.value("SELECT secret_ref_prefix FROM environment_targets"), u"shop-"_s);
         QCOMPARE(hints(), 3);
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600 WHERE NOT is_default");
