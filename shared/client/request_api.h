@@ -54,7 +54,7 @@ struct ApprovalVote
     /// The voter was shown that the request deletes its secret. A delete takes no other approval.
     bool deletesSecret = false;
     /// The `warnings` of the request that the voter saw. If it has a new one, the server casts no
-    /// vote and responds with PreconditionFailed. Servers up to version 0.8.0 don't check this.
+    /// vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
     std::optional<QStringList> seenWarnings = {};
 };
 
