@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import sys
+from pathlib import Path
 
 
 def installed(directory, name, *packages):
@@ -14,15 +15,16 @@ def installed(directory, name, *packages):
     # Several tests use the same programs.
     with open(f"{place}.lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        if not os.path.exists(place):
+        # Some packages record their prefix, so they can't be moved into place afterwards.
+        if not os.path.exists(f"{place}/complete"):
             if not shutil.which("micromamba"):
                 print(f"{name} cannot be fetched from conda-forge: micromamba is not installed")
                 sys.exit(77)
-            shutil.rmtree(f"{place}.part", ignore_errors=True)
-            done = subprocess.run(["micromamba", "create", "--yes", "--quiet", "--prefix", f"{place}.part", "--override-channels",
+            shutil.rmtree(place, ignore_errors=True)
+            done = subprocess.run(["micromamba", "create", "--yes", "--quiet", "--prefix", place, "--override-channels",
                                    "--channel", "conda-forge", *packages], check=False)
             if done.returncode != 0:
                 print(f"{name} cannot be fetched from conda-forge")
                 sys.exit(77)
-            os.rename(f"{place}.part", place)
+            Path(place, "complete").touch()
     return f"{place}/bin"

@@ -111,7 +111,11 @@ class DatabaseVault:
 
     def command(self, words, typed):
         options = {name: typed if value == "-" else value for name, _, value in (word.partition("=") for word in words)}
-        if words[0] == "write":
+        if words[:2] == ["write", "-force"] and "/rotate-root/" in words[2]:
+            connection, password = self.written[words[2].replace("rotate-root", "config")], secrets.token_hex()
+            self.run_sql(f"ALTER ROLE CURRENT_USER PASSWORD '{password}'", connection, 500)
+            connection["password"] = password
+        elif words[0] == "write":
             self.written[words[1]] = options
         elif words[:2] == ["policy", "write"]:
             self.policies[words[2]] = typed
@@ -138,7 +142,10 @@ class DatabaseVault:
         expiry = datetime.datetime.fromtimestamp(lease["end"] + 5, datetime.timezone.utc)
         for name, value in (("name", lease["username"]), ("password", lease["password"]), ("expiration", str(expiry))):
             statements = statements.replace("{{" + name + "}}", value)
-        if run([*self.postgres.psql(), "-1", "-f", "-"], self.postgres.superuser, typed=statements, code=None).returncode:
+        self.run_sql(statements, self.written[f"database/config/{lease['role']['db_name']}"], status)
+
+    def run_sql(self, statements, connection, status):
+        if run([*self.postgres.psql(), "-1", "-f", "-"], self.postgres.login(connection), typed=statements, code=None).returncode:
             raise Refusal(status, "the database reported an error")
 
     def create_user(self, name, _, token):

@@ -15,11 +15,11 @@ PASSWORD = "the superuser's password"
 
 
 class Postgres:
-    """Has the database `shop` with the table `orders`."""
+    """Has the database `shop` with the table `orders`. As in a managed database, their owner isn't a superuser."""
 
-    def __init__(self):
+    def __init__(self, programs=None):
         found = sorted(glob.glob("/usr/lib/postgresql/*/bin"), key=lambda path: int(Path(path).parent.name))
-        self.programs = found[-1] if found else os.path.dirname(shutil.which("initdb") or "")
+        self.programs = programs or (found[-1] if found else os.path.dirname(shutil.which("initdb") or ""))
         self.directory = tempfile.mkdtemp(prefix="sb-shop-")
         Path(self.directory, "password").write_text(PASSWORD, encoding="utf-8")
         # PostgreSQL refuses to run as root.
@@ -31,15 +31,18 @@ class Postgres:
                 os.chown(path, nobody.pw_uid, nobody.pw_gid)
         self.address = {"PGHOST": "127.0.0.1", "PGPORT": str(free_port())}
         self.superuser = {**self.address, "PGUSER": "postgres", "PGPASSWORD": PASSWORD}
+        self.owner = self.login({"username": "dba", "password": "dba"})
         run([*self.unprivileged, f"{self.programs}/initdb", "-D", "data", "-U", "postgres", "-A", "scram-sha-256", "--pwfile", "password",
              "-E", "UTF8", "--no-locale", "--no-sync"], cwd=self.directory)
+        self.logs = []
         self.start()
-        self.sql("CREATE DATABASE shop", "postgres")
-        self.sql("CREATE TABLE orders AS SELECT 42 AS id")
+        self.sql("CREATE ROLE dba LOGIN CREATEROLE PASSWORD 'dba'; CREATE DATABASE shop OWNER dba", "postgres")
+        self.sql("SET ROLE dba; CREATE TABLE orders AS SELECT 42 AS id")
 
     def start(self):
+        self.logs.append(Path(self.directory, f"log-{len(self.logs)}"))
         self.process = start([*self.unprivileged, f"{self.programs}/postgres", "-D", "data", "-p", self.address["PGPORT"], "-h", "127.0.0.1",
-                              "-k", "", "-c", "fsync=off"], log=f"{self.directory}/log", cwd=self.directory)
+                              "-k", "", "-c", "fsync=off", "-c", "log_statement=ddl"], log=str(self.logs[-1]), cwd=self.directory)
         wait_for(lambda: run([f"{self.programs}/pg_isready"], self.address, code=None).returncode == 0, "PostgreSQL accepts connections")
 
     def stop(self):
@@ -49,6 +52,9 @@ class Postgres:
     def remove(self):
         self.stop()
         shutil.rmtree(self.directory)
+
+    def log(self):
+        return "".join(log.read_text(encoding="utf-8") for log in self.logs)
 
     def psql(self, database="shop"):
         return [f"{self.programs}/psql", "-XqAtw", "-v", "ON_ERROR_STOP=1", "-d", database]

@@ -33,7 +33,7 @@ class DatabaseUsers:
         place = tempfile.TemporaryDirectory(prefix="database-users-")
         cls.addClassCleanup(place.cleanup)
         cls.directory = place.name
-        cls.postgres = Postgres()
+        cls.postgres = cls.start_postgres()
         cls.addClassCleanup(cls.postgres.remove)
         cls.vault, client = cls.start_vault()
         cls.addClassCleanup(cls.vault.stop)
@@ -54,6 +54,10 @@ class DatabaseUsers:
         cls.advice = cls.shell(PROTECT)
 
     @classmethod
+    def start_postgres(cls):
+        return Postgres()
+
+    @classmethod
     def add_account(cls, name, *roles):
         cls.broker.users[name] = {"email": f"{name}@example.org", "password": PASSWORD}
         account = cls.call("admin", "POST /users", cls.broker.users[name])
@@ -70,7 +74,7 @@ class DatabaseUsers:
     @classmethod
     def shell(cls, commands):
         vault = {"BAO_ADDR": cls.vault.url, "VAULT_ADDR": cls.vault.url, "VAULT_TOKEN": cls.vault.token}
-        done = run(["bash", "-euc", commands], cls.environment("admin") | cls.postgres.superuser | vault, cwd=cls.directory)
+        done = run(["bash", "-euc", commands], cls.environment("admin") | cls.postgres.owner | vault, cwd=cls.directory)
         return done.stdout + done.stderr
 
     @classmethod
@@ -180,12 +184,37 @@ class DatabaseUsers:
         user = self.reveal(request)
         session = self.postgres.connect(user, "BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'keeps the role locked'")
         self.postgres.sql(f"CREATE TABLE notes (); ALTER TABLE notes OWNER TO \"{user['username']}\"")
+        self.postgres.sql(f"CREATE FUNCTION answer() RETURNS int RETURN 42; ALTER FUNCTION answer OWNER TO \"{user['username']}\"")
         started = time.monotonic()
         self.end(request)
         self.expect_removed(request, user)
         self.assertLess(time.monotonic() - started, 10)
         self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
         self.assertEqual(self.postgres.sql("SELECT tableowner FROM pg_tables WHERE tablename = 'notes'"), "former_users")
+
+    def test_a_locked_table_only_delays_dropping_its_owner(self):
+        self.add_role("shop-other")
+        first, second = self.approved(), self.approved("shop-other")
+        owner, other = self.reveal(first), self.reveal(second)
+        self.postgres.sql(f"CREATE TABLE exports (); ALTER TABLE exports OWNER TO \"{owner['username']}\"; GRANT SELECT ON exports TO dba")
+        sessions = [self.postgres.connect(user, "SELECT") for user in (owner, other)]
+        dump = self.postgres.connect({"username": "dba", "password": "dba"}, "BEGIN; SELECT FROM exports")
+        try:
+            self.end(first)
+            self.assertNotEqual(sessions[0].wait(DEADLINE_SECONDS), 0)
+            self.end(second)
+            self.expect_removed(second, other)
+            self.assertNotEqual(sessions[1].wait(DEADLINE_SECONDS), 0)
+            self.expect_failed_removal(first, owner)
+            self.assertFalse(self.postgres.accepts(owner))
+            self.postgres.sql("SET lock_timeout = '1min'; SELECT FROM exports")
+            third = self.approved("shop-other")
+            self.reveal(third)
+            self.end(third)
+        finally:
+            self.postgres.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'dba'")
+            dump.wait(DEADLINE_SECONDS)
+        self.expect_removed(first, owner)
 
     def test_disabling_the_account_removes_its_user(self):
         account = self.add_account("dora", "developer")
@@ -369,14 +398,40 @@ class InFakeVault(DatabaseUsers, unittest.TestCase):
         return database_vault.DatabaseVault(cls.postgres), client
 
 
-class InOpenBao(DatabaseUsers, unittest.TestCase):
+class WithRealVault(DatabaseUsers):
+    """Adds the tests of behaviour that the fake doesn't imitate."""
+
+    def test_the_database_log_has_no_working_password(self):
+        request = self.approved()
+        user = self.reveal(request)
+        logged = re.findall(r"""ROLE "?([\w-]+)"? .*PASSWORD '(.*?)'""", self.postgres.log())
+        for name in (user["username"], "openbao"):
+            passwords = [password for role, password in logged if role == name]
+            self.assertTrue(passwords, name)
+            for password in passwords:
+                self.assertFalse(self.postgres.accepts({"username": name, "password": password}), name)
+        self.assertNotIn(user["password"], self.postgres.log())
+        self.end(request)
+
+
+class InOpenBao(WithRealVault, unittest.TestCase):
     @classmethod
     def start_vault(cls):
         bao = program(f"{BUILD}/tests")
         return OpenBao(bao, f"{cls.directory}/vault"), f"'{bao}'"
 
 
-class InVault(DatabaseUsers, unittest.TestCase):
+class InOpenBaoWithPostgres18(InOpenBao):
+    @classmethod
+    def start_postgres(cls):
+        # PostgreSQL doesn't run as root, and other users may not be able to read the build directory.
+        place = tempfile.TemporaryDirectory(prefix="postgresql-")
+        cls.addClassCleanup(place.cleanup)
+        os.chmod(place.name, 0o755)
+        return Postgres(conda.installed(place.name, "postgresql", "postgresql=18"))
+
+
+class InVault(WithRealVault, unittest.TestCase):
     @classmethod
     def start_vault(cls):
         vault = conda.installed(f"{BUILD}/tests", "vault-2.0.1", "vault=2.0.1") + "/vault"
