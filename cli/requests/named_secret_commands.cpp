@@ -2,6 +2,7 @@
 #include "cli/core/command_groups.h"
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
+#include "cli/requests/key_view.h"
 #include "cli/requests/named_targets.h"
 #include "cli/requests/reveal_command.h"
 #include "cli/requests/submit_commands.h"
@@ -79,6 +80,19 @@ int changeByName(Session &session, const Invocation &typed)
     return submitChanges(session, given, targets);
 }
 
+/// True if a read of all keys returned a single value, in a store where that needs no key.
+bool returnedSingleValue(Session &session, const RequestTarget &target, const AwaitedRead &read)
+{
+    if (!api::factsOf(target.draft.targetProviderType).impliesValueKey ||
+        read.wraps().size() != 1 || read.wraps().front().keyName != api::valueKey)
+        return false;
+    // A JSON object whose only member is `value` gives the same result. The two can only be told
+    // apart by the keys that the agent reported for this read, if any.
+    const api::RequestPreview preview = fetchPreview(
+        session, previewDraftOf(target.draft, api::RequestType::Read, {}), QDeadlineTimer());
+    return preview.secretForm != "keys"_L1 || !preview.secretKeys.contains(api::valueKey);
+}
+
 int readByName(Session &session, const Invocation &typed)
 {
     const auto timeout = timeoutOf(typed);
@@ -90,6 +104,7 @@ int readByName(Session &session, const Invocation &typed)
     Invocation given = withKeyArguments(session, typed, targets.front());
     QStringList keys = given.options.take(namedKeyOption);
     keys.removeDuplicates();
+    // Otherwise, approvers would be warned that the request reads all keys.
     if (keys.isEmpty() && needsNoKey(session, targets.front()))
         keys.append(api::valueKey.toString());
     confirmTargets(session, given, targets, api::RequestType::Read, keys);
@@ -98,8 +113,12 @@ int readByName(Session &session, const Invocation &typed)
                [&] { reads.emplace_back(session, keys).request(targets.front().draft); });
     given.positionals.insert(u"request"_s, core::toText(reads.front().requestId()));
     // A file or a pipe gets the exact value of the only key.
-    if (keys.size() == 1 && session.form() == OutputForm::Table && (isToFile || !terminalWidth()))
-        given.options.insert(namedKeyOption, keys);
+    if (session.form() == OutputForm::Table && (isToFile || !terminalWidth())) {
+        if (keys.isEmpty() && returnedSingleValue(session, targets.front(), reads.front()))
+            keys.append(api::valueKey.toString());
+        if (keys.size() == 1)
+            given.options.insert(namedKeyOption, keys);
+    }
     return revealValues(session, given, reads.front().current());
 }
 

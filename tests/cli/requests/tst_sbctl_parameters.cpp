@@ -22,6 +22,8 @@ class TestSbctlParameters : public QObject
     const QString m_password = u"/shop/prod/DB_PASSWORD"_s;
     const QString m_developer = u"developer"_s;
     std::unique_ptr<AwsParametersServer> m_parameters;
+    /// A store whose agent doesn't report key names.
+    std::unique_ptr<AwsParametersServer> m_unreported;
     std::unique_ptr<SbctlFixture> m_fixture;
     QTemporaryDir m_files;
     std::list<AgentProcess> m_agents;
@@ -84,12 +86,17 @@ private Q_SLOTS:
                "UPDATE workflow_definitions SET min_approvers = 0");
         startAgent(u"aws-params"_s, u"params"_s, m_parameters->settings());
         startAgent(u"file"_s, u"files"_s, {{u"SB_FILE_ROOT"_s, m_files.path()}});
+        m_unreported = std::make_unique<AwsParametersServer>();
+        auto settings = m_unreported->settings();
+        settings[u"SB_REPORT_KEY_NAMES"_s] = u"false"_s;
+        startAgent(u"aws-params"_s, u"unreported"_s, settings);
     }
 
     void cleanupTestCase()
     {
         m_agents.clear();
         m_fixture.reset();
+        m_unreported.reset();
         m_parameters.reset();
     }
 
@@ -145,6 +152,75 @@ private Q_SLOTS:
             const auto other = open(u"change params:/shop/dev/%1 --reason x"_s.arg(name));
             QVERIFY2(other->has("Key to change"), other->shown());
         }
+    }
+
+    void aReadWritesTheExactValueEvenIfTheKeysAreUnknown_data()
+    {
+        QTest::addColumn<QString>("store");
+        QTest::addColumn<QByteArray>("content");
+        QTest::addColumn<QString>("options");
+        QTest::addColumn<QByteArray>("expected");
+        const QString hidden = u"unreported"_s;
+        const QString reported = u"params"_s;
+        const QByteArray pem = "-----BEGIN KEY-----\r\nYWJj\n-----END KEY-----\n";
+        const QByteArray json = R"({"A":"1","value":"2"})";
+        QTest::newRow("password") << hidden << "s3cret"_ba << QString() << "s3cret"_ba;
+        QTest::newRow("several lines") << hidden << pem << QString() << pem;
+        QTest::newRow("malformed JSON")
+            << reported << "{\"A\":1,}"_ba << QString() << "{\"A\":1,}"_ba;
+        QTest::newRow("not discovered yet") << reported << "s3cret"_ba << QString() << "s3cret"_ba;
+        QTest::newRow("JSON") << hidden << json << QString() << "A=1\nvalue=2\n"_ba;
+        QTest::newRow("JSON with one member")
+            << hidden << R"({"A":"1"})"_ba << QString() << "A=1\n"_ba;
+        QTest::newRow("JSON with only the member value")
+            << reported << R"({"value":"1"})"_ba << QString() << "value=1\n"_ba;
+        QTest::newRow("named member") << hidden << json << u"--key A"_s << "1"_ba;
+        QTest::newRow("named value") << hidden << json << u"--key value"_s << json;
+        QTest::newRow("-o json") << hidden << "abc"_ba << u"-o json"_s
+                                 << "{\"value\":\"YWJj\"}\n"_ba;
+        QTest::newRow("-o env") << hidden << "abc"_ba << u"-o env"_s << "value='abc'\n"_ba;
+    }
+
+    void aReadWritesTheExactValueEvenIfTheKeysAreUnknown()
+    {
+        QFETCH(QString, store);
+        QFETCH(QByteArray, content);
+        QFETCH(QString, options);
+        QFETCH(QByteArray, expected);
+        // A read reports the keys, so each one gets a new parameter.
+        const auto read = [&](const QString &destination) {
+            const QString name = u"/new/"_s + QUuid::createUuid().toString(QUuid::Id128);
+            (store == "params"_L1 ? m_parameters : m_unreported)->put(name, content);
+            return admin(u"read %1:%2 --reason x %3 %4"_s.arg(store, name, options, destination));
+        };
+        const SbctlRun piped = read({});
+        VERIFY_MATCH(piped.ending(), u"^0 "_s);
+        QCOMPARE(piped.out, expected);
+
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"out"_s));
+        VERIFY_MATCH(read(u"--out "_s + file.fileName()).ending(), u"^0 "_s);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), expected);
+    }
+
+    void terminalsRevealsAndOtherStoresKeepTheKeyName()
+    {
+        m_unreported->put(u"/new/plain"_s, "s3cret");
+        const auto terminal = open(u"read unreported:/new/plain --reason x --yes"_s);
+        QVERIFY2(terminal->has("value=s3cret"), terminal->shown());
+
+        const QString id =
+            admin(u"request read aws-params /new/plain --store unreported --reason x -o json"_s)
+                .json()[u"id"]
+                .toString();
+        VERIFY_MATCH(outputOf(u"request watch "_s + id), u"^0 "_s);
+        QCOMPARE(admin(u"reveal "_s + id).out, "value=s3cret\n"_ba);
+
+        QFile file(m_files.filePath(u"single.json"_s));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(R"({"value":"1"})") > 0 &&
+                file.flush());
+        QCOMPARE(admin(u"read files:single --reason x"_s).out, "value=1\n"_ba);
     }
 
     void whatAwsRejectsIsRefusedBeforeAnyApproval()
