@@ -112,6 +112,9 @@ class WaitingWork(DatabaseTest):
     def test_version_0_8_0(self):
         self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.8.0"))
 
+    def test_version_0_9_0(self):
+        self.assert_groups_and_deletes_go_on(self.assert_work_of_all_kinds_goes_on("0.9.0"))
+
     def assert_groups_and_deletes_go_on(self, facts):
         self.assert_protections_and_invitations_hold(facts)
         member = self.sql(f"SELECT user_id FROM scim_users WHERE id = '{facts['member']}'")

@@ -19,7 +19,7 @@ CACHE = f"{SOURCE}/build/released-packages"
 Release = collections.namedtuple("Release", "commit preset")
 RELEASES = {"0.1.0": Release("14022555", "dev"), "0.2.0": Release("67ef07c3", "quick"), "0.3.0": Release("1518a748", "quick"),
             "0.4.0": Release("a93c65a4", "quick"), "0.5.0": Release("ffe9fe51", "quick"), "0.6.0": Release("3765ec95", "quick"),
-            "0.7.0": Release("4cf85b10", "quick"), "0.8.0": Release("b9c972b5", "quick")}
+            "0.7.0": Release("4cf85b10", "quick"), "0.8.0": Release("b9c972b5", "quick"), "0.9.0": Release("f2a08fdb", "quick")}
 LAST_RELEASE = list(RELEASES)[-1]
 COMPONENTS = ("-D", "CPACK_COMPONENTS_ALL=server;agent;cli")
 
