@@ -75,13 +75,26 @@ QString validateSpelling(const QString &providerType, const QString &secretRef)
     return {};
 }
 
-QString validateTexts(const QJsonValue &value)
+/// Applies the limits that AWS has for a secret's tags. A larger filter could never match.
+QString validateTags(const QJsonValue &value)
 {
-    const QJsonObject texts = value.toObject();
-    const bool isGood = value.isObject() && !texts.contains(QString()) &&
-                        std::all_of(texts.begin(), texts.end(),
-                                    [](const QJsonValue &text) { return text.isString(); });
-    return isGood ? QString() : u"must be an object with string values"_s;
+    constexpr qsizetype maxTags = 50;
+    constexpr qsizetype maxKeyCharacters = 128;
+    constexpr qsizetype maxValueCharacters = 256;
+    const QJsonObject tags = value.toObject();
+    if (!value.isObject() || tags.contains(QString()) ||
+        !std::all_of(tags.begin(), tags.end(),
+                     [](const QJsonValue &tag) { return tag.isString(); }))
+        return u"must be an object with string values"_s;
+    if (tags.size() > maxTags)
+        return u"must have at most %1 tags"_s.arg(maxTags);
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
+        if (characterCount(tag.key()) > maxKeyCharacters)
+            return u"must have keys of at most %1 characters"_s.arg(maxKeyCharacters);
+        if (characterCount(tag.value().toString()) > maxValueCharacters)
+            return u"must have values of at most %1 characters"_s.arg(maxValueCharacters);
+    }
+    return {};
 }
 
 QString validateUnknownOption(const QString &providerType, const QString &key)
@@ -107,7 +120,7 @@ QString validateOption(const QString &providerType, const QString &key, const QJ
     if (!option)
         return validateUnknownOption(providerType, key);
     if (option->form == api::OptionForm::Texts)
-        return validateTexts(value);
+        return validateTags(value);
     if (!value.isString())
         return u"must be a string"_s;
     return option->form == api::OptionForm::Mount ? validateMountPath(value.toString())

@@ -172,6 +172,19 @@ private Q_SLOTS:
             {u"tagFilter"_s});
         row("aws, filter without name", u"aws-sm"_s,
             {{u"tagFilter"_s, QJsonObject{{u""_s, u"x"_s}}}}, {u"tagFilter"_s});
+        const auto filter = [](int count, qsizetype keyLength, qsizetype valueLength) {
+            // AWS counts characters, and this letter takes two UTF-16 code units.
+            const QString letter = u"\U00020000"_s;
+            QJsonObject tags;
+            for (int tag = 0; tag < count; ++tag)
+                tags.insert(QString::number(10 + tag) + letter.repeated(keyLength - 2),
+                            letter.repeated(valueLength));
+            return QJsonObject{{u"tagFilter"_s, tags}};
+        };
+        row("aws, largest filter", u"aws-sm"_s, filter(50, 128, 256));
+        row("aws, too many tags", u"aws-sm"_s, filter(51, 2, 1), {u"tagFilter"_s});
+        row("aws, tag key too long", u"aws-sm"_s, filter(1, 129, 1), {u"tagFilter"_s});
+        row("aws, tag value too long", u"aws-sm"_s, filter(1, 2, 257), {u"tagFilter"_s});
         row("kubernetes, any", u"kubernetes"_s, {{u"namespace"_s, u"x"_s}}, {u"namespace"_s});
         row("file, any", u"file"_s, {{u"directory"_s, u"/etc"_s}}, {u"directory"_s});
         for (const auto *key : {"awsAccessKeyID", "awsSecretAccessKey", "awsSessionToken",
