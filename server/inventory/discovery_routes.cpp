@@ -61,7 +61,7 @@ QJsonObject labelsFrom(ObjectReader &reader)
     const auto object = reader.object(u"labels");
     if (!object)
         return labels;
-    for (const auto &[name, node] : object->members()) {
+    for (const auto &[name, node] : object->sortedMembers()) {
         if (node.isString())
             labels.insert(name, node.toText());
         else if (!node.isNull())

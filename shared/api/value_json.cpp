@@ -64,7 +64,7 @@ void writeValue(JsonWriter &json, const QJsonObject &object, TimeFormat)
 QJsonObject membersWithout(QLatin1StringView secret, const codec::JsonNode &object)
 {
     QJsonObject others;
-    for (const auto &[name, member] : object.members()) {
+    for (const auto &[name, member] : object.sortedMembers()) {
         if (name != secret)
             others.insert(name, member.toQJson());
     }

@@ -4,6 +4,7 @@
 #include "shared/codec/json_scan.h"
 #include "shared/codec/json_schema.h"
 #include "shared/codec/json_tree.h"
+#include "shared/core/json_pointer.h"
 
 #include <algorithm>
 #include <charconv>
@@ -86,11 +87,6 @@ std::string_view textOf(const Value &value)
 QString qtextOf(const Value &value)
 {
     return textFromUtf8(textOf(value));
-}
-
-QString escaped(QString name)
-{
-    return name.replace(u'~', u"~0"_s).replace(u'/', u"~1"_s);
 }
 
 /// Finds errors in a string that rapidjson accepts: U+0000, and a lone low surrogate in an escape.
@@ -177,7 +173,7 @@ Result<JsonDocument> JsonDocument::parseObject(QByteArrayView utf8, qsizetype ma
 
 JsonNode JsonDocument::root() const
 {
-    JsonNode root(static_cast<const Value *>(m_tree.get()), QString());
+    JsonNode root(static_cast<const Value *>(m_tree.get()));
     root.m_schema = m_schema;
     return root;
 }
@@ -244,20 +240,29 @@ bool JsonNode::toBool() const
 
 std::vector<std::pair<QString, JsonNode>> JsonNode::members() const
 {
+    const auto parent = std::make_shared<const JsonNode>(*this);
     std::vector<std::pair<QString, JsonNode>> all;
-    for (const auto &member : valueOf(m_value).GetObject()) {
-        const QString name = qtextOf(member.name);
-        all.emplace_back(name, JsonNode(&member.value, m_pointer + u'/' + escaped(name)));
-    }
+    all.reserve(valueOf(m_value).MemberCount());
+    for (const auto &member : valueOf(m_value).GetObject())
+        all.emplace_back(qtextOf(member.name), JsonNode(&member.value, parent, std::ssize(all)));
+    return all;
+}
+
+std::vector<std::pair<QString, JsonNode>> JsonNode::sortedMembers() const
+{
+    auto all = members();
+    std::sort(all.begin(), all.end(),
+              [](const auto &left, const auto &right) { return left.first < right.first; });
     return all;
 }
 
 std::vector<JsonNode> JsonNode::elements() const
 {
+    const auto parent = std::make_shared<const JsonNode>(*this);
     std::vector<JsonNode> all;
-    int index = 0;
+    all.reserve(valueOf(m_value).Size());
     for (const Value &item : valueOf(m_value).GetArray())
-        all.emplace_back(&item, m_pointer + u'/' + QString::number(index++));
+        all.push_back(JsonNode(&item, parent, std::ssize(all)));
     return all;
 }
 
@@ -269,7 +274,18 @@ std::optional<JsonNode> JsonNode::member(QStringView name) const
         Value(rapidjson::StringRef(key.constData(), static_cast<rapidjson::SizeType>(key.size()))));
     if (found == object.MemberEnd())
         return std::nullopt;
-    return JsonNode(&found->value, m_pointer + u'/' + escaped(name.toString()));
+    return JsonNode(&found->value, std::make_shared<const JsonNode>(*this),
+                    found - object.MemberBegin());
+}
+
+QString JsonNode::pointer() const
+{
+    if (!m_parent)
+        return {};
+    const Value &parent = valueOf(m_parent->m_value);
+    return core::jsonPointer(m_parent->pointer(),
+                             parent.IsArray() ? QString::number(m_index)
+                                              : qtextOf(parent.MemberBegin()[m_index].name));
 }
 
 QJsonValue JsonNode::toQJson() const
@@ -277,7 +293,7 @@ QJsonValue JsonNode::toQJson() const
     const Value &value = valueOf(m_value);
     if (value.IsObject()) {
         QJsonObject object;
-        for (const auto &[name, node] : members())
+        for (const auto &[name, node] : sortedMembers())
             object.insert(name, node.toQJson());
         return object;
     }

@@ -56,12 +56,10 @@ private:
     const JsonSchema *m_schema = nullptr;
 };
 
-/// A view of one node and its place (RFC 6901 pointer).
+/// A view of one value in a document.
 class JsonNode
 {
 public:
-    JsonNode(const void *value, QString pointer) : m_value(value), m_pointer(std::move(pointer)) {}
-
     [[nodiscard]] bool isNull() const;
     [[nodiscard]] bool isObject() const;
     [[nodiscard]] bool isArray() const;
@@ -76,12 +74,17 @@ public:
     [[nodiscard]] std::int64_t toInteger() const;
     [[nodiscard]] bool toBool() const;
     [[nodiscard]] std::vector<std::pair<QString, JsonNode>> members() const;
+    /// The members in the order that QJsonObject stores them. Filling one in any other order takes
+    /// quadratic time.
+    [[nodiscard]] std::vector<std::pair<QString, JsonNode>> sortedMembers() const;
     [[nodiscard]] std::vector<JsonNode> elements() const;
     [[nodiscard]] std::optional<JsonNode> member(QStringView name) const;
     /// Copies the node to Qt's JSON, which is not wiped. Never use it for secret values.
     [[nodiscard]] QJsonValue toQJson() const;
 
-    [[nodiscard]] const QString &pointer() const { return m_pointer; }
+    /// Returns the node's JSON pointer (RFC 6901). It's built on demand, because storing it would
+    /// copy a long member name into every value below that member.
+    [[nodiscard]] QString pointer() const;
 
     /// Checks the node against the document's schema. Only the root has one.
     [[nodiscard]] core::Result<void> fitsSchema() const;
@@ -90,8 +93,15 @@ private:
     friend class JsonDocument;
     friend class JsonSchema;
 
+    explicit JsonNode(const void *value, std::shared_ptr<const JsonNode> parent = nullptr,
+                      std::ptrdiff_t index = 0)
+        : m_value(value), m_parent(std::move(parent)), m_index(index)
+    {}
+
     const void *m_value;
-    QString m_pointer;
+    std::shared_ptr<const JsonNode> m_parent;
+    /// The node's position among its parent's members or elements.
+    std::ptrdiff_t m_index;
     const JsonSchema *m_schema = nullptr;
 };
 

@@ -115,10 +115,6 @@ class DamagedSecurityKeys(WatchedServerTest):
             members |= {"key_id": 16 * b"i", "signature": self.key.sign(data + hashlib.sha256(client).digest(), ec.ECDSA(hashes.SHA256()))}
         return {name: base64.b64encode(value).decode() for name, value in members.items()}
 
-    def peak_mib(self):
-        with open(f"/proc/{self.server.pid}/status", encoding="ascii") as status:
-            return int(re.search(r"VmHWM:\s+(\d+)", status.read()).group(1)) // 1024
-
     def test_announced_items_take_no_memory(self):
         self.install(NEW, ["developer"])
         self.serve()

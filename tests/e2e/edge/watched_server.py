@@ -1,5 +1,7 @@
 """A fixture with a real sb-server that must survive the test."""
 
+import re
+
 from harness import BIN, DEADLINE_SECONDS, free_port
 from released_server import DatabaseTest
 
@@ -14,6 +16,10 @@ class WatchedServerTest(DatabaseTest):
 
     def server_log(self):
         return self.servers[self.port].read_log()
+
+    def peak_mib(self):
+        with open(f"/proc/{self.server.pid}/status", encoding="ascii") as status:
+            return int(re.search(r"VmHWM:\s+(\d+)", status.read()).group(1)) // 1024
 
     def assert_running(self):
         self.assertIsNone(self.server.poll(), self.server_log())

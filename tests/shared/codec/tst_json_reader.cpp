@@ -23,6 +23,8 @@ private Q_SLOTS:
     void accepted_data();
     void accepted();
     void marksInTextsAreKept();
+    void membersAreFoundInAnyOrder();
+    void pointersNameTheWholePath();
     void fractionsAreReadToTheLastDigit();
     void integers_data();
     void integers();
@@ -109,6 +111,32 @@ void TestJsonReader::marksInTextsAreKept()
     QCOMPARE(document->root().members().front().first, u"\ufeffA"_s);
     QCOMPARE(document->root().members().front().second.toText(), u"\ufeffb"_s);
     QCOMPARE(document->root().toQJson().toObject(), QJsonObject({{u"\ufeffA"_s, u"\ufeffb"_s}}));
+}
+
+void TestJsonReader::membersAreFoundInAnyOrder()
+{
+    const QByteArray body =
+        u"{\"b\":1,\"\U0001F600\":2,\"\uFF21\":3,\"\":4,\"ä\":5,\"B\":6}"_s.toUtf8();
+    const auto document = JsonDocument::parseObject(body);
+    QVERIFY(document);
+    const QJsonObject object = document->root().toQJson().toObject();
+    QStringList sorted;
+    for (const auto &[name, node] : document->root().sortedMembers()) {
+        QCOMPARE(object.value(name).toInteger(), node.toInteger());
+        sorted.append(name);
+    }
+    QCOMPARE(sorted, object.keys());
+    QCOMPARE(document->root().members().front().first, u"b"_s);
+}
+
+void TestJsonReader::pointersNameTheWholePath()
+{
+    const auto document = JsonDocument::parseObject(R"({"x":0,"a/b":[0,{"y":0,"c~d":1}]})");
+    QVERIFY(document);
+    QCOMPARE(document->root().pointer(), QString());
+    // The nodes above this one are temporaries.
+    const auto node = document->root().member(u"a/b")->elements().back().members().back().second;
+    QCOMPARE(node.pointer(), u"/a~1b/1/c~0d"_s);
 }
 
 void TestJsonReader::fractionsAreReadToTheLastDigit()
