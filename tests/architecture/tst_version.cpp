@@ -25,7 +25,7 @@ struct Extent
 };
 
 /// Each release replaces this with what `theLastReleaseIsNamed` prints.
-const Extent lastRelease{.version = {0, 9, 0}, .migrations = 130, .routes = 214, .settings = 184};
+const Extent lastRelease{.version = {0, 9, 1}, .migrations = 130, .routes = 214, .settings = 184};
 
 qsizetype linesLike(const QString &page, const QString &pattern)
 {
