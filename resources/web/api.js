@@ -153,13 +153,26 @@ async function callOnce(path, options) {
 /** @param {string} path Of a request that is checked right before a decision. */
 export const getOnce = (path) => callOnce(path, {});
 
+/** @param {Headers} headers Returns the cursor for a list's next page, or an empty string. */
+const cursorIn = (headers) => decodeURIComponent(/[?&]cursor=([^&>]+)/.exec(headers.get('Link') ?? '')?.[1] ?? '');
+
 /**
+ * Returns the body. If the server ends a list's page early because of its size, this also fetches the missing rows.
  * @param {string} path
  * @param {Record<string, string>} [query]
- * @param {Options['seeHeaders']} [seeHeaders]
+ * @param {Options['seeHeaders']} [seeHeaders] Receives the headers of the last response.
+ * @returns {Promise<any>}
  */
-export function get(path, query, seeHeaders) {
-  return callSignedIn(query ? `${path}?${new URLSearchParams(query)}` : path, {seeHeaders});
+export async function get(path, query, seeHeaders) {
+  let headers = new Headers();
+  const body = await callSignedIn(query ? `${path}?${new URLSearchParams(query)}` : path, {seeHeaders: (seen) => headers = seen});
+  const limit = headers.get('X-Remaining-Limit');
+  if (!limit) {
+    seeHeaders?.(headers);
+    return body;
+  }
+  const rest = await get(path, {...query, limit, cursor: cursorIn(headers)}, seeHeaders);
+  return Array.isArray(body) ? [...body, ...rest] : {...body, items: [...body.items, ...rest.items]};
 }
 
 /** @param {string} id Of a request. The answer has `possible_approvers`. */
@@ -177,9 +190,9 @@ export function getWithApprovers(id) {
 export async function getFirst(path, query, {limit, maxPages}) {
   const items = [];
   let cursor = '';
-  const seeHeaders = (/** @type {Headers} */ headers) => cursor = decodeURIComponent(/[?&]cursor=([^&>]+)/.exec(headers.get('Link') ?? '')?.[1] ?? '');
+  const seeHeaders = (/** @type {Headers} */ headers) => cursor = cursorIn(headers);
   for (let page = 0; page === 0 || cursor && page < maxPages && items.length < limit; ++page) {
-    items.push(...await callSignedIn(`${path}?${new URLSearchParams({...query, limit: String(limit - items.length), ...cursor && {cursor}})}`, {seeHeaders}));
+    items.push(...await get(path, {...query, limit: String(limit - items.length), ...cursor && {cursor}}, seeHeaders));
   }
   return {items, hasMore: Boolean(cursor), cursor};
 }

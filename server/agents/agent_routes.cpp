@@ -165,7 +165,7 @@ void addAgentRoutes(Routes &routes, const services::AgentLifecycle &lifecycle)
                {.permission = permissions::agentList, .query = {names::limit, names::cursor}},
                [&](const Request &request) {
                    return respondWithPage(
-                       request, orRefuse(lifecycle.list(orRefuse(pageRequestOf(request)))));
+                       request, [&](const auto &page) { return orRefuse(lifecycle.list(page)); });
                });
 
     routes.get(paths::agent, {.permission = permissions::agentList}, [&](const Request &request) {

@@ -124,16 +124,18 @@ void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                    const auto filter = auditFilterFrom(request);
                    if (wantsLines(request))
                        return exportLines(unitOfWork, authentication, request, filter);
-                   return respondWithPage(request,
-                                          orRefuse(query.list(request.call.actor, filter,
-                                                              orRefuse(pageRequestOf(request)))));
+                   return respondWithPage(request, [&](const auto &page) {
+                       return orRefuse(query.list(request.call.actor, filter, page));
+                   });
                });
 
     routes.get(paths::auditActors,
                {.permission = permissions::auditRead, .query = {names::limit, names::cursor}},
                [&](const Request &request) {
-                   const auto page = orRefuse(keyPageRequestOf(request, {domain::KeyKind::Text}));
-                   return respondWithPage(request, orRefuse(query.listActors(page)));
+                   const auto wanted = orRefuse(keyPageRequestOf(request, {domain::KeyKind::Text}));
+                   return respondWithPage(request, wanted, [&](const auto &page) {
+                       return orRefuse(query.listActors(page));
+                   });
                });
 }
 

@@ -174,10 +174,10 @@ KnownValuesPage knownValuesPageOf(Transaction &tx, const storage::ExposedUsers &
 
 /// A caller can make up a cursor. So a further page gets an event too, unless its export has one.
 Result<void> ReportExport::audit(const domain::CallContext &call, const AuditEvent &event,
-                                 bool isFirstPage) const
+                                 bool isNewExport) const
 {
     const auto done = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<bool>> {
-        if (!isFirstPage &&
+        if (!isNewExport &&
             storage::reports::hasRecentEvent(tx, call.actor.actor(), event.action, event.metadata))
             return MaybeAudited<bool>();
         return MaybeAudited<bool>{.events = {event}};
@@ -192,7 +192,7 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
     const AuditEvent event{.action = u"report.access"_s,
                            .resource = u"report:access"_s,
                            .metadata = recordOfFilter({.projectId = projectId})};
-    if (const auto audited = audit(call, event, !page.after); !audited)
+    if (const auto audited = audit(call, event, !page.after && page.isFirstBatch); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<AccessReportPage> {
         const auto leftOut =
@@ -230,7 +230,7 @@ Result<RequestsReportPage> ReportExport::requests(const domain::CallContext &cal
     const AuditEvent event{.action = u"report.requests"_s,
                            .resource = u"report:requests"_s,
                            .metadata = recordOfFilter(filter)};
-    if (const auto audited = audit(call, event, !page.after); !audited)
+    if (const auto audited = audit(call, event, !page.after && page.isFirstBatch); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<RequestsReportPage> {
         auto rows = storage::reports::requests(tx, filter, page);
@@ -266,7 +266,7 @@ Result<KnownValuesPage> ReportExport::knownValues(const domain::CallContext &cal
         event.metadata.insert(u"user_id"_s, core::toText(exposedUsers.emails.begin()->first));
         email = exposedUsers.emails.begin()->second;
     }
-    if (const auto audited = audit(call, event, !page.after); !audited)
+    if (const auto audited = audit(call, event, !page.after && page.isFirstBatch); !audited)
         return failure(audited);
     return m_unitOfWork.read([&](Transaction &tx) -> Result<KnownValuesPage> {
         KnownValuesPage found = knownValuesPageOf(tx, exposedUsers, page);

@@ -48,7 +48,7 @@ public:
 
 private:
     [[nodiscard]] core::Result<void> audit(const domain::CallContext &call, const AuditEvent &event,
-                                           bool isFirstPage) const;
+                                           bool isNewExport) const;
 
     const UnitOfWork &m_unitOfWork;
     std::optional<QStringList> m_passwordUsers;

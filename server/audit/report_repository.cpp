@@ -12,22 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Clients refuse answers of more than 32 MiB. Without this limit, requesters could write so much
-/// that nobody can export their requests.
-constexpr qsizetype maxCharactersOfPage = 2'000'000;
-
 /// About the grant `g` of the user `h`.
 const QString passwordKeepsRole = uR"(
     g.from_group AND h.enabled AND h.password_hash IS NOT NULL AND coalesce(jsonb_exists(:password_users::jsonb, h.email), true))"_s;
-
-qsizetype freeTextLength(const api::RequestReportRow &row)
-{
-    qsizetype length = row.secret.size() + row.justification.size() + row.ticket.size() +
-                       row.emergencyReason.size() + row.reviewComment.size();
-    for (const QString &key : row.keys + row.removedKeys)
-        length += key.size();
-    return length;
-}
 
 QString scopesJson(const std::vector<api::Scope> &scopes)
 {
@@ -200,9 +187,8 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
     domain::Page<api::RequestReportRow> found;
     found.items.reserve(rows.size());
     const api::SecretNames names = secret_names::from(rows);
-    qsizetype characters = 0;
     for (const Row &row : rows) {
-        if (std::ssize(found.items) == page.limit || characters > maxCharactersOfPage) {
+        if (std::ssize(found.items) == page.limit) {
             found.next = {found.items.back().createdAt, found.items.back().id};
             break;
         }
@@ -212,7 +198,6 @@ domain::Page<api::RequestReportRow> reports::requests(Transaction &tx, const Rep
                                            .kvMount = request.kvMount,
                                            .effectiveRef = request.secret},
                                           row.optionalUuid("store_id"_L1));
-        characters += freeTextLength(request);
     }
     return found;
 }

@@ -62,7 +62,7 @@ grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
                                                         const std::vector<api::Scope> &leftOut);
 [[nodiscard]] DoubtfulAccounts doubtfulAccounts(Transaction &tx,
                                                 const std::optional<QStringList> &passwordUsers);
-/// Newest first. A page with very long texts has fewer rows than its limit.
+/// Newest first.
 [[nodiscard]] domain::Page<api::RequestReportRow>
 requests(Transaction &tx, const ReportFilter &filter, const domain::PageRequest &page);
 

@@ -35,11 +35,14 @@ storage::ExposedUserFilter exposedUserFilterFrom(const Request &request)
     return filter;
 }
 
-template <typename Page> Response respondWithReport(const Request &request, const Page &page)
+template <typename Wanted, typename Load>
+Response respondWithReport(const Request &request, const Wanted &wanted, const Load &load)
 {
-    Response response = respondWith(page.report);
-    addNextLink(response, request, page.next);
-    return response;
+    return respondWithPage(request, wanted, [&](const Wanted &page) {
+        auto found = orRefuse(load(page));
+        auto rows = std::exchange(found.report.items, {});
+        return WrappedPage{std::move(rows), found.next, respondWith(found.report).body};
+    });
 }
 
 } // namespace
@@ -54,12 +57,13 @@ void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                 .query = {names::projectId, api::onlyWarningsQuery, names::limit, names::cursor}},
                [reports](const Request &request) {
                    const auto project = orRefuse(uuidQuery(request, names::projectId));
-                   const auto page = orRefuse(
+                   const auto wanted = orRefuse(
                        keyPageRequestOf(request, {domain::KeyKind::Text, domain::KeyKind::Uuid}));
                    if (orRefuse(flagQuery(request, api::onlyWarningsQuery)))
                        return respondWith(reports.accessWarnings());
-                   return respondWithReport(request,
-                                            orRefuse(reports.access(request.call, project, page)));
+                   return respondWithReport(request, wanted, [&](const auto &page) {
+                       return reports.access(request.call, project, page);
+                   });
                });
 
     routes.get(paths::requestsReport,
@@ -68,9 +72,10 @@ void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                           names::limit, names::cursor}},
                [reports](const Request &request) {
                    const auto filter = reportFilterFrom(request);
-                   const auto page = orRefuse(pageRequestOf(request));
-                   return respondWithReport(request,
-                                            orRefuse(reports.requests(request.call, filter, page)));
+                   const auto wanted = orRefuse(pageRequestOf(request));
+                   return respondWithReport(request, wanted, [&](const auto &page) {
+                       return reports.requests(request.call, filter, page);
+                   });
                });
 
     routes.get(paths::knownValuesReport,
@@ -79,10 +84,11 @@ void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                [reports](const Request &request) {
                    using domain::KeyKind;
                    const auto filter = exposedUserFilterFrom(request);
-                   const auto page = orRefuse(keyPageRequestOf(
+                   const auto wanted = orRefuse(keyPageRequestOf(
                        request, {KeyKind::Text, KeyKind::Uuid, KeyKind::Text, KeyKind::Text}));
-                   return respondWithReport(
-                       request, orRefuse(reports.knownValues(request.call, filter, page)));
+                   return respondWithReport(request, wanted, [&](const auto &page) {
+                       return reports.knownValues(request.call, filter, page);
+                   });
                });
 }
 

@@ -69,9 +69,9 @@ void addJobRoutes(Routes &routes, const services::JobAdmin &jobs)
                 .query = {names::idPrefix, names::status, names::jobType, names::agentId,
                           names::requestId, names::limit, names::cursor}},
                [&](const Request &request) {
-                   const auto page = orRefuse(pageRequestOf(request));
-                   return respondWithPage(
-                       request, orRefuse(jobs.list(request.call, jobFilterFrom(request), page)));
+                   return respondWithPage(request, [&](const auto &page) {
+                       return orRefuse(jobs.list(request.call, jobFilterFrom(request), page));
+                   });
                });
 
     routes.get(paths::job, {.permission = permissions::agentList}, [&](const Request &request) {

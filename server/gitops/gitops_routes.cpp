@@ -33,7 +33,8 @@ void addArgocdEndpointRoutes(Routes &routes, const services::ArgocdEndpointAdmin
                 });
 
     routes.get(paths::argocdEndpoints, paged, [&](const Request &request) {
-        return respondWithPage(request, orRefuse(endpoints.list(orRefuse(pageRequestOf(request)))));
+        return respondWithPage(request,
+                               [&](const auto &page) { return orRefuse(endpoints.list(page)); });
     });
 
     routes.get(paths::argocdEndpoint, [&](const Request &request) {
@@ -79,7 +80,8 @@ void addGitopsRoutes(Routes &routes, const services::GitopsMappingAdmin &mapping
                 });
 
     routes.get(paths::gitopsAppMappings, paged, [&](const Request &request) {
-        return respondWithPage(request, orRefuse(mappings.list(orRefuse(pageRequestOf(request)))));
+        return respondWithPage(request,
+                               [&](const auto &page) { return orRefuse(mappings.list(page)); });
     });
 
     routes.remove(paths::gitopsAppMapping, {.permission = permissions::integrationEdit},

@@ -53,21 +53,36 @@ Wanted wantedFrom(const Request &request)
     return wanted;
 }
 
-storage::SecretPageRequest secretPageOf(const Request &request)
+storage::SecretPageRequest secretPageOf(const Request &request, const domain::PageRequest &page)
 {
-    const auto page = orRefuse(pageRequestOf(request));
     storage::SecretPageRequest wanted{.limit = page.limit};
     if (const auto order = orRefuse(enumQuery<api::SecretOrder>(request, names::sort)))
         wanted.order = api::fromName<api::SecretOrder>(*order).value();
+    const auto offset = orRefuse(wholeNumberQuery(request, names::offset));
+    if (offset && request.queryText(names::cursor))
+        http::refuse(ErrorCode::InvalidQuery, u"cannot be combined with cursor"_s, names::offset);
     if (page.after) {
         wanted.after = page.after->id;
         wanted.afterSortKey = page.after->time.micros;
+    } else {
+        wanted.offset = offset.value_or(0);
     }
-    const auto offset = orRefuse(wholeNumberQuery(request, names::offset));
-    if (offset && page.after)
-        http::refuse(ErrorCode::InvalidQuery, u"cannot be combined with cursor"_s, names::offset);
-    wanted.offset = offset.value_or(0);
     return wanted;
+}
+
+WrappedPage<api::DiscoveredSecret, domain::PageCursor> withTotal(const storage::SecretPage &secrets)
+{
+    codec::JsonWriter json;
+    json.beginObject().key(u"items").beginArray().endArray();
+    json.field(u"total", secrets.total)
+        .fieldIfPresent(u"note", domain::unsearchedKeysText(secrets.withUnknownKeys))
+        .endObject();
+    std::optional<domain::PageCursor> next;
+    if (secrets.next)
+        next = {.time = core::Timestamp{secrets.lastSortKey}, .id = *secrets.next};
+    return {.items = {secrets.items.begin(), secrets.items.end()},
+            .next = next,
+            .envelope = json.take()};
 }
 
 Response respondWithLink(const QString &pagesUrl, api::SecretDetails secret)
@@ -88,24 +103,12 @@ void addSecretRoutes(Routes &routes, const services::SecretInventory &inventory)
                    names::changedOutside, names::sort, names::limit, names::offset, names::cursor}},
         [&](const Request &request) {
             const Wanted wanted = wantedFrom(request);
-            const auto page = secretPageOf(request);
-            storage::SecretPage secrets;
-            if (!wanted.isImpossible)
-                secrets = orRefuse(inventory.list(request.call, wanted.filter, page));
-            codec::JsonWriter json;
-            json.beginObject().key(u"items").beginArray();
-            for (const api::DiscoveredSecret &secret : secrets.items)
-                api::writeObject(json, secret);
-            json.endArray()
-                .field(u"total", secrets.total)
-                .fieldIfPresent(u"note", domain::unsearchedKeysText(secrets.withUnknownKeys))
-                .endObject();
-            Response response = Response::json(json.take());
-            if (secrets.next)
-                addNextLink(response, request,
-                            domain::PageCursor{.time = core::Timestamp{secrets.lastSortKey},
-                                               .id = *secrets.next});
-            return response;
+            return respondWithPage(request, [&](const domain::PageRequest &batch) {
+                const auto page = secretPageOf(request, batch);
+                return withTotal(wanted.isImpossible
+                                     ? storage::SecretPage()
+                                     : orRefuse(inventory.list(request.call, wanted.filter, page)));
+            });
         });
 
     routes.get(

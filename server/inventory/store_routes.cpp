@@ -11,9 +11,10 @@ void addStoreRoutes(Routes &routes, const services::StoreAdmin &stores)
                {.permission = permissions::agentList,
                 .query = {names::withForgotten, names::limit, names::cursor}},
                [&](const Request &request) {
-                   const auto page = orRefuse(pageRequestOf(request));
                    const bool withForgotten = orRefuse(flagQuery(request, names::withForgotten));
-                   return respondWithPage(request, orRefuse(stores.list(page, withForgotten)));
+                   return respondWithPage(request, [&](const auto &page) {
+                       return orRefuse(stores.list(page, withForgotten));
+                   });
                });
 
     routes.get(paths::store, {.permission = permissions::agentList}, [&](const Request &request) {

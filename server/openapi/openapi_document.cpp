@@ -3,6 +3,7 @@
 #include "server/openapi/open_schemas.h"
 #include "server/openapi/operation_errors.h"
 #include "server/platform/http/router.h"
+#include "shared/contract/pages.h"
 #include "shared/core/build_version.h"
 #include "shared/core/version.h"
 
@@ -154,8 +155,12 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
         headers.insert(u"ETag"_s, headerObject(u"The version of the object."_s));
     if (status == 201 && !route.itemsAt.isEmpty())
         headers.insert(u"Location"_s, headerObject(u"The path of the new object."_s));
-    if (route.query.contains(u"cursor"_s))
+    if (route.query.contains(u"cursor"_s)) {
         headers.insert(u"Link"_s, headerObject(u"`rel=\"next\"` if there are more results."_s));
+        headers.insert(QLatin1StringView(contract::remainingLimitHeader),
+                       headerObject(u"The `limit` that gets the missing rows, if the page ended "
+                                    u"early to stay within 32 MiB."_s));
+    }
     if (!headers.isEmpty())
         response.insert(u"headers"_s, headers);
     return response;
@@ -252,6 +257,9 @@ QJsonObject infoObject()
 - **Names** are stored as sent. Two names are the same if they differ only in invisible characters or in the Unicode
   form of accents. The path of a secret is compared byte by byte and must not have invisible characters.
 - **Times** are in UTC (RFC 3339).
+- **Lists** come in pages. A page can have fewer rows than `limit`, so follow the `Link` header until there is none.
+  If the next row would take a page past 32 MiB, the page ends early, with at least one row. The header
+  `X-Remaining-Limit` then gives the `limit` that gets the missing rows.
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
 - **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, and `x-permission` the permission.
   `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body can have.)"_s}};

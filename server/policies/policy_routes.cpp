@@ -28,8 +28,10 @@ void addPolicyRoutes(Routes &routes, const services::PolicyAdmin &policies)
                 });
 
     routes.get(paths::policies, paged, [&](const Request &request) {
-        const auto page = orRefuse(keyPageRequestOf(request, policySortKeys));
-        return respondWithPage(request, orRefuse(policies.list(request.call, page)));
+        const auto wanted = orRefuse(keyPageRequestOf(request, policySortKeys));
+        return respondWithPage(request, wanted, [&](const auto &page) {
+            return orRefuse(policies.list(request.call, page));
+        });
     });
 
     routes.get(paths::policy, [&](const Request &request) {

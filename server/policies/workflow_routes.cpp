@@ -60,10 +60,13 @@ void addWorkflowRoutes(Routes &routes, const services::WorkflowAdmin &workflows)
                 });
 
     routes.get(paths::workflows, paged, [&](const Request &request) {
-        auto page = orRefuse(workflows.list(orRefuse(keyPageRequestOf(request, workflowSortKeys))));
-        for (api::Workflow &workflow : page.items)
-            workflow = shownTo(request.call.actor, std::move(workflow));
-        return respondWithPage(request, page);
+        const auto wanted = orRefuse(keyPageRequestOf(request, workflowSortKeys));
+        return respondWithPage(request, wanted, [&](const auto &page) {
+            auto found = orRefuse(workflows.list(page));
+            for (api::Workflow &workflow : found.items)
+                workflow = shownTo(request.call.actor, std::move(workflow));
+            return found;
+        });
     });
 
     routes.get(paths::workflow, [&](const Request &request) {

@@ -24,8 +24,10 @@ core::Result<void> checkType(const api::OpenEnum<api::EnvironmentType> &type)
 Response environmentPage(const services::EnvironmentAdmin &environments, const Request &request,
                          const std::optional<QUuid> &projectId)
 {
-    const auto page = orRefuse(keyPageRequestOf(request, environmentSortKeys));
-    return respondWithPage(request, orRefuse(environments.list(request.call, projectId, page)));
+    const auto wanted = orRefuse(keyPageRequestOf(request, environmentSortKeys));
+    return respondWithPage(request, wanted, [&](const auto &page) {
+        return orRefuse(environments.list(request.call, projectId, page));
+    });
 }
 
 domain::WatchEdit watchEditFrom(const Request &request)

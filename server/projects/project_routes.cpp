@@ -32,8 +32,8 @@ void addProjectRoutes(Routes &routes, const services::ProjectAdmin &projects)
                 });
 
     routes.get(paths::projects, paged, [&](const Request &request) {
-        const auto page = orRefuse(pageRequestOf(request));
-        return respondWithPage(request, orRefuse(projects.list(request.call, page)));
+        return respondWithPage(
+            request, [&](const auto &page) { return orRefuse(projects.list(request.call, page)); });
     });
 
     routes.get(paths::project, [&](const Request &request) {

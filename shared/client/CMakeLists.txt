@@ -24,6 +24,7 @@ sb_add_library(sb_client
         http_stream.cpp
         inventory_api.cpp
         one_time_body.cpp
+        page_parts.cpp
         broker_client.cpp
         project_api.cpp
         proxy_lookup.cpp

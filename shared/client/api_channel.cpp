@@ -3,6 +3,7 @@
 #include "shared/client/base_url.h"
 #include "shared/client/call_series.h"
 #include "shared/client/expected_response.h"
+#include "shared/contract/pages.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -12,9 +13,6 @@ namespace sb::client {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Enough for a page of 1,000 requests with a justification of 4,000 characters each.
-constexpr qint64 maxResponseSize = 32 * 1024 * 1024;
 
 /// A POST without a key only asks, such as a preview, or does no harm when it is repeated.
 bool isChangingCall(const ApiCall &call)
@@ -55,7 +53,7 @@ void ApiChannel::call(const ApiCall &call, QObject *context, HttpCallback callba
                         .headers = call.headers,
                         .body = call.body,
                         .timeout = call.timeout,
-                        .maxResponseSize = maxResponseSize};
+                        .maxResponseSize = contract::maxResponseBytes};
     request.headers.emplace_back("X-Request-Id"_ba, requestId.toLatin1());
     request.headers.emplace_back("Accept"_ba, "application/json"_ba);
     m_client.send(request, context,

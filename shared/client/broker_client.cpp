@@ -3,6 +3,7 @@
 #include "shared/api/object_json.h"
 #include "shared/client/effect_listener.h"
 #include "shared/client/expected_response.h"
+#include "shared/client/page_parts.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/json_writer.h"
 #include "shared/contract/routes.h"
@@ -14,7 +15,6 @@
 #include <QPointer>
 #include <QTimer>
 #include <QUrl>
-#include <QUrlQuery>
 
 namespace sb::client {
 
@@ -36,23 +36,13 @@ tl::unexpected<ApiError> malformed(const HttpResponse &response, const core::Err
         u"The server's response is not valid: "_s + core::textOf(why), response.status));
 }
 
-/// Reads the cursor from `Link: </path?limit=2&cursor=…>; rel="next"`.
-QString nextCursorOf(const HttpResponse &response)
-{
-    const QString link = QString::fromLatin1(response.header("link").value_or(QByteArray()));
-    const qsizetype end = link.indexOf(u'>');
-    if (!link.startsWith(u'<') || end < 0 || !link.contains("rel=\"next\""_L1))
-        return {};
-    return QUrlQuery(QUrl(link.sliced(1, end - 1))).queryItemValue(u"cursor"_s);
-}
-
 ApiResult<JsonResponse> jsonResponse(const HttpResponse &response)
 {
     JsonResponse parsed{.nextCursor = nextCursorOf(response),
                         .isReplayed = response.header("idempotency-replayed") == "true"_ba};
     if (response.status == 204)
         return parsed;
-    const auto body = JsonDocument::parse(response.text(), maxResponseValues);
+    const auto body = JsonDocument::parse(response.text(), maxValuesIn(response));
     if (!body)
         return malformed(response, body.error());
     parsed.value = body->root().toQJson();
@@ -66,7 +56,7 @@ ApiResult<DocumentResponse> documentResponse(const HttpResponse &response)
                             .entityTag = response.header("etag").value_or(QByteArray())};
     if (response.status == 204)
         return parsed;
-    auto body = JsonDocument::parse(response.text(), maxResponseValues);
+    auto body = JsonDocument::parse(response.text(), maxValuesIn(response));
     if (!body)
         return malformed(response, body.error());
     parsed.document = std::move(*body);
@@ -156,7 +146,8 @@ QString queryText(const Query &query)
 
 void BrokerClient::callWithProof(const ApiCall &call, QObject *context, HttpCallback callback) const
 {
-    callback = m_features.explaining(call, context, std::move(callback));
+    callback = joiningPageParts(m_channel, call, context,
+                                m_features.explaining(call, context, std::move(callback)));
     if (!m_proofRequest)
         return m_channel.call(call, context, std::move(callback));
     m_channel.call(call, context,

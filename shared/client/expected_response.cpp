@@ -1,6 +1,7 @@
 #include "shared/client/expected_response.h"
 
 #include "shared/codec/json_reader.h"
+#include "shared/contract/pages.h"
 #include "shared/contract/routes.h"
 #include "shared/contract/security_key_routes.h"
 
@@ -75,7 +76,7 @@ const std::vector<ExpectedBody> &expectedBodies()
 
 bool bodyHasMember(const HttpResponse &response, QStringView name)
 {
-    const auto body = codec::JsonDocument::parseObject(response.text(), maxResponseValues);
+    const auto body = codec::JsonDocument::parseObject(response.text(), maxValuesIn(response));
     const auto member = body ? body->root().member(name) : std::nullopt;
     if (!member)
         return false;
@@ -84,6 +85,12 @@ bool bodyHasMember(const HttpResponse &response, QStringView name)
 }
 
 } // namespace
+
+qsizetype maxValuesIn(const HttpResponse &response)
+{
+    // A page that was put together from several responses is larger than any one of them.
+    return 2'000'000 * (1 + response.text().size() / contract::maxResponseBytes);
+}
 
 bool isExpectedResponse(const QByteArray &method, const QString &path, const HttpResponse &response)
 {

@@ -8,9 +8,9 @@
 
 namespace sb::client {
 
-/// Limit for JSON values in a response. A page of 1,000 requests has tens of thousands. HttpClient
-/// limits the bytes.
-inline constexpr qsizetype maxResponseValues = 2'000'000;
+/// Returns the limit for JSON values in the response. A page of 1,000 requests has tens of
+/// thousands. HttpClient limits the bytes.
+[[nodiscard]] qsizetype maxValuesIn(const HttpResponse &response);
 
 /// Returns whether a server of any release could have sent this 2xx response. `path` may include a
 /// query. Always true for GET, whose callers check the body as they read it.

@@ -132,6 +132,15 @@ private Q_SLOTS:
         person.checkLayout(u"work-search"_s);
     }
 
+    void listIsCompleteEvenIfItTakesSeveralResponses()
+    {
+        broker().sql("UPDATE secrets SET labels = jsonb_build_object('a', repeat('a', 600000))");
+        test::Visitor &person = visit(u"developer"_s, u"/"_s);
+        person.see(u"60 secrets"_s);
+        person.expect(u"all('.row').length === 60"_s);
+        broker().sql("UPDATE secrets SET labels = '{}'");
+    }
+
     void sixOverdueSecretsTakeOneForm()
     {
         test::Visitor &person = visit(u"developer"_s, u"/secrets"_s);

@@ -23,8 +23,8 @@ void addInvitationRoutes(Routes &routes, const services::InvitationAdmin &invita
     routes.get(paths::invitations,
                {.permission = permissions::userEdit, .query = {names::limit, names::cursor}},
                [&](const Request &request) {
-                   const auto page = orRefuse(pageRequestOf(request));
-                   return respondWithPage(request, invitations.list(page));
+                   return respondWithPage(request,
+                                          [&](const auto &page) { return invitations.list(page); });
                });
 
     routes.get(paths::invitation, {.permission = permissions::userEdit},

@@ -11,8 +11,9 @@ void addTokenRoutes(Routes &routes, const services::TokenAdmin &tokens)
 {
     routes.get(paths::userTokens, paged, [&](const Request &request) {
         const QUuid userId = idOf(request);
-        const auto page = orRefuse(pageRequestOf(request));
-        return respondWithPage(request, orRefuse(tokens.list(request.call, userId, page)));
+        return respondWithPage(request, [&](const auto &page) {
+            return orRefuse(tokens.list(request.call, userId, page));
+        });
     });
 
     routes.post(
@@ -41,8 +42,9 @@ void addSessionRoutes(Routes &routes, const services::SessionAdmin &sessions)
 {
     routes.get(paths::userSessions, paged, [&](const Request &request) {
         const QUuid userId = idOf(request);
-        const auto page = orRefuse(pageRequestOf(request));
-        return respondWithPage(request, orRefuse(sessions.list(request.call, userId, page)));
+        return respondWithPage(request, [&](const auto &page) {
+            return orRefuse(sessions.list(request.call, userId, page));
+        });
     });
 
     routes.remove(paths::userSessions, [&](const Request &request) {

@@ -54,7 +54,8 @@ void addGroupRoleRoutes(Routes &routes, const services::GroupRoleAdmin &roles,
                 .query = {names::limit, names::cursor},
                 .admitsAuditors = true},
                [&](const Request &request) {
-                   return respondWithPage(request, roles.list(orRefuse(pageRequestOf(request))));
+                   return respondWithPage(request,
+                                          [&](const auto &page) { return roles.list(page); });
                });
 
     routes.remove(paths::groupRole, {.permission = permissions::userRoleEdit},

@@ -22,9 +22,10 @@ api::UserRole grantFrom(const Request &request)
 Response grantPage(const services::GrantAdmin &grants, const Request &request,
                    const std::optional<QUuid> &userId)
 {
-    const auto page = orRefuse(pageRequestOf(request));
     const auto roleId = orRefuse(uuidQuery(request, names::roleId));
-    return respondWithPage(request, orRefuse(grants.list(request.call, userId, roleId, page)));
+    return respondWithPage(request, [&](const auto &page) {
+        return orRefuse(grants.list(request.call, userId, roleId, page));
+    });
 }
 
 } // namespace

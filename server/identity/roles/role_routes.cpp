@@ -53,8 +53,8 @@ void addRoleRoutes(Routes &routes, const services::RoleAdmin &roles,
                 });
 
     routes.get(paths::roles, paged, [&](const Request &request) {
-        const auto page = orRefuse(pageRequestOf(request));
-        return respondWithPage(request, orRefuse(roles.list(request.call, page)));
+        return respondWithPage(
+            request, [&](const auto &page) { return orRefuse(roles.list(request.call, page)); });
     });
 
     routes.get(paths::role, [&](const Request &request) {

@@ -21,8 +21,8 @@ void addScimTokenRoutes(Routes &routes, const services::ScimTokens &tokens)
                 .query = {names::limit, names::cursor},
                 .admitsAuditors = true},
                [&](const Request &request) {
-                   return respondWithPage(request,
-                                          orRefuse(tokens.list(orRefuse(pageRequestOf(request)))));
+                   return respondWithPage(
+                       request, [&](const auto &page) { return orRefuse(tokens.list(page)); });
                });
 
     routes.remove(paths::scimToken, {.permission = permissions::userRoleEdit},

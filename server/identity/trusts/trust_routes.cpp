@@ -15,8 +15,9 @@ void addTrustRoutes(Routes &routes, const services::TrustAdmin &trusts,
                 .admitsAuditors = true},
                [&](const Request &request) {
                    const QUuid userId = idOf(request);
-                   const auto page = orRefuse(pageRequestOf(request));
-                   return respondWithPage(request, orRefuse(trusts.list(userId, page)));
+                   return respondWithPage(request, [&](const auto &page) {
+                       return orRefuse(trusts.list(userId, page));
+                   });
                });
 
     routes.post(paths::userTrusts,

@@ -55,9 +55,9 @@ void addUserRoutes(Routes &routes, const services::UserAdmin &users,
         paths::users,
         {.permission = permissions::userEdit, .query = {names::email, names::limit, names::cursor}},
         [&](const Request &request) {
-            const auto page = orRefuse(pageRequestOf(request));
             const auto email = request.queryText(names::email);
-            return respondWithPage(request, orRefuse(users.list(page, email)));
+            return respondWithPage(
+                request, [&](const auto &page) { return orRefuse(users.list(page, email)); });
         });
 
     routes.get(paths::user, userEdit, [&](const Request &request) {

@@ -17,6 +17,8 @@ struct KeyPageRequest
     int limit = 100;
     /// The sort keys of the last row on the previous page.
     std::optional<QStringList> after = {};
+    /// False if this call has already loaded rows of the list.
+    bool isFirstBatch = true;
 };
 
 template <typename T> struct KeyPage

@@ -24,6 +24,8 @@ struct PageRequest
     /// 1 to 1,000.
     int limit = 100;
     std::optional<PageCursor> after = {};
+    /// False if this call has already loaded rows of the list.
+    bool isFirstBatch = true;
 };
 
 template <typename T> struct Page

@@ -83,15 +83,6 @@ inline http::Response respondWithEffect(const http::Request &request,
     return response;
 }
 
-/// Returns one page of a list, with the link to the next.
-template <typename Page>
-http::Response respondWithPage(const http::Request &request, const Page &page)
-{
-    return pageResponse(request, page, [](codec::JsonWriter &json, const auto &item) {
-        api::writeObject(json, item);
-    });
-}
-
 /// Returns the id in the path, or ends the call.
 inline QUuid idOf(const http::Request &request)
 {

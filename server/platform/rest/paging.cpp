@@ -1,6 +1,9 @@
 #include "server/platform/rest/paging.h"
 
+#include "shared/contract/pages.h"
 #include "shared/contract/routes.h"
+
+#include <algorithm>
 
 #include <QUrl>
 
@@ -17,6 +20,8 @@ namespace {
 constexpr qint64 lastMicros = 253'402'300'799'999'999;
 
 constexpr int ordinaryPage = 100;
+/// This many of the largest requests just fit in one response.
+constexpr int maxBatchSize = 250;
 
 core::Result<int> limitOf(const http::Request &request)
 {
@@ -87,18 +92,70 @@ core::Result<domain::KeyPageRequest> keyPageRequestOf(const http::Request &reque
     return page;
 }
 
-void addNextLink(http::Response &response, const http::Request &request,
-                 const std::optional<domain::PageCursor> &next)
+QString cursorText(const std::optional<domain::PageCursor> &next)
 {
-    if (next)
-        addLink(response, request, domain::encodeCursor(*next));
+    return next ? domain::encodeCursor(*next) : QString();
 }
 
-void addNextLink(http::Response &response, const http::Request &request,
-                 const std::optional<QStringList> &nextKeys)
+QString cursorText(const std::optional<QStringList> &nextKeys)
 {
-    if (nextKeys)
-        addLink(response, request, domain::encodeSortKeys(*nextKeys));
+    return nextKeys ? domain::encodeSortKeys(*nextKeys) : QString();
+}
+
+PageWriter::PageWriter(int limit)
+    : m_remainingLimit(limit), m_batchLimit(std::min(limit, maxBatchSize))
+{}
+
+int PageWriter::countRowsThatFit(const Batch &batch) const
+{
+    // The first row needs no comma.
+    qsizetype size = m_envelope.size() + m_rows.size() - (m_rows.isEmpty() ? 1 : 0);
+    int count = 0;
+    for (const QByteArray &row : batch.rows) {
+        size += 1 + row.size();
+        if (size > maxResponseBytes)
+            break;
+        ++count;
+    }
+    return count;
+}
+
+bool PageWriter::add(Batch batch)
+{
+    if (m_envelope.isEmpty())
+        m_envelope = std::move(batch.envelope);
+    if (const int fitting = countRowsThatFit(batch); fitting < std::ssize(batch.rows)) {
+        m_isFull = true;
+        // A page always has a row, however large, so that the caller can get past it.
+        const int minLimit = m_rows.isEmpty() ? 1 : 0;
+        if (m_batchLimit > minLimit) {
+            m_batchLimit = std::clamp(fitting, minLimit, m_batchLimit - 1);
+            return false;
+        }
+    }
+    for (const QByteArray &row : batch.rows)
+        m_rows.append(m_rows.isEmpty() ? "" : ",").append(row);
+    m_nextCursor = batch.nextCursor;
+    // A batch can be short, for example when a search has scanned many rows. It still counts in
+    // full, which limits the work for one call.
+    m_remainingLimit -= m_batchLimit;
+    m_batchLimit =
+        m_isFull || m_nextCursor.isEmpty() ? 0 : std::min(m_remainingLimit, maxBatchSize);
+    return true;
+}
+
+http::Response PageWriter::take(const http::Request &request)
+{
+    const QByteArray opening = m_envelope.startsWith('[') ? "["_ba : R"("items":[)"_ba;
+    const qsizetype rowsAt = m_envelope.indexOf(opening) + opening.size();
+    m_rows.prepend(m_envelope.first(rowsAt)).append(m_envelope.sliced(rowsAt));
+    http::Response response = http::Response::json(std::move(m_rows));
+    if (m_nextCursor.isEmpty())
+        return response;
+    addLink(response, request, m_nextCursor);
+    if (m_isFull && m_remainingLimit > 0)
+        response.headers.emplace_back(remainingLimitHeader, QByteArray::number(m_remainingLimit));
+    return response;
 }
 
 } // namespace sb::handlers

@@ -3,8 +3,10 @@
 
 #include "server/platform/common/key_page.h"
 #include "server/platform/common/page.h"
+#include "server/platform/http/refusal.h"
 #include "server/platform/http/request.h"
 #include "server/platform/http/response.h"
+#include "shared/api/object_json.h"
 #include "shared/codec/json_writer.h"
 
 #include <optional>
@@ -21,27 +23,88 @@ inline constexpr int maxPageSize = 1000;
 [[nodiscard]] core::Result<domain::KeyPageRequest>
 keyPageRequestOf(const http::Request &request, const std::vector<domain::KeyKind> &kinds);
 
-/// Adds `Link: <…>; rel="next"`, the same request with the next cursor. Adds nothing on the last
-/// page.
-void addNextLink(http::Response &response, const http::Request &request,
-                 const std::optional<domain::PageCursor> &next);
-void addNextLink(http::Response &response, const http::Request &request,
-                 const std::optional<QStringList> &nextKeys);
-
-/// Returns the page as a JSON array, with the link to the next page. `write(JsonWriter &, item)`
-/// writes one item.
-template <typename Page, typename Write>
-[[nodiscard]] http::Response pageResponse(const http::Request &request, const Page &page,
-                                          const Write &write)
+/// Rows of a list whose response is an object, instead of just an array.
+template <typename Row, typename Cursor> struct WrappedPage
 {
+    std::vector<Row> items = {};
+    std::optional<Cursor> next = {};
+    /// The response without its rows, as JSON that contains `"items":[]`.
+    QByteArray envelope = {};
+};
+
+template <typename Row, typename Cursor>
+WrappedPage(std::vector<Row>, std::optional<Cursor>, QByteArray) -> WrappedPage<Row, Cursor>;
+
+/// Collects a page's rows in batches, so that the server never holds a thousand large rows at once.
+/// Ends the page early if the next row would make it too large for clients.
+class PageWriter
+{
+public:
+    struct Batch
+    {
+        /// Each row as JSON.
+        std::vector<QByteArray> rows = {};
+        /// Empty at the end of the list.
+        QString nextCursor = {};
+        /// Only the first batch's envelope is used.
+        QByteArray envelope = "[]";
+    };
+
+    explicit PageWriter(int limit);
+
+    /// Returns the limit for the next batch, or 0 if the page is complete.
+    [[nodiscard]] int batchLimit() const { return m_batchLimit; }
+
+    /// Returns false if the batch doesn't fit. It must then be loaded again with the new limit,
+    /// because only the query knows a row's cursor.
+    bool add(Batch batch);
+    /// Returns the page, with a `Link` to the next one.
+    [[nodiscard]] http::Response take(const http::Request &request);
+
+private:
+    [[nodiscard]] int countRowsThatFit(const Batch &batch) const;
+
+    int m_remainingLimit;
+    int m_batchLimit;
+    bool m_isFull = false;
+    QByteArray m_envelope;
+    /// Separated by commas.
+    QByteArray m_rows;
+    QString m_nextCursor;
+};
+
+[[nodiscard]] QString cursorText(const std::optional<domain::PageCursor> &next);
+[[nodiscard]] QString cursorText(const std::optional<QStringList> &nextKeys);
+
+/// Returns one page of a list. `list(wanted)` loads rows, and may be called several times.
+template <typename Wanted, typename List>
+[[nodiscard]] http::Response respondWithPage(const http::Request &request, Wanted wanted,
+                                             const List &list)
+{
+    PageWriter page(wanted.limit);
     codec::JsonWriter json;
-    json.beginArray();
-    for (const auto &item : page.items)
-        write(json, item);
-    json.endArray();
-    http::Response response = http::Response::json(json.take());
-    addNextLink(response, request, page.next);
-    return response;
+    while (page.batchLimit() > 0) {
+        wanted.limit = page.batchLimit();
+        const auto found = list(wanted);
+        PageWriter::Batch batch{.nextCursor = cursorText(found.next)};
+        if constexpr (requires { found.envelope; })
+            batch.envelope = found.envelope;
+        for (const auto &item : found.items) {
+            api::writeObject(json, item);
+            batch.rows.push_back(json.take());
+        }
+        if (page.add(std::move(batch)))
+            wanted.after = found.next;
+        wanted.isFirstBatch = false;
+    }
+    return page.take(request);
+}
+
+/// The same for a list that is sorted by time.
+template <typename List>
+[[nodiscard]] http::Response respondWithPage(const http::Request &request, const List &list)
+{
+    return respondWithPage(request, http::orRefuse(pageRequestOf(request)), list);
 }
 
 } // namespace sb::handlers

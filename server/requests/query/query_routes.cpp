@@ -59,12 +59,13 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
               names::cursor}},
         [&](const Request &request) {
             const auto filter = requestFilterFrom(request);
-            const auto page = orRefuse(pageRequestOf(request));
             const bool withSummary = orRefuse(flagQuery(request, names::withSummary));
-            auto found = orRefuse(query.list(request.call, filter, page, withSummary));
-            for (api::AccessRequest &item : found.items)
-                item.url = api::requestUrl(pagesUrl, item.id);
-            return respondWithPage(request, found);
+            return respondWithPage(request, [&](const auto &page) {
+                auto found = orRefuse(query.list(request.call, filter, page, withSummary));
+                for (api::AccessRequest &item : found.items)
+                    item.url = api::requestUrl(pagesUrl, item.id);
+                return found;
+            });
         });
 
     routes.get(paths::request, [&](const Request &request) {
@@ -81,12 +82,14 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
 
     routes.get(paths::requestTimeline, paged, [&](const Request &request) {
         const QUuid id = idOf(request);
-        auto page = orRefuse(
+        auto wanted = orRefuse(
             keyPageRequestOf(request, {domain::KeyKind::Integer, domain::KeyKind::Integer}));
         // Almost every request's timeline fits one page of the largest size.
         if (!request.queryText(names::limit))
-            page.limit = maxPageSize;
-        return respondWithPage(request, orRefuse(timeline.page(request.call, id, page)));
+            wanted.limit = maxPageSize;
+        return respondWithPage(request, wanted, [&](const auto &page) {
+            return orRefuse(timeline.page(request.call, id, page));
+        });
     });
 }
 
@@ -100,9 +103,10 @@ void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWo
                        .secretId = idOf(request),
                        .type = orRefuse(enumQuery<api::RequestType>(request, names::type)),
                        .since = orRefuse(timeQuery(request, names::since))};
-                   const auto page = orRefuse(pageRequestOf(request));
-                   return respondWithPage(request, orRefuse(services::listSecretHistory(
-                                                       unitOfWork, request.call, filter, page)));
+                   return respondWithPage(request, [&](const auto &page) {
+                       return orRefuse(
+                           services::listSecretHistory(unitOfWork, request.call, filter, page));
+                   });
                });
 }
 

@@ -244,18 +244,6 @@ private Q_SLOTS:
             QCOMPARE(fixture.get(path, u"auditor"_s).error(), u"invalid_query"_s);
     }
 
-    void longTextsShortenThePages()
-    {
-        BrokerFixture fixture;
-        fixture.submitRead();
-        fixture.sql("UPDATE access_requests SET justification = repeat('x', 4000), "
-                    "target_keys = to_jsonb(ARRAY(SELECT repeat('k', 250) || n FROM "
-                    "generate_series(1, 100) n))");
-        copyRequest(fixture, 89);
-        QVERIFY(!nextOf(fixture.get(requestsPath, u"auditor"_s)).isEmpty());
-        QCOMPARE(rowsOf(fixture, requestsPath).size(), 90);
-    }
-
     void eachExportIsOneEventWhereverItBegins()
     {
         BrokerFixture fixture;

@@ -55,6 +55,13 @@ QByteArray textOf(const QJsonArray &array)
     return QJsonDocument(array).toJson(QJsonDocument::Compact);
 }
 
+ScriptedResponse shortenedPage(const QByteArray &cursor, int remaining)
+{
+    return {.headers = {{"Link"_ba, "</api/v1/requests?cursor=" + cursor + ">; rel=\"next\""},
+                        {"X-Remaining-Limit"_ba, QByteArray::number(remaining)}},
+            .body = textOf({aRequest(remaining)})};
+}
+
 struct Fixture
 {
     explicit Fixture(ScriptedHttpServer::Handler handler) : server(std::move(handler)) {}
@@ -73,6 +80,9 @@ class TestRequestApi : public QObject
 
 private Q_SLOTS:
     void readsTheLongestPage();
+    void shortenedPageIsCompleted();
+    void shortenedPageFailsIfItsRestDoes_data();
+    void shortenedPageFailsIfItsRestDoes();
     void readsAllOfATimeline();
     void aPageThatFailsFailsTheTimeline();
     void anOlderServerTakesTheVoteToo();
@@ -100,6 +110,46 @@ void TestRequestApi::readsTheLongestPage()
     });
     QVERIFY2(plain, qPrintable(plain ? QString() : plain.error().toText()));
     QCOMPARE(plain->value.toArray().size(), 1000);
+}
+
+void TestRequestApi::shortenedPageIsCompleted()
+{
+    QList<ScriptedResponse> parts{shortenedPage("a", 2), shortenedPage("b", 1),
+                                  shortenedPage("c", 0)};
+    Fixture fixture([&](const ScriptedRequest &) { return parts.takeFirst(); });
+    const auto page = client::await<Page<api::AccessRequest>>([&](QObject *context, auto callback) {
+        fixture.requests.list({.search = u"a&b"_s}, {.limit = 3}, context, callback);
+    });
+    QVERIFY2(page, qPrintable(page ? QString() : page.error().toText()));
+    QCOMPARE(page->items.size(), std::size_t(3));
+    QCOMPARE(page->items.front().targetSecretRef, u"db-2"_s);
+    QCOMPARE(page->items.back().targetSecretRef, u"db-0"_s);
+    QCOMPARE(page->nextCursor, u"c"_s);
+    QCOMPARE(fixture.server.requests().back().target,
+             "/api/v1/requests?search=a%26b&limit=1&cursor=b"_ba);
+}
+
+void TestRequestApi::shortenedPageFailsIfItsRestDoes_data()
+{
+    QTest::addColumn<ScriptedResponse>("rest");
+    QTest::newRow("an error") << ScriptedResponse{.status = 403,
+                                                  .body = R"({"error":"forbidden"})"};
+    QTest::newRow("not a list") << ScriptedResponse{.body = "{}"};
+    QTest::newRow("no progress") << shortenedPage("b", 2);
+    QTest::newRow("no cursor") << shortenedPage("", 1);
+}
+
+void TestRequestApi::shortenedPageFailsIfItsRestDoes()
+{
+    QFETCH(ScriptedResponse, rest);
+    Fixture fixture([&](const ScriptedRequest &request) {
+        return request.target.contains("cursor=") ? rest : shortenedPage("a", 2);
+    });
+    const auto page = client::await<Page<api::AccessRequest>>([&](QObject *context, auto callback) {
+        fixture.requests.list({}, {.limit = 3}, context, callback);
+    });
+    QVERIFY(!page);
+    QCOMPARE(std::ssize(fixture.server.requests()), 2);
 }
 
 void TestRequestApi::readsAllOfATimeline()

@@ -1,0 +1,14 @@
+// The size of a list's pages.
+#pragma once
+
+#include <cstddef>
+
+namespace sb::contract {
+
+/// Released clients reject a larger response, so the server ends a page before it grows past this.
+inline constexpr std::ptrdiff_t maxResponseBytes = std::ptrdiff_t{32} * 1024 * 1024;
+
+/// Marks a page that ended early for that reason. Its value is the `limit` for the missing rows.
+inline constexpr char remainingLimitHeader[] = "X-Remaining-Limit";
+
+} // namespace sb::contract
