@@ -124,9 +124,10 @@ void addAuditRoutes(Routes &routes, const services::AuditQuery &query,
                    const auto filter = auditFilterFrom(request);
                    if (wantsLines(request))
                        return exportLines(unitOfWork, authentication, request, filter);
-                   return respondWithPage(request, [&](const auto &page) {
+                   const auto list = [&](const auto &page) {
                        return orRefuse(query.list(request.call.actor, filter, page));
-                   });
+                   };
+                   return respondWithPage(request, list, largeRowsPerBatch);
                });
 
     routes.get(paths::auditActors,

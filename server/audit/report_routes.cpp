@@ -36,13 +36,15 @@ storage::ExposedUserFilter exposedUserFilterFrom(const Request &request)
 }
 
 template <typename Wanted, typename Load>
-Response respondWithReport(const Request &request, const Wanted &wanted, const Load &load)
+Response respondWithReport(const Request &request, const Wanted &wanted, const Load &load,
+                           int batchSize = maxPageSize)
 {
-    return respondWithPage(request, wanted, [&](const Wanted &page) {
+    const auto list = [&](const Wanted &page) {
         auto found = orRefuse(load(page));
         auto rows = std::exchange(found.report.items, {});
         return WrappedPage{std::move(rows), found.next, respondWith(found.report).body};
-    });
+    };
+    return respondWithPage(request, wanted, list, batchSize);
 }
 
 } // namespace
@@ -73,9 +75,10 @@ void addReportRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
                [reports](const Request &request) {
                    const auto filter = reportFilterFrom(request);
                    const auto wanted = orRefuse(pageRequestOf(request));
-                   return respondWithReport(request, wanted, [&](const auto &page) {
+                   const auto load = [&](const auto &page) {
                        return reports.requests(request.call, filter, page);
-                   });
+                   };
+                   return respondWithReport(request, wanted, load, largeRowsPerBatch);
                });
 
     routes.get(paths::knownValuesReport,

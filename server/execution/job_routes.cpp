@@ -69,9 +69,10 @@ void addJobRoutes(Routes &routes, const services::JobAdmin &jobs)
                 .query = {names::idPrefix, names::status, names::jobType, names::agentId,
                           names::requestId, names::limit, names::cursor}},
                [&](const Request &request) {
-                   return respondWithPage(request, [&](const auto &page) {
+                   const auto list = [&](const auto &page) {
                        return orRefuse(jobs.list(request.call, jobFilterFrom(request), page));
-                   });
+                   };
+                   return respondWithPage(request, list, largeRowsPerBatch);
                });
 
     routes.get(paths::job, {.permission = permissions::agentList}, [&](const Request &request) {

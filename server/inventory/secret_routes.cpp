@@ -103,8 +103,8 @@ void addSecretRoutes(Routes &routes, const services::SecretInventory &inventory)
                    names::changedOutside, names::sort, names::limit, names::offset, names::cursor}},
         [&](const Request &request) {
             const Wanted wanted = wantedFrom(request);
-            return respondWithPage(request, [&](const domain::PageRequest &batch) {
-                const auto page = secretPageOf(request, batch);
+            return respondWithPage(request, [&](const domain::PageRequest &position) {
+                const auto page = secretPageOf(request, position);
                 return withTotal(wanted.isImpossible
                                      ? storage::SecretPage()
                                      : orRefuse(inventory.list(request.call, wanted.filter, page)));

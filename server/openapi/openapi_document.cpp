@@ -158,7 +158,7 @@ QJsonObject successOf(int status, const QString &schema, const Route &route,
     if (route.query.contains(u"cursor"_s)) {
         headers.insert(u"Link"_s, headerObject(u"`rel=\"next\"` if there are more results."_s));
         headers.insert(QLatin1StringView(contract::remainingLimitHeader),
-                       headerObject(u"The `limit` that gets the missing rows, if the page ended "
+                       headerObject(u"The `limit` for the remaining rows, if the page ended "
                                     u"early to stay within 32 MiB."_s));
     }
     if (!headers.isEmpty())
@@ -259,7 +259,7 @@ QJsonObject infoObject()
 - **Times** are in UTC (RFC 3339).
 - **Lists** come in pages. A page can have fewer rows than `limit`, so follow the `Link` header until there is none.
   If the next row would take a page past 32 MiB, the page ends early, with at least one row. The header
-  `X-Remaining-Limit` then gives the `limit` that gets the missing rows.
+  `X-Remaining-Limit` then contains the `limit` to use for the remaining rows.
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
 - **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, and `x-permission` the permission.
   `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body can have.)"_s}};

@@ -61,7 +61,7 @@ core::SecretBytes bodyOf(PartialPage &page)
     return core::SecretBytes::copyOf({text.constData(), static_cast<std::size_t>(text.size())});
 }
 
-QString pathOfRest(const QString &path, const QString &cursor, int limit)
+QString nextPartPath(const QString &path, const QString &cursor, int limit)
 {
     namespace names = contract::query_names;
     QStringList query = path.section(u'?', 1).split(u'&', Qt::SkipEmptyParts);
@@ -90,7 +90,7 @@ void receivePart(const std::shared_ptr<PartialPage> &page, ApiResult<HttpRespons
         return page->callback(std::move(part));
     }
     page->remaining = remaining;
-    page->call.path = pathOfRest(page->call.path, cursor, remaining);
+    page->call.path = nextPartPath(page->call.path, cursor, remaining);
     page->channel.call(page->call, page->context, [page](ApiResult<HttpResponse> next) {
         receivePart(page, std::move(next));
     });

@@ -20,8 +20,6 @@ namespace {
 constexpr qint64 lastMicros = 253'402'300'799'999'999;
 
 constexpr int ordinaryPage = 100;
-/// This many of the largest requests just fit in one response.
-constexpr int maxBatchSize = 250;
 
 core::Result<int> limitOf(const http::Request &request)
 {
@@ -102,8 +100,8 @@ QString cursorText(const std::optional<QStringList> &nextKeys)
     return nextKeys ? domain::encodeSortKeys(*nextKeys) : QString();
 }
 
-PageWriter::PageWriter(int limit)
-    : m_remainingLimit(limit), m_batchLimit(std::min(limit, maxBatchSize))
+PageWriter::PageWriter(int limit, int batchSize)
+    : m_remainingLimit(limit), m_batchSize(batchSize), m_batchLimit(std::min(limit, batchSize))
 {}
 
 int PageWriter::countRowsThatFit(const Batch &batch) const
@@ -139,8 +137,7 @@ bool PageWriter::add(Batch batch)
     // A batch can be short, for example when a search has scanned many rows. It still counts in
     // full, which limits the work for one call.
     m_remainingLimit -= m_batchLimit;
-    m_batchLimit =
-        m_isFull || m_nextCursor.isEmpty() ? 0 : std::min(m_remainingLimit, maxBatchSize);
+    m_batchLimit = m_isFull || m_nextCursor.isEmpty() ? 0 : std::min(m_remainingLimit, m_batchSize);
     return true;
 }
 

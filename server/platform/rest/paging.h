@@ -9,12 +9,18 @@
 #include "shared/api/object_json.h"
 #include "shared/codec/json_writer.h"
 
+#include <concepts>
 #include <optional>
 
 namespace sb::handlers {
 
 /// Largest value of `limit`.
 inline constexpr int maxPageSize = 1000;
+
+/// Batch size for lists whose rows contain a request's keys and texts, which can take 200 kB. A
+/// thousand such rows would take the server past a gigabyte. Each batch has its own transaction, so
+/// the list must be sorted by something that never changes.
+inline constexpr int largeRowsPerBatch = 200;
 
 /// Returns 400 invalid_query for a limit outside 1–1,000 or an invalid cursor.
 [[nodiscard]] core::Result<domain::PageRequest> pageRequestOf(const http::Request &request);
@@ -35,8 +41,8 @@ template <typename Row, typename Cursor> struct WrappedPage
 template <typename Row, typename Cursor>
 WrappedPage(std::vector<Row>, std::optional<Cursor>, QByteArray) -> WrappedPage<Row, Cursor>;
 
-/// Collects a page's rows in batches, so that the server never holds a thousand large rows at once.
-/// Ends the page early if the next row would make it too large for clients.
+/// Collects a page's rows, and ends the page early if the next row would make it too large for
+/// clients.
 class PageWriter
 {
 public:
@@ -50,7 +56,7 @@ public:
         QByteArray envelope = "[]";
     };
 
-    explicit PageWriter(int limit);
+    PageWriter(int limit, int batchSize);
 
     /// Returns the limit for the next batch, or 0 if the page is complete.
     [[nodiscard]] int batchLimit() const { return m_batchLimit; }
@@ -65,6 +71,7 @@ private:
     [[nodiscard]] int countRowsThatFit(const Batch &batch) const;
 
     int m_remainingLimit;
+    int m_batchSize;
     int m_batchLimit;
     bool m_isFull = false;
     QByteArray m_envelope;
@@ -76,12 +83,17 @@ private:
 [[nodiscard]] QString cursorText(const std::optional<domain::PageCursor> &next);
 [[nodiscard]] QString cursorText(const std::optional<QStringList> &nextKeys);
 
-/// Returns one page of a list. `list(wanted)` loads rows, and may be called several times.
-template <typename Wanted, typename List>
+template <typename T>
+concept AnyPageRequest =
+    std::same_as<T, domain::PageRequest> || std::same_as<T, domain::KeyPageRequest>;
+
+/// Returns one page of a list. `list(wanted)` loads up to `batchSize` rows, and may be called
+/// several times.
+template <AnyPageRequest Wanted, typename List>
 [[nodiscard]] http::Response respondWithPage(const http::Request &request, Wanted wanted,
-                                             const List &list)
+                                             const List &list, int batchSize = maxPageSize)
 {
-    PageWriter page(wanted.limit);
+    PageWriter page(wanted.limit, batchSize);
     codec::JsonWriter json;
     while (page.batchLimit() > 0) {
         wanted.limit = page.batchLimit();
@@ -100,11 +112,12 @@ template <typename Wanted, typename List>
     return page.take(request);
 }
 
-/// The same for a list that is sorted by time.
+/// Overload for lists sorted by time.
 template <typename List>
-[[nodiscard]] http::Response respondWithPage(const http::Request &request, const List &list)
+[[nodiscard]] http::Response respondWithPage(const http::Request &request, const List &list,
+                                             int batchSize = maxPageSize)
 {
-    return respondWithPage(request, http::orRefuse(pageRequestOf(request)), list);
+    return respondWithPage(request, http::orRefuse(pageRequestOf(request)), list, batchSize);
 }
 
 } // namespace sb::handlers

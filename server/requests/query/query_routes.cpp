@@ -60,12 +60,13 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
         [&](const Request &request) {
             const auto filter = requestFilterFrom(request);
             const bool withSummary = orRefuse(flagQuery(request, names::withSummary));
-            return respondWithPage(request, [&](const auto &page) {
+            const auto list = [&](const auto &page) {
                 auto found = orRefuse(query.list(request.call, filter, page, withSummary));
                 for (api::AccessRequest &item : found.items)
                     item.url = api::requestUrl(pagesUrl, item.id);
                 return found;
-            });
+            };
+            return respondWithPage(request, list, largeRowsPerBatch);
         });
 
     routes.get(paths::request, [&](const Request &request) {
@@ -103,10 +104,11 @@ void addSecretHistoryRoutes(Routes &routes, const services::UnitOfWork &unitOfWo
                        .secretId = idOf(request),
                        .type = orRefuse(enumQuery<api::RequestType>(request, names::type)),
                        .since = orRefuse(timeQuery(request, names::since))};
-                   return respondWithPage(request, [&](const auto &page) {
+                   const auto list = [&](const auto &page) {
                        return orRefuse(
                            services::listSecretHistory(unitOfWork, request.call, filter, page));
-                   });
+                   };
+                   return respondWithPage(request, list, largeRowsPerBatch);
                });
 }
 

@@ -390,7 +390,7 @@ domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,
         // One row more than requested shows that there is a next page.
         const int share =
             filter.words.isEmpty() ? 0 : maxSearched / static_cast<int>(reaches.size());
-        // Clients take a short page of the inbox for its end.
+        // Released clients assume that a short page of the inbox is the last one.
         const int most = reach.filter.mayDecide ? std::numeric_limits<int>::max()
                                                 : std::max(share, page.limit + 1);
         const auto more = search(tx, viewer, reach, page, most);

@@ -49,6 +49,12 @@ class LargePages(WatchedServerTest):
         """Returns their IDs, newest first."""
         return [self.submit(f"db{number}", target_keys=["K"]) for number in range(count)][::-1]
 
+    def copy_request(self, count):
+        columns = self.sql("""SELECT string_agg(column_name, ',') FROM information_schema.columns
+                              WHERE table_name = 'access_requests' AND is_generated = 'NEVER' AND column_name <> 'id'""")
+        self.sql(f"""SET session_replication_role = replica;
+                     INSERT INTO access_requests ({columns}) SELECT {columns} FROM access_requests, generate_series(1, {count})""")
+
     def pad(self, requests, size):
         """Gives the requests a tag filter of a size that 0.9.0 accepted, or larger."""
         self.sql(f"""SET session_replication_role = replica;
@@ -78,13 +84,12 @@ class LargePages(WatchedServerTest):
         rows, notes = self.sbctl("approver", "inbox --cursor " + re.search(r"--cursor (\S+)", notes)[1])
         self.assertEqual(([row["id"] for row in rows], notes), (requests[5:], ""))
 
-    def test_thousand_of_the_largest_requests_fit_in_memory(self):
+    def test_1000_maximum_size_requests_fit_in_memory(self):
         wide = "\U00020000"
-        self.submit("db", target_keys=[f"{number:03}" + wide * 250 for number in range(100)], justification=wide * 4000)
-        columns = self.sql("""SELECT string_agg(column_name, ',') FROM information_schema.columns
-                              WHERE table_name = 'access_requests' AND is_generated = 'NEVER' AND column_name <> 'id'""")
-        self.sql(f"""SET session_replication_role = replica;
-                     INSERT INTO access_requests ({columns}) SELECT {columns} FROM access_requests, generate_series(1, 999)""")
+        tags = {f"{number:02}" + wide * 126: wide * 256 for number in range(50)}
+        self.submit("db", target_provider_type="aws-sm", target_provider_config={"tagFilter": tags}, justification=wide * 4000,
+                    target_keys=[f"{number:03}" + wide * 250 for number in range(100)])
+        self.copy_request(999)
         text, _, remaining = self.get("/api/v1/requests?limit=1000")
         self.assertEqual(len({row["id"] for row in json.loads(text)}) + int(remaining), 1000)
         if not os.environ.get("ASAN_OPTIONS"):
@@ -100,13 +105,11 @@ class LargePages(WatchedServerTest):
         self.assertEqual(([row["secret_ref"] for row in found["items"]], found["total"]), (list("abcd"), 4))
 
     def test_rows_of_several_batches_make_one_page(self):
-        agent = self.create_agent("file")
-        names = [f"db{number:03}" for number in range(700)]
-        self.ask(200, "file", f"POST /agents/{agent['id']}/secrets/bulk",
-                 {"cluster_name": "eu", "provider_type": "file", "items": [{"secret_ref": name} for name in names]})
-        self.assertEqual(self.pages("secrets?limit=600"), [(600, None), (100, None)])
-        found = self.ask(200, "admin", "GET /secrets?limit=1000&offset=10")
-        self.assertEqual(([row["secret_ref"] for row in found["items"]], found["total"]), (names[10:], 700))
+        self.add_requests(1)
+        self.copy_request(699)
+        self.assertEqual(self.pages("requests?limit=500"), [(500, None), (200, None)])
+        self.assertEqual([row["id"] for row in self.ask(200, "admin", "GET /requests?limit=1000")],
+                         self.sql("SELECT id FROM access_requests ORDER BY created_at DESC, id DESC").split())
 
     def test_shortened_report_is_audited_once(self):
         self.add_requests(3)

@@ -81,8 +81,8 @@ class TestRequestApi : public QObject
 private Q_SLOTS:
     void readsTheLongestPage();
     void shortenedPageIsCompleted();
-    void shortenedPageFailsIfItsRestDoes_data();
-    void shortenedPageFailsIfItsRestDoes();
+    void shortenedPageFailsIfALaterPartFails_data();
+    void shortenedPageFailsIfALaterPartFails();
     void readsAllOfATimeline();
     void aPageThatFailsFailsTheTimeline();
     void anOlderServerTakesTheVoteToo();
@@ -129,7 +129,7 @@ void TestRequestApi::shortenedPageIsCompleted()
              "/api/v1/requests?search=a%26b&limit=1&cursor=b"_ba);
 }
 
-void TestRequestApi::shortenedPageFailsIfItsRestDoes_data()
+void TestRequestApi::shortenedPageFailsIfALaterPartFails_data()
 {
     QTest::addColumn<ScriptedResponse>("rest");
     QTest::newRow("an error") << ScriptedResponse{.status = 403,
@@ -139,7 +139,7 @@ void TestRequestApi::shortenedPageFailsIfItsRestDoes_data()
     QTest::newRow("no cursor") << shortenedPage("", 1);
 }
 
-void TestRequestApi::shortenedPageFailsIfItsRestDoes()
+void TestRequestApi::shortenedPageFailsIfALaterPartFails()
 {
     QFETCH(ScriptedResponse, rest);
     Fixture fixture([&](const ScriptedRequest &request) {
