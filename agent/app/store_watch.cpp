@@ -151,8 +151,10 @@ bool StoreWatch::isAnyServing() const
 
 void StoreWatch::startProbe(const QString &name, Watched &store)
 {
-    if (std::exchange(store.isProbing, true))
+    store.isNextProbeDue = std::exchange(store.isProbing, true);
+    if (store.isNextProbeDue)
         return;
+    store.isProbeOutdated = false;
     store.probeThread = std::jthread(
         [this, name, &store, isToBeWritten = store.isPatchWaiting](const std::stop_token &stop) {
             const auto trouble = troubleOf(*store.store.provider, isToBeWritten, stop);
@@ -171,9 +173,13 @@ void StoreWatch::noteProbe(const QString &name, Watched &store,
         pauseStore(name, store, *trouble);
         return;
     }
+    if (store.isProbeOutdated) {
+        store.nextProbe.start(store.nextPause());
+        return;
+    }
     store.isPatchWaiting = false;
     store.refusedSince.reset();
-    store.nextProbe.start(m_pause);
+    store.nextProbe.start(store.isNextProbeDue ? 0ms : m_pause);
     if (!std::exchange(store.trouble, std::nullopt))
         return;
     logLine(LogLevel::Info, u"sb.agent.store", u"The agent can reach the secret store.",
@@ -195,6 +201,7 @@ void StoreWatch::noteTrouble(const QString &name, const core::Error &trouble)
 void StoreWatch::pauseStore(const QString &name, Watched &store, const core::Error &trouble)
 {
     const bool isOfWriting = isWriteTrouble(trouble);
+    store.isProbeOutdated = true;
     store.isPatchWaiting = store.isPatchWaiting || isOfWriting;
     if (isOfWriting || !isStoreTrouble(trouble))
         store.refusedSince.reset();

@@ -85,6 +85,10 @@ private:
         std::optional<BootClock::time_point> refusedSince;
         QTimer nextProbe;
         bool isProbing = false;
+        /// Another probe was requested during the running one, which may have missed the cause.
+        bool isNextProbeDue = false;
+        /// A job paused the store during the running probe, so its success proves nothing.
+        bool isProbeOutdated = false;
         /// The first probe has ended.
         bool isProbed = false;
         /// Declared last, so that its thread ends before the other members are destroyed.

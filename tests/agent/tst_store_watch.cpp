@@ -3,6 +3,7 @@
 
 #include <atomic>
 
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace Qt::StringLiterals;
@@ -42,8 +43,10 @@ public:
 
     Result<void> probe(const std::stop_token &) override
     {
+        const bool isWell = m_isWell;
         ++m_probes;
-        return m_isWell ? Result<void>() : agent::storeTrouble(u"The token has expired."_s);
+        m_probes.notify_all();
+        return isWell ? Result<void>() : agent::storeTrouble(u"The token has expired."_s);
     }
 
 private:
@@ -62,6 +65,16 @@ private:
     std::atomic<int> m_probes = 0;
     agent::Stores m_stores;
     crypto::SystemRandom m_random;
+
+    /// Runs a probe that finds the store healthy. Its result stays undelivered until the event
+    /// loop runs.
+    void breakStoreDuringProbe(StoreWatch &watch)
+    {
+        const int before = m_probes;
+        watch.noteTrouble(name, agent::placeTrouble(u"A webhook is not responding."_s).value());
+        m_probes.wait(before);
+        m_isWell = false;
+    }
 
 private Q_SLOTS:
 
@@ -110,9 +123,33 @@ private Q_SLOTS:
         QTRY_COMPARE(m_probes.load(), before + 1);
         QVERIFY(!watch.isPaused(name));
         m_isWell = false;
-        QTest::qWait(0);
         watch.noteTrouble(name, agent::placeTrouble(u"No answer."_s).value());
         QTRY_VERIFY(watch.isPaused(name));
+    }
+
+    void aFailureDuringAProbeCausesAnotherProbe()
+    {
+        StoreWatch watch(m_stores, m_random, 1h);
+        watch.start();
+        QTRY_VERIFY(watch.troubles().isEmpty());
+        breakStoreDuringProbe(watch);
+        watch.noteTrouble(name, agent::placeTrouble(u"No response."_s).value());
+        QTRY_COMPARE(watch.troubles().value(name), u"The token has expired."_s);
+    }
+
+    void aProbeThatStartedBeforeAFailureDoesNotClearIt()
+    {
+        StoreWatch watch(m_stores, m_random, 1h);
+        watch.start();
+        QTRY_VERIFY(watch.troubles().isEmpty());
+        breakStoreDuringProbe(watch);
+        watch.noteTrouble(name, agent::storeTrouble(u"The store is sealed."_s).value());
+        const QSignalSpy changes(&watch, &StoreWatch::changed);
+        QTRY_VERIFY(!changes.isEmpty());
+        QCOMPARE(watch.troubles().value(name), u"The token has expired."_s);
+        QCOMPARE(changes.front().at(1).toBool(), false);
+        m_isWell = true;
+        QTRY_VERIFY(watch.troubles().isEmpty());
     }
 };
 
