@@ -55,7 +55,7 @@ groups:
           severity: warning
         annotations:
           summary: "Calls are waiting for a worker on {{ $labels.instance }} ({{ $labels.lane }})"
-          description: "Calls fail with 503 after waiting 8 seconds, or immediately if 256 are already waiting (32 for password calls). Agents with running jobs are exempt. Look for a lock in pg_stat_activity. Otherwise raise DATABASE_MAX_CONNS, which limits the workers."
+          description: "Calls fail with 503 after waiting 8 seconds, or immediately if 256 are already waiting (32 for password calls). Agents with running jobs are exempt. If the lane is identity_provider, the provider is slow. For other lanes, look for a lock in pg_stat_activity, or raise DATABASE_MAX_CONNS, which limits the workers."
 
       - alert: SecretBrokerJobsWait
         expr: max by (type) (sb_job_oldest_queued_age_seconds{type=~"patch|read"}) > 600

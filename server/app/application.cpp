@@ -304,6 +304,8 @@ http::ServerOptions Application::Parts::serverOptions(const process::ListenAddre
         std::clamp(m_config.databaseMaxConnections - otherConnections -
                        (m_config.gitops.enabled ? 1 : 0) - (m_services->oidcLogin.isOn() ? 1 : 0),
                    1, maxWorkers);
+    if (!m_services->oidcLogin.isOn())
+        options.workers.identityProviderWorkers = 0;
     if (m_config.waitingCallsRetry)
         options.workers.parkedRetry = *m_config.waitingCallsRetry;
     options.pipeline = [&pipeline = m_services->pipeline](http::Request &request) {
@@ -360,6 +362,7 @@ Result<void> Application::Parts::listenForMetrics()
     http::ServerOptions own = serverOptions(*m_config.metricsListen);
     own.workers.workers = 0;
     own.workers.passwordWorkers = 0;
+    own.workers.identityProviderWorkers = 0;
     own.workers.streamWorkers = 0;
     if (!m_config.metricsListen->isLoopback())
         own.tls = m_tls;
@@ -461,6 +464,7 @@ QByteArray Application::Parts::metricsText()
                            .queuedAsking = edge.queuedAsking,
                            .queuedReserved = edge.queuedReserved,
                            .queuedPassword = edge.queuedPassword,
+                           .queuedIdentityProvider = edge.queuedIdentityProvider,
                            .waitingCalls = edge.parked,
                            .bodyBytes = edge.bodyBytesInFlight,
                            .refusedConnections = edge.refusedConnections,

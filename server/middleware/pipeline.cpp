@@ -77,10 +77,8 @@ Result<Response> callHandler(const http::Request &request)
 
 Response Pipeline::handle(http::Request &request) const
 {
-    Response response = dispatch(request);
-    response.headers.insert(response.headers.end(), request.responseHeaders.begin(),
-                            request.responseHeaders.end());
-    return response;
+    return runStep(request, request.route->workerPool,
+                   [&](const http::Request &) { return run(request); });
 }
 
 Response Pipeline::handleInner(http::Request &request) const
@@ -104,28 +102,39 @@ std::optional<Response> Pipeline::refuseInner(const http::Request &request)
     return may ? std::nullopt : std::optional(http::problem(may.error(), request));
 }
 
-Response Pipeline::dispatch(http::Request &request) const
+Response Pipeline::runStep(const http::Request &request, http::WorkerPool workerPool,
+                           const http::Handler &step) const
 {
-    core::Error error;
+    Response response;
+    std::optional<core::Error> error;
     try {
-        auto result = run(request);
-        if (result) {
-            addLocation(*result, request);
-            return std::move(*result);
+        if (auto result = resultOf(step, request)) {
+            response = std::move(*result);
+            addLocation(response, request);
+        } else {
+            error = result.error();
+            // Audits refusals that occurred outside a unit of work. Those of unauthenticated
+            // callers are counted elsewhere.
+            if (request.call.actor.kind != domain::IdentityKind::Anonymous)
+                m_parts.unitOfWork.auditRefusal(request.call, *error);
         }
-        error = result.error();
-        // Audits refusals that occurred outside a unit of work. Those of unauthenticated callers
-        // are counted elsewhere.
-        if (request.call.actor.kind != domain::IdentityKind::Anonymous)
-            m_parts.unitOfWork.auditRefusal(request.call, error);
     } catch (const std::exception &exception) {
         error = m_parts.errorOf(exception, request.call);
     }
-    Response response = http::problem(error, request);
-    const bool isBusy =
-        error.code == ErrorCode::Unavailable || error.code == ErrorCode::RateLimited;
-    if (request.route->workerPool == http::WorkerPool::Password && isBusy)
-        response.pause = http::pauseOfPasswords;
+    if (error) {
+        response = http::problem(*error, request);
+        const bool isBusy =
+            error->code == ErrorCode::Unavailable || error->code == ErrorCode::RateLimited;
+        if (workerPool == http::WorkerPool::Password && isBusy)
+            response.pause = http::pauseOfPasswords;
+    }
+    if (response.next.work)
+        response.next.work = [this, &request, next = response.next] {
+            return runStep(request, next.workerPool,
+                           [&](const http::Request &) { return next.work(); });
+        };
+    response.headers.insert(response.headers.end(), request.responseHeaders.begin(),
+                            request.responseHeaders.end());
     return response;
 }
 

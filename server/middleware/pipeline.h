@@ -42,7 +42,9 @@ public:
     [[nodiscard]] core::Result<QString> checkHead(const http::Request &request) const;
 
 private:
-    [[nodiscard]] http::Response dispatch(http::Request &request) const;
+    /// Runs one step of a call, and converts its errors into a response.
+    [[nodiscard]] http::Response runStep(const http::Request &request, http::WorkerPool workerPool,
+                                         const http::Handler &step) const;
     [[nodiscard]] core::Result<http::Response> run(http::Request &request) const;
     [[nodiscard]] core::Result<http::Response> runOnce(const http::Request &request,
                                                        const QByteArray &key) const;

@@ -8,7 +8,8 @@ foreach(test execution/tst_fetch_racers requests/tst_request_racers requests/tst
     sb_add_test(${test} ${server} TIMEOUT 900)
 endforeach()
 foreach(test execution/tst_job_claim kms/tst_pkcs11_kms maintenance/tst_sweepers platform/http/tst_http_load platform/http/tst_http_server
-        platform/http/tst_http_stream platform/http/tst_dispatcher platform/http/tst_epoll_loop execution/tst_waiting_claims)
+        platform/http/tst_http_stream platform/http/tst_dispatcher platform/http/tst_epoll_loop execution/tst_waiting_claims
+        identity/oidc/tst_simultaneous_logins)
     sb_add_test(${test} ${server} LABELS threads)
 endforeach()
 sb_add_test(platform/http/tst_http_abuse ${server} LABELS long threads)

@@ -34,7 +34,6 @@ constexpr int loginSeconds = 600;
 constexpr int codeSeconds = 60;
 /// Time for a person to type the code, or the password of the account that is linked.
 constexpr int typedCodeSeconds = 300;
-constexpr int maxProviderCalls = 3;
 
 /// Writes why a login failed, for administrators.
 void logLoginFault(const domain::CallContext &call, const QString &reason)
@@ -71,8 +70,7 @@ core::Failure expiredCode()
 } // namespace
 
 OidcLogin::OidcLogin(const OidcLoginParts &parts, OidcLoginRules rules)
-    : m_parts(parts), m_rules(std::move(rules)), m_accounts(m_rules.accounts),
-      m_places(maxProviderCalls, maxProviderCalls)
+    : m_parts(parts), m_rules(std::move(rules)), m_accounts(m_rules.accounts)
 {}
 
 QByteArray OidcLogin::randomText() const
@@ -80,16 +78,19 @@ QByteArray OidcLogin::randomText() const
     return core::toBase64Url(core::viewOf(m_parts.random.bytes(stateBytes)));
 }
 
-LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram &program,
-                           const QByteArray &browser) const
+bool OidcLogin::mayBegin(const domain::CallContext &call) const
 {
-    if (!m_parts.throttle.admit(call))
-        return {.fault = LoginFault::Busy, .program = program};
-    auto place = m_places.take();
-    if (!place)
-        return {.fault = LoginFault::Busy, .program = program};
-    const auto metadata = m_parts.provider.metadata();
-    place.reset();
+    return m_parts.throttle.admit(call).has_value();
+}
+
+Result<oidc::Metadata> OidcLogin::fetchMetadata() const
+{
+    return m_parts.provider.metadata();
+}
+
+LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram &program,
+                           const QByteArray &browser, const Result<oidc::Metadata> &metadata) const
+{
     if (!metadata) {
         logLoginFault(call, metadata.error().message);
         return {.fault = loginFaultOf(metadata.error()), .program = program};
@@ -116,7 +117,7 @@ LoginStep OidcLogin::begin(const domain::CallContext &call, const AskingProgram 
     return {.provider = page, .program = program, .browser = secret};
 }
 
-LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderResponse &response) const
+LoginStep OidcLogin::resume(const domain::CallContext &call, const ProviderResponse &response) const
 {
     using Asked = std::optional<storage::BegunLogin>;
     const auto asked =
@@ -147,11 +148,12 @@ LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderRespo
                                 core::quoted(response.issuer)));
         return {.fault = LoginFault::Rejected, .program = program};
     }
-    auto place = m_places.take();
-    if (!place)
-        return {.fault = LoginFault::Busy, .program = program};
-    const auto identified = identify(call, response);
-    place.reset();
+    return {.program = program};
+}
+
+LoginStep OidcLogin::finish(const domain::CallContext &call, const AskingProgram &program,
+                            const Result<Identified> &identified) const
+{
     if (!identified) {
         logLoginFault(call, identified.error().message);
         return {.fault = loginFaultOf(identified.error()), .program = program};
@@ -168,7 +170,6 @@ LoginStep OidcLogin::finish(const domain::CallContext &call, const ProviderRespo
             .idToken = core::viewOf(identified->tokens.idToken).toByteArray()};
 }
 
-/// Exchanges the provider's code and validates everything that the provider returns.
 Result<OidcLogin::Identified> OidcLogin::identify(const domain::CallContext &call,
                                                   const ProviderResponse &response) const
 {

@@ -2,14 +2,14 @@
 // server is the provider's client. Programs get a code of this server and exchange it for a
 // session. They never see the provider's tokens.
 //
-// All progress is in the database, so each step can reach another server.
+// All progress is in the database, so each step can reach another server. A function either calls
+// the provider or uses the database, never both, so a slow provider ties up no database connection.
 #pragma once
 
 #include "server/identity/login/password_service.h"
 #include "server/identity/oidc/external_accounts.h"
 #include "server/identity/oidc/group_roles.h"
 #include "server/identity/oidc/oidc_login_repository.h"
-#include "server/platform/common/concurrency_limit.h"
 #include "server/platform/transactions/fingerprint_key.h"
 #include "shared/core/clock.h"
 #include "shared/crypto/random_source.h"
@@ -92,14 +92,34 @@ public:
     /// Whether an identity provider is configured.
     [[nodiscard]] bool isOn() const { return !m_parts.provider.settings().issuer.isEmpty(); }
 
+    struct Identified
+    {
+        domain::ExternalPerson person = {};
+        oidc::Tokens tokens = {};
+    };
+
+    /// Counts a login attempt. Returns false if the caller's address has made too many.
+    [[nodiscard]] bool mayBegin(const domain::CallContext &call) const;
+    /// Calls the provider, unless its metadata is cached.
+    [[nodiscard]] core::Result<oidc::Metadata> fetchMetadata() const;
     /// Begins a login. `program` must have passed domain::checkProgram. `browser` is the secret
     /// that the browser got at an earlier login. It gets a new one if that is empty.
     [[nodiscard]] LoginStep begin(const domain::CallContext &call,
-                                  const domain::AskingProgram &program,
-                                  const QByteArray &browser) const;
-    /// Validates the provider's response, and finds or creates the account.
-    [[nodiscard]] LoginStep finish(const domain::CallContext &call,
+                                  const domain::AskingProgram &program, const QByteArray &browser,
+                                  const core::Result<oidc::Metadata> &metadata) const;
+
+    /// Uses up the login that the provider's response belongs to. Returns its program, or a fault.
+    [[nodiscard]] LoginStep resume(const domain::CallContext &call,
                                    const ProviderResponse &response) const;
+    /// Calls the provider to exchange its code, and validates everything that it returns. The
+    /// response must have passed `resume`.
+    [[nodiscard]] core::Result<Identified> identify(const domain::CallContext &call,
+                                                    const ProviderResponse &response) const;
+    /// Finds or creates the account.
+    [[nodiscard]] LoginStep finish(const domain::CallContext &call,
+                                   const domain::AskingProgram &program,
+                                   const core::Result<Identified> &identified) const;
+
     /// Proves a user for SessionService::open. Returns InvalidCredentials for an unknown, expired
     /// or used code and for a wrong verifier.
     ///
@@ -111,14 +131,6 @@ public:
           const std::optional<core::SecretBytes> &password) const;
 
 private:
-    struct Identified
-    {
-        domain::ExternalPerson person = {};
-        oidc::Tokens tokens = {};
-    };
-
-    [[nodiscard]] core::Result<Identified> identify(const domain::CallContext &call,
-                                                    const ProviderResponse &response) const;
     /// Returns whether the provider has told everything.
     [[nodiscard]] core::Result<bool> addUserInfo(const domain::CallContext &call,
                                                  QJsonObject &claims,
@@ -143,8 +155,6 @@ private:
     OidcLoginRules m_rules;
     ExternalAccounts m_accounts;
     GroupRoles m_groupRoles;
-    /// Calls to the provider at the same time. A slow provider must not occupy all worker threads.
-    ConcurrencyLimit m_places;
 };
 
 } // namespace sb::services

@@ -31,10 +31,15 @@ core::Failure refusedLogout(const domain::CallContext &call, const core::Error &
 
 } // namespace
 
-Result<void> OidcLogout::end(const domain::CallContext &call, const core::SecretBytes &token) const
+Result<QJsonObject> OidcLogout::verify(const core::SecretBytes &token) const
+{
+    return signedClaims(m_provider, token);
+}
+
+Result<void> OidcLogout::end(const domain::CallContext &call,
+                             const Result<QJsonObject> &claims) const
 {
     const oidc::ClientSettings &client = m_provider.settings();
-    const auto claims = signedClaims(m_provider, token);
     if (!claims)
         return refusedLogout(call, claims.error());
     const auto out = domain::loggedOutBy(

@@ -17,12 +17,14 @@ public:
         : m_unitOfWork(unitOfWork), m_provider(provider), m_clock(clock)
     {}
 
+    /// Checks a logout token's signature and returns its claims. May call the provider.
+    [[nodiscard]] core::Result<QJsonObject> verify(const core::SecretBytes &token) const;
     /// Ends the sessions that belong to the provider's session that the logout token names. If it
     /// names none, ends all sessions of the person. Has no effect for a person without an account.
     /// Returns BadRequest for an invalid token, and Unavailable if the provider's keys cannot be
     /// fetched.
     [[nodiscard]] core::Result<void> end(const domain::CallContext &call,
-                                         const core::SecretBytes &token) const;
+                                         const core::Result<QJsonObject> &claims) const;
     /// Returns the page on which people log out at the provider. Empty if it has none, or is away.
     /// `idToken` is that of the browser's last login, and may be empty.
     [[nodiscard]] QUrl page(const domain::CallContext &call, const QString &idToken) const;

@@ -5,6 +5,7 @@
 #include "server/identity/oidc/oidc_login.h"
 #include "server/identity/oidc/oidc_logout.h"
 #include "server/identity/routes.h"
+#include "server/platform/http/error_mapping.h"
 #include "server/platform/http/session_cookie.h"
 #include "server/platform/rest/routes.h"
 #include "shared/codec/json_writer.h"
@@ -194,20 +195,106 @@ Response resultPage(const LoginOffer &offer, const Request &request)
                       .code = code});
 }
 
-services::OpenedSession openProviderSession(const services::OidcLogin &logins,
-                                            const services::SessionService &sessions,
-                                            const Request &request)
+/// Runs `call` in the identity provider's pool, and then passes its result to `finish` on an
+/// ordinary worker. The client gets `ifBusy` if either can't run in time.
+template <typename Call, typename Finish>
+Response afterProviderCall(Response ifBusy, const Call &call, const Finish &finish)
+{
+    ifBusy.next = {.workerPool = WorkerPool::IdentityProvider, .work = [=] {
+                       const auto result = std::make_shared<decltype(call())>(call());
+                       Response response = ifBusy;
+                       response.next.work = [=] { return finish(*result); };
+                       return response;
+                   }};
+    return ifBusy;
+}
+
+Response busyRedirect(const LoginOffer &offer, const Request &request,
+                      const domain::AskingProgram &program)
+{
+    return redirect(offer, request, {.fault = domain::LoginFault::Busy, .program = program});
+}
+
+Response startLogin(const services::OidcLogin &logins, const LoginOffer &offer,
+                    const Request &request)
+{
+    requireProvider(logins);
+    const domain::AskingProgram program = programOf(request);
+    if (!program.returnTo.isEmpty() && !offer.cookie.isOn)
+        http::refuse(ErrorCode::InvalidQuery,
+                     u"requires the web interface, which is turned off by SB_WEB"_s,
+                     names::returnTo);
+    if (!logins.mayBegin(request.call))
+        return busyRedirect(offer, request, program);
+    return afterProviderCall(
+        busyRedirect(offer, request, program), [&logins] { return logins.fetchMetadata(); },
+        [&logins, &offer, &request, program](const auto &metadata) {
+            const QByteArray browser = cookieIn(request, browserCookie).toLatin1();
+            return redirect(offer, request, logins.begin(request.call, program, browser, metadata));
+        });
+}
+
+Response finalRedirect(const LoginOffer &offer, const Request &request,
+                       const services::LoginStep &step)
+{
+    Response response = redirect(offer, request, step);
+    if (!step.idToken.isEmpty()) {
+        // Otherwise, the token of the person before would stay.
+        const bool fits = step.idToken.size() <= maxCookieLength;
+        setCookie(response, personCookie, fits ? step.idToken : QByteArray(),
+                  fits ? personCookieSeconds : 0,
+                  QUrl(offer.publicUrl + QString::fromLatin1(paths::oidcEndSession)));
+    }
+    return response;
+}
+
+Response finishLogin(const services::OidcLogin &logins, const LoginOffer &offer,
+                     const Request &request)
+{
+    requireProvider(logins);
+    const auto text = [&](QStringView name) { return request.queryText(name).value_or(QString()); };
+    const services::ProviderResponse response{.state = text(u"state"),
+                                              .code = text(u"code"),
+                                              .error = text(u"error"),
+                                              .errorDescription = text(u"error_description"),
+                                              .issuer = text(u"iss"),
+                                              .browser =
+                                                  cookieIn(request, browserCookie).toLatin1()};
+    const services::LoginStep resumed = logins.resume(request.call, response);
+    if (resumed.fault)
+        return redirect(offer, request, resumed);
+    const domain::AskingProgram &program = resumed.program.value();
+    return afterProviderCall(
+        busyRedirect(offer, request, program),
+        [&logins, &request, response] { return logins.identify(request.call, response); },
+        [&logins, &offer, &request, program](const auto &identified) {
+            return finalRedirect(offer, request, logins.finish(request.call, program, identified));
+        });
+}
+
+struct SessionRequest
+{
+    QByteArray code = {};
+    QByteArray verifier = {};
+    std::optional<core::SecretBytes> password = {};
+};
+
+SessionRequest sessionRequestOf(const Request &request)
 {
     const auto body = orRefuse(request.jsonObject());
     codec::ObjectReader reader(body.root());
-    const QString code = reader.requiredText(u"code");
-    const QString verifier = reader.requiredText(u"verifier");
-    const auto password = reader.secret(u"password");
+    SessionRequest wanted{.code = reader.requiredText(u"code").toUtf8(),
+                          .verifier = reader.requiredText(u"verifier").toUtf8(),
+                          .password = reader.secret(u"password")};
     orRefuse(reader.finish());
-    requireProvider(logins);
-    const auto person =
-        orRefuse(logins.prove(request.call, code.toUtf8(), verifier.toUtf8(), password));
-    domain::CallContext call = request.call;
+    return wanted;
+}
+
+services::OpenedSession openProviderSession(const services::OidcLogin &logins,
+                                            const services::SessionService &sessions,
+                                            domain::CallContext call, const SessionRequest &wanted)
+{
+    const auto person = orRefuse(logins.prove(call, wanted.code, wanted.verifier, wanted.password));
     call.loginMethod = api::LoginMethod::IdentityProvider;
     call.providerSession = person.providerSession;
     auto session = sessions.open(call, person.user);
@@ -215,6 +302,56 @@ services::OpenedSession openProviderSession(const services::OidcLogin &logins,
     if (!session && session.error().code == ErrorCode::InvalidCredentials)
         session.error().message = u"This login has expired or was already used. Log in again."_s;
     return orRefuse(std::move(session));
+}
+
+/// Exchanges a code for a session. The password pool's queue is short, so it's only used if there
+/// is a password to check.
+template <typename Respond>
+Response exchangeCode(const services::OidcLogin &logins, const services::SessionService &sessions,
+                      const Request &request, Respond respond)
+{
+    const auto wanted = std::make_shared<const SessionRequest>(sessionRequestOf(request));
+    requireProvider(logins);
+    const auto open = [&logins, &sessions, &request, wanted, respond] {
+        return respond(openProviderSession(logins, sessions, request.call, *wanted));
+    };
+    if (!wanted->password)
+        return open();
+    Response ifBusy = http::busy(request.call.requestId);
+    ifBusy.next = {.workerPool = WorkerPool::Password, .work = open};
+    return ifBusy;
+}
+
+Response backChannelLogout(const services::OidcLogout &logouts, const Request &request)
+{
+    return afterProviderCall(
+        http::busy(request.call.requestId),
+        [&logouts, &request] {
+            const QUrlQuery form(QString::fromUtf8(request.body));
+            QByteArray token = form.queryItemValue(u"logout_token"_s, QUrl::FullyDecoded).toUtf8();
+            return logouts.verify(core::SecretBytes::takeFrom(token));
+        },
+        [&logouts, &request](const auto &claims) {
+            orRefuse(logouts.end(request.call, claims));
+            // The standard wants this status.
+            return Response{.status = 200, .contentType = {}};
+        });
+}
+
+Response redirectToLogoutPage(const services::OidcLogout &logouts, const LoginOffer &offer,
+                              const Request &request)
+{
+    const Response ownPage = redirectTo(offer.publicUrl + QString::fromLatin1(paths::oidcResult),
+                                        {{names::outcome, loggedOut}});
+    return afterProviderCall(
+        ownPage,
+        [&logouts, &request] {
+            return logouts.page(request.call,
+                                cookieIn(request, personCookie, u"[A-Za-z0-9_.-]+"_s));
+        },
+        [ownPage](const QUrl &page) {
+            return page.isEmpty() ? ownPage : redirectTo(page.toString(QUrl::FullyEncoded));
+        });
 }
 
 /// Adds the routes that a browser opens during a login.
@@ -226,16 +363,7 @@ void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const Lo
                           names::maxAge, names::returnTo},
                 .errorFormat = loginErrorPage,
                 .bodyLimit = smallBodyLimit},
-               [&](const Request &request) {
-                   requireProvider(logins);
-                   const QByteArray browser = cookieIn(request, browserCookie).toLatin1();
-                   const domain::AskingProgram program = programOf(request);
-                   if (!program.returnTo.isEmpty() && !offer.cookie.isOn)
-                       http::refuse(ErrorCode::InvalidQuery,
-                                    u"requires the web interface, which is turned off by SB_WEB"_s,
-                                    names::returnTo);
-                   return redirect(offer, request, logins.begin(request.call, program, browser));
-               });
+               [&](const Request &request) { return startLogin(logins, offer, request); });
 
     // Providers add parameters of their own.
     routes.get(paths::oidcCallback,
@@ -243,29 +371,7 @@ void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const Lo
                 .errorFormat = loginErrorPage,
                 .bodyLimit = smallBodyLimit,
                 .anyQuery = true},
-               [&](const Request &request) {
-                   requireProvider(logins);
-                   const auto text = [&](QStringView name) {
-                       return request.queryText(name).value_or(QString());
-                   };
-                   const services::LoginStep step = logins.finish(
-                       request.call, {.state = text(u"state"),
-                                      .code = text(u"code"),
-                                      .error = text(u"error"),
-                                      .errorDescription = text(u"error_description"),
-                                      .issuer = text(u"iss"),
-                                      .browser = cookieIn(request, browserCookie).toLatin1()});
-                   Response response = redirect(offer, request, step);
-                   if (!step.idToken.isEmpty()) {
-                       // Otherwise, the token of the person before would stay.
-                       const bool fits = step.idToken.size() <= maxCookieLength;
-                       setCookie(
-                           response, personCookie, fits ? step.idToken : QByteArray(),
-                           fits ? personCookieSeconds : 0,
-                           QUrl(offer.publicUrl + QString::fromLatin1(paths::oidcEndSession)));
-                   }
-                   return response;
-               });
+               [&](const Request &request) { return finishLogin(logins, offer, request); });
 
     routes.get(paths::oidcResult,
                {.auth = AuthClass::Public,
@@ -280,8 +386,7 @@ void addBrowserSteps(Routes &routes, const services::OidcLogin &logins, const Lo
 void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
                         const services::SessionService &sessions, const LoginOffer &offer)
 {
-    const Route login{
-        .auth = AuthClass::Public, .workerPool = WorkerPool::Password, .bodyLimit = smallBodyLimit};
+    const Route login{.auth = AuthClass::Public, .bodyLimit = smallBodyLimit};
 
     routes.get(paths::authMethods, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
                [&](const Request &) {
@@ -297,14 +402,16 @@ void addOidcLoginRoutes(Routes &routes, const services::OidcLogin &logins,
     addBrowserSteps(routes, logins, offer);
 
     routes.post(paths::oidcToken, login, [&](const Request &request) {
-        return loginResponse(openProviderSession(logins, sessions, request));
+        return exchangeCode(logins, sessions, request, loginResponse);
     });
 
     // The pages get a cookie in place of the token.
     routes.post(paths::oidcBrowserLogin, login, [&](const Request &request) {
         requireOwnPage(offer.cookie, request);
-        return cookieResponse(offer.cookie, request,
-                              openProviderSession(logins, sessions, request));
+        return exchangeCode(logins, sessions, request,
+                            [&offer, &request](const services::OpenedSession &session) {
+                                return cookieResponse(offer.cookie, request, session);
+                            });
     });
 
     routes.post(
@@ -335,14 +442,9 @@ void addOidcLogoutRoutes(Routes &routes, const services::OidcLogin &logins,
                          const services::OidcLogout &logouts, const LoginOffer &offer)
 {
     routes.post(paths::oidcLogout, {.auth = AuthClass::Public, .bodyLimit = smallBodyLimit},
-                [&](const Request &request) -> Response {
+                [&](const Request &request) {
                     requireProvider(logins);
-                    const QUrlQuery form(QString::fromUtf8(request.body));
-                    QByteArray token =
-                        form.queryItemValue(u"logout_token"_s, QUrl::FullyDecoded).toUtf8();
-                    orRefuse(logouts.end(request.call, core::SecretBytes::takeFrom(token)));
-                    // The standard wants this status.
-                    return {.status = 200, .contentType = {}};
+                    return backChannelLogout(logouts, request);
                 });
 
     routes.get(
@@ -350,12 +452,7 @@ void addOidcLogoutRoutes(Routes &routes, const services::OidcLogin &logins,
         {.auth = AuthClass::Public, .errorFormat = loginErrorPage, .bodyLimit = smallBodyLimit},
         [&](const Request &request) {
             requireProvider(logins);
-            const QUrl page =
-                logouts.page(request.call, cookieIn(request, personCookie, u"[A-Za-z0-9_.-]+"_s));
-            if (!page.isEmpty())
-                return redirectTo(page.toString(QUrl::FullyEncoded));
-            return redirectTo(offer.publicUrl + QString::fromLatin1(paths::oidcResult),
-                              {{names::outcome, loggedOut}});
+            return redirectToLogoutPage(logouts, offer, request);
         });
 }
 

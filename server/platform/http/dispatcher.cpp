@@ -11,8 +11,6 @@
 
 namespace sb::http {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 /// Wake-ups within this time cause a single run of the parked calls.
 constexpr Milliseconds wakeGathering{10};
@@ -28,15 +26,8 @@ constexpr int maxPeopleInARow = 8;
 /// Whether the pool's queue has a limit, so that senders must take turns in it.
 bool takesTurns(WorkerPool workerPool)
 {
-    return workerPool == WorkerPool::Normal || workerPool == WorkerPool::Password;
-}
-
-Response busy(const QString &requestId)
-{
-    return problem({.code = core::ErrorCode::Unavailable,
-                    .message = u"The server is busy. Try again."_s,
-                    .retryAfterSeconds = 1},
-                   requestId);
+    return workerPool == WorkerPool::Normal || workerPool == WorkerPool::Password ||
+           workerPool == WorkerPool::IdentityProvider;
 }
 
 } // namespace
@@ -58,6 +49,7 @@ Dispatcher::Dispatcher(WorkerSettings settings, ExceptionTranslator translate,
     connect(&m_streamWake, &QTimer::timeout, this, [this] { runParked(m_parkedStreams, true); });
     start(m_pool, m_settings.workers);
     start(m_passwordPool, m_settings.passwordWorkers);
+    start(m_identityProviderPool, m_settings.identityProviderWorkers);
     start(m_streamPool, m_settings.streamWorkers);
 }
 
@@ -65,6 +57,7 @@ Dispatcher::~Dispatcher()
 {
     stop(m_pool);
     stop(m_passwordPool);
+    stop(m_identityProviderPool);
     stop(m_streamPool);
     releaseParked();
     takeFinished();
@@ -139,6 +132,8 @@ Dispatcher::Pool &Dispatcher::poolOf(WorkerPool workerPool) const
 {
     if (workerPool == WorkerPool::Password)
         return m_passwordPool;
+    if (workerPool == WorkerPool::IdentityProvider)
+        return m_identityProviderPool;
     return workerPool == WorkerPool::Stream ? m_streamPool : m_pool;
 }
 
@@ -268,10 +263,11 @@ bool Dispatcher::isRetryDue(const Call &call) const
            m_settings.parkedRetry - m_settings.parkedRetry / retryChecks;
 }
 
-/// A call that was parked keeps its last response. Any other call gets a 503.
+/// A call that was parked or is between two steps keeps its last response. Any other gets a 503.
 void Dispatcher::shed(Call &call) const
 {
-    if (!call.deadline)
+    const bool hadNextStep = std::exchange(call.response.next, {}).work != nullptr;
+    if (!call.deadline && !hadNextStep)
         call.response = busy(call.task.requestId);
 }
 
@@ -292,7 +288,8 @@ void Dispatcher::perform(Call &call) const
         call.ranSince.start();
         if (mayHaveResult && !mayHaveResult())
             return;
-        call.response = call.task.work();
+        const NextStep step = std::exchange(call.response.next, {});
+        call.response = step.work ? step.work() : call.task.work();
     } catch (const std::exception &error) {
         call.response = m_translate(error, call.task.requestId);
     }
@@ -303,7 +300,7 @@ void Dispatcher::perform(Call &call) const
 void Dispatcher::shedOverdue()
 {
     Calls overdue;
-    for (Pool *pool : {&m_pool, &m_passwordPool}) {
+    for (Pool *pool : {&m_pool, &m_passwordPool, &m_identityProviderPool}) {
         const std::lock_guard lock(pool->mutex);
         for (Calls *queue : {&pool->reserved, &pool->normal, &pool->asking}) {
             // Turns put newer calls before older ones.
@@ -322,6 +319,12 @@ void Dispatcher::shedOverdue()
 
 void Dispatcher::finish(const std::shared_ptr<Call> &call)
 {
+    // During destruction, no worker is left to run the step.
+    if (call->response.next.work && !m_pool.stopping) {
+        call->task.workerPool = call->response.next.workerPool;
+        enqueue(call);
+        return;
+    }
     const auto now = std::chrono::steady_clock::now();
     const bool isStream = call->task.workerPool == WorkerPool::Stream;
     const auto [wait, pause] = std::pair(call->response.wait.timeout, call->response.pause);

@@ -28,8 +28,10 @@ struct WorkerSettings
     /// Threads that produce stream pieces. They are a separate pool so that even a thousand streams
     /// don't delay other calls.
     int streamWorkers = 2;
-    /// Queue limit for user calls. The queue for agents' in-flight work has room for every
-    /// connection.
+    /// They spend their time waiting, and need no database connection, so there can be many.
+    int identityProviderWorkers = 16;
+    /// Queue limit for user calls, and for calls to the identity provider. The queue for agents'
+    /// in-flight work has room for every connection.
     qsizetype normalQueue = 256;
     qsizetype passwordQueue = 32;
     /// A call that waited longer than this gets a 503 and is not run.
@@ -86,10 +88,10 @@ public:
     ~Dispatcher() override;
 
     /// Runs the task's work in its pool and calls `done` on the dispatcher's thread. A response
-    /// with a Wait parks the call, which runs again later. Once `isGone` returns true, the call is
-    /// completed without being run. A call gets a 503 if the queue is full or no worker becomes
-    /// free in time. In bounded queues, senders take turns, and on overflow the sender with the
-    /// most queued calls has one dropped.
+    /// with a Wait parks the call, which runs again later. One with a NextStep queues that step.
+    /// Once `isGone` returns true, the call is completed without being run. A call gets a 503 if
+    /// the queue is full or no worker becomes free in time. In bounded queues, senders take turns,
+    /// and on overflow the sender with the most queued calls has one dropped.
     void run(Task task);
 
     /// Runs the parked calls again soon. Callable from any thread, cheap when called often.
@@ -190,6 +192,7 @@ private:
     std::function<void()> m_onThreadEnd;
     mutable Pool m_pool;
     mutable Pool m_passwordPool;
+    mutable Pool m_identityProviderPool;
     mutable Pool m_streamPool;
     std::mutex m_finishedMutex;
     Calls m_finished;

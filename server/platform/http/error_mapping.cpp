@@ -218,4 +218,12 @@ Response problem(const core::Error &error, const Request &request)
     return response;
 }
 
+Response busy(const QString &requestId)
+{
+    return problem({.code = core::ErrorCode::Unavailable,
+                    .message = u"The server is busy. Try again."_s,
+                    .retryAfterSeconds = 1},
+                   requestId);
+}
+
 } // namespace sb::http

@@ -21,4 +21,7 @@ namespace sb::http {
 /// 6750). Returns 415 if the body is in a format other than JSON.
 [[nodiscard]] Response problem(const core::Error &error, const Request &request);
 
+/// Returns the 503 for a call that didn't get a worker.
+[[nodiscard]] Response busy(const QString &requestId);
+
 } // namespace sb::http

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "server/platform/http/stream_source.h"
+#include "server/platform/http/worker_pool.h"
 
 #include <chrono>
 #include <functional>
@@ -26,6 +27,16 @@ struct Wait
     std::function<bool()> mayHaveResult = {};
 };
 
+struct Response;
+
+/// The rest of a call, which continues in another worker pool.
+struct NextStep
+{
+    WorkerPool workerPool = WorkerPool::Normal;
+    /// May use the call's Request, and may throw like a handler.
+    std::function<Response()> work = {};
+};
+
 struct Response
 {
     int status = 200;
@@ -35,6 +46,9 @@ struct Response
     /// If its timeout is greater than 0, this response is sent only if nothing changes within that
     /// time. See Wait.
     Wait wait = {};
+    /// If set, this response is sent only if the step's pool is too busy to run it. Not supported
+    /// for idempotent routes or inner calls.
+    NextStep next = {};
     /// Delays sending the response by this long, without tying up a thread.
     std::chrono::milliseconds pause{0};
     /// ID of the resource that the call created or decided. If the response must not be stored, a

@@ -3,6 +3,7 @@
 
 #include "server/platform/http/request.h"
 #include "server/platform/http/response.h"
+#include "server/platform/http/worker_pool.h"
 #include "shared/codec/json_schema.h"
 #include "shared/core/result.h"
 
@@ -26,22 +27,6 @@ enum class AuthClass {
     Agent,
     /// An identity provider's SCIM token. It is not valid for any other routes.
     Scim,
-};
-
-/// The queue that a request runs in. This determines which requests are rejected under load.
-enum class WorkerPool {
-    /// Runs on the event loop. Must never access the database.
-    Loop,
-    Normal,
-    /// Agents' work in flight. Has a reserved share of the queue and never gets a 429.
-    Reserved,
-    /// Agents polling for work or sending heartbeats. User calls take priority, but can't starve
-    /// these.
-    Asking,
-    /// Password hashing, two calls at a time.
-    Password,
-    /// Pieces of streamed responses, and probes. Never waits behind other calls.
-    Stream,
 };
 
 enum class Idempotency {

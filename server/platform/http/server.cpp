@@ -149,6 +149,7 @@ ServerStats Server::figures() const
             .queuedAsking = m_dispatcher.queued(WorkerPool::Asking),
             .queuedReserved = m_dispatcher.queued(WorkerPool::Reserved),
             .queuedPassword = m_dispatcher.queued(WorkerPool::Password),
+            .queuedIdentityProvider = m_dispatcher.queued(WorkerPool::IdentityProvider),
             .parked = m_dispatcher.parked(),
             .bodyBytesInFlight = m_bodies.taken(),
             .refusedConnections = m_refused,

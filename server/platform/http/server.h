@@ -66,6 +66,7 @@ struct ServerStats
     qsizetype queuedAsking = 0;
     qsizetype queuedReserved = 0;
     qsizetype queuedPassword = 0;
+    qsizetype queuedIdentityProvider = 0;
     qsizetype parked = 0;
     qint64 bodyBytesInFlight = 0;
     quint64 refusedConnections = 0;

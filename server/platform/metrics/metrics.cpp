@@ -81,6 +81,7 @@ struct Metrics::Series
     prometheus::Gauge &queuedAsking = queued.Add({{"lane", "asking"}});
     prometheus::Gauge &queuedReserved = queued.Add({{"lane", "reserved"}});
     prometheus::Gauge &queuedPassword = queued.Add({{"lane", "password"}});
+    prometheus::Gauge &queuedIdentityProvider = queued.Add({{"lane", "identity_provider"}});
     prometheus::Gauge &connections = gauge("sb_http_connections", "Open connections.");
     prometheus::Gauge &waitingCalls =
         gauge("sb_http_waiting_calls", "Long polls waiting for work.");
@@ -308,6 +309,7 @@ QByteArray Metrics::text(const EdgeStats &edge, const PoolStats &pool)
     series.queuedAsking.Set(static_cast<double>(edge.queuedAsking));
     series.queuedReserved.Set(static_cast<double>(edge.queuedReserved));
     series.queuedPassword.Set(static_cast<double>(edge.queuedPassword));
+    series.queuedIdentityProvider.Set(static_cast<double>(edge.queuedIdentityProvider));
     series.waitingCalls.Set(static_cast<double>(edge.waitingCalls));
     series.bodyBytes.Set(static_cast<double>(edge.bodyBytes));
     m_database->updateAge();

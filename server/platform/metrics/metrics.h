@@ -21,6 +21,7 @@ struct EdgeStats
     qint64 queuedAsking = 0;
     qint64 queuedReserved = 0;
     qint64 queuedPassword = 0;
+    qint64 queuedIdentityProvider = 0;
     qint64 waitingCalls = 0;
     qint64 bodyBytes = 0;
     quint64 refusedConnections = 0;

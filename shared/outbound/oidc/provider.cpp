@@ -30,7 +30,8 @@ constexpr auto usableKeyTime = 24h;
 constexpr auto usableMetadataTime = 24h * 365;
 /// Pause after a failed attempt, and between two searches for an unknown key.
 constexpr auto retryPause = 30s;
-/// Callers that may wait for the provider's first answer at the same time.
+/// Callers that may wait for the first response from a pipeline's issuer. They occupy the server's
+/// ordinary workers, whereas single sign-on has a pool of its own.
 constexpr int maxWaiting = 3;
 const QString googleIssuer = QStringLiteral("https://accounts.google.com");
 
@@ -161,7 +162,7 @@ Result<T> Provider::renewed(Kept<T> &kept, std::chrono::seconds freshFor,
         if (isFresh || (old && isTooSoon))
             return *old;
         // Without an earlier answer, everybody would wait for a provider that is away.
-        if (!old && kept.waiting >= maxWaiting)
+        if (m_use == Use::KeysOnly && !old && kept.waiting >= maxWaiting)
             return failure(ErrorCode::Unavailable,
                            u"The identity provider has not responded yet."_s);
         kept.tried = started;
@@ -245,6 +246,10 @@ Result<QByteArray> Provider::keys() const
 
 Result<QByteArray> Provider::newKeys() const
 {
+    // Simultaneous logins wait for the first one's search. The old keys would reject them.
+    std::unique_lock search(m_searchMutex, std::defer_lock);
+    if (m_use == Use::Logins)
+        search.lock();
     {
         const std::lock_guard lock(m_mutex);
         const auto now = Clock::now();

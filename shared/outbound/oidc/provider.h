@@ -135,6 +135,8 @@ private:
     ClientSettings m_settings;
     Use m_use = Use::Logins;
     outbound::HttpsClient m_https;
+    /// Held during a search for an unknown key. Lock it before `m_mutex`.
+    mutable std::mutex m_searchMutex;
     mutable std::mutex m_mutex;
     mutable Kept<Metadata> m_metadata;
     mutable Kept<QByteArray> m_keys;

@@ -109,10 +109,10 @@ private Q_SLOTS:
         QCOMPARE(provider.keys().value(), *newer);
     }
 
-    void onlyAFewCallsWaitForTheFirstResponse()
+    void onlyAFewCallsWaitForAPipelinesIssuer()
     {
         ScriptedProvider scripted;
-        const oidc::Provider provider(settingsFor(scripted));
+        const oidc::Provider provider(scripted.issuer(), outbound::everyNetwork());
         scripted.behave({.delay = 5s});
         std::atomic<int> refusedAtOnce = 0;
         std::vector<std::thread> callers;
