@@ -11,9 +11,10 @@ turns, so a busy machine affects both. A round has a fixed number of calls, so b
     claim                   an agent claims a job and completes it, without fetching the values
     crowd                   `read`, while another secret has 8,000 open changes. Its baseline is the same server without them
     bulk                    the time of an agent's report of 50,000 secrets in one call
-    herd                    the p99 of `read`, while 1,000 agents ask for work without a pause, against that without the agents
+    herd                    claims per second and CPU use while 1,000 agents ask for work without a pause. The server must pace them
     memory                  resident memory after the start
     large-…                 calls in the large company with 40,000 requests. Their floors hold only for size 1
+    large-rules             the lint, after each team has added two rules that select by project
     large-discovery         has a company of at most size 0.04, with 6,000 requests
     large-series            a dry run and an `apply` of 100 policies must be complete
     large-preview, -save    edit the rule for one team's folder as the console does, making it stricter and weaker in turn
@@ -24,9 +25,7 @@ To profile, add `--only submit --alone --rounds 30`. That prints the PIDs of the
 
 import argparse
 import contextlib
-import itertools
 import math
-import multiprocessing
 import os
 import platform
 import resource
@@ -38,15 +37,16 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from cases import CASES, SECRETS, Case, Company, Program, Round, Setup, changes_in, large, running, series_of_policies
+from cases import CASES, Case, Company, Program, Round, Setup, changes_in, large, running, series_of_policies
 from large_company import add_options
-from load import CONNECTIONS, Caller, drive, encode, post, send, senders
+from load import CONNECTIONS, Caller, drive, encode, post, send, send_all, senders
 from processes import MeasuredServer, resident_mib
 
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
-# The users keep both cores busy. So a read may wait for a claim, which costs about two reads, and for the call of the other user.
-MAX_SLOWDOWN = 5
+# The server paces idle agents to 200 claims a second (server/execution/idle_agents.h).
+MAX_HERD_CLAIMS = 220
+MAX_HERD_CORES = 0.6
 MAX_LARGE_SUBMIT_MS = 50
 BULK_SECRETS = 50_000
 MAX_BULK_SECONDS = 60
@@ -129,8 +129,8 @@ def memory(options: argparse.Namespace) -> bool:
     return resident < MAX_MEMORY_MIB
 
 
-def p99(port: int, calls: Iterator[bytes], seconds: float, users: int = 2) -> float:
-    """Returns the p99 in milliseconds for users who make these calls."""
+def p99(port: int, calls: Iterator[bytes], seconds: float) -> float:
+    """Returns the p99 in milliseconds for a user who makes these calls."""
     times = []
     end = time.perf_counter() + seconds
 
@@ -139,44 +139,51 @@ def p99(port: int, calls: Iterator[bytes], seconds: float, users: int = 2) -> fl
             yield next(calls)
             times.append((time.perf_counter() - began) * 1000)
 
-    drive(port, [user() for _ in range(users)])
+    drive(port, [user()])
     return sorted(times)[int(len(times) * 0.99)]
 
 
 def herd(options: argparse.Namespace) -> bool:
-    """Measures users' calls while agents without work ask again at once."""
+    """Measures the load from agents that have no work and ask again immediately."""
     _, max_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (max_files, max_files))
-    seconds = options.seconds * options.rounds
     with running(options.programs) as server:
         company = Company(server)
-        reads = company.reads(SECRETS)
         claims = [encode("POST", path + "/jobs/claim", headers, {}) for path, headers in (company.add_agent("file") for _ in range(IDLE_AGENTS))]
         company.analyze()
-        p99(server.port, reads, options.seconds)
-        alone = p99(server.port, reads, seconds)
-        callers = [(call for call in itertools.repeat(claim)) for claim in claims]
-        agents = multiprocessing.get_context("fork").Process(target=drive, args=(server.port, callers))
-        agents.start()
-        try:
-            time.sleep(2)
-            beside = p99(server.port, reads, seconds)
-            if not agents.is_alive():
-                raise SystemExit("The agents have stopped early.")
-        finally:
-            agents.kill()
-            agents.join()
-    print(f"\np99 of a pending patch by ID: {alone:.1f} ms alone, and {beside:.1f} ms while {IDLE_AGENTS:,} agents ask for work "
-          f"without a pause: **{beside / alone:.1f} times** (limit: {MAX_SLOWDOWN}).", flush=True)
-    return beside <= alone * MAX_SLOWDOWN
+        # An agent's first claim costs several times as much as later ones.
+        send_all(server.port, claims)
+        # The time and the CPU time at the start and the end of the measurement.
+        marks: list[tuple[float, float]] = []
+        seconds = options.seconds * options.rounds
+        warming_up, measured = len(claims), 0
+
+        def agent(claim: bytes) -> Caller:
+            nonlocal warming_up, measured
+            # All agents start at once, so the first claims only fill the queue.
+            yield claim
+            warming_up -= 1
+            while len(marks) < 2:
+                if marks:
+                    measured += 1
+                if (not marks and warming_up == 0) or (marks and time.perf_counter() >= marks[0][0] + seconds):
+                    marks.append((time.perf_counter(), sum(server.cpu_seconds())))
+                yield claim
+
+        drive(server.port, map(agent, claims))
+    (began, cpu_before), (ended, cpu_after) = marks
+    rate, cores = measured / (ended - began), (cpu_after - cpu_before) / (ended - began)
+    print(f"\nWhile {IDLE_AGENTS:,} agents ask for work without a pause, the server handles **{rate:.0f} claims per second** "
+          f"(limit: {MAX_HERD_CLAIMS}), using **{cores:.2f} cores** with PostgreSQL (limit: {MAX_HERD_CORES}).", flush=True)
+    return rate <= MAX_HERD_CLAIMS and cores <= MAX_HERD_CORES
 
 
 def large_submit(options: argparse.Namespace) -> bool:
     """Measures how long one person waits for a submission."""
     with large(setup_of(options)) as company:
         changes = changes_in(company, "dev")
-        p99(company.port, changes, options.seconds, users=1)
-        took = p99(company.port, changes, options.seconds * options.rounds, users=1)
+        p99(company.port, changes, options.seconds)
+        took = p99(company.port, changes, options.seconds * options.rounds)
     print(f"\np99 of a submission in the large company: **{took:.1f} ms** (limit: {MAX_LARGE_SUBMIT_MS}).", flush=True)
     return took < MAX_LARGE_SUBMIT_MS
 
