@@ -278,6 +278,16 @@ def lint_with_gaps(company: LargeCompany, total: int) -> Round:
     return rounds_in_series(itertools.repeat(call))
 
 
+def lint_with_project_rules(company: LargeCompany, total: int) -> Round:
+    psql(company.server.owner, f"""
+        INSERT INTO policy_rules (id, name, selector, workflow_id, priority)
+            SELECT gen_random_uuid(), project_id || ' ' || name, jsonb_build_object('project_id', project_id, 'environment', name),
+                   CASE name WHEN 'dev' THEN '{id_of("workflow dev", 0)}' ELSE '{id_of("workflow prod", 0)}' END::uuid, 500
+            FROM environments WHERE name IN ('dev', 'prod');
+        ANALYZE policy_rules""")
+    return rounds_in_series(itertools.repeat(encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)))
+
+
 def grant_for_folder(company: LargeCompany, total: int) -> Round:
     return rounds_in_series(post("/api/v1/user-roles", company.staff["admin"].headers, grant) for grant in company.folder_grants())
 
@@ -391,6 +401,8 @@ CASES: list[Case[Any]] = [
     Case("large-update", "inbox update after one event, for a company-wide approver", 20, 10, large, update_inbox),
     Case("large-minimal", "submit and approve with return=minimal", 1.2, 100, large, submit_and_approve_minimal),
     Case("large-gaps", "the lint with a gap in each watch (PostgreSQL's time)", 0.8, 1, large, lint_with_gaps, counted=("database",)),
+    Case("large-rules", "the lint with 2,000 rules that select by project (the server's time)", 1.2, 1, large, lint_with_project_rules,
+         counted=("server",)),
     Case("large-grant", "a grant for a folder (the server's time)", 0.9, 2, large, grant_for_folder, counted=("server",)),
     Case("large-discovery", "20 new secrets in a watched environment (PostgreSQL's time)", 0.9, 1, middle, discover_new_secrets,
          counted=("database",)),

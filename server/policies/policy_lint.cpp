@@ -35,6 +35,8 @@ struct LiveRule
     const Workflow *workflow = nullptr;
     Bounds bounds = {};
     std::vector<Area> areas = {};
+    /// Cached, because computing it scans every environment and each pair of rules may need it.
+    mutable std::optional<bool> coversOnlyClaimedLocations = {};
 };
 
 Selector withoutOwner(Selector selector)
@@ -350,12 +352,16 @@ private:
 
     /// Returns whether a requester can avoid the strict rule by naming another environment or
     /// project.
-    [[nodiscard]] bool isEscapable(const LiveRule &lax, const Policy &strict) const
+    [[nodiscard]] bool isEscapable(const LiveRule &lax, const LiveRule &strict) const
     {
+        const Selector &selector = strict.policy->selector;
+        if (!strict.coversOnlyClaimedLocations)
+            strict.coversOnlyClaimedLocations =
+                namesOwner(selector) && claimsLocations(selector, m_input.environments);
         // A claimed location always belongs to its own environment.
-        if (namesOwner(strict.selector) && claimsLocations(strict.selector, m_input.environments))
+        if (*strict.coversOnlyClaimedLocations)
             return false;
-        const Policy anywhere{.selector = withoutOwner(strict.selector)};
+        const Policy anywhere{.selector = withoutOwner(selector)};
         return m_places.any(
             {.bounds = lax.bounds}, m_places.boundsOf(anywhere.selector),
             [&](const ScopeTarget &place) { return takes(lax.policy, place, anywhere, place); });
@@ -368,7 +374,7 @@ private:
             return;
         for (const LiveRule &other : m_rules) {
             if (other.policy == rule.policy || !other.workflow ||
-                !isLaxer(*rule.workflow, *other.workflow) || !isEscapable(rule, *other.policy))
+                !isLaxer(*rule.workflow, *other.workflow) || !isEscapable(rule, other))
                 continue;
             report(
                 LintCode::LaxByEnvironment, rule,
