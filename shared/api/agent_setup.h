@@ -20,7 +20,8 @@ struct AgentSetup
     /// By provider: the value of its `agentSetting`, such as the address of Vault.
     std::map<QString, QString> stores = {};
     QString vaultMount = {};
-    QString vaultTokenFile = QStringLiteral("/etc/secret-broker/vault-token");
+    /// Not `vault-token`, where a server on the same machine keeps its own token.
+    QString vaultTokenFile = QStringLiteral("/etc/secret-broker/agent-vault-token");
 };
 
 /// A value that `setup` lacks stays empty, below a comment with an example.

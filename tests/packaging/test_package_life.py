@@ -332,7 +332,8 @@ class PackageLife(unittest.TestCase):
         # systemd unit.
         self.machine.run("cp --archive --no-target-directory /srv/secrets /var/lib/secret-broker-agent/secrets")
         # Credentials at the paths that docs/agents.md recommends must be removed.
-        self.machine.run("install --mode 0600 --owner secret-broker-agent /dev/null /etc/secret-broker/vault-secret-id")
+        for name in ("vault-secret-id", "agent-vault-token"):
+            self.machine.run(f"install --mode 0600 --owner secret-broker-agent /dev/null /etc/secret-broker/{name}")
         self.machine.run("apt-get purge --yes 'secret-broker-*'")
         # A service installed later must not get the user id that owns the remaining secrets and
         # keys.

@@ -63,6 +63,8 @@ private Q_SLOTS:
         VERIFY_MATCH(text, u"\nSB_CP_ENDPOINT="_s + m_fixture->server);
         VERIFY_MATCH(text,
                      u"\nSB_CLUSTER_NAME=eu\n#.*\nSB_VAULT_ADDR=\n#.*\nSB_VAULT_KV_MOUNT=\n"_s);
+        // The tutorial keeps the server's token in vault-token.
+        VERIFY_MATCH(text, u"\nSB_VAULT_TOKEN_FILE=/etc/secret-broker/agent-vault-token\n"_s);
         VERIFY_MATCH(text, u"sbctl job discover vault --store eu"_s);
     }
 

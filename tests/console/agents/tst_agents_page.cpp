@@ -243,7 +243,7 @@ private Q_SLOTS:
         // Without a login at Vault, the agent would not start.
         QVERIFY(snippet.contains(u"SB_VAULT_ADDR=http://127.0.0.1:8200\nSB_FILE_ROOT=/srv/secrets\n"
                                  "SB_VAULT_KV_MOUNT=secret\n"
-                                 "SB_VAULT_TOKEN_FILE=/etc/secret-broker/vault-token"_s));
+                                 "SB_VAULT_TOKEN_FILE=/etc/secret-broker/agent-vault-token"_s));
         const console::NewAgent plain{.name = u"eu"_s,
                                       .providers = {u"vault"_s},
                                       .stores = {{u"vault"_s, u"http://127.0.0.1:8200"_s}}};
