@@ -4,6 +4,15 @@
 const entry = /^[ \t]*(?:export[ \t]+(?!=))?([\w.-]+)[ \t]*=/;
 
 /**
+ * Length and mixed case tell a base64 value from lines such as `SEPARATOR==`.
+ * @param {string} line
+ * @returns {boolean}
+ */
+function isBareBase64(line) {
+  return line.length >= 20 && line.length % 4 === 0 && /^[A-Za-z\d+/]+==?$/.test(line) && /[A-Z]/.test(line) && /[a-z]/.test(line);
+}
+
+/**
  * @param {string} rest What follows the `=`, up to the end of the line.
  * @param {string} following The lines below.
  * @returns {{value?: string, fault?: string}}
@@ -63,7 +72,7 @@ export function readEnv(text) {
     if (start && followsBase64 && plainValue(rest.slice(start[0].length, length), '').value === '=') {
       unread.push(number);
       wrapped.push(number);
-    } else if (start) {
+    } else if (start && !isBareBase64(rest.slice(0, length).trim())) {
       const read = valueAt(rest.slice(start[0].length));
       const fault = /\$\{[^]*\}/.test(read.value ?? '') ? 'The value references another value with ${…}.' : read.fault;
       keys.set(start[1], fault ? {key: start[1], fault: `Line ${number}: ${fault} Enter the value manually.`}

@@ -13,6 +13,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::string_view blanks = " \t\v\f";
+constexpr std::string_view base64Alphabet =
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 
 bool isKeyCharacter(char character)
 {
@@ -33,10 +35,21 @@ std::string_view trimmed(std::string_view text)
 bool endsWithFullBase64Line(std::string_view line)
 {
     constexpr std::size_t width = 64;
-    constexpr std::string_view alphabet =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     return line.size() >= width &&
-           line.find_first_not_of(alphabet, line.size() - width) == std::string_view::npos;
+           line.find_first_not_of(base64Alphabet, line.size() - width) == std::string_view::npos;
+}
+
+/// Length and mixed case tell a base64 value from lines such as `SEPARATOR==`.
+bool isBareBase64(std::string_view line)
+{
+    constexpr std::size_t minSize = 20;
+    const std::size_t end = line.find_first_not_of(base64Alphabet);
+    const auto hasLetter = [&](char first, char last) {
+        return std::ranges::any_of(line, [&](char each) { return each >= first && each <= last; });
+    };
+    return line.size() >= minSize && line.size() % 4 == 0 && end != std::string_view::npos &&
+           (line.substr(end) == "=" || line.substr(end) == "==") && hasLetter('A', 'Z') &&
+           hasLetter('a', 'z');
 }
 
 /// Removes the `export` prefix. In `export=value`, `export` is the key.
@@ -121,10 +134,10 @@ private:
         const std::size_t begin = m_at;
         const std::size_t end = lineEnd(begin);
         skipTo(std::min(end + 1, m_text.size()));
-        std::string_view line = trimmed(m_text.substr(begin, end - begin));
-        if (line.empty() || line.front() == '#')
+        const std::string_view whole = trimmed(m_text.substr(begin, end - begin));
+        if (whole.empty() || whole.front() == '#')
             return;
-        line = withoutExport(line);
+        const std::string_view line = withoutExport(whole);
         const auto equals = line.find('=');
         if (equals == std::string_view::npos)
             return addProblem(u"Missing “=”."_s);
@@ -137,7 +150,7 @@ private:
         const std::string_view value = trimmed(rest);
         if (value.starts_with('"') || value.starts_with('\''))
             return readQuoted(key, static_cast<std::size_t>(value.data() - m_text.data()));
-        readPlain(key, rest, m_text.substr(0, begin == 0 ? 0 : begin - 1));
+        readPlain(key, rest, whole, m_text.substr(0, begin == 0 ? 0 : begin - 1));
     }
 
     /// Node's dotenv also accepts a quoted value that starts on a later line.
@@ -148,8 +161,9 @@ private:
                std::string_view("'\"`").find(m_text[next]) != std::string_view::npos;
     }
 
-    /// `above` is the text up to the end of the previous line.
-    void readPlain(const QString &key, std::string_view rest, std::string_view above)
+    /// `rest` follows the `=` in `line`. `above` is the text up to the end of the previous line.
+    void readPlain(const QString &key, std::string_view rest, std::string_view line,
+                   std::string_view above)
     {
         const auto hash = rest.find('#');
         if (hash == 0 || (hash != std::string_view::npos &&
@@ -162,6 +176,9 @@ private:
             endsWithFullBase64Line(above.substr(0, above.find_last_not_of(blanks) + 1)))
             return addProblem(
                 u"This looks like the end of a wrapped base64 value. Join it to the previous line, or quote the value if it really is “=”."_s);
+        if (isBareBase64(line))
+            return addProblem(
+                u"This looks like a base64 value without a key. Write KEY=value, or quote the value if the line already starts with a key."_s);
         if (value.starts_with('`'))
             return refuse(key, u"Programs interpret backticks inconsistently."_s,
                           u"Use single or double quotes."_s);

@@ -160,6 +160,10 @@ void loadFiles(Visitor &person, WebFixture &fixture, const Visit &visit)
     person.press(u"Add keys"_s);
     person.see(u"Line 2 looks like the end of a wrapped base64 value."_s);
     person.miss(u"quote"_s);
+    loadFile(person, folder, u"bare.env"_s, "SEPARATOR==\n\nAAECAwQFBgcICQoLDA0ODw==");
+    person.expect(u"front.querySelector('textarea').value.includes('SEPARATOR')"_s);
+    person.press(u"Add keys"_s);
+    person.see(u"Line 3 is not in the form KEY=value."_s);
     // As PowerShell writes it.
     loadFile(person, folder, u"shop.env"_s, "\xff\xfe\x41\0=\0\xfc\0\r\0\n\0"_ba);
     person.expect(u"front.querySelector('textarea').value.includes('ü')"_s);

@@ -118,6 +118,20 @@ private Q_SLOTS:
         }
     }
 
+    void bareBase64DoesNotBecomeAKey()
+    {
+        for (const char *text : {"CanaryAAECAwQFBgcI==", "A=1\r\n CanaryAAECAwQFBgcIk= \r\n"}) {
+            const EnvText read = envTextFrom(text);
+            QCOMPARE(read.problems.size(), 1);
+            QVERIFY(read.problems[0].contains("base64 value without a key"_L1));
+            QVERIFY(!shown(read).contains("Canary"_L1) && read.refused.empty());
+        }
+        for (const char *text :
+             {"SEPARATOR==", "Separator01234==", "SEPARATORSEPARATOR==", "separatorseparator==",
+              "SeparatorSeparators==", "SeparatorSeparator='='", "Separator_eparator=="})
+            QVERIFY2(envTextFrom(text).problems.isEmpty(), text);
+    }
+
     void problemsNameTheLineWhereTheyBegin()
     {
         QCOMPARE(envTextFrom("A='1\n2'\nB='3\n4' x\nC\n").problems,
