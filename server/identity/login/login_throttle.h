@@ -17,7 +17,8 @@ public:
     /// Counts one attempt of the client address. Returns RateLimited with a Retry-After time above
     /// the limit.
     [[nodiscard]] core::Result<void> admit(const domain::CallContext &call) const;
-    /// Takes back an attempt that succeeded. Many colleagues can share one address.
+    /// Takes back an attempt that succeeded or wasn't a guess. Many colleagues can share one
+    /// address.
     void succeeded(storage::Transaction &tx, const QString &address) const;
 
 private:

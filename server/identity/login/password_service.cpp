@@ -129,6 +129,10 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
     return m_parts.unitOfWork.write(call, [&](Transaction &tx) -> Result<Unaudited<Account>> {
         Account account;
         account.counted = m_parts.guard.count(tx, email, call.peerAddress);
+        // A locked attempt checks no password. If it counted, one script with an old password would
+        // block everyone at its address. Unknown accounts are locked too, so this reveals nothing.
+        if (account.counted.lockedSeconds)
+            m_parts.throttle.succeeded(tx, call.peerAddress);
         // Also during a lock, because the audit event names the account.
         account.stored = storage::users::findByEmail(tx, email);
         return Unaudited<Account>{AuditExemption::LoginCounters, std::move(account)};

@@ -68,6 +68,7 @@ private Q_SLOTS:
     void racingGuessesShareOneCount();
     void addressHasABudget();
     void rightPasswordsNeedNoBudget();
+    void lockedAttemptsNeedNoBudget();
     void budgetIsOfAllServers();
     void budgetBehindAProxy_data();
     void budgetBehindAProxy();
@@ -292,6 +293,20 @@ void TestAuthRoutes::rightPasswordsNeedNoBudget()
     for (int attempt = 0; attempt < 2; ++attempt)
         QCOMPARE(login(fixture, "developer@example.org", "x").status, 401);
     QCOMPARE(login(fixture, "developer@example.org", BrokerFixture::password).status, 429);
+}
+
+/// An unknown account must use up the same budget, or the budget would show which accounts exist.
+void TestAuthRoutes::lockedAttemptsNeedNoBudget()
+{
+    BrokerFixture fixture([](config::ServerConfig &config) { config.loginsPerMinute = 6; });
+    for (const QByteArray &email : {"developer@example.org"_ba, "nobody@example.org"_ba}) {
+        fixture.sql("DELETE FROM call_rates");
+        for (int attempt = 0; attempt < 5; ++attempt)
+            QCOMPARE(login(fixture, email, "x").status, 401);
+        for (int attempt = 0; attempt < 10; ++attempt)
+            QCOMPARE(login(fixture, email, "x").error(), u"locked_out"_s);
+        QCOMPARE(login(fixture, "approver@example.org", BrokerFixture::password).status, 200);
+    }
 }
 
 void TestAuthRoutes::budgetIsOfAllServers()
