@@ -92,10 +92,12 @@ int runArchive(const CommandLine &line)
                    u"deleting anything."_s);
         return exit_codes::usage;
     }
+    ServiceSettings settings(line);
     // Only the login needs another system user. The file belongs to the one who runs this.
     std::optional<storage::Database> database;
     const int access = asOwner(
-        line, [](const QString &url) { return ownsTables(storage::Database(archiveOptions(url))); },
+        settings,
+        [](const QString &url) { return ownsTables(storage::Database(archiveOptions(url))); },
         [&](const QString &url) {
             return checkArchiveAccess(database.emplace(archiveOptions(url)));
         });

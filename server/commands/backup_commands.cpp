@@ -74,9 +74,10 @@ int runBackup(const CommandLine &line)
 {
     if (!namesBackupFile(line))
         return exit_codes::usage;
+    ServiceSettings settings(line);
     // The server's role may read all tables, so this also works for a database on another machine.
     return asOwner(
-        line, [](const QString &) { return true; },
+        settings, [](const QString &) { return true; },
         [&](const QString &url) { return runBackupScript(u"backup"_s, line, url); });
 }
 
@@ -91,7 +92,8 @@ int runRestore(const CommandLine &line)
             appRole = role.name;
         return role.isOwner;
     };
-    return asOwner(line, isServiceTheOwner, [&](const QString &url) {
+    ServiceSettings settings(line);
+    return asOwner(settings, isServiceTheOwner, [&](const QString &url) {
         if (lacksSchemaGrant(storage::Database(restoreOptions(url))))
             return exit_codes::failed;
         if (const int code = runBackupScript(u"restore"_s, line, url); code != exit_codes::done)

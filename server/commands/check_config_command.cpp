@@ -26,19 +26,23 @@ void checkStorageSettings(CheckReport &report, const config::ServerConfig &confi
 
 int runCheckConfig(const CommandLine &line)
 {
-    auto service = becomeService(line, u"DATABASE_URL"_s);
+    ServiceSettings settings(line);
+    auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
     }
-    if (*service)
+    if (*service) {
         print(u"Checking the service settings in %1."_s.arg(line.envFile));
+        warnOfIneffectiveLines(settings);
+    }
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;
     print(u"The settings are complete."_s);
     CheckReport report;
-    checkStorageSettings(report, *config);
+    if (checkDatabaseChoice(report, settings, config->databaseUrl))
+        checkStorageSettings(report, *config);
     const auto refusal = refusalToListen(config->listen);
     // Return to root, because only root can see which process uses the port.
     service->reset();

@@ -213,6 +213,7 @@ Result<CommandLine> commandLineFrom(const QStringList &arguments)
     }
     if (const auto fit = checkCombination(*syntax, line, seen); !fit)
         return failure(fit);
+    line.namesEnvFile = seen.contains(u"--env-file"_s) && !line.envFile.isEmpty();
     return line;
 }
 
@@ -249,9 +250,9 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
   sb-server doctor [--env-file FILE] [--service-user USER]
       Check the service, settings, certificate, database, clock, schema, overdue work,
       agents, key service, mail server, port and disks, and who can read FILE. Prints one
-      line per check and exits with 1 if any check fails. When run as root, it uses the
-      settings in FILE (/etc/secret-broker/server.env) and the permissions of USER
-      (secret-broker), unless DATABASE_URL is set in the environment.
+      line per check and exits with 1 if any check fails. It uses the settings in FILE
+      (/etc/secret-broker/server.env), unless DATABASE_URL is set in the environment.
+      When run as root, it then also uses the permissions of USER (secret-broker).
 
   sb-server init [--database-url URL] [--admin-email EMAIL] [--env-file FILE]
                  [--database NAME] [--owner-role ROLE] [--app-role ROLE] [--take-over]
@@ -272,7 +273,7 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
 
   sb-server backup --file FILE [--env-file FILE] [--service-user USER]
       Back up the service's database to a new file and verify it. Servers can keep
-      running. Run it as root, or set DATABASE_URL. Requires pg_dump.
+      running. Run it as root, pass --env-file or set DATABASE_URL. Requires pg_dump.
 
   sb-server restore --file FILE [--replace] [--keep-open] [--app-role ROLE]
                     [--env-file FILE] [--service-user USER]

@@ -47,6 +47,8 @@ struct CommandLine
     bool passwordFromStdin = false;
     /// Path of the service's settings file, for all commands that read it.
     QString envFile = {};
+    /// `envFile` comes from --env-file, and is not just the default.
+    bool namesEnvFile = false;
     /// System user that runs the service. Empty means `secret-broker`, the user that the packages
     /// create.
     QString serviceUser = {};

@@ -174,7 +174,9 @@ int exitCodeBeforeServing(const core::Result<config::ServerConfig> &config)
 int runServe(const CommandLine &line)
 {
     if (!line.envFile.isEmpty()) {
-        const auto ignored = loadSettingsFile(line.envFile);
+        ServiceSettings settings(line);
+        warnOfIneffectiveLines(settings);
+        const auto ignored = settings.load();
         if (!ignored) {
             printError(ignored.error().message);
             return exitCodeBeforeServing(core::failure(ignored));
@@ -227,7 +229,8 @@ int runServe(const CommandLine &line)
 
 int runUserAdd(const CommandLine &line)
 {
-    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    ServiceSettings settings(line);
+    const auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
@@ -235,6 +238,8 @@ int runUserAdd(const CommandLine &line)
     const auto config = readConfiguration();
     if (!config || !hasDatabase(*config))
         return exit_codes::usage;
+    if (!settings.confirmDatabase(config->databaseUrl))
+        return exit_codes::failed;
     const storage::Database database(
         {.url = config->databaseUrl, .applicationName = u"sb-server user"_s});
     const services::AuditLog auditLog;

@@ -6,6 +6,7 @@
 #include "server/platform/database/conninfo.h"
 #include "server/platform/database/embedded_migrations.h"
 #include "server/platform/database/migrator.h"
+#include "server/platform/database/storage_error.h"
 #include "server/platform/transactions/fingerprint_key.h"
 
 #include <QDateTime>
@@ -227,6 +228,22 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
         report.bad(
             u"listener"_s,
             u"%1 is in use by %2 (process %3)"_s.arg(place, holder->program).arg(holder->pid));
+}
+
+bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings, const QString &url)
+{
+    const ServiceSettings::Override found = settings.overrideBy(url);
+    if (!found.warning.isEmpty())
+        report.warn(u"settings"_s, found.warning);
+    QString fault;
+    try {
+        fault = found.isOtherDatabase ? refusalToUse(url) : QString();
+    } catch (const storage::StorageError &error) {
+        fault = u"DATABASE_URL: "_s + QString::fromUtf8(error.what());
+    }
+    if (!fault.isEmpty())
+        report.bad(u"database"_s, fault);
+    return fault.isEmpty();
 }
 
 } // namespace sb::app

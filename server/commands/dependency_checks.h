@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/commands/check_report.h"
+#include "server/commands/service_settings.h"
 #include "server/commands/service_state.h"
 #include "server/config/server_config.h"
 #include "server/platform/database/database.h"
@@ -35,5 +36,10 @@ refusalToListen(const process::ListenAddress &address);
 void reportListener(CheckReport &report, const process::ListenAddress &address,
                     std::optional<QAbstractSocket::SocketError> refusal,
                     const std::optional<ServiceState> &service);
+
+/// Reports if the environment overrides the database in a named settings file. Returns whether the
+/// database at `url` may be checked further.
+[[nodiscard]] bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings,
+                                       const QString &url);
 
 } // namespace sb::app

@@ -30,6 +30,7 @@
 
 #include <QDateTime>
 #include <QFile>
+#include <QRegularExpression>
 #include <QSet>
 
 namespace sb::app {
@@ -314,8 +315,9 @@ void checkDisks(CheckReport &report, const QString &databaseFiles)
 
 /// The settings file contains secrets. It may be missing, because settings can come from the
 /// environment alone.
-void checkSettingsFile(CheckReport &report, const QString &path)
+void checkSettingsFile(CheckReport &report, ServiceSettings &settings)
 {
+    const QString &path = settings.path();
     struct stat facts = {};
     if (::stat(QFile::encodeName(path).constData(), &facts) != 0)
         return;
@@ -326,28 +328,31 @@ void checkSettingsFile(CheckReport &report, const QString &path)
                        path, u'0' + QString::number(mode, 8)));
     else
         report.good(u"settings"_s, path + u" is not accessible to other users"_s);
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return;
-    const QByteArray content = file.readAll();
+    const QByteArray content = settings.content().value_or(QByteArray());
     if (const auto text = codec::fileTextFrom(content);
         text && text->form.encoding != codec::TextForm::Encoding::Utf8) {
         report.bad(u"settings"_s,
                    u"%1 is UTF-16, which systemd cannot read. Save it as UTF-8."_s.arg(path));
         return;
     }
-    for (const QString &name : namesThatAreNone(content)) {
+    for (const auto &[number, name] : invalidNames(content)) {
         if (name.startsWith(QChar(QChar::ByteOrderMark))) {
             report.bad(u"settings"_s,
                        u"%1 starts with a byte order mark, so systemd ignores its first line. Save "
                        u"it as UTF-8 without a byte order mark."_s.arg(path));
             continue;
         }
+        // Any other text before the `=` could be part of a secret.
+        static const QRegularExpression exported(u"\\Aexport\\s+[A-Z0-9_]+\\z"_s);
+        const QString which =
+            name.contains(exported) ? u"the line “%1=…”"_s.arg(name) : u"line %1"_s.arg(number);
         report.bad(
             u"settings"_s,
-            u"%1: systemd ignores the line “%2=…” and logs it to the journal, including the value. "
-            u"Use the form NAME=value. If the value is a secret, replace it."_s.arg(path, name));
+            u"%1: systemd ignores %2 and logs it to the journal, including the value. Use "
+            u"the form NAME=value. If the value is a secret, replace it."_s.arg(path, which));
     }
+    for (const QString &warning : ineffectiveLineWarnings(content, path))
+        report.warn(u"settings"_s, warning);
     for (const qsizetype number : openComments(content))
         report.warn(u"settings"_s, u"Line %1 of %2 is a comment that ends with a backslash. Before "
                                    u"version 254, systemd also ignores the next line."_s.arg(number)
@@ -448,14 +453,20 @@ int runDoctor(const CommandLine &line)
     const auto state = serviceState();
     if (state)
         reportService(report, *state);
-    checkSettingsFile(report, line.envFile);
-    auto service = becomeService(line, u"DATABASE_URL"_s);
+    ServiceSettings settings(line);
+    checkSettingsFile(report, settings);
+    auto service = settings.becomeService(u"DATABASE_URL"_s);
+    if (!service && service.error().code == core::ErrorCode::NotFound) {
+        report.bad(u"settings"_s, service.error().message);
+        return exit_codes::failed;
+    }
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
     }
     const auto reading = config::readEnvironment(QProcessEnvironment::systemEnvironment());
-    if (!checkConfiguration(report, reading))
+    const bool isUsable = checkDatabaseChoice(report, settings, reading.config.databaseUrl);
+    if (!checkConfiguration(report, reading) || !isUsable)
         return exit_codes::failed;
     const config::ServerConfig &config = reading.config;
     outbound::useProxy(reading.proxy);

@@ -65,13 +65,12 @@ QString askForEmail()
 Result<QByteArray> contentBefore(const CommandLine &line)
 {
     const QString &path = line.envFile;
-    QFile file(path);
-    if (!file.exists())
+    const auto read = readSettingsFile(path);
+    if (!read && read.error().code == ErrorCode::NotFound)
         return QByteArray();
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorCode::Unavailable,
-                       u"Cannot read %1: %2. Run this as root."_s.arg(path, file.errorString()));
-    QByteArray content = viewOf(codec::plainBytes(file.readAll())).toByteArray();
+    if (!read)
+        return failure(ErrorCode::Unavailable, read.error().message + u" Run this as root."_s);
+    QByteArray content = viewOf(codec::plainBytes(*read)).toByteArray();
     const auto known = settingsIn(content);
     if (known.contains(u"DATABASE_URL"_s) || known.contains(u"DATABASE_URL_FILE"_s))
         return failure(ErrorCode::Conflict,

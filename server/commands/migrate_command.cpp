@@ -133,7 +133,8 @@ int migrateDatabase(const QString &url, const QString &appRole)
 
 int runMigrate(const CommandLine &line)
 {
-    return asOwner(line, mayServiceMigrate,
+    ServiceSettings settings(line);
+    return asOwner(settings, mayServiceMigrate,
                    [&](const QString &url) { return migrateDatabase(url, line.appRole); });
 }
 

@@ -9,7 +9,8 @@ using namespace Qt::StringLiterals;
 
 int runMoveIdentities(const CommandLine &line)
 {
-    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    ServiceSettings settings(line);
+    const auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
@@ -17,6 +18,8 @@ int runMoveIdentities(const CommandLine &line)
     const auto config = readConfiguration();
     if (!config || !hasDatabase(*config))
         return exit_codes::usage;
+    if (!settings.confirmDatabase(config->databaseUrl))
+        return exit_codes::failed;
     const QString &issuer = config->providerLogin.client.issuer;
     if (issuer.isEmpty() || issuer == line.oldIssuer) {
         printError(u"SB_OIDC_ISSUER must be set to the identity provider's new URL."_s);

@@ -2,7 +2,6 @@
 
 #include "server/commands/commands.h"
 #include "server/commands/peer_user.h"
-#include "server/commands/service_settings.h"
 #include "server/platform/database/conninfo.h"
 #include "server/platform/database/database.h"
 
@@ -62,16 +61,16 @@ QString urlWithRole(const QString &url, QString role)
     return storage::conninfoWith(url, {{u"options"_s, u"-c role="_s + role}});
 }
 
-int asOwner(const CommandLine &line, const std::function<bool(const QString &url)> &isEnough,
+int asOwner(ServiceSettings &settings, const std::function<bool(const QString &url)> &isEnough,
             const std::function<int(const QString &url)> &work)
 {
-    const bool isGiven = !qEnvironmentVariableIsEmpty("DATABASE_URL") ||
-                         !qEnvironmentVariableIsEmpty("DATABASE_URL_FILE");
-    const bool usesService = !isGiven && ::geteuid() == 0 && QFile::exists(line.envFile);
+    const bool isRoot = ::geteuid() == 0;
+    const bool usesService = !isInEnvironment(u"DATABASE_URL"_s) &&
+                             (settings.isNamed() || (isRoot && QFile::exists(settings.path())));
     const QString socketDirectory = qEnvironmentVariable("PGHOST");
     QString served;
     {
-        const auto service = usesService ? becomeService(line, u"DATABASE_URL"_s) : nullptr;
+        const auto service = usesService ? settings.becomeService(u"DATABASE_URL"_s) : nullptr;
         if (!service) {
             printError(service.error().message);
             return exit_codes::usage;
@@ -84,8 +83,16 @@ int asOwner(const CommandLine &line, const std::function<bool(const QString &url
         // `administratorsUrl` would take that part for another machine.
         if (storage::mayShowPassword(served))
             (void)ownerOfTables(served);
+        if (!settings.confirmDatabase(served))
+            return exit_codes::failed;
         if (!usesService || isEnough(served))
             return work(served);
+    }
+    if (!isRoot) {
+        printError(
+            u"The server's role in %1 is not allowed to do this. Set DATABASE_URL to connect "
+            u"as the table owner, and run this again."_s.arg(settings.path()));
+        return exit_codes::failed;
     }
     const auto url = administratorsUrl(served, socketDirectory);
     if (!url) {

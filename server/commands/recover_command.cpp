@@ -159,13 +159,14 @@ bool isNewKeyConfirmed()
 
 /// Without `hasOwnSettings`, DATABASE_URL is only the way to the owner, and the key service is that
 /// of the service.
-int takeNewKey(const CommandLine &line, const Database &database, bool hasOwnSettings)
+int takeNewKey(const CommandLine &line, ServiceSettings &settings, const Database &database,
+               bool hasOwnSettings)
 {
     if (!hasOwnSettings && QFile::exists(line.envFile)) {
         qunsetenv("DATABASE_URL");
         qunsetenv("DATABASE_URL_FILE");
     }
-    const auto service = becomeService(line, u"DATABASE_URL"_s);
+    const auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
@@ -198,19 +199,19 @@ void finishRestore(const Database &database)
 
 int runRecover(const CommandLine &line)
 {
-    const bool hasOwnSettings = !qEnvironmentVariableIsEmpty("SB_JWT_SECRET") ||
-                                !qEnvironmentVariableIsEmpty("SB_JWT_SECRET_FILE");
+    const bool hasOwnSettings = isInEnvironment(u"SB_JWT_SECRET"_s);
+    ServiceSettings settings(line);
     // Only the login needs PostgreSQL's system user. The key service needs that of the server.
     std::optional<Database> database;
     const int access = asOwner(
-        line, [](const QString &url) { return mayRecover(Database(recoverOptions(url))); },
+        settings, [](const QString &url) { return mayRecover(Database(recoverOptions(url))); },
         [&](const QString &url) {
             return checkRecoverable(database.emplace(recoverOptions(url)));
         });
     if (access != exit_codes::done || !database)
         return access;
     if (line.takesNewKey)
-        return takeNewKey(line, *database, hasOwnSettings);
+        return takeNewKey(line, settings, *database, hasOwnSettings);
     printRecovered(services::Recovery(*database).recover(sweepers::systemCall()));
     return exit_codes::done;
 }

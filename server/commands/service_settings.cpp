@@ -1,8 +1,15 @@
 #include "server/commands/service_settings.h"
 
+#include "server/commands/commands.h"
 #include "server/commands/settings_file.h"
+#include "server/platform/database/conninfo.h"
+#include "server/platform/database/provisioning.h"
+#include "shared/core/wording.h"
+#include "shared/process/setting_source.h"
 
-#include <QFile>
+#include <unistd.h>
+
+#include <QFileInfo>
 #include <QProcessEnvironment>
 
 namespace sb::app {
@@ -13,6 +20,9 @@ using core::failure;
 using core::Result;
 
 namespace {
+
+const QString databaseVariable = u"DATABASE_URL"_s;
+const QString databaseFileVariable = u"DATABASE_URL_FILE"_s;
 
 /// Returns the names of the settings that were removed or changed.
 QStringList replaceSettings(const QByteArray &content)
@@ -33,39 +43,131 @@ QStringList replaceSettings(const QByteArray &content)
     return replaced;
 }
 
+/// Returns nullopt if the settings have no usable URL.
+std::optional<storage::DatabaseAddress> databaseIn(const QProcessEnvironment &settings)
+{
+    // Reading a pipe could block, or take the URL away from the server that it is meant for.
+    if (const QString path = settings.value(databaseFileVariable);
+        !path.isEmpty() && !QFileInfo(path).isFile())
+        return std::nullopt;
+    const QString url = core::toText(process::SettingSource(settings).secret(databaseVariable));
+    if (url.isEmpty() || !storage::validateConninfo(url).isEmpty())
+        return std::nullopt;
+    return storage::databaseAddressOf(url, settings);
+}
+
 } // namespace
 
-Result<std::unique_ptr<ServiceUser>> becomeService(const CommandLine &line, const QString &needed)
+bool isInEnvironment(const QString &name)
 {
     const QProcessEnvironment here = QProcessEnvironment::systemEnvironment();
-    QFile file(line.envFile);
-    if (!here.value(needed).isEmpty() || !here.value(needed + u"_FILE"_s).isEmpty() ||
-        !file.exists())
+    return !here.value(name).isEmpty() || !here.value(name + u"_FILE"_s).isEmpty();
+}
+
+ServiceSettings::ServiceSettings(const CommandLine &line)
+    : m_path(line.envFile), m_serviceUser(line.serviceUser),
+      // These two commands take a secret or a key from the file, and their database from elsewhere.
+      m_isNamed(line.namesEnvFile && line.command != Command::WebhookSecret && !line.takesNewKey),
+      m_environmentHasDatabase(isInEnvironment(databaseVariable))
+{}
+
+const Result<QByteArray> &ServiceSettings::content()
+{
+    if (!m_content)
+        m_content = readSettingsFile(m_path);
+    return *m_content;
+}
+
+Result<QStringList> ServiceSettings::load()
+{
+    const Result<QByteArray> &read = content();
+    if (!read)
+        return failure(ErrorCode::Unavailable, read.error().message);
+    // The message doesn't quote the name, which could be part of a wrapped secret.
+    if (!invalidNames(*read).empty())
+        return failure(ErrorCode::InvalidValue,
+                       u"%1 contains an invalid variable name. Write NAME=value without “export”, "
+                       "and save the file as UTF-8 without a byte order mark."_s.arg(m_path));
+    return replaceSettings(*read);
+}
+
+Result<std::unique_ptr<ServiceUser>> ServiceSettings::becomeService(const QString &needed)
+{
+    if (isInEnvironment(needed))
         return nullptr;
-    const auto user = serviceUserFrom(line.serviceUser);
+    const Result<QByteArray> &read = content();
+    const bool isMissing = !read && read.error().code == ErrorCode::NotFound;
+    if (isMissing && !m_isNamed)
+        return nullptr;
+    const auto user = serviceUserFrom(m_serviceUser);
     if (!user)
         return failure(user);
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorCode::Unavailable,
-                       u"Cannot read the service settings in %1: %2. Run this as root."_s.arg(
-                           line.envFile, file.errorString()));
-    replaceSettings(file.readAll());
+    if (!read)
+        return failure(read.error().code,
+                       read.error().message +
+                           (isMissing || ::geteuid() == 0 ? QString() : u" Run this as root."_s));
+    replaceSettings(*read);
     return std::make_unique<ServiceUser>(*user);
 }
 
-Result<QStringList> loadSettingsFile(const QString &path)
+ServiceSettings::Override ServiceSettings::overrideBy(const QString &url)
 {
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
-        return failure(ErrorCode::Unavailable,
-                       u"Cannot read %1: %2."_s.arg(path, file.errorString()));
-    const QByteArray content = file.readAll();
-    // The message doesn't quote the name, which could be part of a wrapped secret.
-    if (!namesThatAreNone(content).isEmpty())
-        return failure(ErrorCode::InvalidValue,
-                       u"%1 contains an invalid variable name. Write NAME=value without “export”, "
-                       "and save the file as UTF-8 without a byte order mark."_s.arg(path));
-    return replaceSettings(content);
+    if (!m_isNamed || !m_environmentHasDatabase || url.isEmpty() ||
+        !storage::validateConninfo(url).isEmpty())
+        return {};
+    const QProcessEnvironment here = QProcessEnvironment::systemEnvironment();
+    const storage::DatabaseAddress used = storage::databaseAddressOf(url, here);
+    const QString choice = u"Using %1 because %2 is set in the environment."_s.arg(
+        used.text(),
+        here.value(databaseVariable).isEmpty() ? databaseFileVariable : databaseVariable);
+    const Result<QByteArray> &read = content();
+    if (!read)
+        return {.warning = read.error().message + u' ' + choice};
+    QProcessEnvironment settings;
+    for (const auto &[name, value] : settingsIn(*read))
+        settings.insert(name, value);
+    const auto isSameAsHere = [&](const QString &name) {
+        return settings.value(name).isEmpty() || settings.value(name) == here.value(name);
+    };
+    if (isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
+        return {};
+    const auto named = databaseIn(settings);
+    if (!named)
+        return {.warning = u"%1 Could not check whether %2 names the same database."_s.arg(choice,
+                                                                                           m_path)};
+    if (named->isSameAs(used))
+        return {};
+    return {.warning =
+                u"%1 To use %2 from %3, unset that variable."_s.arg(choice, named->text(), m_path),
+            .isOtherDatabase = true};
+}
+
+bool ServiceSettings::confirmDatabase(const QString &url)
+{
+    const Override found = overrideBy(url);
+    if (!found.warning.isEmpty())
+        printError(u"warning: "_s + found.warning);
+    const QString refusal = found.isOtherDatabase ? refusalToUse(url) : QString();
+    if (!refusal.isEmpty())
+        printError(refusal + u" Nothing was changed."_s);
+    return refusal.isEmpty();
+}
+
+void warnOfIneffectiveLines(ServiceSettings &settings)
+{
+    for (const QString &warning :
+         ineffectiveLineWarnings(settings.content().value_or(QByteArray()), settings.path()))
+        printError(u"warning: "_s + warning);
+}
+
+QString refusalToUse(const QString &url)
+{
+    const storage::DatabaseSummary found = storage::summaryOf(
+        storage::Database({.url = url, .applicationName = u"sb-server settings"_s}));
+    if (!found.hasOnlyForeignTables)
+        return {};
+    return u"The database %1 contains another application's tables, and none of Secret "
+           u"Broker's."_s.arg(core::quoted(found.name));
 }
 
 } // namespace sb::app

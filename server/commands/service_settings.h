@@ -6,20 +6,69 @@
 #include "shared/core/result.h"
 
 #include <memory>
+#include <optional>
 
 namespace sb::app {
 
-/// Replaces the settings in this environment with those of `line.envFile`, as systemd passes them
-/// to the service. While the result lives, a root process runs as the service's user.
-///
-/// Returns nullptr and changes nothing when the file does not exist. The same applies when the
-/// environment already sets `needed` or `needed`_FILE, as in a container. Throws like ServiceUser.
-[[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const CommandLine &line,
-                                                                       const QString &needed);
+/// Returns whether the environment sets `name` or `name`_FILE.
+[[nodiscard]] bool isInEnvironment(const QString &name);
 
-/// Replaces the settings in this environment with those of the file, without switching users.
-/// Returns the names of the settings that lost their value. Fails with Unavailable if the file
-/// can't be read, and with InvalidValue if it is malformed.
-[[nodiscard]] core::Result<QStringList> loadSettingsFile(const QString &path);
+/// Decides between the environment and the settings file of a command line. Reads the file at most
+/// once, because password managers provide it as a pipe.
+class ServiceSettings
+{
+public:
+    explicit ServiceSettings(const CommandLine &line);
+
+    [[nodiscard]] const QString &path() const { return m_path; }
+
+    /// Returns whether the user chose the file with --env-file and expects the command to use it.
+    [[nodiscard]] bool isNamed() const { return m_isNamed; }
+
+    /// Fails like readSettingsFile().
+    [[nodiscard]] const core::Result<QByteArray> &content();
+
+    /// Replaces the settings in this environment with those of the file, without switching users.
+    /// Returns the names of the settings that lost their value. Fails with Unavailable if the file
+    /// can't be read, and with InvalidValue if it is malformed.
+    [[nodiscard]] core::Result<QStringList> load();
+
+    /// Replaces the settings in this environment with those of the file, as systemd passes them to
+    /// the service. While the result lives, a root process runs as the service's user.
+    ///
+    /// Returns nullptr and changes nothing if the environment already sets `needed` or
+    /// `needed`_FILE, as in a container. A missing file has the same result, unless it is named:
+    /// that fails with NotFound. Throws like ServiceUser.
+    [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const QString &needed);
+
+    struct Override
+    {
+        /// Empty if there is nothing to warn about.
+        QString warning = {};
+        bool isOtherDatabase = false;
+    };
+
+    /// Compares the database in use, at `url`, with the one in a named file that the environment
+    /// overrides.
+    [[nodiscard]] Override overrideBy(const QString &url);
+
+    /// Prints the warning of overrideBy() and the error of refusalToUse(), if any. Returns whether
+    /// the command may continue. Throws StorageError.
+    [[nodiscard]] bool confirmDatabase(const QString &url);
+
+private:
+    QString m_path;
+    QString m_serviceUser;
+    bool m_isNamed;
+    bool m_environmentHasDatabase;
+    std::optional<core::Result<QByteArray>> m_content;
+};
+
+/// Prints a warning for each line of the file that starts with a setting's name but doesn't set it.
+void warnOfIneffectiveLines(ServiceSettings &settings);
+
+/// Returns why a command must not use the database at `url` instead of the one in its settings
+/// file, or an empty string. Throws StorageError.
+[[nodiscard]] QString refusalToUse(const QString &url);
 
 } // namespace sb::app

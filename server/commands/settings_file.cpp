@@ -6,11 +6,13 @@
 #include <string_view>
 #include <utility>
 
+#include <QFile>
 #include <QRegularExpression>
 
 namespace sb::app {
 
 using namespace Qt::StringLiterals;
+using core::ErrorCode;
 
 namespace {
 
@@ -21,6 +23,12 @@ constexpr std::string_view specials = "\\\"$`";
 QString textOf(const QByteArray &utf8)
 {
     return codec::textFromUtf8({utf8.data(), static_cast<std::size_t>(utf8.size())});
+}
+
+bool isValidName(const QString &name)
+{
+    static const QRegularExpression form(u"\\A[A-Za-z_][A-Za-z0-9_]*\\z"_s);
+    return form.match(name).hasMatch();
 }
 
 bool isLineBreak(char byte)
@@ -96,20 +104,26 @@ private:
 struct Reading
 {
     std::map<QString, QString> settings = {};
+    /// The lines on which an assignment starts.
+    std::vector<NamedLine> assignments = {};
     std::vector<qsizetype> openComments = {};
 };
 
 Reading readingOf(const QByteArray &content)
 {
     Reading reading;
+    qsizetype number = 1;
+    qsizetype counted = 0;
     for (qsizetype at = 0; at < content.size(); ++at) {
+        number +=
+            std::count(content.begin() + std::exchange(counted, at), content.begin() + at, '\n');
         const qsizetype lineEnd = content.indexOf('\n', at);
         const QByteArray line = content.mid(at, lineEnd < 0 ? -1 : lineEnd - at);
         const qsizetype equals = line.indexOf('=');
         const QByteArray text = line.trimmed();
         if (text.startsWith('#') || text.startsWith(';')) {
             if (line.endsWith('\\'))
-                reading.openComments.push_back(content.first(at).count('\n') + 1);
+                reading.openComments.push_back(number);
             at += line.size();
             continue;
         }
@@ -122,12 +136,23 @@ Reading readingOf(const QByteArray &content)
         at += equals + 1;
         while (at < content.size() && value.take(content[at]))
             ++at;
-        reading.settings.insert_or_assign(textOf(name), value.text());
+        if (isValidName(textOf(name)))
+            reading.settings.insert_or_assign(textOf(name), value.text());
+        reading.assignments.push_back({.number = number, .name = textOf(name)});
     }
     return reading;
 }
 
 } // namespace
+
+core::Result<QByteArray> readSettingsFile(const QString &path)
+{
+    QFile file(path);
+    if (file.open(QIODevice::ReadOnly))
+        return file.readAll();
+    const QString message = u"Cannot read %1: %2."_s.arg(path, file.errorString());
+    return core::failure(file.exists() ? ErrorCode::Unavailable : ErrorCode::NotFound, message);
+}
 
 QByteArray settingLine(const QString &name, const QString &value)
 {
@@ -147,15 +172,31 @@ std::vector<qsizetype> openComments(const QByteArray &content)
     return readingOf(content).openComments;
 }
 
-QStringList namesThatAreNone(const QByteArray &content)
+std::vector<NamedLine> invalidNames(const QByteArray &content)
 {
-    static const QRegularExpression form(u"\\A[A-Za-z_][A-Za-z0-9_]*\\z"_s);
-    QStringList none;
-    for (const auto &[name, value] : settingsIn(content)) {
-        if (!form.match(name).hasMatch())
-            none.append(name);
+    std::vector<NamedLine> lines = readingOf(content).assignments;
+    std::erase_if(lines, [](const NamedLine &line) { return isValidName(line.name); });
+    return lines;
+}
+
+QStringList ineffectiveLineWarnings(const QByteArray &content, const QString &path)
+{
+    static const QRegularExpression firstWord(u"\\A\\s*([A-Za-z0-9_]+)"_s);
+    std::map<qsizetype, QString> assigned;
+    for (const NamedLine &line : readingOf(content).assignments)
+        assigned.emplace(line.number, line.name);
+    QStringList warnings;
+    qsizetype number = 0;
+    for (const QByteArray &line : content.split('\n')) {
+        const auto assignment = assigned.find(++number);
+        const QString name = firstWord.match(QString::fromLatin1(line)).captured(1).toUpper();
+        if (isSetting(name) && (assignment == assigned.end() || assignment->second != name))
+            warnings.append(
+                u"Line %1 of %2 starts with a setting's name but doesn't set it. Write NAME=value "
+                u"with the name in capitals, and check the lines above for an unclosed quote or a "
+                u"trailing backslash."_s.arg(QString::number(number), path));
     }
-    return none;
+    return warnings;
 }
 
 bool isSetting(const QString &name)

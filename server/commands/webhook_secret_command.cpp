@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 int runWebhookSecret(const CommandLine &line)
 {
-    const auto service = becomeService(line, u"SB_WEBHOOK_SECRET"_s);
+    const auto service = ServiceSettings(line).becomeService(u"SB_WEBHOOK_SECRET"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;

@@ -1,11 +1,13 @@
 #include "server/platform/database/conninfo.h"
 
 #include "server/platform/database/storage_error.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <libpq-fe.h>
 #include <memory>
 
+#include <QDir>
 #include <QHostAddress>
 #include <QStringList>
 
@@ -24,6 +26,19 @@ Conninfo parse(const QString &url)
     // The parser's message may quote the text that it could not parse.
     PQfreemem(fault);
     return parsed;
+}
+
+QString valueIn(const QString &url, const QString &keyword, const QProcessEnvironment &environment)
+{
+    const Conninfo parsed = parse(url);
+    for (const PQconninfoOption *option = parsed.get(); option && option->keyword; ++option) {
+        if (keyword != QLatin1StringView(option->keyword))
+            continue;
+        if (option->val)
+            return QString::fromUtf8(option->val);
+        return option->envvar ? environment.value(QString::fromLatin1(option->envvar)) : QString();
+    }
+    return {};
 }
 
 const std::vector<std::pair<QByteArrayView, QString>> defaultTimeouts{
@@ -160,15 +175,41 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database)
 
 QString conninfoValue(const QString &url, const QString &keyword)
 {
-    const Conninfo parsed = parse(url);
-    for (const PQconninfoOption *option = parsed.get(); option && option->keyword; ++option) {
-        if (keyword != QLatin1StringView(option->keyword))
-            continue;
-        if (option->val)
-            return QString::fromUtf8(option->val);
-        return option->envvar ? qEnvironmentVariable(option->envvar) : QString();
-    }
-    return {};
+    return valueIn(url, keyword, QProcessEnvironment::systemEnvironment());
+}
+
+bool DatabaseAddress::isSameAs(const DatabaseAddress &other) const
+{
+    const bool areTwoSockets = host.startsWith(u'/') && other.host.startsWith(u'/');
+    const bool isSameHost =
+        areTwoSockets ? QDir(host) == QDir(other.host)
+                      : host.compare(other.host, Qt::CaseInsensitive) == 0 ||
+                            (isLocalDatabaseHost(host) && isLocalDatabaseHost(other.host));
+    return isSameHost && port == other.port && name == other.name && service == other.service;
+}
+
+QString DatabaseAddress::text() const
+{
+    if (mayContainPassword)
+        return u"the database whose URL has an unencoded special character"_s;
+    if (!service.isEmpty())
+        return u"the database of the PostgreSQL service "_s + core::quoted(service);
+    return u"%1 at %2:%3"_s.arg(name.isEmpty() ? u"the default database"_s
+                                               : u"the database "_s + core::quoted(name),
+                                host.isEmpty() ? u"localhost"_s : host, port);
+}
+
+DatabaseAddress databaseAddressOf(const QString &url, const QProcessEnvironment &environment)
+{
+    const auto value = [&](const QString &keyword, const QString &fallback = {}) {
+        const QString given = valueIn(url, keyword, environment);
+        return given.isEmpty() ? fallback : given;
+    };
+    return {.host = value(u"host"_s, value(u"hostaddr"_s)),
+            .port = value(u"port"_s, u"5432"_s),
+            .name = value(u"dbname"_s, value(u"user"_s)),
+            .service = value(u"service"_s),
+            .mayContainPassword = mayShowPassword(url)};
 }
 
 bool hasUnverifiedRemoteHost(const QString &url)

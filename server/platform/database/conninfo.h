@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include <QProcessEnvironment>
 #include <QSqlDatabase>
 #include <QString>
 
@@ -36,6 +37,28 @@ void applyConninfo(const DatabaseOptions &options, QSqlDatabase &database);
 /// Returns a connection setting from `url`, otherwise from the environment variable that libpq
 /// reads (PGHOST, …). Returns an empty string if neither sets it.
 [[nodiscard]] QString conninfoValue(const QString &url, const QString &keyword);
+
+/// The database that a URL names, without the login.
+struct DatabaseAddress
+{
+    /// Empty for the default socket.
+    QString host = {};
+    QString port = {};
+    QString name = {};
+    /// An entry of libpq's service file, which can set any of the other parts.
+    QString service = {};
+    /// See mayShowPassword().
+    bool mayContainPassword = false;
+
+    /// A socket and a loopback address with the same port count as the same PostgreSQL instance.
+    [[nodiscard]] bool isSameAs(const DatabaseAddress &other) const;
+    /// Returns a text such as `the database “broker” at db.example.org:5432`.
+    [[nodiscard]] QString text() const;
+};
+
+/// `environment` provides libpq's variables (PGHOST, …) for the parts that `url` leaves out.
+[[nodiscard]] DatabaseAddress databaseAddressOf(const QString &url,
+                                                const QProcessEnvironment &environment);
 
 /// Returns whether `url` may connect to another machine without verifying its certificate and host
 /// name. Settings in a libpq service file are not considered.

@@ -146,7 +146,9 @@ DatabaseSummary summaryOf(const Database &database)
     // Rails and others also have a table schema_migrations, but without this column.
     static const QString sql = uR"(
         SELECT current_database() AS name,
-               EXISTS (SELECT FROM pg_tables WHERE schemaname !~ '^pg_' AND schemaname <> 'information_schema')
+               EXISTS (SELECT FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
+                       WHERE c.relkind IN ('r', 'p') AND n.nspname !~ '^pg_' AND n.nspname <> 'information_schema'
+                         AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e'))
                AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = to_regclass('schema_migrations') AND attname = 'sha256') AS is_foreign)"_s;
 
     Transaction tx(database.connection(), Access::OneSelect);

@@ -60,7 +60,7 @@ struct ConnectedRole
 struct DatabaseSummary
 {
     QString name = {};
-    /// It has tables, and none of this product.
+    /// It has tables, and none of this product. Tables that belong to extensions don't count.
     bool hasOnlyForeignTables = false;
 };
 
