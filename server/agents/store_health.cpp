@@ -35,11 +35,11 @@ std::pair<StoreHealth, QString> healthAndText(const api::Store &store, const Hea
         return {StoreHealth::Failing, store.discoveryNote};
     if (store.secretCount > 0)
         return {StoreHealth::Working, foundSecretsText(store)};
-    // The discovery has found no secret. If it has left a note, the cause is that the agent lacks
-    // the right to list.
+    // The discovery has found no secret. Any other note means that the agent lacks the right to
+    // list the places that matter.
+    const bool isEmpty = store.discoveryNote.isEmpty() || store.discoveryNote == foldersOnlyNote();
     if (facts.isDiscovered)
-        return {store.discoveryNote.isEmpty() ? StoreHealth::Working : StoreHealth::Failing,
-                foundSecretsText(store)};
+        return {isEmpty ? StoreHealth::Working : StoreHealth::Failing, foundSecretsText(store)};
     return {StoreHealth::Unchecked,
             isListed ? u"Discovery has not completed yet. It will run automatically."_s
                      : u"Discovery has not completed yet and will not run automatically."_s};
@@ -51,6 +51,13 @@ QString failedDiscoveryNote(const QString &error)
 {
     // Stored notes are recognized by this prefix, so it must not change.
     return u"The last discovery has failed: "_s + error;
+}
+
+QString foldersOnlyNote()
+{
+    // Stored notes are recognized by this text, so it must not change.
+    return u"Only environments' targets are discovered, because the agent may not list the whole "
+           u"mount."_s;
 }
 
 void judgeHealth(api::Store &store, const HealthFacts &facts)

@@ -18,6 +18,8 @@ struct HealthFacts
 
 /// Returns the `discoveryNote` of a store whose last discovery has failed.
 [[nodiscard]] QString failedDiscoveryNote(const QString &error);
+/// Returns the note of a store whose default mount is discovered folder by folder.
+[[nodiscard]] QString foldersOnlyNote();
 
 /// Sets `health` and `healthText`.
 void judgeHealth(api::Store &store, const HealthFacts &facts);

@@ -29,25 +29,52 @@ QString lastFoundColumn(const QString &target)
     return ofLastDiscovery(u"(j.result ->> 'found')::integer"_s, target) + u" AS last_found "_s;
 }
 
-/// The mounts that are discovered besides each store's default. A store has none until its default
-/// is known, because the same secrets could otherwise be recorded both with and without a mount.
-const QString withAdditionalMounts = uR"(
+/// Whether the last discovery of the mount `m` failed because the agent may not list its root.
+/// Agents don't send error codes, but every release has the HTTP status in this message.
+const QString isRootDenied = ofLastDiscovery(
+    uR"(j.status = 'failed' AND strpos(j.error, '(403)') > 0 AND j.payload #>> '{target_provider_config,kvMount}' = m.mount)"_s,
+    u"m.target"_s);
+
+/// What is discovered automatically, each with the `discover_target` of its jobs:
+///
+/// - `additional_mounts`: the mounts besides each store's default. A store has none until its
+///   default is known, because the same secrets could otherwise be recorded both with and without
+///   a mount.
+/// - `mounts`: those and the default mounts.
+/// - `folders`: the prefixes of the targets in each mount whose root is denied. An empty prefix
+///   needs the root, so it shares the mount's jobs.
+const QString withDiscoveredPlaces = uR"(
     WITH additional_mounts AS MATERIALIZED (
         SELECT DISTINCT s.id AS store_id, t.kv_mount AS mount, 'store:' || s.id || '/' || t.kv_mount AS target
         FROM (SELECT DISTINCT provider_type, cluster_name, kv_mount FROM store_targets WHERE kv_mount IS NOT NULL) AS t
         JOIN stores s ON s.provider_type = t.provider_type AND s.name = coalesce(t.cluster_name, s.name)
-        WHERE s.auto_discover AND t.kv_mount <> s.default_mount))"_s;
+        WHERE s.auto_discover AND t.kv_mount <> s.default_mount),
+    mounts AS (TABLE additional_mounts UNION ALL SELECT id, default_mount, 'store:' || id FROM stores WHERE auto_discover),
+    denied_mounts AS MATERIALIZED (SELECT m.* FROM mounts m WHERE %1),
+    folders AS MATERIALIZED (
+        SELECT DISTINCT m.store_id, m.mount, t.secret_ref_prefix AS prefix,
+               CASE WHEN t.secret_ref_prefix = '' THEN m.target
+                    ELSE 'store:' || m.store_id || '/' || m.mount || '//' || md5(t.secret_ref_prefix) END AS target
+        FROM denied_mounts m JOIN stores s ON s.id = m.store_id
+        JOIN store_targets t ON t.provider_type = s.provider_type AND s.name = coalesce(t.cluster_name, s.name)
+                            AND m.mount = coalesce(t.kv_mount, s.default_mount)
+        WHERE EXISTS (SELECT FROM denied_mounts)))"_s.arg(isRootDenied);
 
-/// An expired job keeps the store's last error in `note`.
+/// The error of the mount or folder `m`, or NULL. An expired job keeps the store's last error in
+/// `note`.
 const QString lastMountError = ofLastDiscovery(
     u"CASE WHEN j.status <> 'succeeded' THEN coalesce(j.error, j.note, '') END"_s, u"m.target"_s);
 
-/// StoreRow::mountErrors of the store `s`. The EXISTS avoids reading every target unless some mount
-/// failed recently (tst_inventory_plans). After two days, watch_gaps reports the mount.
+/// StoreRow::mountErrors of the store `s`. A mount whose root is denied only has the error of one
+/// of its folders. The EXISTS avoids reading every target unless some discovery failed recently
+/// (tst_inventory_plans). After two days, watch_gaps reports the mount.
 const QString mountErrorsColumn = uR"(
     CASE WHEN EXISTS (SELECT FROM sync_jobs WHERE job_type = 'discover' AND status IN ('failed', 'expired')
-                                              AND created_at > now() - interval '2 days' AND discover_target LIKE 'store:%/%')
-         THEN (SELECT jsonb_strip_nulls(jsonb_object_agg(m.mount, %1)) FROM additional_mounts m WHERE m.store_id = s.id)
+                                              AND created_at > now() - interval '2 days' AND discover_target LIKE 'store:%')
+         THEN (SELECT jsonb_object_agg(mount, error ORDER BY target) FILTER (WHERE error IS NOT NULL) FROM (
+                   SELECT m.mount, m.target, %1 AS error
+                   FROM ((TABLE additional_mounts EXCEPT TABLE denied_mounts) UNION ALL SELECT store_id, mount, target FROM folders) AS m
+                   WHERE m.store_id = s.id) AS places)
     END AS mount_errors, )"_s.arg(lastMountError);
 
 /// The stores `s`, each with a summary of its agents. Only online agents count for `trouble`,
@@ -68,7 +95,7 @@ const QString storesWithAgents = uR"(
 const QString isDiscoveredColumn =
     u"s.last_discovery_at >= coalesce(s.default_mount_since, '-infinity') AS is_discovered, "_s;
 
-const QString selectStore = withAdditionalMounts + uR"(,
+const QString selectStore = withDiscoveredPlaces + uR"(,
     rules AS MATERIALIZED (SELECT DISTINCT provider_type, name FROM store_rules)
     SELECT served.*, (SELECT count(*) FROM secrets x WHERE x.store_id = s.id AND x.status = 'present') AS secret_count,
            to_jsonb(ARRAY(SELECT name FROM store_aliases WHERE store_id = s.id ORDER BY name)) AS aliases,
@@ -108,6 +135,9 @@ StoreRow storeFrom(const Row &row)
     store.agentMounts = row.textList("agent_mounts"_L1);
     store.locks = row.jsonObject("locks"_L1);
     store.mountErrors = row.jsonObject("mount_errors"_L1);
+    // The store's own note already says this.
+    if (store.discoveryNote.startsWith(domain::failedDiscoveryNote({})))
+        store.mountErrors.remove(store.defaultMount);
     store.aliases = row.textList("aliases"_L1);
     store.databaseUserNote = domain::unremovedUsersText(row.textList("overdue_users"_L1));
     store.naming = {.isInRules = row.flag("is_in_rules"_L1),
@@ -238,12 +268,12 @@ std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
 {
     // A job that has expired in the queue counts only if an agent has tried it. A job for a former
     // default mount does not count.
-    static const QString listDiscoveries = withAdditionalMounts + uR"(
+    static const QString listDiscoveries = withDiscoveredPlaces + uR"(
         SELECT d.*, s.discover_interval_seconds,
                CASE WHEN (newest.status <> 'expired' OR newest.store_troubles > 0) AND (newest.mount = d.mount) IS NOT FALSE
                     THEN (sb_us(now()) - sb_us(newest.created_at)) / 1000 END AS idle_ms, )"_s +
                                            lastFoundColumn(u"d.target"_s) + uR"(
-        FROM (TABLE additional_mounts UNION ALL SELECT id, default_mount, 'store:' || id FROM stores WHERE auto_discover) AS d
+        FROM (SELECT store_id, mount, NULL AS prefix, target FROM mounts UNION ALL SELECT * FROM folders WHERE prefix <> '') AS d
         JOIN stores s ON s.id = d.store_id
         LEFT JOIN LATERAL (SELECT j.status, j.created_at, j.store_troubles, j.payload #>> '{target_provider_config,kvMount}' AS mount
                            FROM sync_jobs j WHERE j.discover_target = d.target
@@ -256,6 +286,7 @@ std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
         IdleDiscovery &discovery =
             idle.emplace_back(IdleDiscovery{.storeId = row.uuid("store_id"_L1),
                                             .mount = row.optionalText("mount"_L1),
+                                            .prefix = row.optionalText("prefix"_L1),
                                             .target = row.text("target"_L1)});
         readColumn(row, "discover_interval_seconds"_L1, discovery.ownIntervalSeconds);
         readColumn(row, "last_found"_L1, discovery.lastFound);
@@ -263,6 +294,17 @@ std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
             discovery.idleFor = std::chrono::milliseconds(row.integer("idle_ms"_L1));
     }
     return idle;
+}
+
+FolderDiscoveries stores::countFolderDiscoveries(Transaction &tx, const QUuid &id)
+{
+    static const QString countFolders = withDiscoveredPlaces + uR"(
+        SELECT count(*) AS total, count(%1) AS failed
+        FROM folders m JOIN stores s ON s.id = m.store_id AND s.default_mount = m.mount WHERE s.id = ?)"_s
+                                                                   .arg(lastMountError);
+
+    const Row row = tx.queryRow(countFolders, {id}).value();
+    return {.total = row.integer("total"_L1), .failed = row.integer("failed"_L1)};
 }
 
 std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)

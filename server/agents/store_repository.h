@@ -29,18 +29,23 @@ struct StoreRow : api::Store
     /// failed.
     int lastFound = 0;
     domain::NamingFacts naming = {};
-    /// For each additional mount whose last automatic discovery failed, the error by mount name.
+    /// The errors of the last automatic discoveries of additional mounts and folders, by mount
+    /// name.
     QJsonObject mountErrors = {};
 };
 
 /// An automatic discovery that is turned on and has no job queued or running. A store has one for
-/// its default mount, and one for each additional mount that an environment's target names.
+/// its default mount, and one for each additional mount that an environment's target names. If the
+/// agent may not list a mount's root, there is also one for each target in that mount.
 struct IdleDiscovery
 {
     QUuid storeId = {};
     /// Unset if the store has no mounts, or its default mount is not known yet.
     std::optional<QString> mount = {};
-    /// The `discover_target` of its jobs: `store:ID`, or `store:ID/MOUNT` for an additional mount.
+    /// Set if only this part of the mount is discovered.
+    std::optional<QString> prefix = {};
+    /// The `discover_target` of its jobs: `store:ID`, `store:ID/MOUNT` for an additional mount, or
+    /// `store:ID/MOUNT//HASH` for a prefix.
     QString target = {};
     std::optional<int> ownIntervalSeconds = {};
     /// As in StoreRow.
@@ -48,6 +53,14 @@ struct IdleDiscovery
     /// Time since the last automatic discovery was queued. Unset if there was none, if that
     /// discovery was for another default mount, or if it has expired before any agent tried it.
     std::optional<std::chrono::milliseconds> idleFor = {};
+};
+
+/// The folders that are discovered instead of a store's default mount, because its root is denied.
+struct FolderDiscoveries
+{
+    std::int64_t total = 0;
+    /// Those whose last discovery failed.
+    std::int64_t failed = 0;
 };
 
 /// A store whose discovery is due.
@@ -95,6 +108,7 @@ namespace stores {
 [[nodiscard]] QMap<QString, int> countByHealth(Transaction &tx);
 /// Least recently queued first.
 [[nodiscard]] std::vector<IdleDiscovery> listIdle(Transaction &tx);
+[[nodiscard]] FolderDiscoveries countFolderDiscoveries(Transaction &tx, const QUuid &id);
 /// Returns those of the stores `ids` that an agent can list now.
 [[nodiscard]] std::vector<DueStore> listDue(Transaction &tx, const QStringList &ids);
 

@@ -31,9 +31,9 @@ constexpr auto maxWait = 10min;
 
 /// Only some agents can list a store without a name. So the job for such a store goes to `agentId`,
 /// which must be one of these agents. If `place` has the path of a secret, the job is an
-/// inspection.
+/// inspection. Otherwise it lists the secrets under `prefix`, or all of them.
 api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUuid &agentId,
-                     const QString &knownVersion = {})
+                     const std::optional<QString> &prefix, const QString &knownVersion = {})
 {
     const QUuid id = QUuid::createUuid();
     QJsonObject config;
@@ -48,6 +48,7 @@ api::Job discoveryOf(const QUuid &storeId, const api::Location &place, const QUu
                  .payload = api::toJson({.providerType = place.providerType,
                                          .providerConfig = config,
                                          .clusterName = place.clusterName.value_or(QString()),
+                                         .scope = prefix,
                                          .inspectedRef = place.effectiveRef,
                                          .knownVersion = knownVersion}),
                  .correlationId = id,
@@ -82,8 +83,8 @@ std::optional<AuditEvent> queueInspection(Transaction &tx, const QUuid &secretId
                                           std::chrono::milliseconds recent)
 {
     const api::Location &location = inspection.location;
-    api::Job job =
-        discoveryOf(inspection.storeId, location, inspection.agentId, inspection.knownVersion);
+    api::Job job = discoveryOf(inspection.storeId, location, inspection.agentId, std::nullopt,
+                               inspection.knownVersion);
     job.secretId = secretId;
     const QString abilities =
         api::withAbilityForName(u"inspect"_s, location.providerType, location.effectiveRef);
@@ -130,7 +131,7 @@ std::vector<AuditEvent> discoverDueStores(Transaction &tx,
                                          {.providerType = store.providerType,
                                           .clusterName = unlessEmpty(store.name),
                                           .kvMount = discovery.mount},
-                                         agentId);
+                                         agentId, discovery.prefix);
         const QString &target = discovery.target;
         if (storage::jobs::insertScheduled(tx, job, {.target = target}))
             events.push_back(

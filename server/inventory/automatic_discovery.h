@@ -15,7 +15,8 @@
 namespace sb::services {
 
 /// Queues a discovery of each store that has had none within its interval, and likewise of each
-/// additional mount that a target names. `setting` is SB_WORKER_DISCOVER_INTERVAL.
+/// additional mount that a target names. If a mount's root is denied, its targets are discovered
+/// one by one. `setting` is SB_WORKER_DISCOVER_INTERVAL.
 [[nodiscard]] std::vector<AuditEvent>
 discoverDueStores(storage::Transaction &tx, std::optional<std::chrono::milliseconds> setting);
 

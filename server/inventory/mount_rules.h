@@ -11,8 +11,8 @@ namespace sb::domain {
 /// text if an agent reports none.
 void judgeMounts(api::Store &store, QStringList agentMounts);
 
-/// Describes the failed discoveries of additional mounts, given their errors by mount name. Empty
-/// if there are none.
+/// Describes the failed discoveries of additional mounts and folders, given their errors by mount
+/// name. Empty if there are none.
 [[nodiscard]] QString mountErrorsText(const QJsonObject &errors);
 
 } // namespace sb::domain

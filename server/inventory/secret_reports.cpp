@@ -269,15 +269,35 @@ bool isForAdditionalMount(const api::Job &job, const api::JobPayload &payload,
                store.defaultMount;
 }
 
+/// Records the outcome of a discovery as the state of the store. `note` says why it failed, or what
+/// it left out.
+void noteOutcome(Transaction &tx, const api::Job &job, const api::JobPayload &payload,
+                 const api::Store &store, bool hasSucceeded, const QString &note)
+{
+    if (isForAdditionalMount(job, payload, store))
+        return;
+    const bool isForFolder = job.isAutomatic && payload.scope;
+    if (!isForFolder && (hasSucceeded || !job.isAutomatic))
+        return storage::stores::noteDiscovery(tx, store.id, hasSucceeded, note);
+    const storage::FolderDiscoveries folders =
+        storage::stores::countFolderDiscoveries(tx, store.id);
+    // Folders are no longer discovered separately, so the result for the root stands.
+    if (isForFolder && folders.total == 0)
+        return;
+    if (hasSucceeded)
+        storage::stores::noteDiscovery(tx, store.id, true, domain::foldersOnlyNote());
+    else if (folders.failed == folders.total)
+        storage::stores::noteDiscovery(tx, store.id, false, note);
+}
+
 AuditEvents endDiscovery(Transaction &tx, const api::Job &job, const JobReport &report)
 {
     const api::JobPayload payload = api::jobPayloadFrom(job.payload).value();
     if (!report.hasSucceeded) {
         const auto storeId = storage::discovery_jobs::findStore(tx, job.id);
         const auto store = storeId ? storage::stores::lock(tx, *storeId) : std::nullopt;
-        if (store && !isForAdditionalMount(job, payload, *store))
-            storage::stores::noteDiscovery(tx, store->id, false,
-                                           domain::failedDiscoveryNote(report.error));
+        if (store)
+            noteOutcome(tx, job, payload, *store, false, domain::failedDiscoveryNote(report.error));
         return {};
     }
     const auto listing = storage::discovery_jobs::findListing(tx, job.id);
@@ -290,9 +310,7 @@ AuditEvents endDiscovery(Transaction &tx, const api::Job &job, const JobReport &
                                        .notListed = listing->notListed,
                                        .startedAt = listing->startedAt},
                                       domain::placesOfDiscovery(payload, listing->listedOnly));
-    if (!isForAdditionalMount(job, payload, *store))
-        storage::stores::noteDiscovery(tx, store->id, true,
-                                       domain::notListedText(listing->notListed));
+    noteOutcome(tx, job, payload, *store, true, domain::notListedText(listing->notListed));
     storage::discovery_jobs::setResult(tx, job.id,
                                        resultOf(*listing, static_cast<int>(gone.size())));
     AuditEvents events = noticeOutsideChanges(tx, gone, job.id);

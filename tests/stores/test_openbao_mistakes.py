@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Usual mistakes in connecting a real OpenBao: each names its cause, and its correction is enough."""
 
+import json
 import tempfile
 import unittest
 
@@ -73,6 +74,21 @@ class Mistakes(unittest.TestCase):
         for secret, capability in (("pay/db", "update"), ("pay/new", "create")):
             request = self.broker.approved("patch", "vault", secret, "--store", "reader", "--value-stdin", "K", given="new")
             self.assertIn(f"“{capability}” capability on path “secret/data/{secret}”", self.broker.ended(request)["failure_reason"])
+
+    def test_a_token_that_lists_only_one_folder(self):
+        self.bao.must("POST", "sys/mounts/shared", {"type": "kv", "options": {"version": "2"}})
+        wait_for(lambda: self.bao.call("POST", "shared/data/pay/db", {"data": {"K": "old"}})[0] == 200, "the mount is ready")
+        self.bao.policy("folder", {f"{mount}/metadata/pay/*": "list read" for mount in ("secret", "shared")})
+        self.assertIn("secret/metadata/*", self.start("folder", "failing", SB_VAULT_TOKEN=self.bao.new_token("folder"))[1])
+        targets = [{"provider_type": "vault", "cluster_name": "folder", "kv_mount": mount, "secret_ref_prefix": "pay/"}
+                   for mount in ("secret", "shared")]
+        self.broker.sbctl("admin", "apply", "--yes", "-f", "-", given=json.dumps(
+            {"projects": [{"name": "pay", "environments": [{"name": "live", "targets": targets}]}]}))
+        (store,) = wait_for(lambda: [store for store in self.broker.call("admin", "GET /stores")
+                                     if (store["name"], store["secret_count"]) == ("folder", 2)],
+                            "both folders are discovered", pause=0.5)
+        self.assertEqual(store["health"], "working")
+        self.assertNotIn("403", store["discovery_note"])
 
 
 if __name__ == "__main__":

@@ -1,5 +1,6 @@
 // Stores, their default mounts and their discoveries.
 #include "server/inventory/automatic_discovery.h"
+#include "server/inventory/secret_state_repository.h"
 #include "server/platform/database/database.h"
 #include "tests/support/broker/secret_fixture.h"
 
@@ -45,7 +46,8 @@ struct TwoMounts : SecretFixture
         sql("UPDATE environment_targets SET kv_mount = 'infra', cluster_name = 'eu'");
     }
 
-    /// Runs the scheduler and claims the next job. Returns its mount, or "none" without a job.
+    /// Runs the scheduler and claims the next job. Returns its mount, followed by `//` and its
+    /// scope if it has one, or "none" without a job.
     QString claimNext()
     {
         storage::Transaction tx(scheduler.connection(), storage::Access::ReadWrite);
@@ -55,16 +57,53 @@ struct TwoMounts : SecretFixture
         if (claimed[u"id"].isUndefined())
             return u"none"_s;
         job = claimed.toObject();
-        return claimed[u"payload"][u"target_provider_config"][u"kvMount"].toString();
+        const QJsonValue payload = claimed[u"payload"];
+        const QString mount = payload[u"target_provider_config"][u"kvMount"].toString();
+        return payload[u"scope"].isString() ? u"%1//%2"_s.arg(mount, payload[u"scope"].toString())
+                                            : mount;
     }
 
-    void succeed(int version = 1)
+    /// Runs all due discoveries, and denies those of these places. Returns the places, sorted.
+    QStringList discoverAllBut(const QStringList &denied, int version = 1)
+    {
+        skipInterval();
+        QStringList places;
+        for (QString place = claimNext(); place != "none"_L1; place = claimNext()) {
+            places.append(place);
+            if (denied.contains(place))
+                agent.fail(job, u"Denied (403) for %1."_s.arg(place));
+            else if (place.endsWith("crm/"_L1))
+                succeedWith({});
+            else
+                succeed(version);
+        }
+        places.sort();
+        return places;
+    }
+
+    QString state()
+    {
+        const QJsonObject store = firstStore(*this);
+        return u"%1: %2"_s.arg(store[u"health"].toString(), store[u"discovery_note"].toString());
+    }
+
+    void addTarget(const QByteArray &prefix)
+    {
+        sql("INSERT INTO environment_targets (environment_id, provider_type, cluster_name, "
+            "kv_mount, secret_ref_prefix) SELECT environment_id, provider_type, cluster_name, "
+            "kv_mount, '" +
+            prefix + "' FROM environment_targets LIMIT 1");
+    }
+
+    void succeedWith(const PlayedAgent::Listing &secrets)
     {
         agent.list(
-            job, {{u"shop/db"_s, version}},
+            job, secrets,
             {{u"provider_config"_s, QJsonValue(job)[u"payload"][u"target_provider_config"]}});
         agent.complete(job);
     }
+
+    void succeed(int version = 1) { succeedWith({{u"shop/db"_s, version}}); }
 
     void skipInterval()
     {
@@ -99,6 +138,9 @@ private Q_SLOTS:
     void anAgentListsOneStoreAtATime();
     void mountsNamedByTargetsAreDiscovered();
     void mountsFailIndependently();
+    void targetsAreDiscoveredIfTheirMountIsDenied();
+    void targetsAreDiscoveredIfTheDefaultMountIsDenied();
+    void aFoldersDiscoveryLeavesOtherSecretsAlone();
     void filesThatOlderAgentsSkipAreNotMissing();
 };
 
@@ -452,15 +494,11 @@ void TestStoreRoutes::mountsNamedByTargetsAreDiscovered()
 void TestStoreRoutes::mountsFailIndependently()
 {
     TwoMounts vault;
-    const auto state = [&] {
-        const QJsonObject store = firstStore(vault);
-        return u"%1: %2"_s.arg(store[u"health"].toString(), store[u"discovery_note"].toString());
-    };
     QCOMPARE(vault.claimNext(), u"secret"_s);
     vault.succeed();
     QCOMPARE(vault.claimNext(), u"infra"_s);
     vault.agent.fail(vault.job, u"Permission denied"_s);
-    QCOMPARE(state(), u"working: Discovery of mount “infra” failed: Permission denied."_s);
+    QCOMPARE(vault.state(), u"working: Discovery of mount “infra” failed: Permission denied."_s);
     QCOMPARE(vault.claimNext(), u"none"_s);
 
     vault.skipInterval();
@@ -468,7 +506,7 @@ void TestStoreRoutes::mountsFailIndependently()
     vault.agent.fail(vault.job, u"No such mount."_s);
     QCOMPARE(vault.claimNext(), u"infra"_s);
     vault.succeed();
-    QCOMPARE(state(), u"failing: The last discovery has failed: No such mount."_s);
+    QCOMPARE(vault.state(), u"failing: The last discovery has failed: No such mount."_s);
 
     // A mount that keeps being retried doesn't hold up the default mount.
     vault.skipInterval();
@@ -485,7 +523,75 @@ void TestStoreRoutes::mountsFailIndependently()
     vault.succeed();
     vault.sql("UPDATE sync_jobs SET created_at = created_at - interval '30 minutes'");
     QCOMPARE(vault.claimNext(), u"none"_s);
-    QCOMPARE(state(), u"working: Discovery of mount “infra” failed: Too many calls."_s);
+    QCOMPARE(vault.state(), u"working: Discovery of mount “infra” failed: Too many calls."_s);
+}
+
+void TestStoreRoutes::targetsAreDiscoveredIfTheirMountIsDenied()
+{
+    TwoMounts vault;
+    const QStringList all{u"infra"_s, u"infra//shop/"_s, u"secret"_s};
+    for (const int version : {1, 2}) {
+        QCOMPARE(vault.discoverAllBut({u"infra"_s}, version), all);
+        QCOMPARE(vault.state(), u"working: "_s);
+    }
+    QCOMPARE(vault.count("audit_events WHERE action = 'secret.changed_outside'"), 1);
+    QCOMPARE(vault.count("watch_gaps"), 0);
+
+    QCOMPARE(vault.discoverAllBut({u"infra"_s, u"infra//shop/"_s}), all);
+    QCOMPARE(vault.state(),
+             u"working: Discovery of mount “infra” failed: Denied (403) for infra//shop/."_s);
+
+    // A target for the whole mount needs the root.
+    vault.addTarget("");
+    QCOMPARE(vault.discoverAllBut({u"infra"_s}), all);
+    QCOMPARE(vault.state(),
+             u"working: Discovery of mount “infra” failed: Denied (403) for infra."_s);
+
+    QCOMPARE(vault.discoverAllBut({}), QStringList({u"infra"_s, u"secret"_s}));
+    QCOMPARE(vault.state(), u"working: "_s);
+}
+
+void TestStoreRoutes::targetsAreDiscoveredIfTheDefaultMountIsDenied()
+{
+    TwoMounts vault;
+    vault.sql("UPDATE environment_targets SET kv_mount = NULL, secret_ref_prefix = 'crm/'");
+    const QString note = u"Only environments' targets are discovered, because the agent may not "
+                         u"list the whole mount."_s;
+    // The folder is empty, which is no failure.
+    QCOMPARE(vault.discoverAllBut({u"secret"_s}), QStringList({u"secret"_s, u"secret//crm/"_s}));
+    QCOMPARE(vault.state(), u"working: "_s + note);
+    vault.skipInterval();
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.agent.fail(vault.job, u"Denied (403)."_s);
+    QCOMPARE(vault.state(), u"working: "_s + note);
+
+    vault.addTarget("shop/");
+    QCOMPARE(vault.discoverAllBut({u"secret"_s, u"secret//crm/"_s}).size(), 3);
+    QCOMPARE(vault.state(),
+             u"working: Discovery of mount “secret” failed: Denied (403) for secret//crm/. "_s +
+                 note);
+    QCOMPARE(vault.listed(), QStringList{u"shop/db"_s});
+
+    vault.discoverAllBut({u"secret"_s, u"secret//crm/"_s, u"secret//shop/"_s});
+    QVERIFY2(vault.state().startsWith("failing: The last discovery has failed: Denied"_L1),
+             qPrintable(vault.state()));
+
+    vault.discoverAllBut({});
+    QCOMPARE(vault.discoverAllBut({}), QStringList{u"secret"_s});
+    QCOMPARE(vault.state(), u"working: "_s);
+}
+
+void TestStoreRoutes::aFoldersDiscoveryLeavesOtherSecretsAlone()
+{
+    TwoMounts vault;
+    vault.sql("UPDATE environment_targets SET kv_mount = 'secret'");
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.succeedWith({{u"shop/db"_s, 1}, {u"shop/old"_s, 1}, {u"shopping"_s, 1}, {u"hr/db"_s, 1}});
+    QCOMPARE(vault.discoverAllBut({u"secret"_s}).size(), 2);
+    storage::Transaction tx(vault.scheduler.connection(), storage::Access::ReadWrite);
+    (void)storage::secret_states::markStale(tx, 0, 100);
+    tx.commit();
+    QCOMPARE(vault.listed(u"status=missing"_s), QStringList{u"shop/old"_s});
 }
 
 void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()
