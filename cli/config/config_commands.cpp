@@ -1,3 +1,4 @@
+#include "cli/config/channel_urls.h"
 #include "cli/config/config_apply.h"
 #include "cli/config/config_review.h"
 #include "cli/core/command_groups.h"
@@ -27,6 +28,7 @@ const QString pruneOption = QStringLiteral("--prune");
 const QString dryRunOption = QStringLiteral("--dry-run");
 const QString grantsOption = QStringLiteral("--grants");
 const QString storesOption = QStringLiteral("--stores");
+const QString shortenUrlsOption = QStringLiteral("--shorten-urls");
 const QString failIfWeakerOption = QStringLiteral("--fail-if-weaker");
 const QString yesOption = QStringLiteral("--yes");
 
@@ -76,6 +78,13 @@ struct Proposal
     }
 };
 
+/// Everyone can see all roles and workflows. These sections contain projects or refer to them.
+bool dependsOnProjects(const ConfigDocument &document)
+{
+    return document.projects || document.policies || document.mappings || document.grants ||
+           document.groupRoles;
+}
+
 Proposal propose(Session &session, const Invocation &given, bool isReviewed)
 {
     auto source = readFiles(given);
@@ -94,6 +103,9 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
                               .leftoverGrants = state.leftoverGrants()});
     const bool lacksGrants = hasGrants && !state.document().grants;
     auto review = reviewOf(session, state, source, plan);
+    if (const QString warning = state.visibilityWarning();
+        !warning.isEmpty() && dependsOnProjects(source.document()))
+        review.warnings.insert(review.warnings.begin(), ConfigFinding{.text = warning});
     return Proposal{.source = std::move(source),
                     .state = std::move(state),
                     .steps = std::move(plan.steps),
@@ -316,7 +328,15 @@ int exportConfig(Session &session, const Invocation &given)
     // The same holds for stores.
     if (given.has(storesOption))
         state.fetchStores(session);
-    const QJsonObject file = fileFrom(state.document());
+    const QJsonObject whole = fileFrom(state.document());
+    const QJsonObject shortened = withShortenedUrls(whole);
+    const QJsonObject &file = given.has(shortenUrlsOption) ? shortened : whole;
+    if (const QString warning = state.visibilityWarning(); !warning.isEmpty())
+        printLine(u"Warning: "_s + warning);
+    if (file != shortened)
+        printLine(
+            u"Warning: This export contains chat or webhook URLs, and anyone who has them can "
+            u"post there. For a file that you can commit, add %1."_s.arg(shortenUrlsOption));
     warnAboutAliases(session, state, file);
     (void)writeOutput(session.form() == OutputForm::Json
                           ? QJsonDocument(file).toJson(QJsonDocument::Indented)
@@ -455,10 +475,14 @@ std::vector<Command> configCommands()
     applyOptions.push_back({yesOption, {}, u"Apply the changes without prompting"_s});
     return {
         {.words = {u"export"_s},
-         .options = {{grantsOption, {}, u"Also export the roles granted to users and groups"_s},
-                     {storesOption, {}, u"Also export each store's automatic discovery setting"_s}},
+         .options =
+             {{grantsOption, {}, u"Also export the roles granted to users and groups"_s},
+              {storesOption, {}, u"Also export each store's automatic discovery setting"_s},
+              {shortenUrlsOption,
+               {},
+               u"Hide the secret part of chat and webhook URLs. “sbctl apply” keeps those channels unchanged"_s}},
          .help = u"Print the server's configuration in the config file format"_s,
-         .examples = {u"sbctl export --grants > broker.yaml"_s},
+         .examples = {u"sbctl export --shorten-urls --grants > broker.yaml"_s},
          .run = exportConfig},
         {.words = {u"diff"_s},
          .options = planOptions(),

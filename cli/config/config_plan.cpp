@@ -1,6 +1,7 @@
 #include "cli/config/config_plan.h"
 
 #include "cli/admin/workflow_roles.h"
+#include "cli/config/channel_urls.h"
 #include "cli/config/config_grants.h"
 #include "shared/client/server_features.h"
 #include "shared/contract/routes.h"
@@ -66,15 +67,6 @@ ByName workflowsOf(const std::optional<QJsonArray> &list)
     return workflows;
 }
 
-/// Returns whether the server has hidden a webhook's URL. No stored URL ends like that.
-bool hasHiddenAddress(const QJsonObject &workflow)
-{
-    const QJsonArray channels = workflow.value("notification_channels"_L1).toArray();
-    return std::any_of(channels.begin(), channels.end(), [](const QJsonValue &channel) {
-        return channel.toString().endsWith(u"/…"_s);
-    });
-}
-
 ByName mappingsOf(const std::optional<QJsonArray> &list)
 {
     ByName mappings;
@@ -89,18 +81,6 @@ ByName storesOf(const std::optional<QJsonArray> &list)
     for (const QJsonValue &value : list.value_or(QJsonArray()))
         stores.emplace(storeName(value.toObject()), value.toObject());
     return stores;
-}
-
-/// Returns the environment of a file with the watch that it has afterwards.
-QJsonObject withWatchOf(const QJsonObject &current, QJsonObject wanted)
-{
-    const QString member = u"watch"_s;
-    if (!wanted.contains(member))
-        wanted.insert(member, current.value(member));
-    // Only the hidden forms can be compared.
-    else if (hasHiddenAddress(current.value(member).toObject()))
-        wanted.insert(member, completeWatch(withHiddenAddresses(wanted.value(member).toObject())));
-    return wanted;
 }
 
 /// Returns all environments by their `joined` names. Their targets are sorted.
@@ -242,6 +222,34 @@ private:
                       member, compact(before.value(member))));
     }
 
+    /// Returns `wanted`, a workflow or a watch at `pointer` in the named object, with channels that
+    /// can be compared to those of `current`.
+    QJsonObject withComparableUrls(StepObject object, const QString &name, const QString &pointer,
+                                   const QJsonObject &current, QJsonObject wanted)
+    {
+        // The server doesn't show this caller the full URLs.
+        if (hasShortenedUrl(current))
+            return withShortenedUrls(wanted);
+        for (const QString &error : restoreUrls(wanted, current))
+            fault(object, name, pointer + u"/notification_channels"_s, error);
+        return wanted;
+    }
+
+    /// Returns the environment of a file with the watch that it has afterwards. `current` is empty
+    /// for a new environment.
+    QJsonObject withWatchOf(const QString &name, const QJsonObject &current, QJsonObject wanted)
+    {
+        const QString member = u"watch"_s;
+        if (wanted.contains(member))
+            wanted.insert(member,
+                          completeWatch(withComparableUrls(
+                              StepObject::Environment, name, u'/' + member,
+                              current.value(member).toObject(), wanted.value(member).toObject())));
+        else if (current.contains(member))
+            wanted.insert(member, current.value(member));
+        return wanted;
+    }
+
     /// Adds the creations and updates of one section. `check` decides how to update an object.
     template <typename Check>
     void compare(StepObject object, const ByName &before, const ByName &after, Check &&check)
@@ -314,10 +322,9 @@ private:
         ByName after = workflowsOf(m_wanted.workflows);
         for (auto &[name, workflow] : after) {
             const auto there = before.find(name);
-            if (there == before.end() || !hasHiddenAddress(there->second))
-                continue;
-            // Only the hidden forms can be compared.
-            workflow = withHiddenAddresses(workflow);
+            workflow =
+                withComparableUrls(StepObject::Workflow, name, {},
+                                   there == before.end() ? QJsonObject() : there->second, workflow);
             sortMember(workflow, u"notification_channels"_s);
         }
         for (const auto &[name, workflow] : after) {
@@ -389,10 +396,11 @@ private:
             }
             const auto there = m_environments.find(name);
             if (there == m_environments.end()) {
-                m_steps.push_back(
-                    {.object = StepObject::Environment, .name = name, .after = wanted});
+                m_steps.push_back({.object = StepObject::Environment,
+                                   .name = name,
+                                   .after = withWatchOf(name, {}, wanted)});
             } else {
-                const QJsonObject whole = withWatchOf(there->second, wanted);
+                const QJsonObject whole = withWatchOf(name, there->second, wanted);
                 planEnvironment(name, there->second, whole);
                 there->second = whole;
             }

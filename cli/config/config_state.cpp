@@ -9,6 +9,8 @@
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 
+#include <algorithm>
+
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
@@ -335,6 +337,27 @@ ConfigState ConfigState::fetch(Session &session, Grants grants)
     if (grants == Grants::Read)
         state.fetchGrants(session);
     return state;
+}
+
+/// Follows domain::scopesOf and domain::maySeeEnvironment in the server.
+QString ConfigState::visibilityWarning() const
+{
+    const bool isApiToken = !m_caller.sessionExpiresAt;
+    bool hasGrant = false;
+    for (const api::Grant &grant : m_caller.grants) {
+        if (isApiToken && std::ranges::none_of(grant.permissions, [&](const QString &permission) {
+                return m_caller.may(permission);
+            }))
+            continue;
+        if (!grant.scope.contains(u"project_id"_s) && !grant.scope.contains(u"environment"_s))
+            return {};
+        hasGrant = true;
+    }
+    return (hasGrant
+                ? u"You can only see the projects and environments within your grants' scopes"_s
+                : u"You can't see any policies, projects or environments"_s) +
+           u", so this result may be wrong or incomplete. Use an account with an unscoped grant. A "
+           u"role with only the agent.list permission is enough."_s;
 }
 
 void ConfigState::fetchStores(Session &session)

@@ -31,6 +31,10 @@ public:
 
     [[nodiscard]] bool mayListStores() const { return m_mayListStores; }
 
+    /// Returns a warning if the server may have left objects out of its lists, because the caller's
+    /// grants don't cover them. Otherwise returns an empty string.
+    [[nodiscard]] QString visibilityWarning() const;
+
     /// System rows, in the form that `planOf` expects.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 

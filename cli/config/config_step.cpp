@@ -1,12 +1,12 @@
 #include "cli/config/config_step.h"
 
+#include "cli/config/channel_urls.h"
 #include "cli/config/config_document.h"
 #include "cli/terminal/suggestion.h"
 #include "shared/core/wording.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QUrl>
 
 namespace sb::cli {
 
@@ -20,7 +20,7 @@ constexpr QChar unitSeparator(0x1f);
 /// Returns the keys that differ from their defaults.
 QStringList linesOfNew(const ConfigStep &step)
 {
-    const QJsonObject chosen = withoutDefaults(step.object, withHiddenAddresses(step.after));
+    const QJsonObject chosen = withoutDefaults(step.object, withShortenedUrls(step.after));
     QStringList lines;
     for (const QString &key : chosen.keys()) {
         if (key != "name"_L1)
@@ -32,7 +32,7 @@ QStringList linesOfNew(const ConfigStep &step)
 QStringList linesOfChange(const ConfigStep &step)
 {
     const auto textIn = [&](const QJsonObject &object, const QString &key) {
-        const QJsonObject whole = withHiddenAddresses(object);
+        const QJsonObject whole = withShortenedUrls(object);
         // Omits defaults within lists, too.
         const QJsonObject chosen = withoutDefaults(step.object, whole);
         return compact(chosen.contains(key) ? chosen.value(key) : whole.value(key));
@@ -75,26 +75,6 @@ QString mappingName(const QJsonObject &mapping)
 QString storeName(const QJsonObject &store)
 {
     return joined(store.value("provider_type"_L1).toString(), store.value("name"_L1).toString());
-}
-
-QJsonObject withHiddenAddresses(QJsonObject object)
-{
-    if (object.contains("watch"_L1))
-        object.insert(u"watch"_s, withHiddenAddresses(object.value("watch"_L1).toObject()));
-    const QString member = u"notification_channels"_s;
-    if (!object.contains(member))
-        return object;
-    QJsonArray channels;
-    for (const QJsonValue &value : object.value(member).toArray()) {
-        const QString channel = value.toString();
-        const QUrl url(channel.section(u':', 1));
-        channels.append(
-            channel.startsWith("email:"_L1)
-                ? channel
-                : u"%1:%2://%3/…"_s.arg(channel.section(u':', 0, 0), url.scheme(), url.host()));
-    }
-    object.insert(member, channels);
-    return object;
 }
 
 QString joined(const QString &first, const QString &second)
@@ -193,9 +173,9 @@ QJsonObject jsonOf(const ConfigStep &step)
                      {u"kind"_s, nounOf(step.object)},
                      {u"name"_s, shownName(step.object, step.name)}};
     if (step.kind != StepKind::Create)
-        json.insert(u"before"_s, withHiddenAddresses(step.before));
+        json.insert(u"before"_s, withShortenedUrls(step.before));
     if (step.kind != StepKind::Delete)
-        json.insert(u"after"_s, withHiddenAddresses(step.after));
+        json.insert(u"after"_s, withShortenedUrls(step.after));
     return json;
 }
 

@@ -44,11 +44,6 @@ struct ConfigStep
 /// Identifies a store by its type and its name.
 [[nodiscard]] QString storeName(const QJsonObject &store);
 
-/// Returns a workflow, a watch or its environment with the webhooks' URLs as the server shows them
-/// to callers who may not edit it: `https://host/…`. Anyone can post to a webhook whose full URL
-/// they know, and plans are often kept in logs.
-[[nodiscard]] QJsonObject withHiddenAddresses(QJsonObject object);
-
 /// Joins both names with a separator that is not a slash, because names may contain slashes.
 [[nodiscard]] QString joined(const QString &first, const QString &second);
 /// Returns the first of the joined names.

@@ -65,8 +65,11 @@ class Rules(PageTest):
     def pipeline(self):
         check, apply = blocks_of("configuration-as-code", "In a pipeline")
         text = section_of("configuration-as-code", "In a pipeline")
-        permissions = " ".join(f"--permission {name}" for name in re.findall(r"`(\w+\.\w+)`", text))
-        self.type(f"sbctl role create rules {permissions}; sbctl user add pr@example.org --service; sbctl user add main@example.org --service; "
+        permissions = " ".join(f"--permission {name}" for name in re.findall(r"`(\w+\.\w+)`", text.partition("For the main branch")[2]))
+        self.type("sbctl role create reader --permission agent.list; sbctl user add pr@example.org --service; sbctl grant add pr@example.org reader")
+        self.type("sbctl export --shorten-urls >all.yaml; sbctl token create pr@example.org check --token-file check")
+        self.assertEqual(self.type("SB_TOKEN_FILE=check sbctl diff --prune -f all.yaml").strip(), "No changes.")
+        self.type(f"sbctl role create rules {permissions}; sbctl user add main@example.org --service; "
                   "sbctl grant add main@example.org rules; for job in pr main; do sbctl token create $job@example.org ci --token-file $job; done")
         dry_run = re.search("`(sbctl apply --dry-run.*?)`", text).group(1)
         for approvals, exit_code in ((3, 0), (0, 8)):

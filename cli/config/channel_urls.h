@@ -1,0 +1,22 @@
+// The URLs of chat and webhook channels. Anyone who knows one can post to it, so plans and files
+// show only its host: `slack:https://hooks.slack.com/…`.
+#pragma once
+
+#include <QJsonObject>
+#include <QStringList>
+
+namespace sb::cli {
+
+/// Returns the object with all channel URLs in it shortened, as the server shows them to callers
+/// who may not edit them. The object may be a whole file or any part of one.
+[[nodiscard]] QJsonObject withShortenedUrls(QJsonObject object);
+
+/// Returns whether this workflow or watch has a shortened URL. No stored URL looks like one.
+[[nodiscard]] bool hasShortenedUrl(const QJsonObject &object);
+
+/// Replaces the shortened URLs of `wanted`, a workflow or a watch, with the stored URLs that they
+/// stand for: those of the same kind and host that `wanted` doesn't list in full. Returns an error
+/// for each kind and host whose numbers differ, because it's unclear which channels are meant.
+[[nodiscard]] QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored);
+
+} // namespace sb::cli
