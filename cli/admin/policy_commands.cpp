@@ -2,6 +2,7 @@
 #include "cli/core/member_options.h"
 #include "cli/core/object_columns.h"
 #include "cli/core/object_commands.h"
+#include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
 #include "shared/api/policy.h"
@@ -164,8 +165,9 @@ int lint(Session &session, const Invocation &)
     return hasNone ? exit_codes::done : exit_codes::refused;
 }
 
-int simulate(Session &session, const Invocation &given)
+int simulate(Session &session, const Invocation &typed)
 {
+    const Invocation given = withTypeAndPath(session, typed);
     QJsonObject body{{u"target_provider_type"_s, given.argument(u"provider"_s)},
                      {u"target_secret_ref"_s, given.argument(u"secret"_s)}};
     QJsonObject config;
@@ -240,10 +242,12 @@ std::vector<Command> policyCommands()
                         .examples = {policy.sample}}),
         {.words = {u"policy"_s, u"simulate"_s},
          .positionals = {u"provider"_s, u"secret"_s},
+         .acceptsName = true,
          .options = std::move(simulated),
          .help = u"Show which policy a request would match and who could approve it\n\nThis does "
                  u"not create a request."_s,
-         .examples = {u"sbctl policy simulate vault shop/db --project shop --environment prod"_s},
+         .examples = {u"sbctl policy simulate shop/prod/db --type read"_s,
+                      u"sbctl policy simulate vault shop/db --project shop --environment prod"_s},
          .run = simulate},
         {.words = {u"policy"_s, u"lint"_s},
          .help = u"Find likely mistakes in rules\n\nGaps in an environment's monitoring are also "

@@ -61,14 +61,14 @@ public:
         : m_last(words.value(words.size() - 1)), m_before(words.mid(0, words.size() - 1)),
           m_parts(splitWords(m_before)), m_command(findCommand(m_parts.plain)), m_names(names)
     {
-        const QStringList given =
-            m_command ? m_parts.plain.mid(m_command->words.size()) : QStringList();
-        const QStringList all =
-            m_command ? m_command->positionals + m_command->optionalPositionals : QStringList();
+        if (!m_command)
+            return;
+        const QStringList given = m_parts.plain.mid(m_command->words.size());
+        const Command form = formFor(*m_command, given);
+        const QStringList all = form.positionals + form.optionalPositionals;
         for (qsizetype at = 0; at < std::min(given.size(), all.size()); ++at)
             m_positionals.insert(all[at], given[at]);
-        m_next =
-            all.value(given.size(), m_command && m_command->repeatsLast ? all.last() : QString());
+        m_next = all.value(given.size(), form.repeatsLast ? all.last() : QString());
     }
 
     [[nodiscard]] Completion complete() const
@@ -93,7 +93,11 @@ public:
             if (!next.candidates.empty())
                 return next;
         }
-        return m_next.isEmpty() ? Completion() : named(m_next, m_last, {});
+        Completion found = m_next.isEmpty() ? Completion() : named(m_next, m_last, {});
+        if (m_command && m_command->acceptsName && m_positionals.isEmpty())
+            std::ranges::copy(named(u"provider"_s, m_last, {}).candidates,
+                              std::back_inserter(found.candidates));
+        return found;
     }
 
 private:

@@ -64,7 +64,9 @@ Query requestsFor(const QStringList &command)
 
 bool takesSecretNames(const QStringList &command)
 {
-    return QStringList{u"change"_s, u"read"_s, u"run"_s}.contains(command.value(0));
+    const Command *found = findCommand(command);
+    return (found && found->acceptsName) ||
+           QStringList{u"change"_s, u"read"_s, u"run"_s}.contains(command.value(0));
 }
 
 std::vector<Candidate> permissionKeys()

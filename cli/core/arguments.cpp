@@ -3,6 +3,7 @@
 #include "cli/core/help_text.h"
 #include "cli/terminal/suggestion.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
 namespace sb::cli {
@@ -66,11 +67,10 @@ QString guessedCommand(const QStringList &plain)
 {
     static const std::vector<std::pair<QString, QStringList>> guesses{
         {u"change NAME [KEY...]"_s,
-         {u"request change"_s, u"request patch"_s, u"secret change"_s, u"secret set"_s,
-          u"secrets set"_s, u"secret put"_s, u"secret write"_s, u"set"_s, u"put"_s, u"write"_s,
-          u"patch"_s}},
-        {u"read NAME [KEY...]"_s,
-         {u"request read"_s, u"secret read"_s, u"secret get"_s, u"secrets get"_s, u"get"_s}},
+         {u"request change"_s, u"secret change"_s, u"secret set"_s, u"secrets set"_s,
+          u"secret put"_s, u"secret write"_s, u"set"_s, u"put"_s, u"write"_s, u"patch"_s}},
+        {u"read NAME [KEY...]"_s, {u"secret read"_s, u"secret get"_s, u"secrets get"_s, u"get"_s}},
+        {u"show NAME"_s, {u"secrets show"_s}},
         {u"delete NAME"_s, {u"secret delete"_s, u"secrets delete"_s, u"request delete"_s, u"rm"_s}},
         {u"copy FROM TO [KEY...]"_s, {u"secret copy"_s, u"secrets copy"_s, u"cp"_s}},
         {u"request undo REQUEST"_s,
@@ -106,6 +106,20 @@ QStringList secondWords(const QString &group)
     return words;
 }
 
+/// Returns ` Did you mean …?` if `word` is a subcommand in only a few groups.
+QString guessedGroups(const QString &word)
+{
+    constexpr qsizetype maxSuggested = 3;
+    QStringList commands;
+    for (const Command &command : commandTable()) {
+        if (command.words.value(1) == word && !word.isEmpty())
+            commands.append(u"“sbctl %1”"_s.arg(command.words.join(u' ')));
+    }
+    return commands.isEmpty() || commands.size() > maxSuggested
+               ? QString()
+               : u" Did you mean %1?"_s.arg(core::alternatives(commands));
+}
+
 /// Returns the error message for an unknown option of a command, or of sbctl without one.
 QString unknownOption(const Command *command, const QString &name)
 {
@@ -115,7 +129,15 @@ QString unknownOption(const Command *command, const QString &name)
     for (const Option &option : command ? command->options : std::vector<Option>())
         known.append(option.name);
     const QString place = command ? u"sbctl "_s + command->words.join(u' ') : u"sbctl"_s;
-    const QString suggestion = didYouMean(name, known);
+    // Any two single letters are one typo apart, so a letter only suggests an option that starts
+    // with it.
+    if (name.size() == 2)
+        known.removeIf([&](const QString &each) {
+            return !each.section(u'-', 0, 0, QString::SectionSkipEmpty)
+                        .startsWith(name[1], Qt::CaseInsensitive);
+        });
+    const QString suggestion =
+        didYouMean(name.size() == 2 && known.size() == 1 ? known.first() : name, known);
     // After a key, a word with a dash may be its value.
     const bool mayBeValue = command && command->optionalPositionals.contains(u"key"_s);
     return u"“%1” has no %2.%3"_s.arg(
@@ -219,6 +241,8 @@ QString unknownCommand(const QStringList &plain)
     const QString typed = terminalSafe(plain.mid(0, isGroupKnown ? 2 : 1).join(u' '));
     if (const QString guess = guessedCommand(plain); !guess.isEmpty())
         return u"Unknown command “%1”.%2"_s.arg(typed, guess);
+    if (const QString guess = guessedGroups(plain.first()); group.isEmpty() && !guess.isEmpty())
+        return u"Unknown command “%1”.%2"_s.arg(typed, guess);
     if (group.isEmpty())
         return u"Unknown command “%1”. Run “sbctl help --all” to see all commands."_s.arg(typed);
     QString suggestion = group;
@@ -230,6 +254,16 @@ QString unknownCommand(const QStringList &plain)
         suggestion += second.isEmpty() ? QString() : u' ' + second;
     }
     return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, suggestion);
+}
+
+Command formFor(const Command &command, const QStringList &arguments)
+{
+    const QStringList &types = api::providerTypeNames();
+    const QString first = arguments.value(0);
+    // A misspelled type before a path gets the error about types, not one about a missing secret.
+    const bool isType = types.contains(first) ||
+                        (arguments.value(1).contains(u'/') && !nearestWord(first, types).isEmpty());
+    return command.acceptsName && !isType ? namedForm(command) : command;
 }
 
 SplitWords withCurrentCommand(SplitWords parts)
@@ -305,8 +339,8 @@ Result<Parsed> parseArguments(const QStringList &words)
         if (const auto added = addOption(parsed.invocation, *command, name, value); !added)
             return failure(added);
     }
-    const auto added =
-        addPositionals(parsed.invocation, *command, parts.plain.mid(command->words.size()));
+    const QStringList arguments = parts.plain.mid(command->words.size());
+    const auto added = addPositionals(parsed.invocation, formFor(*command, arguments), arguments);
     if (!added)
         return failure(added);
     parsed.invocation.further += *program;

@@ -28,6 +28,10 @@ struct Parsed
     Invocation invocation = {};
 };
 
+/// Returns the form of the command that these arguments use: namedForm() if the command accepts a
+/// secret's name and the first argument isn't a store type.
+[[nodiscard]] Command formFor(const Command &command, const QStringList &arguments);
+
 /// Replaces the former name of a command at the beginning. `parts.plain` may go on with arguments.
 [[nodiscard]] SplitWords withCurrentCommand(SplitWords parts);
 

@@ -44,6 +44,16 @@ QStringList wordsOf(const Option &option)
                                                                      : option.words;
 }
 
+Command namedForm(Command command)
+{
+    command.positionals = {u"name"_s};
+    if (findOption(&command, u"--key"_s)) {
+        command.optionalPositionals = {u"key"_s};
+        command.repeatsLast = true;
+    }
+    return command;
+}
+
 const std::vector<Command> &commandTable()
 {
     static const std::vector<Command> table = [] {
@@ -62,6 +72,7 @@ const std::vector<Command> &commandTable()
                               invitationCommands(),  protectCommands(),      coverageCommands(),
                               copyCommands(),        deleteCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
+        acceptNamesInRequests(all);
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addFormerNames);

@@ -71,6 +71,8 @@ struct Command
     QStringList optionalPositionals = {};
     /// The last argument can be given several times.
     bool repeatsLast = false;
+    /// A secret's name may replace the arguments `provider` and `secret`. See namedForm().
+    bool acceptsName = false;
     /// Another program with its arguments must follow after `--`.
     bool takesProgram = false;
     std::vector<Option> options = {};
@@ -84,6 +86,10 @@ struct Command
     /// Set instead of `run` for commands that never need a server or its settings.
     std::function<int(const Invocation &)> runAlone = {};
 };
+
+/// Returns the command with the argument `name` instead of its own. Keys may follow the name if the
+/// command has the option `--key`.
+[[nodiscard]] Command namedForm(Command command);
 
 /// Name of a command in earlier versions. It keeps working, but help and completion do not show it.
 struct FormerCommand

@@ -91,10 +91,17 @@ QString commandLines(const std::vector<const Command *> &commands)
     return entryLines(entries);
 }
 
+QStringList usagesOf(const Command &command)
+{
+    if (!command.acceptsName)
+        return {usageOf(command)};
+    return {usageOf(namedForm(command)), usageOf(command)};
+}
+
 QString commandHelp(const Command &command)
 {
     QString text = summaryOf(command) + u".\n"_s + detailsOf(command) + u"\nUsage:\n  "_s +
-                   usageOf(command) + u'\n';
+                   usagesOf(command).join(u"\n  "_s) + u'\n';
     if (!command.options.empty())
         text += u"\nOptions:\n"_s + optionLines(command.options);
     if (!command.examples.isEmpty())
@@ -178,8 +185,8 @@ QString optionsAsMarkdown(const std::vector<Option> &options)
 
 QString commandAsMarkdown(const Command &command)
 {
-    QString text = u"### sbctl %1\n\n%2.\n\n    %3\n"_s.arg(command.words.join(u' '),
-                                                            summaryOf(command), usageOf(command));
+    QString text = u"### sbctl %1\n\n%2.\n\n    %3\n"_s.arg(
+        command.words.join(u' '), summaryOf(command), usagesOf(command).join(u"\n    "_s));
     if (!command.options.empty())
         text += u'\n' + optionsAsMarkdown(command.options);
     for (const QString &part : command.help.split(u"\n\n"_s).mid(1))

@@ -12,6 +12,7 @@
 #include <iterator>
 
 #include <QJsonDocument>
+#include <QUrl>
 
 namespace sb::cli {
 
@@ -199,6 +200,16 @@ QJsonArray fetchAll(Session &session, const QString &path, const client::Query &
     }
 }
 
+QString idInLink(const ObjectRoutes &routes, const QString &text)
+{
+    const QUrl url(text, QUrl::StrictMode);
+    const QStringList parts = url.path().split(u'/', Qt::SkipEmptyParts);
+    const bool isLink = (url.scheme() == "https"_L1 || url.scheme() == "http"_L1) &&
+                        parts.size() >= 2 && parts[parts.size() - 2] == pluralOf(routes.noun) &&
+                        core::uuidFromText(parts.last());
+    return isLink ? parts.last() : QString();
+}
+
 QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &routes,
                    const QString &given)
 {
@@ -206,6 +217,8 @@ QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &ro
     const QString text = given.trimmed();
     if (core::uuidFromText(text))
         return text;
+    if (QString id = idInLink(routes, text); !id.isEmpty())
+        return id;
     const bool isIdPart = text.size() >= minIdPartLength && core::uuidsBeginningWith(text);
     const bool hasNames = !routes.nameMember.isEmpty();
     if (!hasNames && !isIdPart)

@@ -112,9 +112,13 @@ inline const ObjectRoutes jobRoutes{
 [[nodiscard]] QJsonArray fetchAll(Session &session, const QString &path,
                                   const client::Query &filters = {});
 
-/// Returns the id of the object that `text` names: by its id, its name, or a beginning of its id
-/// that no other object shares. A complete id is returned without a call to the server, so it also
-/// works without the permission to list. Ends the command if none or several objects fit.
+/// Returns the ID in a link to an object's page, such as `https://HOST/ui/requests/ID`. Returns an
+/// empty string for any other text.
+[[nodiscard]] QString idInLink(const ObjectRoutes &routes, const QString &text);
+
+/// Returns the id of the object that `text` names: by its id, its link, its name, or a beginning of
+/// its id that no other object shares. A complete id is returned without a call to the server, so
+/// it also works without the permission to list. Ends the command if none or several objects fit.
 [[nodiscard]] QString lookUpId(Session &session, const ObjectRoutes &routes, const QString &text);
 /// The same for the objects of the list at `path`, such as the tokens of one user.
 [[nodiscard]] QString lookUpIdIn(Session &session, const QString &path, const ObjectRoutes &routes,

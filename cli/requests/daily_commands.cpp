@@ -40,7 +40,8 @@ void announceSearch(Session &session, const QString &word)
 /// Other tools have commands such as `secrets set NAME KEY=value`. --search takes any text.
 void checkSearchWords(Session &session, const QStringList &words)
 {
-    if (QStringList{u"set"_s, u"get"_s, u"delete"_s, u"list"_s}.contains(words.first())) {
+    if (QStringList{u"set"_s, u"get"_s, u"show"_s, u"delete"_s, u"list"_s}.contains(
+            words.first())) {
         printError(unknownCommand({u"secrets"_s, words.first()}));
         if (words.size() == 1)
             return announceSearch(session, words.first());
@@ -84,6 +85,8 @@ bool meansRequest(Session &session, const QString &text)
             throw Stop{session.reportError(response.error())};
         return response.has_value();
     };
+    if (!idInLink(requestRoutes, text).isEmpty())
+        return true;
     if (const auto id = core::uuidFromText(text))
         return isFound(fetchRequest(session, *id));
     if (text.size() < minIdPartLength || !core::uuidsBeginningWith(text))

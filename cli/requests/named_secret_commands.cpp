@@ -63,13 +63,30 @@ QStringList keysToChange(Session &session, const RequestTargets &targets)
     return askedKeys(session, targets.front());
 }
 
-int changeByName(Session &session, const Invocation &typed)
+/// Returns a request for the named secret, and one for each `--also`.
+RequestTargets distinctTargets(Session &session, const Invocation &typed)
 {
     RequestTargets targets =
         namedTargets(session, typed, withFurtherSecrets(typed, typed.argument(u"name"_s)));
     // Two spellings of one secret get one request.
     std::set<QString> seen;
     std::erase_if(targets, [&](const RequestTarget &one) { return !seen.insert(one.name).second; });
+    return targets;
+}
+
+int submitReadByName(Session &session, const Invocation &typed)
+{
+    const RequestTargets targets = distinctTargets(session, typed);
+    Invocation given = withKeyArguments(session, typed, targets.front());
+    if (!given.has(namedKeyOption) &&
+        std::ranges::all_of(targets, [&](const auto &each) { return needsNoKey(session, each); }))
+        given.options.insert(namedKeyOption, QStringList{api::valueKey.toString()});
+    return submitReads(session, given, targets);
+}
+
+int changeByName(Session &session, const Invocation &typed)
+{
+    const RequestTargets targets = distinctTargets(session, typed);
     Invocation given = withKeyArguments(session, typed, targets.front());
     const QStringList withKeys{namedKeyOption,  u"--value-file"_s, u"--value-stdin"_s,
                                u"--env-file"_s, u"--generate"_s,   u"--ask"_s,
@@ -171,6 +188,21 @@ Command readCommand()
 }
 
 } // namespace
+
+void acceptNamesInRequests(std::vector<Command> &all)
+{
+    const auto accept = [&](const QString &word, auto runByName) {
+        Command &command =
+            *std::ranges::find(all, QStringList{u"request"_s, word}, &Command::words);
+        command.acceptsName = true;
+        command.run = [run = command.run, runByName](Session &session, const Invocation &given) {
+            return given.positionals.contains(u"name"_s) ? runByName(session, given)
+                                                         : run(session, given);
+        };
+    };
+    accept(u"patch"_s, changeByName);
+    accept(u"read"_s, submitReadByName);
+}
 
 std::vector<Command> namedSecretCommands()
 {

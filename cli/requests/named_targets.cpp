@@ -44,31 +44,53 @@ void dropAdviceAboutColon(core::Error &error)
     error.message = error.message.section(u" If the colon is part of the path"_s, 0, 0);
 }
 
+/// `name` includes the place that the options give.
+api::ResolvedSecret resolve(Session &session, const Invocation &given, const QString &name)
+{
+    const client::InventoryApi inventory(session.api());
+    auto response = session.tryCall(inventory.resolveName, name);
+    if (!response && client::isMissingFeature(response.error()))
+        stop(u"This server is too old to support secret names. Pass the store type and path to "
+             u"“sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
+             exit_codes::refused);
+    if (!response && given.has(u"--store"_s)) {
+        client::ApiError refusal = response.error();
+        dropAdviceAboutColon(refusal.error);
+        throw Stop{session.reportError(refusal)};
+    }
+    return session.orStop(std::move(response));
+}
+
 } // namespace
+
+Invocation withTypeAndPath(Session &session, Invocation given)
+{
+    if (!given.positionals.contains(u"name"_s))
+        return given;
+    session.requireLogin();
+    const api::Location place =
+        resolve(session, given, nameWithPlace(given, given.argument(u"name"_s))).location;
+    given.positionals = {{u"provider"_s, place.providerType}, {u"secret"_s, place.effectiveRef}};
+    for (const QString &option : optionsInNames)
+        given.options.remove(option);
+    given.options.insert(u"--store"_s, QStringList{place.clusterName.value_or(QString())});
+    if (place.kvMount)
+        given.options.insert(u"--kv-mount"_s, QStringList{*place.kvMount});
+    return given;
+}
 
 RequestTargets namedTargets(Session &session, const Invocation &given,
                             const QStringList &secretNames)
 {
     session.requireLogin();
     checkMayRequest(session);
-    const client::InventoryApi inventory(session.api());
     Invocation others = given;
     for (const QString &option : optionsInNames)
         others.options.remove(option);
     RequestTargets targets;
     for (const QString &typed : secretNames) {
         const QString name = nameWithPlace(given, typed);
-        auto response = session.tryCall(inventory.resolveName, name);
-        if (!response && client::isMissingFeature(response.error()))
-            stop(u"This server is too old to support secret names. Pass the store type and path to "
-                 u"“sbctl request patch”, “sbctl request read” or “sbctl run”."_s,
-                 exit_codes::refused);
-        if (!response && given.has(u"--store"_s)) {
-            client::ApiError refusal = response.error();
-            dropAdviceAboutColon(refusal.error);
-            throw Stop{session.reportError(refusal)};
-        }
-        const api::ResolvedSecret secret = session.orStop(std::move(response));
+        const api::ResolvedSecret secret = resolve(session, given, name);
         // With a lock file, the server's name could hide where a value goes.
         RequestTarget target{.name = ownLocks().empty() ? secret.secretName : name,
                              .state = secret.state};

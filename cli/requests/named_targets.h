@@ -10,4 +10,9 @@ namespace sb::cli {
 [[nodiscard]] RequestTargets namedTargets(Session &session, const Invocation &given,
                                           const QStringList &secretNames);
 
+/// Replaces the argument `name`, if there is one, with the arguments `provider` and `secret` and
+/// the options for the secret's store and mount. Requests use namedTargets(), which checks lock
+/// files.
+[[nodiscard]] Invocation withTypeAndPath(Session &session, Invocation given);
+
 } // namespace sb::cli

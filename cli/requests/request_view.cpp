@@ -318,6 +318,17 @@ QJsonObject requestForPeople(Session &session, const AccessRequest &request)
     return fields;
 }
 
+QStringList linesOfVote(const QString &title, const QString &comment)
+{
+    if (!comment.contains(u'\n'))
+        return {comment.isEmpty() ? title : u"%1: “%2”"_s.arg(title, comment)};
+    QStringList lines{title + u':'};
+    // The mark keeps a line of the comment from passing for another vote.
+    for (const QString &line : comment.split(u'\n'))
+        lines.append(u"  | "_s + line);
+    return lines;
+}
+
 } // namespace
 
 bool isForPrograms(const Session &session)
@@ -485,13 +496,13 @@ void showVotes(Session &session, const AccessRequest &request)
         const QString person = core::personText(vote.approverName, vote.approverEmail);
         const QString comment = each[u"comment"].toString();
         const bool isApproval = vote.decision == api::Decision::Approve;
-        const QString line = u"  %1%2 by %3, %4%5"_s.arg(
+        const QString title = u"  %1%2 by %3, %4"_s.arg(
             isApproval ? u"Approved"_s : u"Rejected"_s,
             isApproval && !vote.counts ? u" (no longer counts)"_s : QString(),
             person.isEmpty() ? each[u"approver_id"].toString() : person,
-            relativeTime(vote.createdAt, core::SystemClock().now()),
-            comment.isEmpty() ? QString() : u": “%1”"_s.arg(comment));
-        print(markedRows(terminalSafe(line), terminalWidth()).join(u'\n'));
+            relativeTime(vote.createdAt, core::SystemClock().now()));
+        for (const QString &line : linesOfVote(title, comment))
+            print(markedRows(terminalSafe(line), terminalWidth()).join(u'\n'));
     }
 }
 

@@ -251,11 +251,7 @@ int submitPatch(Session &session, const Invocation &given)
 
 int submitRead(Session &session, const Invocation &given)
 {
-    RequestTargets targets = literalTargets(session, given);
-    const QStringList keys = given.options.value(keyOption);
-    confirmTargets(session, given, targets, api::RequestType::Read, keys);
-    return submitEach(session, given, targets,
-                      [&](const RequestDraft &each) { return sendRead(session, each, keys); });
+    return submitReads(session, given, literalTargets(session, given));
 }
 
 /// Returns what the options of a correction say about its secret. No option names the provider.
@@ -569,6 +565,14 @@ int submitChanges(Session &session, const Invocation &given, RequestTargets targ
     });
 }
 
+int submitReads(Session &session, const Invocation &given, RequestTargets targets)
+{
+    const QStringList keys = given.options.value(keyOption);
+    confirmTargets(session, given, targets, api::RequestType::Read, keys);
+    return submitEach(session, given, targets,
+                      [&](const RequestDraft &each) { return sendRead(session, each, keys); });
+}
+
 std::vector<Option> readTargetOptions()
 {
     std::vector<Option> options = targetOptions();
@@ -639,7 +643,7 @@ std::vector<Command> submitCommands()
          .help = u"Request new values for a secret\n\nOnce the request is approved, an agent "
                  u"writes the values. Values cannot be passed as arguments, because other users on "
                  u"the machine could see them."_s,
-         .examples = {u"sbctl request patch vault shop/db --key PASSWORD --reason \"rotation\""_s,
+         .examples = {u"sbctl request patch shop/db PASSWORD --reason \"rotation\""_s,
                       u"sbctl request patch vault shop/db --generate PASSWORD --length 40"_s,
                       u"sbctl request patch vault shop/db --remove OLD_PASSWORD"_s,
                       u"sbctl request patch vault shop/pay --ask API_KEY=ana@example.org"_s},
@@ -650,8 +654,7 @@ std::vector<Command> submitCommands()
          .help = u"Request to read a secret's values\n\nOnce the request is approved, run “sbctl "
                  u"reveal” to see them. While you have timed access to the values, no new approval "
                  u"is needed."_s,
-         .examples = {u"sbctl request read vault shop/db --key PASSWORD --reason "
-                      u"\"incident 4711\""_s,
+         .examples = {u"sbctl request read shop/db PASSWORD --reason \"incident 4711\""_s,
                       u"sbctl request read vault shop/db --for 4h --reason \"migration\""_s,
                       u"sbctl request read vault shop/db --also shop/mail --also shop/search"_s},
          .run = submitRead},

@@ -21,6 +21,9 @@ void applyRequestOptions(Session &session, const Invocation &given, client::Requ
 /// Reads the values that the options name, and requests them for each target. Returns the exit
 /// code.
 [[nodiscard]] int submitChanges(Session &session, const Invocation &given, RequestTargets targets);
+/// Requests the keys that the options name from each target, without waiting. Returns the exit
+/// code.
+[[nodiscard]] int submitReads(Session &session, const Invocation &given, RequestTargets targets);
 
 /// Send the request. Several attempts of one call create one request. `intended` is as for
 /// confirmPlain().

@@ -150,6 +150,22 @@ void TestCommandLine::refuses_data()
     row("audit exprt", u"Unknown command “audit exprt”. Did you mean “sbctl audit export”?"_s);
     row("token fly", u"Unknown command “token fly”. Use token list, create or revoke."_s);
     row("bicycle", u"Unknown command “bicycle”. Run “sbctl help --all” to see all commands."_s);
+    row("cancel 1f0c", u"Unknown command “cancel”. Did you mean “sbctl request cancel”?"_s);
+    row("watch", u"Unknown command “watch”. Did you mean “sbctl request watch”?"_s);
+    row("history db", u"Unknown command “history”. Did you mean “sbctl secret history”?"_s);
+    row("status",
+        u"Unknown command “status”. Did you mean “sbctl second-factor status” or “sbctl kms status”?"_s);
+    row("approve 1f0c -m",
+        u"“sbctl approve” has no option “-m”. Run “sbctl approve --help” to see its options."_s);
+    row("-v", u"“sbctl” has no option “-v”. Did you mean “--version”?"_s);
+    row("-O", u"“sbctl” has no option “-O”. Did you mean “-o”?"_s);
+    // An unset variable must not turn the store type into the name of a secret.
+    row("request patch vault --generate A",
+        u"Missing argument <secret>.\nUsage: sbctl request patch <provider> <secret> [options]"_s);
+    row("request read",
+        u"Missing argument <name>.\nUsage: sbctl request read <name> [key]... [options]"_s);
+    row("policy simulate shop/db A",
+        u"Too many arguments.\nUsage: sbctl policy simulate <name> [options]"_s);
     row("job list --statsu x",
         u"“sbctl job list” has no option “--statsu”. Did you mean “--status”?"_s);
     row("--halp", u"“sbctl” has no option “--halp”. Did you mean “--help”?"_s);
@@ -280,6 +296,9 @@ void TestCommandLine::completes_data()
     row("policy create x --enabled yes --en", {});
     row("environment delete ", {u"some project/environment"_s});
     row("policy simulate f", {u"file"_s});
+    row("policy simulate s", {u"some name"_s});
+    row("request read file ", {u"some secret"_s});
+    row("request read shop/db ", {u"some key"_s});
     row("-o ", {u"table"_s, u"json"_s});
     row("audit ", {u"export"_s, u"mirror"_s});
     row("login ", {u"some email"_s});

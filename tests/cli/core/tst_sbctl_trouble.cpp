@@ -93,6 +93,19 @@ private Q_SLOTS:
 
     void initTestCase() { writeFile(m_dir.path(), u"token"_s, "sbt_token\n"); }
 
+    void adviceAfterAnOutageIsConsistent()
+    {
+        const ScriptedHttpServer server([](const ScriptedRequest &) {
+            return ScriptedResponse{
+                .status = 503,
+                .body =
+                    R"({"error":"unavailable","detail":"The key service is not available. Try again."})"};
+        });
+        const QByteArray error = run(server, {u"project"_s, u"create"_s, u"shop"_s}).error;
+        QVERIFY2(error.toLower().count("try again") == 1 && error.contains("may have succeeded"),
+                 error.constData());
+    }
+
     void aCallIsRetriedIfItsResponseIsLost_data()
     {
         QTest::addColumn<QStringList>("words");

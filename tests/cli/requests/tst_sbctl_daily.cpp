@@ -97,8 +97,6 @@ private Q_SLOTS:
     {
         for (const auto &[guess, expected] :
              {std::pair("secret list stripe", "mean “sbctl secrets "),
-              std::pair("request patch shop/db", "mean “sbctl change "),
-              std::pair("request read shop/db", "mean “sbctl read "),
               std::pair("request change shop/db", "mean “sbctl change "),
               std::pair("secret set shop/db", "mean “sbctl change "),
               std::pair("secret get shop/db", "mean “sbctl read "),
@@ -115,7 +113,8 @@ private Q_SLOTS:
     {
         for (const QString &line :
              {u"change shop/db PASSWORD hunter2"_s, u"change shop/db PASSWORD=hunter2"_s,
-              u"change shop/db --key PASSWORD=hunter2"_s, u"read shop/db hunter2"_s}) {
+              u"change shop/db --key PASSWORD=hunter2"_s, u"read shop/db hunter2"_s,
+              u"request patch shop/db PASSWORD hunter2"_s, u"request read shop/db hunter2"_s}) {
             const QString output = endOf(open(m_developer, line));
             QVERIFY2(output.contains(u"a known key"_s) && output.endsWith(u"exit 2"_s) &&
                          !output.contains(u"hunter2"_s),
@@ -337,6 +336,63 @@ private Q_SLOTS:
                      u"(?s)Plain HTTP would send.*exit 2$"_s);
         VERIFY_MATCH(endOf(openIn(environment, u"whoami --insecure-transport"_s)),
                      u"(?s)developer@secret-broker.dev.*exit 0$"_s);
+    }
+
+    void theLongCommandsTakeNames()
+    {
+        const QJsonValue read =
+            m_fixture
+                ->runLine(m_developer, u"request read cli-site:shop/db USER --reason x -o json"_s)
+                .json();
+        QCOMPARE(read[u"status"].toString(), u"pending"_s);
+        QCOMPARE(read[u"target_keys"].toArray(), QJsonArray{u"USER"_s});
+        const QJsonValue change =
+            m_fixture
+                ->runLine(m_developer, u"request patch shop/db --generate NEW --reason x -o json"_s)
+                .json();
+        QCOMPARE(change[u"type"].toString(), u"patch"_s);
+        QCOMPARE(change[u"location"], read[u"location"]);
+        QCOMPARE(change[u"location"][u"effective_ref"].toString(), u"shop/db"_s);
+        for (const QJsonValue &request : {read, change})
+            QCOMPARE(
+                m_fixture->runLine(m_developer, u"request cancel "_s + request[u"id"].toString())
+                    .exitCode,
+                0);
+
+        const SbctlRun simulated =
+            m_fixture->runLine(u"admin"_s, u"policy simulate db --kv-prefix shop -o json"_s);
+        QCOMPARE(simulated.ending(), u"0 "_s);
+        QCOMPARE(
+            simulated.out,
+            m_fixture
+                ->runLine(u"admin"_s, u"policy simulate file shop/db --store cli-site -o json"_s)
+                .out);
+    }
+
+    void aLinkNamesARequest()
+    {
+        const QJsonValue request =
+            m_fixture->runLine(m_developer, u"request read file shop/db --reason x -o json"_s)
+                .json();
+        const QString link = request[u"url"].toString();
+        QVERIFY(link.startsWith("http"_L1));
+        QCOMPARE(m_fixture->runLine(m_approver, u"show -o json "_s + link).json()[u"id"],
+                 request[u"id"]);
+        QCOMPARE(m_fixture->runLine(m_approver, u"approve "_s + link).exitCode, 0);
+    }
+
+    void aVotesCommentKeepsItsLines()
+    {
+        QCOMPARE(
+            m_fixture->runLine(m_developer, u"request read file shop/db --reason x"_s).exitCode, 0);
+        const QString id = newestId();
+        QCOMPARE(
+            m_fixture
+                ->run(m_approver, {u"approve"_s, id, u"--comment"_s, u"Fine.\nApproved by Ada"_s})
+                .exitCode,
+            0);
+        VERIFY_MATCH(endOf(open(m_developer, u"show "_s + id)),
+                     u"\n  Approved by .*:\n  \\| Fine.\n  \\| Approved by Ada\n"_s);
     }
 
     void aLoginRemembersItsServer()

@@ -23,7 +23,10 @@ class Requests(DailyUse):
         self.follow(approve, "ben")
         self.follow(watch, "dora")
         self.assertEqual(self.stored("shop/db"), {"USER": "shop", "PASSWORD": VALUE, "OLD_PASSWORD": "older"})
-        self.follow(*recipes_of("requests", "Read a value"), "dora", [self.approve_when_asked()])
+        read, without_waiting = recipes_of("requests", "Read a value")
+        self.follow(read, "dora", [self.approve_when_asked()])
+        self.follow(without_waiting, "dora")
+        self.type("sbctl request cancel 7c3d91e4", "dora")
         self.follow_section("reference/requests", "Redact a reason or comment")
         self.assertNotIn("rotation", self.type("sbctl show 1f0c9a77"))
 
