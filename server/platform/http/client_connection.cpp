@@ -191,7 +191,8 @@ void ClientConnection::inspectHead()
     const qsizetype end =
         endOfHead(QByteArrayView(m_head).first(std::min(m_head.size(), limits.headBytes)));
     if (end < 0) {
-        if (m_head.size() >= limits.headBytes)
+        // The skipped lines count, because they take up room in the socket's buffer.
+        if (m_call.headSize >= limits.headBytes)
             refuse({.code = ErrorCode::HeaderTooLarge,
                     .message = u"The request line and headers are larger than 32 KiB."_s});
         return;

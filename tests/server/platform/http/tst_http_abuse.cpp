@@ -135,6 +135,8 @@ void TestHttpAbuse::abuse_data()
     row("target without a slash", "GET static HTTP/1.1\r\nHost: a\r\n", "400");
     QTest::newRow("32 KiB without an end")
         << "GET /static HTTP/1.1\r\nHost: a\r\nA: " + QByteArray(40'000, 'b') << "431"_ba;
+    QTest::newRow("32 KiB after an empty line")
+        << "\r\nGET /static HTTP/1.1\r\nHost: a\r\nA: " + QByteArray(40'000, 'b') << "431"_ba;
     QTest::newRow("binary") << QByteArray("\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\n", 12)
                             << "400"_ba;
     QTest::newRow("HTTP/2 preface") << "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"_ba
