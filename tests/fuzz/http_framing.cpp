@@ -116,6 +116,7 @@ public:
     {
         // It fails if the server has closed the connection, which the missing response shows.
         (void)::send(m_ends[0], bytes.data(), charsOf(bytes).size(), MSG_NOSIGNAL);
+        m_sentBytes += bytes.size();
         runServer();
         std::array<char, 16384> buffer{};
         if (const auto size = ::read(m_ends[0], buffer.data(), buffer.size()); size > 0)
@@ -125,16 +126,18 @@ public:
     [[nodiscard]] bool has(QByteArrayView text) const { return m_received.contains(text); }
 
 private:
-    static void runServer()
+    void runServer() const
     {
-        // One round each to read, to write, and to end the call.
-        for (int round = 0; round < 3; ++round)
+        // One round each to read, to write, and to end the call. Large inputs take several reads.
+        const qsizetype rounds = 3 + m_sentBytes / 8192;
+        for (qsizetype round = 0; round < rounds; ++round)
             QCoreApplication::processEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
     }
 
     http::Server &m_server;
     std::array<int, 2> m_ends{};
+    qsizetype m_sentBytes = 0;
     QByteArray m_received;
 };
 
