@@ -37,16 +37,29 @@ const char *lostLease(const WrittenRow &row)
 /// With each of these, a user can get into another account, become an approver or act as an agent.
 /// Every role counts, because a workflow can name a role that has no permissions.
 const QStringList accessActions{
-    u"agent.rotate"_s,        u"group_role.create"_s, u"role.set_permissions"_s,
-    u"second_factor.reset"_s, u"user.link"_s,         u"user.set_password"_s,
-    u"user.unlink"_s,         u"user.update"_s,       u"user_role.grant"_s};
+    u"agent.rotate"_s,      u"group_role.create"_s,   u"role.set_permissions"_s,
+    u"scim_token.create"_s, u"second_factor.reset"_s, u"token.create"_s,
+    u"trust.create"_s,      u"user.enable"_s,         u"user.invite"_s,
+    u"user.link"_s,         u"user.set_password"_s,   u"user.unlink"_s,
+    u"user.update"_s,       u"user_role.grant"_s};
+
+/// False for changes to the actor's own account, and for new accounts.
+bool affectsSomeoneElse(const WrittenRow &row)
+{
+    if (row.action == "token.create"_L1)
+        return row.actor != "user:"_L1 + row.metadata.value("user_id"_L1).toString();
+    // A first invitation creates the account, and its role is counted as a grant.
+    if (row.action == "user.invite"_L1)
+        return row.metadata.value("renewed"_L1).toBool() && row.resource.startsWith("user:"_L1);
+    return row.actor != row.resource;
+}
 
 /// Agents renew their own secrets, and logins link and update the own account. Groups of the
 /// identity provider give roles without a user as the actor.
 bool changesAccessByHand(const WrittenRow &row)
 {
     return row.status == AuditStatus::Success && row.actor.startsWith("user:"_L1) &&
-           row.actor != row.resource && accessActions.contains(row.action);
+           accessActions.contains(row.action) && affectsSomeoneElse(row);
 }
 
 } // namespace

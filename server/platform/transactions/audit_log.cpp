@@ -77,6 +77,7 @@ std::vector<api::AuditEvent> AuditLog::rowsOf(const domain::CallContext &call,
             appended.push_back({.actor = rows.back().actor,
                                 .action = event.action,
                                 .resource = event.resource,
+                                .metadata = event.metadata,
                                 .status = event.status,
                                 .decidedAfter = event.decidedAfter});
     }

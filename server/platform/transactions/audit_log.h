@@ -48,6 +48,7 @@ struct WrittenRow
     QString actor = {};
     QString action = {};
     QString resource = {};
+    QJsonObject metadata = {};
     AuditStatus status = AuditStatus::Success;
     std::optional<std::chrono::milliseconds> decidedAfter = {};
 };

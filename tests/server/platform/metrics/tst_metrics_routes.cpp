@@ -50,6 +50,7 @@ class TestMetricsRoutes : public QObject
 private Q_SLOTS:
     void workIsCounted();
     void changesOfAccessByHandAreCounted();
+    void waysToASecondIdentityAreCounted();
     void figuresOfTheDatabase();
     void overdueSecretsAreCounted();
     void totalsAreNotCountedAtEachRefresh();
@@ -163,6 +164,43 @@ void TestMetricsRoutes::changesOfAccessByHandAreCounted()
              204);
     for (const char *action :
          {"user_role.grant", "agent.rotate", "user.update", "user.set_password"})
+        QCOMPARE(counted(action), 1.0);
+}
+
+void TestMetricsRoutes::waysToASecondIdentityAreCounted()
+{
+    BrokerFixture fixture([](config::ServerConfig &config) {
+        config.publicUrl = config.pagesUrl = u"https://broker.example.org"_s;
+    });
+    const auto counted = [&](const QByteArray &action) {
+        return valueOf(scraped(fixture), "sb_access_changes_total{action=\"" + action + "\"}");
+    };
+    const auto post = [&](const QString &path, const QByteArray &body) {
+        const auto reply = fixture.post(u"/api/v1"_s + path, u"admin"_s, body);
+        QVERIFY2(reply.status / 100 == 2, reply.body.constData());
+    };
+    const QByteArray invitee = R"({"email":"new@example.org"})";
+    (void)fixture.makeToken(u"developer"_s);
+    post(u"/invitations"_s, invitee);
+    QCOMPARE(counted("token.create"), 0.0);
+    QCOMPARE(counted("user.invite"), 0.0);
+
+    const QString account =
+        u"/users/"_s +
+        fixture.addServiceAccount(u"ci"_s, {u"developer"_s}).toString(QUuid::WithoutBraces);
+    (void)fixture.makeToken(u"ci"_s, {}, u"admin"_s);
+    post(u"/invitations"_s, invitee);
+    post(account + u"/trusts"_s,
+         R"({"name":"ci","issuer":"https://ci.example.org","claims":{"sub":["shop"]}})");
+    post(u"/scim-tokens"_s, R"({"name":"provider"})");
+    for (const QByteArray enabled : {"false", "true"})
+        QCOMPARE(fixture.call("PUT", u"/api/v1%1/enabled"_s.arg(account), u"admin"_s,
+                              R"({"enabled":)" + enabled + '}')
+                         .status /
+                     100,
+                 2);
+    for (const char *action :
+         {"token.create", "user.invite", "trust.create", "scim_token.create", "user.enable"})
         QCOMPARE(counted(action), 1.0);
 }
 
