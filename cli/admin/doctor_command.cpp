@@ -378,7 +378,8 @@ QString productionWarning(const api::CoverageRow &row)
             ? u"only the default rule applies. A change needs %1"_s.arg(rules.change.text)
             : u"either its changes or its reads fall under the default rule. A change needs %1, "
               u"and a read needs %2"_s.arg(rules.change.text, rules.read.text);
-    return u"%1 looks like production, but %2. Run “sbctl protect” to give the folder its own "
+    return u"%1 looks like production, but %2. Run “sbctl protect --production” to give the folder "
+           u"its own "
            u"approvers."_s.arg(row.folder, lack);
 }
 
@@ -404,6 +405,11 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
     for (const api::CoverageRow &row : coverage.rows) {
         if (row.looksLikeProduction)
             warnings.append(productionWarning(row));
+        else if (row.isOutsideProduction)
+            warnings.append(
+                u"%1 looks like production, but isn't in a production environment, so its requests "
+                u"aren't tagged or reported as production. Check the types and targets in “sbctl "
+                u"environment list”."_s.arg(row.folder));
     }
     for (const QString &warning : warnings.mid(0, maxWarnings))
         report.warn(what, warning);

@@ -7,6 +7,8 @@
 #include "shared/client/rule_api.h"
 #include "shared/contract/routes.h"
 
+#include <algorithm>
+
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
@@ -159,7 +161,8 @@ int unprotectFolder(Session &session, const Invocation &given)
     if (asks)
         confirmPlan();
     input.folder = plan.folder;
-    input.weaken = input.weaken || !plan.objections.empty();
+    input.weaken =
+        input.weaken || !std::ranges::all_of(plan.objections, &api::Objection::isAccepted);
     input.dryRun = false;
     const api::Protection saved = session.orStop(session.tryCall(rules.unprotect, input));
     if (isJson)

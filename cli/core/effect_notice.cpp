@@ -72,8 +72,9 @@ api::DryRun tryChange(Session &session, const QByteArray &method, const QString 
 
 std::vector<Option> withEffectOption(std::vector<Option> options)
 {
-    options.push_back(
-        {u"--yes"_s, {}, u"Skip confirmation if this weakens a rule or a path looks mistyped"_s});
+    options.push_back({u"--yes"_s,
+                       {},
+                       u"Skip confirmation if this lowers protection or a path looks mistyped"_s});
     return options;
 }
 
@@ -96,9 +97,11 @@ QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned)
             shown.append(decision.text);
     }
     shown += effect.displayLines();
-    for (const QString &line : std::as_const(shown))
-        printError(terminalSafe(line));
-    const bool isDoubtful = hasWarned || effect.isWeaker ||
+    for (const QString &line : std::as_const(shown)) {
+        const QString kind = line == effect.productionWarning ? u"Warning: "_s : QString();
+        printError(terminalSafe(kind + line));
+    }
+    const bool isDoubtful = hasWarned || effect.isWeaker || !effect.productionWarning.isEmpty() ||
                             std::ranges::any_of(effect.paths, &api::PathCheck::isMistake);
     if (isDoubtful && !askYesNo(u"Make this change?"_s, Usual::No))
         stop(u"Nothing was changed."_s, exit_codes::refused);
@@ -127,9 +130,11 @@ void warnOfEffect(const api::Effect &effect, const QStringList &shown)
         const bool isRow = row != effect.rows.end();
         const bool isWeaker = isRow ? row->isWeaker : effect.isWeaker;
         const bool isMixed = isRow ? row->isMixed : effect.isMixed;
-        if (line == effect.keptRules ||
-            std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
-            std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
+        if (line == effect.productionWarning)
+            printIfNew(u"Warning: "_s, line);
+        else if (line == effect.keptRules ||
+                 std::ranges::count(effect.gains, line, &api::GrantGain::text) > 0 ||
+                 std::ranges::count(effect.losses, line, &api::GrantGain::text) > 0)
             printIfNew({}, line);
         else if (isWeaker)
             printIfNew(isMixed ? QString() : u"Warning: "_s, line);

@@ -14,8 +14,8 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Option> withEffectOption(std::vector<Option> options = {});
 
 /// At a terminal and without `--yes`, tries the call in a dry run and shows its effect. Asks if
-/// something gets weaker, or if a path looks mistyped, and ends the command after a no. Returns the
-/// sentences that it has shown.
+/// something gets weaker or leaves production, or if a path looks mistyped, and ends the command
+/// after a no. Returns the sentences that it has shown.
 QStringList confirmEffect(Session &session, const Invocation &given, const QByteArray &method,
                           const QString &path, const QJsonObject &body = {});
 /// The two halves of confirmEffect. The dry run is empty if the server cannot try the call. With
@@ -29,9 +29,9 @@ QStringList confirmDryRun(const api::DryRun &dryRun, bool hasWarned);
 [[nodiscard]] QStringList lossesOfChange(Session &session, const QByteArray &method,
                                          const QString &path, const QJsonObject &body);
 
-/// Prints on standard error what gets weaker, the grants that gain secrets, and the paths that
-/// cover nothing, except for the sentences in `shown`. The server tells of dead paths in its
-/// warnings.
+/// Prints on standard error what gets weaker or leaves production, the grants that gain secrets,
+/// and the paths that cover nothing, except for the sentences in `shown`. The server reports dead
+/// paths in its warnings.
 void warnOfEffect(const api::Effect &effect, const QStringList &shown = {});
 /// Prints the response's `warnings`, then calls warnOfEffect for its `effect`.
 void warnOfChange(const QJsonObject &response, const QStringList &shown = {});

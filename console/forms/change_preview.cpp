@@ -61,6 +61,9 @@ PreviewResult previewOfGrant(const QJsonValue &access, api::Effect effect)
     QStringList details;
     if (!summary.isEmpty())
         details.append(whole);
+    // The form itself warns about an emergency role.
+    if (access[u"workflow_text"].isString() && !access[u"is_emergency_role"].toBool())
+        details.append(oneLine(access[u"workflow_text"].toString()));
     for (const api::PathCheck &path : effect.paths) {
         if (coversPlainly(path))
             details.append(oneLine(withCapitalStart(coveredText(path, effect.isPartial))));
@@ -148,7 +151,8 @@ PreviewResult previewResultOf(const api::Effect &effect)
 {
     PreviewResult result{.effect = effect};
     QStringList paths;
-    bool isDoubtful = effect.isRealLoss() || effect.takesFromEnvironment;
+    bool isDoubtful =
+        effect.isRealLoss() || effect.takesFromEnvironment || !effect.productionWarning.isEmpty();
     for (const api::PathCheck &path : effect.paths) {
         paths.append(withCapitalStart(coveredText(path, effect.isPartial)));
         isDoubtful = isDoubtful || path.isMistake();
@@ -166,6 +170,9 @@ PreviewResult previewResultOf(const api::Effect &effect)
     }
     if (shown.size() > 1 && shown.removeOne(effect.keptRules))
         result.details.append(oneLine(effect.keptRules));
+    // Only the first lines are shown, and this one must be among them.
+    if (shown.removeOne(effect.productionWarning))
+        shown.prepend(effect.productionWarning);
     QStringList gains;
     for (const api::GrantGain &gain : effect.gains) {
         if (shown.removeOne(gain.text))

@@ -24,6 +24,11 @@ template <> QString rowIdOf(const CoverageRow &row)
 
 namespace {
 
+bool needsAttention(const api::CoverageRow &row)
+{
+    return row.looksLikeProduction || row.isOutsideProduction;
+}
+
 QString folderEnvironment(const CoverageRow &row)
 {
     return row.rules.environment.isEmpty() ? tr("none") : row.rules.environment;
@@ -136,7 +141,7 @@ private:
         return {.title = oneLine(row.folder),
                 .line = Sentence(counted(row.secrets, tr("secret"), tr("secrets")))
                             .addItem(oneLine(row.rules.environment)),
-                .notes = {{row.looksLikeProduction ? Tone::Warning : Tone::Info,
+                .notes = {{needsAttention(row) ? Tone::Warning : Tone::Info,
                            withBoldStart(oneLine(note))}},
                 .sections = {
                     {.name = u"needs"_s,
@@ -271,10 +276,8 @@ coverageColumns(const std::function<QString(const CoverageRow &)> &ruleOf)
          .title = tr("Rule"),
          .text = ruleOf,
          .width = 128,
-         .tone =
-             [](const Row &row) { return row.looksLikeProduction ? Tone::Warning : Tone::Muted; },
-         .icon =
-             [](const Row &row) { return row.looksLikeProduction ? u"warning"_s : QString(); }}};
+         .tone = [](const Row &row) { return needsAttention(row) ? Tone::Warning : Tone::Muted; },
+         .icon = [](const Row &row) { return needsAttention(row) ? u"warning"_s : QString(); }}};
 }
 
 PageEntry coveragePage()

@@ -119,7 +119,7 @@ std::vector<domain::EnvironmentClaim> environments::listClaimsForFolder(Transact
             WHERE starts_with(lower(secret_ref_prefix COLLATE "C"), :folder) OR starts_with(:folder, lower(secret_ref_prefix COLLATE "C"))
             UNION
             SELECT min(id::text COLLATE "C")::uuid FROM environment_targets
-            GROUP BY provider_type, kv_mount, CASE WHEN kv_mount IS NOT NULL THEN cluster_name END))
+            GROUP BY provider_type, kv_mount, cluster_name))
         ORDER BY t.id)"_s;
 
     return claimsFrom(tx.query(listTargets, {{"folder", folder.toLower()}}));

@@ -26,7 +26,7 @@ namespace environments {
                                                                  const QStringList &secretRefs);
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listAllClaims(Transaction &tx);
 /// Returns the claims in and above the folder, ignoring ASCII case, in the same order as
-/// `listAllClaims`. Adds the first claim of each store type and mount, which matter in all folders.
+/// `listAllClaims`. Adds the first claim of each store and mount, which matter in all folders.
 [[nodiscard]] std::vector<domain::EnvironmentClaim> listClaimsForFolder(Transaction &tx,
                                                                         const QString &folder);
 /// Replaces an alias of a store with its name, as claims have it.

@@ -121,6 +121,8 @@ struct CoverageRow : SecretFolder
     bool looksLikeProduction = false;
     /// For people: that hint, why requests are refused, or on what the rules depend.
     QString note = {};
+    /// Its name suggests production and it has its own rule, but no production environment.
+    bool isOutsideProduction = false;
 
     bool operator==(const CoverageRow &) const = default;
 
@@ -129,7 +131,8 @@ struct CoverageRow : SecretFolder
         return SecretFolder::fields().with(
             field("rules", &CoverageRow::rules).readable(),
             field("looks_like_production", &CoverageRow::looksLikeProduction).readable(),
-            field("note", &CoverageRow::note).readableIfSet());
+            field("note", &CoverageRow::note).readableIfSet(),
+            field("is_outside_production", &CoverageRow::isOutsideProduction).readableIfSet());
     }
 };
 

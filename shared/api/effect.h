@@ -135,6 +135,11 @@ struct Effect
     bool isMixed = false;
     /// Replaces `lines` if any row has a summary.
     QStringList summaryLines = {};
+    /// One of the lines, if a folder leaves production. That alone isn't weaker.
+    QString productionWarning = {};
+    /// Like `isWeaker`, but ignores emergency grants and stores that aren't connected yet. Only the
+    /// server has this member.
+    bool hasWeakerWorkflow = false;
 
     bool operator==(const Effect &) const = default;
 
@@ -160,7 +165,8 @@ struct Effect
                          field("decisions", &Effect::decisions).readableIfSet(),
                          field("is_partial", &Effect::isPartial).readable(),
                          field("is_mixed", &Effect::isMixed).readableIfSet(),
-                         field("summary_lines", &Effect::summaryLines).readableIfSet()};
+                         field("summary_lines", &Effect::summaryLines).readableIfSet(),
+                         field("production_warning", &Effect::productionWarning).readableIfSet()};
     }
 };
 

@@ -43,10 +43,24 @@ QString productionHint(const PlaceVariants &variants)
         forChanges ? u"Changes"_s : u"Reads"_s);
 }
 
+/// An empty `hint` means that the folder has its own rules, but no production environment.
 void markAsProduction(CoverageRow &row, const QString &hint)
 {
-    if (!std::exchange(row.looksLikeProduction, true))
-        row.note = u"%1 %2"_s.arg(hint, row.note).trimmed();
+    const QString note =
+        hint.isEmpty() ? u"This appears to be production, but isn't in a production environment."_s
+                       : hint;
+    if (!std::exchange(hint.isEmpty() ? row.isOutsideProduction : row.looksLikeProduction, true))
+        row.note = u"%1 %2"_s.arg(note, row.note).trimmed();
+}
+
+/// Whether a name that suggests production would contradict the place's environment. Someone chose
+/// a type such as `dev` on purpose, so only the folder's own name outweighs that.
+bool mayBelongInProduction(const ScopeTarget &place)
+{
+    if (isInProduction(place))
+        return false;
+    return !place.isOwned || place.environmentType.value() == api::EnvironmentType::Other ||
+           api::endOfProduction(place.location.effectiveRef) > 0;
 }
 
 /// Returns the ways to bypass the required approvals. `requests` is the noun for what they apply
@@ -166,14 +180,14 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
         const QString prefix = isAsParent ? rowOfClass[one.parent] : one.prefix;
         rowOfClass.push_back(prefix);
         const QString hint = productionHint(variants);
-        const bool isBare = !hint.isEmpty();
+        const bool isSuspect = !hint.isEmpty() || mayBelongInProduction(variants.place);
         for (const QString &path : one.paths) {
-            const qsizetype end = isBare && !isProduction ? api::endOfProduction(path) : 0;
+            const qsizetype end = isSuspect && !isProduction ? api::endOfProduction(path) : 0;
             const bool hasOwnRow = end > prefix.size() && rows.size() < maxRowsForHints;
             CoverageRow &row =
                 rows.try_emplace(hasOwnRow ? path.first(end) : prefix, outcome).first->second;
             ++row.secrets;
-            if (end > 0 || (isBare && isProduction))
+            if (end > 0 || (isSuspect && isProduction))
                 markAsProduction(row, hint);
         }
     }

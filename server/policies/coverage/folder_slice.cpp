@@ -51,7 +51,7 @@ QSet<QUuid> changedIds(const std::vector<Object> &before, const std::vector<Obje
     return changed + QSet<QUuid>(remaining.keyBegin(), remaining.keyEnd());
 }
 
-/// Adds the owners and the mount that RuleIndex learns from the policy, whatever its prefix.
+/// Adds the owners, store and mount that a comparison learns from the policy, whatever its prefix.
 void addMentions(const Policy &policy, QSet<QStringList> &mentions)
 {
     const api::Selector &selector = policy.selector;
@@ -59,9 +59,9 @@ void addMentions(const Policy &policy, QSet<QStringList> &mentions)
         if (selector.contains(key))
             mentions.insert({key, selector.at(key)});
     }
-    if (policy.enabled && selector.contains(mountKey))
-        mentions.insert(
-            {selector.at(mountKey), ruleIn(selector, providerKey), ruleIn(selector, clusterKey)});
+    if (policy.enabled)
+        mentions.insert({ruleIn(selector, mountKey), ruleIn(selector, providerKey),
+                         ruleIn(selector, clusterKey)});
 }
 
 /// Places evaluates such a policy for the store types of all targets, in any folder.
@@ -112,7 +112,8 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
 
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
 {
-    QSet<QStringList> mentions;
+    // A policy for every store and mount adds nothing.
+    QSet<QStringList> mentions{QStringList(3)};
     QSet<QUuid> unneeded;
     // The path check of a rule for `shop/` also looks at the rules under `/shop/`.
     const QString rooted = u'/' + folder;

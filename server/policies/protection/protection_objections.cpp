@@ -14,7 +14,13 @@ std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
     const auto add = [&](api::ObjectionCode code, const QString &text, bool isMixed = false) {
         objections.push_back({code, u"weaken"_s, weaken, text, isMixed});
     };
-    if (effect.isMixed)
+    // Earlier releases saved these changes without `weaken`, and scripts rely on that.
+    if (effect.isWeaker && !effect.hasWeakerWorkflow)
+        objections.push_back({api::ObjectionCode::Weaker, u"weaken"_s, true,
+                              u"This widens an emergency grant, or weakens the rules for a store "
+                              u"that isn't connected yet."_s,
+                              effect.isMixed});
+    else if (effect.isMixed)
         add(api::ObjectionCode::Weaker, u"This replaces approvers or relaxes a setting."_s, true);
     else if (effect.isWeaker)
         add(api::ObjectionCode::Weaker,

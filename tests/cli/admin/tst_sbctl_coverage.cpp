@@ -109,7 +109,8 @@ void TestSbctlCoverage::showsTheRowsAndTheirGaps()
                  u"warn +rules: +eu:crm/prod/ looks like production"_s);
     QCOMPARE(worried.exitCode, 0);
     QCOMPARE(protectCrm().exitCode, 0);
-    VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out), u"ok +rules: "_s);
+    VERIFY_MATCH(QString::fromUtf8(admin(u"doctor"_s).out),
+                 u"warn +rules: +eu:crm/prod/ looks like production, but isn't in a production"_s);
 }
 
 void TestSbctlCoverage::eachMistakeIsNoticed_data()

@@ -199,8 +199,9 @@ def effect_is_true(before, after, result):
         row, old, new = innermost(way.secret, rows, "folder"), before.results[way], after.results[way]
         require(row, "effect", f"It is silent about {way}.")
         is_weaker = new.approvals < old.approvals
-        if old.environment == new.environment and before.rows == after.rows:
-            is_weaker = is_weaker or new.in_emergency - old.in_emergency or (new.is_approved and old.is_approved is False)
+        if before.rows == after.rows:
+            is_weaker = is_weaker or (old.approvals > 0 and new.in_emergency - old.in_emergency)
+            is_weaker = is_weaker or (old.environment == new.environment and new.is_approved and old.is_approved is False)
         is_admitted = "WEAKER" in row["verdict"] or (row["verdict"] == "change" and new.approvals >= old.approvals)
         require(not is_weaker or is_admitted, "effect", f"It is now easier to get {way} approved, but: {row[0]}")
         for needs in re.findall(r"needs (\d[^.]*?) instead of", row["words"]):

@@ -1,9 +1,12 @@
 // Random rules and secrets. The coverage names the workflow that a real request gets, and the
-// effect of a change is the difference of the coverages before and after it.
+// effect of a change is the difference of the coverages before and after it. Whenever a real
+// request becomes easier to approve, the effect says so.
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/json_text.h"
 #include "tests/support/services/secret_rows.h"
 
+#include <algorithm>
+#include <optional>
 #include <random>
 #include <vector>
 
@@ -65,6 +68,32 @@ bool needsFewer(const QJsonValue &before, const QJsonValue &after)
            after[u"approvals"].toInt() < before[u"approvals"].toInt();
 }
 
+const QStringList onCall{u"shop-on-call"_s, u"prod-on-call"_s};
+
+/// A read that `person` tries to approve in an emergency.
+struct Probe
+{
+    QString store = {};
+    QString path = {};
+    QString owner = {};
+    QString person = {};
+
+    [[nodiscard]] bool isWeakerIn(const QJsonValue &effect) const
+    {
+        return std::ranges::any_of(effect[u"rows"].toArray(), [&](const QJsonValue &row) {
+            const bool isLater = QUuid(row[u"store_id"].toString()).isNull();
+            return row[u"is_weaker"].toBool() && isLater == (store == "later"_L1) &&
+                   path.startsWith(row[u"secret_ref_prefix"].toString());
+        });
+    }
+};
+
+struct Trial
+{
+    int approvals = 0;
+    bool hasEmergency = false;
+};
+
 /// A server, and random calls that change its rules.
 class SeededSite
 {
@@ -123,7 +152,7 @@ public:
     QJsonObject nextCall()
     {
         const QString name = u"n"_s + QString::number(++m_made);
-        const QString policy = anyId("policy_rules WHERE NOT is_system");
+        const QString policy = anyId("policy_rules WHERE NOT is_system AND name <> 'planned'");
         const QString environment = u"/environments/"_s + anyEnvironment();
         const QString type = pick({u"dev"_s, u"prod"_s, u"other"_s});
         const auto kind = m_random() % 16;
@@ -147,7 +176,7 @@ public:
                 u"POST"_s, u"/environments"_s,
                 {{u"project_id"_s, anyId("projects")}, {u"name"_s, name}, {u"type"_s, type}});
         if (kind == 14) {
-            const QString store = anyId("stores");
+            const QString store = anyId("stores WHERE NOT is_forgotten");
             return callOf(u"PUT"_s, u"/stores/%1/name"_s.arg(store), {{u"name"_s, u"next"_s}});
         }
         const QString path = u"/workflows/"_s + anyId("workflow_definitions");
@@ -175,6 +204,48 @@ public:
         return fixture.trySubmit(body);
     }
 
+    /// Adds emergency grants, and a store that is only connected during `tryRequests`.
+    void addEmergenciesAndLaterStore()
+    {
+        fixture.sql(R"(
+            INSERT INTO roles (name, permissions) VALUES ('on-call', '[]');
+            UPDATE workflow_definitions SET emergency_role_id = (SELECT id FROM roles WHERE name = 'on-call') WHERE min_approvers > 0;
+            INSERT INTO stores (provider_type, name, default_mount, auto_discover, is_forgotten) VALUES ('vault', 'later', 'kv', false, true);
+            INSERT INTO policy_rules (name, selector, workflow_id, priority)
+            SELECT 'planned', '{"cluster_name": "later", "secret_ref_prefix": "z/"}', id, 1 FROM workflow_definitions WHERE name = 'w3')");
+        const QByteArray shop =
+            fixture.value("SELECT id FROM projects WHERE name = 'shop'").toLatin1();
+        fixture.grant(fixture.addUser(onCall[0]), u"on-call"_s,
+                      R"({"project_id":")" + shop + R"("})");
+        fixture.grant(fixture.addUser(onCall[1]), u"on-call"_s,
+                      R"({"environment_type":"prod","secret_ref_prefix":"a"})");
+        m_storeNames = QStringList{u"eu"_s, u"later"_s, u"later"_s, u"next"_s};
+    }
+
+    /// Submits a read of each probe, and tries to approve it in an emergency.
+    std::vector<std::optional<Trial>> tryRequests(const std::vector<Probe> &probes)
+    {
+        fixture.sql(
+            "UPDATE stores SET is_forgotten = false; UPDATE sessions SET proven_at = now()");
+        std::vector<std::optional<Trial>> trials;
+        for (const Probe &probe : probes) {
+            const Reply read =
+                request({.type = u"vault"_s, .mount = u"kv"_s, .path = probe.path},
+                        QJsonObject{{u"cluster_name"_s, probe.store}}, true, probe.owner);
+            auto &trial = trials.emplace_back();
+            if (read.status != 201)
+                continue;
+            const QString path = u"/requests/%1/emergency"_s.arg(read.json()[u"id"].toString());
+            trial = Trial{
+                .approvals = read.json()[u"required_approvals"].toInt(),
+                .hasEmergency =
+                    fixture.send("POST", path, {{u"reason"_s, u"outage"_s}}, probe.person).status ==
+                    200};
+        }
+        fixture.sql("UPDATE stores SET is_forgotten = true WHERE name = 'later'");
+        return trials;
+    }
+
     test::SecretFixture fixture;
     std::vector<SeededSecret> secrets;
 
@@ -197,7 +268,7 @@ private:
         if (m_random() % 4 != 0)
             place[u"secret_ref_prefix"] = pick({u"a"_s, u"a/"_s, u"a/prod/"_s, u"ab/"_s, u"b"_s,
                                                 u"b/x/"_s, u"A-"_s, u"ab-prod-"_s});
-        perhaps(place, 3, u"cluster_name"_s, {u"eu"_s, u"us"_s, u"cloud"_s, u"next"_s});
+        perhaps(place, 3, u"cluster_name"_s, m_storeNames);
         perhaps(place, 4, u"kv_mount"_s, {u"kv"_s, u"team"_s});
         return place;
     }
@@ -218,6 +289,7 @@ private:
 
     std::mt19937 m_random;
     int m_made = 0;
+    QStringList m_storeNames{u"eu"_s, u"us"_s, u"cloud"_s, u"next"_s};
 };
 
 } // namespace
@@ -229,6 +301,7 @@ class TestCoverageSeeded : public QObject
 private Q_SLOTS:
     void coverageAndEffectAreTrue_data();
     void coverageAndEffectAreTrue();
+    void easierRequestsAreReportedAsWeaker();
 
     /// The seeds reach the cases that matter.
     void cleanupTestCase() { QVERIFY(m_weakerSecrets > 0); }
@@ -336,6 +409,54 @@ void TestCoverageSeeded::coverageAndEffectAreTrue()
         if (step % 10 == 0)
             compareWithRequests(site, coverage);
     }
+}
+
+void TestCoverageSeeded::easierRequestsAreReportedAsWeaker()
+{
+    std::vector<Probe> probes;
+    for (const QString &store : {u"eu"_s, u"later"_s}) {
+        for (const QString &path : {u"a/prod/db"_s, u"ab/db"_s, u"b/x/db"_s}) {
+            probes.push_back({store, path, {}, onCall[0]});
+            probes.push_back({store, path, {}, onCall[1]});
+            probes.push_back({store, path, u"shop"_s, onCall[0]});
+        }
+    }
+    int widerEmergencies = 0;
+    int weakerLaterStores = 0;
+    for (const unsigned seed : {1U, 2U}) {
+        SeededSite site(seed);
+        site.addEmergenciesAndLaterStore();
+        auto before = site.tryRequests(probes);
+        for (int step = 0; step < 30; ++step) {
+            const QJsonObject call = site.nextCall();
+            const Reply made =
+                site.fixture.send("POST", u"/apply"_s, {{u"calls"_s, QJsonArray{call}}});
+            if (made.status != 200)
+                continue;
+            const QJsonValue effect = made.json()[u"effect"];
+            const auto after = site.tryRequests(probes);
+            for (std::size_t at = 0; at < probes.size(); ++at) {
+                const Probe &probe = probes[at];
+                const auto &was = before[at];
+                const auto &is = after[at];
+                if (!was || !is)
+                    continue;
+                const bool needsFewer = is->approvals < was->approvals;
+                const bool isWider = is->hasEmergency && !was->hasEmergency && was->approvals > 0;
+                const QByteArray failureText =
+                    u"%1:%2 %3 "_s.arg(probe.store, probe.path, probe.person).toUtf8() +
+                    test::jsonText(call) + made.body;
+                QVERIFY2(!(needsFewer || isWider) ||
+                             (effect[u"is_weaker"].toBool() && probe.isWeakerIn(effect)),
+                         failureText.constData());
+                widerEmergencies += isWider ? 1 : 0;
+                weakerLaterStores += needsFewer && probe.store == "later"_L1 ? 1 : 0;
+            }
+            before = after;
+        }
+    }
+    QVERIFY(widerEmergencies > 0);
+    QVERIFY(weakerLaterStores > 0);
 }
 
 QTEST_GUILESS_MAIN(TestCoverageSeeded)

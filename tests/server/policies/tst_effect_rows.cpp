@@ -108,6 +108,18 @@ void addApprovalAndEmergencyRole(api::Workflow &workflow)
     workflow.emergencyRoleName = u"on-call"_s;
 }
 
+/// Every workflow has the emergency role, and one grant of it has this scope.
+RuleSet withEmergencyGrant(RuleSet rules, const domain::Scope &scope)
+{
+    const QUuid role = QUuid::createUuid();
+    for (api::Workflow &workflow : rules.workflows) {
+        workflow.emergencyRoleId = role;
+        workflow.emergencyRoleName = u"on-call"_s;
+    }
+    rules.grants.push_back({.role = u"on-call"_s, .scope = scope, .holders = 1});
+    return rules;
+}
+
 } // namespace
 
 class TestEffectRows : public QObject
@@ -187,6 +199,76 @@ private Q_SLOTS:
         QVERIFY2(line.contains(u"WEAKER") && line.contains(u"2 approvals instead of 1") &&
                      line.contains(u"“shop/lab”): 3 approvals instead of 4"),
                  qPrintable(line));
+    }
+
+    void anEmergencyGrantForASubfolderWeakensOnlyThatFolder()
+    {
+        const RuleSet before =
+            withEmergencyGrant(rulesOfShop(), {{u"environment"_s, u"live"_s},
+                                               {u"secret_ref_prefix"_s, u"shop/prod/p"_s}});
+        RuleSet after = before;
+        after.claims.front().environment = u"live"_s;
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isRealLoss() && !effect.hasWeakerWorkflow);
+        QCOMPARE(effect.weakerSecrets, 1);
+        QCOMPARE(effect.rows.at(0).folder, u"shop/prod/p"_s);
+        QVERIFY(!effectInShop(after, before).isWeaker);
+    }
+
+    void withoutATargetARequesterCanNameTheProjectOfAnEmergencyGrant()
+    {
+        RuleSet before = rulesOfShop();
+        before.projects.push_back({.id = QUuid::createUuid(), .name = u"toys"_s});
+        before.policies = {before.policies.front()};
+        before.policies.front().selector = {{u"secret_ref_prefix"_s, u"shop/prod/"_s}};
+        const auto withoutTarget = [](const RuleSet &rules) {
+            RuleSet after = rules;
+            after.claims.clear();
+            return effectInShop(rules, after);
+        };
+        const api::Effect plain = withoutTarget(before);
+        QVERIFY(!plain.isWeaker && plain.lines.contains(plain.productionWarning));
+        const QString toys = before.projects.back().id.toString(QUuid::WithoutBraces);
+        QCOMPARE(withoutTarget(withEmergencyGrant(before, {{u"project_id"_s, toys}})).weakerSecrets,
+                 2);
+    }
+
+    void aNewEnvironmentWithoutTargetsCanWidenAnEmergencyGrant()
+    {
+        RuleSet before = withEmergencyGrant(rulesOfShop(), {{u"environment"_s, u"live"_s}});
+        before.policies.clear();
+        RuleSet after = before;
+        after.environments.push_back({.id = QUuid::createUuid(),
+                                      .projectId = before.projects.front().id,
+                                      .name = u"live"_s});
+        QCOMPARE(effectInShop(before, after).weakerSecrets, 1);
+    }
+
+    void aStoreThatIsNotConnectedOnlyAddsWeakerRows()
+    {
+        RuleSet before = rulesOfShop();
+        before.claims.front().target.clusterName = u"us"_s;
+        RuleSet after = before;
+        after.claims.front().environment = u"live"_s;
+        const api::Effect moved = effectInShop(before, after);
+        QVERIFY(moved.lines.isEmpty() && !moved.takesFromEnvironment);
+
+        after.workflows.front().minApprovers = 1;
+        const api::Effect effect = effectInShop(before, after);
+        QVERIFY(effect.isWeaker && !effect.hasWeakerWorkflow && !effect.takesFromEnvironment);
+        QCOMPARE(effect.rows.size(), 1U);
+        QCOMPARE(effect.rows.front().folder, u"us:shop/prod/"_s);
+    }
+
+    void aHiddenFolderThatLeavesProductionIsNotNamed()
+    {
+        const RuleSet before = rulesOfShop();
+        RuleSet after = before;
+        after.claims.clear();
+        const QString warning =
+            domain::effectOf(before, after, {}, domain::Caller()).productionWarning;
+        QVERIFY2(warning.startsWith(u"This takes folders that you can't list out of production."),
+                 qPrintable(warning));
     }
 
     void aGainForReadsOffsetsNoLossForChanges()

@@ -1,0 +1,80 @@
+#include "server/policies/coverage/later_stores.h"
+
+#include "server/platform/common/selector_keys.h"
+#include "server/policies/coverage/rule_index.h"
+#include "shared/api/provider_types.h"
+
+#include <algorithm>
+#include <set>
+
+namespace sb::domain {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A store's type and name. An empty one stands for any.
+using TypeAndName = std::pair<QString, QString>;
+
+TypeAndName storeMentionedIn(const Scope &scope)
+{
+    return {ruleIn(scope, providerKey), ruleIn(scope, clusterKey)};
+}
+
+RuleStore placeholderFor(const TypeAndName &wanted)
+{
+    RuleStore store;
+    store.providerType = wanted.first;
+    store.name = wanted.second;
+    if (!store.name.isEmpty())
+        store.names = QStringList{store.name};
+    if (api::hasMounts(store.providerType))
+        store.defaultMount = anyOtherMount;
+    return store;
+}
+
+} // namespace
+
+std::vector<RuleStore> laterStoresOf(const RuleSet &before, const RuleSet &after,
+                                     const std::vector<const GrantGroup *> &grants)
+{
+    std::set<TypeAndName> existing;
+    // The empty mention only counts on a server without stores.
+    std::set<TypeAndName> mentioned{TypeAndName()};
+    // Vault is always tried, because every kind of rule can apply to it.
+    std::set<QString> types{u"vault"_s};
+    for (const RuleSet *rules : {&before, &after}) {
+        for (const RuleStore &store : rules->stores) {
+            types.insert(store.providerType);
+            for (const QString &name : store.names + QStringList{QString()})
+                existing.insert(
+                    {TypeAndName(store.providerType, name), TypeAndName(QString(), name)});
+        }
+        for (const api::Policy &policy : rules->policies) {
+            if (policy.enabled)
+                mentioned.insert(storeMentionedIn(policy.selector));
+        }
+        for (const EnvironmentClaim &claim : rules->claims)
+            mentioned.emplace(claim.target.providerType,
+                              claim.target.clusterName.value_or(QString()));
+    }
+    for (const GrantGroup *group : grants)
+        mentioned.insert(storeMentionedIn(group->scope));
+    for (const auto &[type, name] : mentioned) {
+        if (!type.isEmpty())
+            types.insert(type);
+    }
+
+    std::set<TypeAndName> missing;
+    for (const TypeAndName &mention : mentioned) {
+        if (existing.contains(mention))
+            continue;
+        for (const QString &type : mention.first.isEmpty() ? types : std::set{mention.first})
+            missing.emplace(type, mention.second);
+    }
+    std::vector<RuleStore> stores;
+    std::ranges::transform(missing, std::back_inserter(stores), placeholderFor);
+    return stores;
+}
+
+} // namespace sb::domain
