@@ -243,7 +243,7 @@ class Manual(TrialTest):
         for secret, status in (("dev/db", "approved"), ("prod/db", "pending"), ("other/db", "pending")):
             self.assertEqual(self.ask(secret, "--kv-mount kv --justification x", "vault")["status"], status, secret)
         # The agent of a trial serves files.
-        self.type(re.search(".*set-targets shop/dev.*", commands).group().replace("vault,kv_mount=kv", "file"))
+        self.type(re.search(".*set-targets billing/dev.*", commands).group().replace("vault,kv_mount=kv", "file"))
         self.is_executed(self.ask("dev/db"))
 
     def test_only_a_ticket_counts_as_one(self):

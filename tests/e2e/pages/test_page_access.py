@@ -1,14 +1,19 @@
 #!/usr/bin/env python3
-"""Types docs/access.md from top to bottom, and makes the requests that its rules are for."""
+"""Types docs/access.md from top to bottom after the tutorial's rules, and makes the requests that its rules are for."""
 
 import re
 import subprocess
 import unittest
 
+from harness import SOURCE
 from manual_pages import PASSWORD, PageTest, recipes_of, section_of
 
 
 class Access(PageTest):
+    def follow(self, recipe, *arguments, **options):
+        self.followed.append(recipe)
+        return super().follow(recipe, *arguments, **options)
+
     def section(self, heading):
         return self.follow_section("access", heading)
 
@@ -28,10 +33,27 @@ class Access(PageTest):
     def test_the_page(self):
         self.open_site(ana="", ben="", dora="developer", eva="")
         self.log_in("approver")
-        paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db")
-        self.add_store({path: {"OLD": "1"} for path in paths}, provider="vault")
-        for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.fresh_login, self.times):
+        paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db", "shop/prod/db", "hr/prod/db")
+        self.add_store({path: {"OLD": "1"} for path in paths}, "vault", "eu")
+        self.followed = []
+        self.follow_section("tutorial", "6. A rule for production")
+        self.followed = []
+        for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.fresh_login, self.times,
+                     self.unprotect):
             step()
+        with open(f"{SOURCE}/docs/access.md", encoding="utf-8") as page:
+            headings = re.findall(r"(?m)^##+ (.*)", page.read())
+        self.assertEqual(self.followed, [recipe for heading in headings for recipe in recipes_of("access", heading)])
+
+        scope = self.sbctl_json("dora", "request", "show", self.ask("shop/prod/db"))["target_scope"]
+        self.assertEqual((scope["environment"], scope["environment_type"]), ("prod", "prod"))
+        (row,) = (row for row in self.sbctl_json("ada", "coverage")["rows"] if row["folder"] == "shop/prod/")
+        self.assertEqual((row["rules"]["environment"], row["rules"]["change"]["policy"]), ("shop/prod", "shop/prod"))
+
+    def unprotect(self):
+        for request in self.sbctl_json("dora", "request", "list", "--status", "pending"):
+            self.sbctl("dora", "request", "cancel", request["id"])
+        self.section("Remove a protection")
 
     def protect(self):
         self.section("Protect a folder")
@@ -56,17 +78,19 @@ class Access(PageTest):
         self.approve(self.ask("prod/db"), "carl")
         self.cannot_approve(self.ask("other/db"), "carl")
         change = "--generate NEW --reason x"
-        self.type(f"sbctl request patch vault crm/prod/b {change}", "carl")
-        outside = f"sbctl request patch vault other/db --project shop {change}"
+        inside = self.sbctl_json("carl", "request", "patch", "vault", "crm/prod/b", *change.split())
+        self.sbctl("carl", "request", "cancel", inside["id"])
+        outside = f"sbctl request patch vault other/db --project billing {change}"
         self.type(outside, "carl", exit_code=4)
         # The reason why the page asks for a prefix.
-        self.sbctl("ada", "grant", "add", "carl@example.org", "developer", "--scope", "project=shop")
+        self.sbctl("ada", "grant", "add", "carl@example.org", "developer", "--scope", "project=billing")
         self.type(outside, "carl")
 
     def policies(self):
-        for heading in ("Policies and workflows", "Check your rules", "No approval for development", "Ticket numbers"):
+        for heading in ("Policies and workflows", "Check your rules", "Use your production rule", "No approval for development",
+                        "Ticket numbers"):
             self.section(heading)
-        self.sbctl("ada", "grant", "add", "ben@example.org", "sre")
+        self.approve(self.ask("hr/prod/db"), "carl", "ben")
         self.approve(self.ask("prod/db"), "carl", "ben")
         self.approve(self.ask("dev/db"))
         self.assertIn("Name the ticket", self.type("! sbctl change crm/prod/a --generate TOKEN --reason SHA-256", "dora"))
@@ -85,7 +109,10 @@ class Access(PageTest):
         self.assertEqual(self.sbctl_json("ada", "workflow", "show", "crm/prod")["remind_after_seconds"], 4 * 3600)
         request = self.ask("crm/prod/a")
         self.cannot_approve(request, "eva")
-        self.assertNotIn("Warning", self.section("Temporary grants"))
+        (stand_in,) = recipes_of("access", "Temporary grants")
+        self.follow(stand_in, typed_answers=[("[Y/n]", "y")])
+        scopes = [grant["scope"] for grant in self.sbctl_json("ada", "grant", "list", "--role", "crm/prod approvers")]
+        self.assertEqual([scope.get("cluster_name") for scope in scopes], ["eu", "eu"])
         self.approve(request, "eva", "carl")
 
         prepare, emergency, review = recipes_of("access", "Emergencies")

@@ -46,8 +46,10 @@ class Protections(DailyUse):
 
     def join(self):
         self.assertIn("no production rule", self.type("sbctl protect hr/prod/ --production", exit_code=2))
+        self.type("sbctl role create sre --permission secret.approve")
         self.type("sbctl workflow create two --min-approvers 2; sbctl policy create production --workflow two --match environment_type=prod")
         self.follow_section("access", "Use your production rule")
+        self.type("sbctl role delete sre")
         self.assertRegex(self.type("sbctl coverage"), "hr/prod/ .*2 approvers")
         self.type("sbctl unprotect hr/prod/ --environment --weaken --yes")
         self.assertEqual(self.sbctl_json("ada", "environment", "list"), [])

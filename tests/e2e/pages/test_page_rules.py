@@ -102,6 +102,7 @@ class Rules(PageTest):
         exported = self.sbctl_json("ada", "export", "--stores")
         self.assertEqual(exported["projects"][0]["environments"][0]["watch"],
                          {"max_age_seconds": 90 * 86400, "outside_changes": True, "notification_channels": ["email:shop@example.org"]})
+        self.assertEqual([target["secret_ref_prefix"] for target in exported["projects"][0]["environments"][0]["targets"]], ["prod/"])
         self.assertTrue(exported["stores"][0]["auto_discover"])
 
 
