@@ -144,7 +144,11 @@ InviteesRole confirmInviteesRole(Session &session, const Invocation &given)
 bool settleInviteesRole(Session &session, const InviteesRole &role, api::Invitation &invitation)
 {
     if (role.scope.isEmpty()) {
-        printAccessResult(session, invitation.source, role.shownWarnings);
+        const QString text = printAccessResult(session, invitation.source, role.shownWarnings);
+        // Elsewhere, printAccessResult has already printed it.
+        if (invitation.source.value(u"access")[u"is_emergency_role"].toBool() && terminalWidth() &&
+            session.form() != OutputForm::Json)
+            printNote(terminalSafe(text));
         return true;
     }
     if (invitation.userId.isNull()) {

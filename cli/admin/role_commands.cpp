@@ -56,8 +56,28 @@ QStringList permissionKeysOf(const QJsonObject &role)
 
 QJsonObject withAbilities(QJsonObject role)
 {
-    role.insert(u"permissions"_s, model::abilitiesOf(permissionKeysOf(role)).join(u", "_s));
+    QStringList abilities = model::abilitiesOf(permissionKeysOf(role));
+    if (role.value(u"is_emergency_role").toBool())
+        abilities.prepend(u"approve alone in an emergency"_s);
+    role.insert(u"permissions"_s, abilities.join(u", "_s));
     return role;
+}
+
+QJsonObject withEmergencyNote(QJsonObject grant)
+{
+    if (grant.value(u"is_emergency_role").toBool())
+        grant.insert(u"note"_s, u"approves alone in an emergency"_s);
+    return grant;
+}
+
+std::vector<Column> roleColumns()
+{
+    std::vector<Column> columns = columnsOf<api::Role>();
+    for (const QString &member : {u"holder_count"_s, u"workflow_text"_s})
+        std::ranges::find(columns, member, &Column::member)->shown = Shown::AtTerminal;
+    std::erase_if(columns,
+                  [](const Column &column) { return column.member == "is_emergency_role"_L1; });
+    return columns;
 }
 
 std::vector<Column> roleListColumns()
@@ -72,8 +92,7 @@ int showRole(Session &session, const Invocation &given)
 {
     session.requireLogin();
     QJsonObject role = lookUp(session, roleRoutes, findRole(session, given)).object;
-    std::vector<Column> columns = columnsOf<api::Role>();
-    std::ranges::find(columns, u"holder_count"_s, &Column::member)->shown = Shown::AtTerminal;
+    std::vector<Column> columns = roleColumns();
     if (session.form() == OutputForm::Json)
         return session.showObject(role, columns);
     for (const model::PermissionSubject &subject : model::permissionSubjects()) {
@@ -202,6 +221,7 @@ Command grantListCommand(const Subject &role)
     grantColumns.push_back({u"UNTIL"_s, u"ends_at"_s, Shown::AtTerminal});
     grantColumns.push_back({u"GROUPS"_s, u"from_groups"_s, Shown::AtTerminal});
     grantColumns.push_back({u"ENABLED"_s, u"user_enabled"_s, Shown::AtTerminal});
+    grantColumns.push_back({u"NOTE"_s, u"note"_s, Shown::AtTerminal});
     return listing({.word = u"grant"_s, .routes = grantRoutes}, u"List role grants, oldest first"_s,
                    grantColumns,
                    {.filters = {{.option = {u"--user"_s, u"USER"_s, u"Only this user's roles"_s},
@@ -210,7 +230,8 @@ Command grantListCommand(const Subject &role)
                                 {.option = {u"--role"_s, u"ROLE"_s, u"Only grants of this role"_s},
                                  .parameter = contract::query_names::roleId,
                                  .find = role.find}},
-                    .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s}});
+                    .examples = {QString(), u"--user ada@example.org"_s, u"--role approver"_s},
+                    .forPeople = withEmergencyNote});
 }
 
 } // namespace
@@ -235,7 +256,7 @@ std::vector<Command> roleCommands()
                     {permission.name, permission.valueName, permission.help, u"permissions"_s,
                      MemberForm::Texts}}),
             u"Create a role\n\nYou can only include permissions that you have yourself."_s,
-            u"shop-approver --permission secret.approve"_s, {.columns = columnsOf<api::Role>()}),
+            u"shop-approver --permission secret.approve"_s, {.columns = roleColumns()}),
         changing(ownRole,
                  {.word = u"set-description"_s,
                   .help = u"Change a role's description\n\nPass an empty string to remove it."_s,

@@ -134,6 +134,10 @@ QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColu
             if (width && row.status == "cancelled"_L1)
                 cells[members.indexOf("status"_L1)] = u"withdrawn"_s;
         }
+        if constexpr (std::is_same_v<Row, api::AccessReportRow>) {
+            if (width && row.isEmergencyRole)
+                cells[members.indexOf("role"_L1)] += u" (emergency)"_s;
+        }
         QStringList &line = lines.emplace_back();
         for (const TableColumn &column : columns)
             line.append(cells.at(members.indexOf(column.title)).simplified());
@@ -280,6 +284,14 @@ void printReportPages(Session &session, const Invocation &given, const char *rou
         if (onPage)
             onPage(page);
         archiveNote = page.archiveNote;
+        // Tables and CSV have no column for this.
+        if constexpr (std::is_same_v<Report, api::Report<api::AccessReportRow>>) {
+            for (const api::AccessReportRow &row : page.items) {
+                if (row.isEmergencyRole)
+                    notes.append(u"Role “%1”: %2"_s.arg(row.role, row.workflowText));
+            }
+            notes.removeDuplicates();
+        }
         notes += page.groups;
         for (const QString &warning : page.warnings)
             notes.append(u"Warning: "_s + warning);

@@ -31,8 +31,12 @@ QString printAccessResult(const Session &session, const QJsonObject &response,
                           const QStringList &shown)
 {
     const QJsonValue access = response.value(u"access");
-    const QString text = api::withGrantEnds(access[u"text"].toString());
-    if (!warnOfAccess(access, shown).isEmpty() &&
+    const QString text = u"%1 %2"_s
+                             .arg(api::withGrantEnds(access[u"text"].toString()),
+                                  access[u"workflow_text"].toString())
+                             .trimmed();
+    const bool hasWarnings = !warnOfAccess(access, shown).isEmpty();
+    if ((hasWarnings || access[u"is_emergency_role"].toBool()) &&
         (session.form() == OutputForm::Json || !terminalWidth()))
         printError(terminalSafe(text));
     return text;

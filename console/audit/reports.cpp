@@ -5,6 +5,7 @@
 #include "console/pages/records.h"
 #include "console/style/text_style.h"
 #include "console/tables/columns.h"
+#include "console/texts/permission_text.h"
 #include "console/widgets/banner.h"
 #include "shared/client/report_api.h"
 #include "shared/contract/routes.h"
@@ -81,7 +82,11 @@ std::vector<Fact> grantReportFacts(const AccessReportRow &row)
     QStringList abilities;
     for (const QString &permission : row.permissions)
         abilities.append(model::abilityOf(permission));
+    if (row.isEmergencyRole && row.kind != "service"_L1)
+        abilities.prepend(tr("approve alone in an emergency"));
     return {{tr("Allowed to"), abilities.join(u", "_s)},
+            {tr("Workflows"),
+             row.workflowText.isEmpty() ? tr("None require this role") : row.workflowText},
             {tr("Scope"), reportedScope(row)},
             {tr("Name"), row.name},
             {tr("Account"), reportedAccount(row)},
@@ -357,7 +362,11 @@ std::vector<Column<AccessReportRow>> accessReportColumns()
 {
     using Row = AccessReportRow;
     return {nameColumn(u"email"_s, tr("User"), 200, &Row::email),
-            textColumn(u"role"_s, tr("Role"), 200, &Row::role),
+            {.id = u"role"_s,
+             .title = tr("Role"),
+             .text = [](const Row &row) { return markedRoleName(row.role, row.isEmergencyRole); },
+             .width = 200,
+             .exact = &Row::role},
             {.id = u"scope"_s,
              .title = tr("Scope"),
              .text = reportedScope,

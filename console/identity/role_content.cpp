@@ -235,7 +235,7 @@ QString roleSummary(const Role &role, const Loaded<HolderPage> &grants)
         return grant.scope.empty() && grant.userKind && *grant.userKind == api::UserKind::Person;
     };
     if (abilities.isEmpty())
-        return tr("This role has no permissions.");
+        return role.isEmergencyRole ? QString() : tr("This role has no permissions.");
     if (count > 0 && grants && grants->nextCursor.isEmpty() &&
         std::ranges::all_of(grants->items, isPlain))
         return tr("%1 can %2.").arg(counted(count, tr("person"), tr("people")), abilities);
@@ -261,6 +261,7 @@ DetailContent roleContent(Session &session, const Role &role, ObjectPage &page)
     return {
         .title = oneLine(role.name),
         .line = Sentence(withoutFullStop(role.description)).addItem(roleSummary(role, grants)),
+        .notes = {{Tone::Warning, role.isEmergencyRole ? oneLine(role.workflowText) : QString()}},
         .sections = {holderSection(session, role, grants, page), groupSection(session, role, page),
                      permissionSection(role), ruleSection(session, role, page)},
         .details = {{tr("Permissions"), role.permissions.join(u", "_s), true},

@@ -254,8 +254,12 @@ std::vector<Column<GroupRole>> groupRoleColumns(const NameOf &nameOf)
     return {nameColumn(u"group"_s, tr("Group"), 240, &GroupRole::group),
             {.id = u"role"_s,
              .title = tr("Role"),
-             .text = [=](const GroupRole &row) { return nameOf(row.roleId); },
-             .width = 160},
+             .text =
+                 [=](const GroupRole &row) {
+                     return markedRoleName(nameOf(row.roleId), row.isEmergencyRole);
+                 },
+             .width = 160,
+             .exact = [=](const GroupRole &row) { return nameOf(row.roleId); }},
             {.id = u"scope"_s,
              .title = tr("Scope"),
              .text = [=](const GroupRole &row) { return scopeText(row.scope, nameOf); },

@@ -43,6 +43,13 @@ std::vector<Column<Role>> roleColumns()
 /// A role without permissions is there for its rules, so they are counted.
 QString rolePurpose(const Role &role, const NameDirectory &names)
 {
+    if (role.isEmergencyRole)
+        return role.description.isEmpty() && role.permissions.isEmpty()
+                   ? tr("Approve alone in an emergency")
+                   : tr("Approve alone in an emergency. %1")
+                         .arg(role.description.isEmpty()
+                                  ? oneLine(permissionsText(role.permissions))
+                                  : withoutFullStop(role.description));
     if (!role.description.isEmpty())
         return withoutFullStop(role.description);
     const QString allowed = oneLine(permissionsText(role.permissions));

@@ -32,6 +32,8 @@ Section grantSection(Session &session, const User &user, ObjectPage &page)
         if (role)
             line.note.addLink(oneLine(role->name), page.linkTo(u"roles"_s, core::toText(role->id)));
         line.note.addItem(grantTerm(grant));
+        if (role && !role->workflowText.isEmpty())
+            line.note.add(u'\n' + oneLine(role->workflowText));
         section.lines.push_back(line);
     }
     if (section.lines.empty())

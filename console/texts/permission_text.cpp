@@ -75,12 +75,19 @@ bool hasEffectIn(const api::Scope &scope, const QString &key)
     return scope.empty() || model::hasEffectInScope(key);
 }
 
+QString markedRoleName(const QString &name, bool isEmergencyRole)
+{
+    return isEmergencyRole ? tr("%1 (emergency)").arg(name) : name;
+}
+
 QString grantSentence(const api::Role &role, const api::Scope &scope, const QString &place)
 {
     QStringList keys = role.permissions;
     keys.removeIf([&](const QString &key) { return !hasEffectIn(scope, key); });
     if (areAllPermissions(keys))
         return tr("Can do everything, everywhere");
+    if (keys.isEmpty() && role.isEmergencyRole)
+        return tr("Approves alone in an emergency %1").arg(place);
     // A rule can still ask for the role.
     if (keys.isEmpty())
         return tr("Counts as “%1” %2").arg(oneLine(role.name), place);
@@ -91,6 +98,8 @@ QString grantSentence(const api::Role &role, const api::Scope &scope, const QStr
     QStringList phrases = firstAbilities(distinctive.isEmpty() ? keys : distinctive);
     for (QString &phrase : phrases)
         phrase.insert(phrase.indexOf(u' '), phrase.startsWith("do "_L1) ? u"es"_s : u"s"_s);
+    if (role.isEmergencyRole)
+        phrases.prepend(tr("approves alone in an emergency"));
     return withCapitalStart(core::enumeration(phrases)) + u' ' + place;
 }
 

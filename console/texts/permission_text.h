@@ -25,5 +25,7 @@ namespace sb::console {
 /// Returns `Approves requests in folder crm/prod/`. `place` is the scope in words.
 [[nodiscard]] QString grantSentence(const api::Role &role, const api::Scope &scope,
                                     const QString &place);
+/// Returns `on-call (emergency)` for tables, which have no room for a sentence.
+[[nodiscard]] QString markedRoleName(const QString &name, bool isEmergencyRole);
 
 } // namespace sb::console

@@ -143,6 +143,34 @@ QString sentences(const QStringList &each)
     return nonEmpty.join(u' ');
 }
 
+RuleEffect permissionsEffect(const QString &who, const api::Role &role, const api::Scope &scope,
+                             const NameOf &nameOf)
+{
+    if (scope.empty() && role.permissions.size() == std::ssize(model::permissionCatalogue()))
+        return {tr("%1 can do everything, everywhere.").arg(who), Tone::Warning};
+    QStringList able;
+    QStringList unable;
+    for (const QString &key : role.permissions)
+        (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
+    // Such a role can still be the approver role of a workflow.
+    if (able.isEmpty())
+        return {unable.isEmpty() ? tr("The “%1” role has no permissions.").arg(oneLine(role.name))
+                                 : tr("The permissions in “%1” have no effect in this scope.")
+                                       .arg(oneLine(role.name)),
+                Tone::Warning};
+    if (scope.empty())
+        return {tr("%1 can %2, everywhere.").arg(who, core::enumeration(able))};
+    const QString rest = unable.isEmpty() ? QString()
+                         : unable.size() > 2
+                             ? tr("The role's other permissions have no effect in this scope.")
+                             : tr("The permission to %1 has no effect in this scope.")
+                                   .arg(core::enumeration(unable));
+    return {
+        sentences({tr("%1 can %2, but only for secrets %3.")
+                       .arg(who, core::enumeration(able), conditionsOf(scope, nameOf).join(u' ')),
+                   rest, prefixAdvice(api::namePrefixOf(scope))})};
+}
+
 } // namespace
 
 QString whereOf(const api::Selector &selector, const NameOf &nameOf)
@@ -237,29 +265,13 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
 {
     if (!role)
         return {tr("Choose a role to see what it allows.")};
-    if (scope.empty() && role->permissions.size() == std::ssize(model::permissionCatalogue()))
-        return {tr("%1 can do everything, everywhere.").arg(who), Tone::Warning};
-    QStringList able;
-    QStringList unable;
-    for (const QString &key : role->permissions)
-        (hasEffectIn(scope, key) ? able : unable).append(model::abilityOf(key));
-    // Such a role can still be the approver role of a workflow.
-    if (able.isEmpty())
-        return {unable.isEmpty() ? tr("The “%1” role has no permissions.").arg(oneLine(role->name))
-                                 : tr("The permissions in “%1” have no effect in this scope.")
-                                       .arg(oneLine(role->name)),
-                Tone::Warning};
-    if (scope.empty())
-        return {tr("%1 can %2, everywhere.").arg(who, core::enumeration(able))};
-    const QString rest = unable.isEmpty() ? QString()
-                         : unable.size() > 2
-                             ? tr("The role's other permissions have no effect in this scope.")
-                             : tr("The permission to %1 has no effect in this scope.")
-                                   .arg(core::enumeration(unable));
-    return {
-        sentences({tr("%1 can %2, but only for secrets %3.")
-                       .arg(who, core::enumeration(able), conditionsOf(scope, nameOf).join(u' ')),
-                   rest, prefixAdvice(api::namePrefixOf(scope))})};
+    const QString workflows = oneLine(role->workflowText);
+    if (role->isEmergencyRole && role->permissions.isEmpty())
+        return {workflows, Tone::Warning};
+    const RuleEffect effect = permissionsEffect(who, *role, scope, nameOf);
+    if (role->isEmergencyRole)
+        return {sentences({workflows, effect.text}), Tone::Warning};
+    return {sentences({effect.text, workflows}), effect.tone};
 }
 
 RuleEffect targetsEffect(const api::Environment &environment)

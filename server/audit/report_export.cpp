@@ -208,10 +208,12 @@ Result<AccessReportPage> ReportExport::access(const domain::CallContext &call,
         if (page.after)
             return found;
         const auto sizes = storage::holdings::groupSizes(tx);
-        for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, leftOut))
-            found.report.groups.append(
+        for (const storage::ReportedGroupRole &given : storage::reports::groupRoles(tx, leftOut)) {
+            const QString sentence =
                 domain::groupRoleSentence(given.group, sizes.value(given.group), given.role,
-                                          domain::grantPlaceText(given.scope, given.project)));
+                                          domain::grantPlaceText(given.scope, given.project));
+            found.report.groups.append(u"%1 %2"_s.arg(sentence, given.workflowText).trimmed());
+        }
         found.report.warnings = accountWarnings(tx, m_passwordUsers);
         return found;
     });

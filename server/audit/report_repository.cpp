@@ -1,5 +1,6 @@
 #include "server/audit/report_repository.h"
 
+#include "server/identity/roles/workflow_ability_repository.h"
 #include "server/platform/database/object_rows.h"
 #include "server/platform/transactions/audit_event_repository.h"
 #include "server/projects/secret_name_repository.h"
@@ -31,7 +32,7 @@ reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
                 const std::optional<QStringList> &passwordUsers, const domain::KeyPageRequest &page)
 {
     static const QString listGrants = uR"(
-        SELECT e.email, e.display_name AS name, e.kind, e.enabled, e.second_factor, r.name AS role, r.permissions,
+        SELECT e.email, e.display_name AS name, e.kind, e.enabled, e.second_factor, e.role_id, r.name AS role, r.permissions,
                coalesce((SELECT string_agg(coalesce('project=' || p.name, part.key || '=' || part.value), ', ' ORDER BY part.key)
                          FROM jsonb_each_text(e.scope) part
                          LEFT JOIN projects p ON p.id = CASE WHEN part.key = 'project_id' AND part.value ~ '^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$'
@@ -66,6 +67,10 @@ reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
                                             {"email", email},
                                             id,
                                             page.limit + 1});
+    QSet<QUuid> roleIds;
+    for (const Row &row : rows)
+        roleIds.insert(row.uuid("role_id"_L1));
+    const auto abilities = workflowAbilitiesOf(tx, roleIds);
     std::vector<api::AccessReportRow> found;
     found.reserve(rows.size());
     for (const Row &row : rows) {
@@ -74,6 +79,7 @@ reports::grants(Transaction &tx, const std::vector<api::Scope> &leftOut,
         found.push_back(objectFrom<api::AccessReportRow>(row));
         found.back().whereText =
             bounds.empty() ? u"Everywhere"_s : api::whereText(bounds, row.text("project"_L1));
+        abilities.value(row.uuid("role_id"_L1)).copyTo(found.back());
     }
     return keyPageOf(std::move(found), page.limit, [](const api::AccessReportRow &last) {
         return QStringList{last.email, core::toText(last.id)};
@@ -84,7 +90,7 @@ std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
                                                    const std::vector<api::Scope> &leftOut)
 {
     static const QString listGroupRoles = uR"(
-        SELECT g.group_name, r.name AS role, g.scope, p.name AS project
+        SELECT g.group_name, g.role_id, r.name AS role, g.scope, p.name AS project
         FROM group_roles g JOIN roles r ON r.id = g.role_id LEFT JOIN projects p ON p.id::text = g.scope ->> 'project_id'
         WHERE g.scope NOT IN (SELECT jsonb_array_elements(:left_out::jsonb))
         ORDER BY g.group_name, r.name, g.scope)"_s;
@@ -92,10 +98,12 @@ std::vector<ReportedGroupRole> reports::groupRoles(Transaction &tx,
     std::vector<ReportedGroupRole> all;
     for (const Row &row : tx.query(listGroupRoles, {{"left_out", scopesJson(leftOut)}})) {
         all.push_back({.group = row.text("group_name"_L1),
+                       .roleId = row.uuid("role_id"_L1),
                        .role = row.text("role"_L1),
                        .project = row.text("project"_L1)});
         readColumn(row, "scope"_L1, all.back().scope);
     }
+    addWorkflowAbilities(tx, all, &ReportedGroupRole::roleId);
     return all;
 }
 

@@ -27,10 +27,13 @@ struct ReportFilter
 struct ReportedGroupRole
 {
     QString group = {};
+    QUuid roleId = {};
     QString role = {};
     api::Scope scope = {};
     /// The name of the project in the scope.
     QString project = {};
+    QString workflowText = {};
+    bool isEmergencyRole = false;
 };
 
 /// Addresses of enabled accounts whose access can differ from what the identity provider says.

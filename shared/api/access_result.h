@@ -14,12 +14,23 @@ struct HeldRole : UserRole
     QStringList fromGroups = {};
     /// Only in lists: true if no group gives it any more, but the last administrator has kept it.
     std::optional<bool> outlastsGroup = {};
+    /// As in Role.
+    QString workflowText = {};
+    bool isEmergencyRole = false;
 
     static constexpr auto fields()
     {
         return UserRole::fields().with(
             field("from_groups", &HeldRole::fromGroups).readableIfSet(),
-            field("outlasts_group", &HeldRole::outlastsGroup).readableIfSet().computed());
+            field("outlasts_group", &HeldRole::outlastsGroup).readableIfSet().computed(),
+            field("workflow_text", &HeldRole::workflowText)
+                .readableIfSet()
+                .computed()
+                .titled("workflows"),
+            field("is_emergency_role", &HeldRole::isEmergencyRole)
+                .readableIfSet()
+                .computed()
+                .titled("emergency"));
     }
 };
 
@@ -40,17 +51,23 @@ struct AccessResult
     Scope probableScope = {};
     /// The role is meant for one folder, and the grant can cover more. `warnings` say so.
     bool isBeyondFolder = false;
+    /// For a new grant, as in Role.
+    QString workflowText = {};
+    bool isEmergencyRole = false;
 
     bool operator==(const AccessResult &) const = default;
 
     static constexpr auto fields()
     {
-        return FieldList{field("text", &AccessResult::text).readable(),
-                         field("summary", &AccessResult::summary).readableIfSet(),
-                         field("warnings", &AccessResult::warnings).readable(),
-                         field("shortfalls", &AccessResult::shortfalls).readableIfSet(),
-                         field("probable_scope", &AccessResult::probableScope).readableIfSet(),
-                         field("is_beyond_folder", &AccessResult::isBeyondFolder).readableIfSet()};
+        return FieldList{
+            field("text", &AccessResult::text).readable(),
+            field("summary", &AccessResult::summary).readableIfSet(),
+            field("warnings", &AccessResult::warnings).readable(),
+            field("shortfalls", &AccessResult::shortfalls).readableIfSet(),
+            field("probable_scope", &AccessResult::probableScope).readableIfSet(),
+            field("is_beyond_folder", &AccessResult::isBeyondFolder).readableIfSet(),
+            field("workflow_text", &AccessResult::workflowText).readableIfSet(),
+            field("is_emergency_role", &AccessResult::isEmergencyRole).readableIfSet()};
     }
 };
 

@@ -15,6 +15,9 @@ struct GroupRole
     /// `user:<id>`.
     QString createdBy = {};
     core::Timestamp createdAt = {};
+    /// Only in lists, as in Role.
+    QString workflowText = {};
+    bool isEmergencyRole = false;
     QJsonObject source = {};
 
     bool operator==(const GroupRole &) const = default;
@@ -30,7 +33,15 @@ struct GroupRole
                          field("role_id", &GroupRole::roleId).readable().requiredToCreate(),
                          field("scope", &GroupRole::scope).readable().creatable(),
                          field("created_by", &GroupRole::createdBy).readableIfSet().titled("by"),
-                         field("created_at", &GroupRole::createdAt).readable()};
+                         field("created_at", &GroupRole::createdAt).readable(),
+                         field("workflow_text", &GroupRole::workflowText)
+                             .readableIfSet()
+                             .computed()
+                             .titled("workflows"),
+                         field("is_emergency_role", &GroupRole::isEmergencyRole)
+                             .readableIfSet()
+                             .computed()
+                             .titled("emergency")};
     }
 };
 

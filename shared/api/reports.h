@@ -43,6 +43,9 @@ struct AccessReportRow
     bool passwordKeepsRole = false;
     /// The scope for people: `Environment shop/prod`, or `Everywhere`.
     QString whereText = {};
+    /// As in Role.
+    QString workflowText = {};
+    bool isEmergencyRole = false;
 
     bool operator==(const AccessReportRow &) const = default;
 
@@ -51,26 +54,29 @@ struct AccessReportRow
     static constexpr auto fields()
     {
         using R = AccessReportRow;
-        return FieldList{field("email", &R::email).readable(),
-                         field("name", &R::name).readableIfSet(),
-                         field("kind", &R::kind).readable(),
-                         field("enabled", &R::enabled).readable(),
-                         field("second_factor", &R::secondFactor).readable(),
-                         field("role", &R::role).readable(),
-                         field("permissions", &R::permissions).readable(),
-                         field("scope", &R::scope).readable(),
-                         field("from_groups", &R::fromGroups).readableIfSet(),
-                         field("granted_by", &R::grantedBy).readableIfSet(),
-                         reportedTime("granted_at", &R::grantedAt).readable(),
-                         reportedTime("ends_at", &R::endsAt).readableIfSet(),
-                         reportedTime("last_login_at", &R::lastLoginAt).readableIfSet(),
-                         reportedTime("last_request_at", &R::lastRequestAt).readableIfSet(),
-                         reportedTime("last_vote_at", &R::lastVoteAt).readableIfSet(),
-                         field("tokens", &R::tokens).readable(),
-                         field("trusts", &R::trusts).readable(),
-                         field("id", &R::id).readable(),
-                         field("password_keeps_role", &R::passwordKeepsRole).readableIfSet(),
-                         field("where_text", &R::whereText).readableIfSet().computed()};
+        return FieldList{
+            field("email", &R::email).readable(),
+            field("name", &R::name).readableIfSet(),
+            field("kind", &R::kind).readable(),
+            field("enabled", &R::enabled).readable(),
+            field("second_factor", &R::secondFactor).readable(),
+            field("role", &R::role).readable(),
+            field("permissions", &R::permissions).readable(),
+            field("scope", &R::scope).readable(),
+            field("from_groups", &R::fromGroups).readableIfSet(),
+            field("granted_by", &R::grantedBy).readableIfSet(),
+            reportedTime("granted_at", &R::grantedAt).readable(),
+            reportedTime("ends_at", &R::endsAt).readableIfSet(),
+            reportedTime("last_login_at", &R::lastLoginAt).readableIfSet(),
+            reportedTime("last_request_at", &R::lastRequestAt).readableIfSet(),
+            reportedTime("last_vote_at", &R::lastVoteAt).readableIfSet(),
+            field("tokens", &R::tokens).readable(),
+            field("trusts", &R::trusts).readable(),
+            field("id", &R::id).readable(),
+            field("password_keeps_role", &R::passwordKeepsRole).readableIfSet(),
+            field("where_text", &R::whereText).readableIfSet().computed(),
+            field("workflow_text", &R::workflowText).readableIfSet().computed(),
+            field("is_emergency_role", &R::isEmergencyRole).readableIfSet().computed()};
     }
 };
 

@@ -20,6 +20,10 @@ struct Role
     core::Timestamp updatedAt = {};
     /// Enabled users who have the role in any scope. Only for callers who may see all grants.
     std::optional<int> holderCount = {};
+    /// Sentences about what workflows let the role do, in addition to its permissions.
+    QString workflowText = {};
+    /// A workflow lets people with this role approve alone in an emergency.
+    bool isEmergencyRole = false;
     /// The answer that a client read, for display.
     QJsonObject source = {};
 
@@ -36,7 +40,15 @@ struct Role
             field("revision", &Role::revision),
             field("created_at", &Role::createdAt).readable(),
             field("updated_at", &Role::updatedAt).readable(),
-            field("holder_count", &Role::holderCount).readableIfSet().computed().titled("holders")};
+            field("holder_count", &Role::holderCount).readableIfSet().computed().titled("holders"),
+            field("workflow_text", &Role::workflowText)
+                .readableIfSet()
+                .computed()
+                .titled("workflows"),
+            field("is_emergency_role", &Role::isEmergencyRole)
+                .readableIfSet()
+                .computed()
+                .titled("emergency")};
     }
 };
 

@@ -1,6 +1,7 @@
 #include "server/identity/oidc/group_role_admin.h"
 
 #include "server/identity/roles/grant_parts.h"
+#include "server/identity/roles/workflow_ability_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -84,7 +85,11 @@ Result<api::GroupRoleResponse> GroupRoleAdmin::add(const domain::CallContext &ca
 
 domain::Page<api::GroupRole> GroupRoleAdmin::list(const domain::PageRequest &page) const
 {
-    return m_unitOfWork.read([&](Transaction &tx) { return storage::group_roles::list(tx, page); });
+    return m_unitOfWork.read([&](Transaction &tx) {
+        auto grants = storage::group_roles::list(tx, page);
+        storage::addWorkflowAbilities(tx, grants.items, &api::GroupRole::roleId);
+        return grants;
+    });
 }
 
 Result<api::AccessResponse> GroupRoleAdmin::remove(const domain::CallContext &call,

@@ -4,6 +4,7 @@
 #include "server/identity/roles/holding_repository.h"
 #include "server/identity/roles/role_repository.h"
 #include "server/identity/roles/user_role_repository.h"
+#include "server/identity/roles/workflow_ability_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/permission_rules.h"
 #include "server/platform/common/prefix_lint.h"
@@ -142,6 +143,7 @@ api::AccessResult AccessResults::review(GivenRole given,
     findings = domain::lintGrant(
         {.roleName = role.name, .permissions = role.permissions, .scope = given.scope});
     api::AccessResult result;
+    storage::workflowAbilitiesOf(m_tx, {role.id}).value(role.id).copyTo(result);
     const api::Scope folder = storage::holdings::folderOf(m_tx, role.id);
     result.isBeyondFolder =
         !folder.empty() &&
@@ -224,6 +226,8 @@ api::GroupRoleResponse AccessResults::granted(const api::GroupRole &grant, const
                                        .holder = u"The group %1"_s.arg(core::quoted(grant.group)),
                                        .scopes = scopes},
                                       response.warnings);
+    response.workflowText = result.workflowText;
+    response.isEmergencyRole = result.isEmergencyRole;
     const auto sizes = storage::holdings::groupSizes(m_tx);
     // Not among the warnings, because `sbctl user invite` tries its role on an invented group.
     if (!sizes.contains(grant.group))

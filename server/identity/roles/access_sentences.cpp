@@ -36,9 +36,8 @@ QString grantPlaceText(const api::Scope &scope, const QString &projectName)
     return u"in %1%2"_s.arg(where.first(1).toLower(), where.sliced(1));
 }
 
-QString someNamesText(const QStringList &names)
+QString someNamesText(const QStringList &names, qsizetype most)
 {
-    constexpr qsizetype most = 10;
     QStringList shown;
     for (const QString &name : names.mid(0, most))
         shown.append(core::quoted(name));
@@ -92,6 +91,26 @@ QString grantSummary(const QString &person, const api::Role &role, const PlacedG
     if (held.grant.endsAt)
         text += u" until "_s + timePlaceholder(*held.grant.endsAt);
     return text + u'.';
+}
+
+QString workflowAbilityText(const RoleInWorkflows &role)
+{
+    const auto workflows = [](const QStringList &names) {
+        constexpr qsizetype most = 3;
+        return (names.size() == 1 ? u"the workflow "_s : u"the workflows "_s) +
+               someNamesText(names, most);
+    };
+    QStringList sentences;
+    if (!role.inEmergency.isEmpty())
+        sentences.append(
+            u"In an emergency, anyone with this role can single-handedly approve "
+            u"requests that use %1, including their own."_s.arg(workflows(role.inEmergency)));
+    if (!role.asApprover.isEmpty())
+        sentences.append(u"Approvals from this role count for %1%2."_s.arg(
+            workflows(role.asApprover), role.permissions.contains(model::permissions::secretApprove)
+                                            ? QString()
+                                            : u" if another role lets the person approve"_s));
+    return sentences.join(u' ');
 }
 
 bool staysInFolder(const api::Scope &scope, const api::Scope &folder)

@@ -20,7 +20,7 @@ struct PlacedGrant
 [[nodiscard]] QString grantPlaceText(const api::Scope &scope, const QString &projectName);
 
 /// Returns `“a” and “b”`. A long list ends with the number of the others.
-[[nodiscard]] QString someNamesText(const QStringList &names);
+[[nodiscard]] QString someNamesText(const QStringList &names, qsizetype most = 10);
 
 /// Returns `the role “approver” everywhere, through the group “leads”`. `holdings` are all that one
 /// user has of one role, at least one.
@@ -36,6 +36,18 @@ struct PlacedGrant
 /// Returns `Ada King can approve requests in folder shop/.`
 [[nodiscard]] QString grantSummary(const QString &person, const api::Role &role,
                                    const PlacedGrant &held);
+
+/// The names of the workflows that name a role.
+struct RoleInWorkflows
+{
+    /// The role's own.
+    QStringList permissions = {};
+    QStringList inEmergency = {};
+    QStringList asApprover = {};
+};
+
+/// Returns a sentence for each thing that workflows let the role do. It has no placeholders.
+[[nodiscard]] QString workflowAbilityText(const RoleInWorkflows &role);
 
 /// Returns whether the scope has each limit of the folder, so that it can cover nothing else,
 /// whichever stores and environments are added later.

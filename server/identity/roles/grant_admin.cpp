@@ -6,6 +6,7 @@
 #include "server/identity/roles/holding_repository.h"
 #include "server/identity/roles/last_admin.h"
 #include "server/identity/roles/role_repository.h"
+#include "server/identity/roles/workflow_ability_repository.h"
 #include "server/identity/users/user_repository.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -191,6 +192,7 @@ Result<domain::Page<api::HeldRole>> GrantAdmin::list(const domain::CallContext &
                 grant.outlastsGroup = true;
             hideUnknownHolder(grant, call);
         }
+        storage::addWorkflowAbilities(tx, holders.items, &api::HeldRole::roleId);
         return holders;
     });
 }

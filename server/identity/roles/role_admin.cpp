@@ -4,6 +4,7 @@
 #include "server/identity/roles/grant_audit.h"
 #include "server/identity/roles/last_admin.h"
 #include "server/identity/roles/role_repository.h"
+#include "server/identity/roles/workflow_ability_repository.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/permission_rules.h"
@@ -107,6 +108,7 @@ Result<api::Role> RoleAdmin::get(const domain::CallContext &call, const QUuid &i
             return notFound(u"role");
         if (seesHolders)
             storage::roles::countHolders(tx, {&*role, 1});
+        storage::workflowAbilitiesOf(tx, {id}).value(id).copyTo(*role);
         return std::move(*role);
     });
 }
@@ -119,6 +121,7 @@ Result<domain::Page<api::Role>> RoleAdmin::list(const domain::CallContext &call,
         auto roles = storage::roles::list(tx, page);
         if (seesHolders)
             storage::roles::countHolders(tx, roles.items);
+        storage::addWorkflowAbilities(tx, roles.items, &api::Role::id);
         return roles;
     });
 }

@@ -64,7 +64,7 @@ private Q_SLOTS:
         fixture.signIn(u"admin"_s);
         TablePage *page = openRow(fixture, u"roles"_s, u"security"_s);
         const QString rows = test::rowsIn(page).join(u'\n');
-        VERIFY_HAS(rows, u"No permissions. Used in 1 rule"_s);
+        VERIFY_HAS(rows, u"on-call, 1 person, Approve alone in an emergency"_s);
         QVERIFY(rows.indexOf(u"team-leads") < rows.indexOf(u"Built-in roles"));
         VERIFY_HAS(test::selectedRowIn(page), u"2 people"_s);
         const QString content = test::detailTextIn(page);
@@ -91,6 +91,26 @@ private Q_SLOTS:
         QVERIFY2(!test::detailTextIn(page).contains(code), qPrintable(test::detailTextIn(page)));
         // The server audits each look at the known values.
         QCOMPARE(fixture.broker.count("audit_events WHERE action = 'report.known_values'"), 0);
+    }
+
+    void anEmergencyRoleSaysWhatItCanDo()
+    {
+        ConsoleFixture fixture;
+        const test::SampleCompany company(fixture.broker);
+        fixture.broker.addUser(u"oona"_s, {u"on-call"_s});
+        fixture.signIn(u"admin"_s);
+        const QString ability = u"can single-handedly approve requests"_s;
+        VERIFY_HAS(sectionIn(openRow(fixture, u"users"_s, u"oona@"_s), u"userRoles"_s), ability);
+        TablePage *page = openRow(fixture, u"access-report"_s, u"oona@"_s);
+        VERIFY_HAS(test::detailTextIn(page), ability);
+        page = openRow(fixture, u"roles"_s, u"on-call"_s);
+        VERIFY_HAS(test::detailTextIn(page), ability);
+        press(page, u"grantRole"_s);
+        auto *form = fixture.dialog<console::FormDialog>();
+        test::settle(fixture.session());
+        const auto *effect = ConsoleFixture::child<console::Banner>(form, u"effect"_s);
+        QVERIFY(effect->isVisible());
+        VERIFY_HAS(effect->text(), ability);
     }
 
     void aGrantIsASentence_data()

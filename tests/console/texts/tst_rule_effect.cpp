@@ -220,6 +220,16 @@ private Q_SLOTS:
         QCOMPARE(grantEffect(u"Nina"_s, role, scope, nameOf).text, text);
     }
 
+    void anEmergencyRoleIsAWarningThatSaysWhatItCanDo()
+    {
+        api::Role role{.name = u"on-call"_s, .workflowText = u"Alone."_s, .isEmergencyRole = true};
+        QCOMPARE(grantEffect(u"Nina"_s, role, {}, nameOf),
+                 (RuleEffect{u"Alone."_s, Tone::Warning}));
+        role.permissions = QStringList{u"secret.approve"_s};
+        QCOMPARE(grantEffect(u"Nina"_s, role, {}, nameOf),
+                 (RuleEffect{u"Alone. Nina can approve requests, everywhere."_s, Tone::Warning}));
+    }
+
     void anEnvironmentWithoutSecretsIsAWarning()
     {
         api::Environment environment{.name = u"prod"_s};

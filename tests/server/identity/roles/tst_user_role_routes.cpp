@@ -84,6 +84,7 @@ void TestUserRoleRoutes::grantAndRevoke()
              u"user:"_s + fixture.idOf(u"admin"_s).toString(QUuid::WithoutBraces));
     QVERIFY(!grant.value("granted_at"_L1).toString().isEmpty());
     QCOMPARE(fixture.get(u"/api/v1/agents"_s, u"nobody"_s).status, 200);
+    grant.insert(u"is_emergency_role"_s, false);
     QCOMPARE(fixture.get(rolesOf(user), u"admin"_s).json().toArray(), QJsonArray{grant});
     QCOMPARE(fixture.value("SELECT metadata->>'role' FROM audit_events WHERE action = "
                            "'user_role.grant' ORDER BY id DESC LIMIT 1"),
