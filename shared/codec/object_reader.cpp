@@ -4,6 +4,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/core/wording.h"
 
+#include <QSet>
+
 namespace sb::codec {
 
 using namespace Qt::StringLiterals;
@@ -181,10 +183,12 @@ std::optional<JsonNode> ObjectReader::array(QStringView name)
 core::Result<void> ObjectReader::finish()
 {
     if (m_strictness == Strictness::Strict && m_object.isObject()) {
+        // A caller may ignore every member that was sent.
+        const QSet<QString> ignored(m_ignored.cbegin(), m_ignored.cend());
         for (const auto &[name, node] : m_object.members()) {
             if (m_faults.size() >= core::maxValidationErrors)
                 break;
-            if (!m_known.contains(name) && !m_ignored.contains(name))
+            if (!m_known.contains(name) && !ignored.contains(name))
                 fault(node.pointer(), core::unknownWord(u"member", name, m_known));
         }
     }
