@@ -31,11 +31,10 @@ std::vector<AuditEvent> prepareStore(storage::Transaction &tx, domain::StoreLink
     if (!link.namesStore)
         return {};
     storage::store_links::rename(tx, found->id, link.effectiveName);
-    return withEffectOf(
-        tx, FirstFact::Name, found->id,
-        storeEvent(u"store.rename"_s,
-                   {.id = found->id, .providerType = type, .name = link.effectiveName},
-                   {{u"previous_name"_s, found->name}}));
+    const AuditEvent event = storeEvent(
+        u"store.rename"_s, {.id = found->id, .providerType = type, .name = link.effectiveName},
+        {{u"previous_name"_s, found->name}});
+    return withEffectsOf(tx, FirstFact::Name, {{.storeId = found->id, .event = event}});
 }
 
 /// A new default moves rights, so an administrator must confirm it. The correction of a mount that
@@ -118,15 +117,12 @@ std::vector<AuditEvent> takeReportedStores(storage::Transaction &tx, const QUuid
 
 std::vector<AuditEvent> acceptFirstMounts(storage::Transaction &tx)
 {
-    std::vector<AuditEvent> events;
-    for (const api::Store &store : storage::stores::acceptFirstMounts(tx)) {
-        const auto mountEvents =
-            withEffectOf(tx, FirstFact::DefaultMount, store.id,
-                         storeEvent(u"store.default_mount.set"_s, store,
-                                    {{u"default_mount"_s, store.defaultMount}}));
-        events.insert(events.end(), mountEvents.begin(), mountEvents.end());
-    }
-    return events;
+    std::vector<StoreEvent> changes;
+    for (const api::Store &store : storage::stores::acceptFirstMounts(tx))
+        changes.push_back({.storeId = store.id,
+                           .event = storeEvent(u"store.default_mount.set"_s, store,
+                                               {{u"default_mount"_s, store.defaultMount}})});
+    return withEffectsOf(tx, FirstFact::DefaultMount, changes);
 }
 
 } // namespace sb::services

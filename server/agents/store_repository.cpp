@@ -166,11 +166,13 @@ std::vector<api::Store> stores::listOtherMountsOf(Transaction &tx, const QUuid &
 std::vector<api::Store> stores::acceptFirstMounts(Transaction &tx)
 {
     // Once each store has its default mount, the EXISTS keeps PostgreSQL from reading the reports
-    // of all agents.
+    // of all agents. Without MATERIALIZED, it may read them again for each new store.
     static const QString acceptMounts = uR"(
+        WITH reported AS MATERIALIZED (SELECT store_id, report ->> 'default_mount' AS mount FROM served_stores),
+             agreed AS MATERIALIZED (SELECT store_id, min(mount) AS mount FROM reported GROUP BY store_id
+                                     HAVING count(DISTINCT mount) = 1 AND count(mount) = count(*))
         UPDATE stores s SET default_mount = agreed.mount, default_mount_since = now()
-        FROM (SELECT store_id, min(report ->> 'default_mount') AS mount FROM served_stores GROUP BY store_id
-              HAVING count(DISTINCT report ->> 'default_mount') = 1 AND count(report ->> 'default_mount') = count(*)) AS agreed
+        FROM agreed
         WHERE s.id = agreed.store_id AND s.default_mount IS NULL
           AND EXISTS (SELECT FROM stores WHERE default_mount IS NULL AND NOT is_forgotten AND jsonb_exists(?::jsonb, provider_type))
         RETURNING )"_s + storeColumns;
