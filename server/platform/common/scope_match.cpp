@@ -4,6 +4,7 @@
 #include "server/platform/common/visible_text.h"
 #include "shared/api/name_prefix.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
 #include "shared/api/unknown_name.h"
 #include "shared/core/json_pointer.h"
 #include "shared/core/wording.h"
@@ -129,6 +130,9 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
             fault = u"must be a string"_s;
         else if (value.isEmpty())
             fault = u"must not be empty"_s;
+        // No secret has a longer path, and all other values are shorter.
+        else if (value.toUtf8().size() > api::maxRefBytes)
+            fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
         else if (key == environmentTypeKey && !api::fromName<api::EnvironmentType>(value))
             fault = api::unknownName<api::EnvironmentType>(u"environment type", value);
         else if (key == refPrefixKey)

@@ -238,6 +238,10 @@ private Q_SLOTS:
                                 << QStringList{u"/scope/environment"_s};
         QTest::newRow("empty value")
             << QJsonObject{{u"kv_mount"_s, u""_s}} << QStringList{u"/scope/kv_mount"_s};
+        QTest::newRow("longest value")
+            << QJsonObject{{u"secret_ref_prefix"_s, QString(1024, u'a')}} << QStringList();
+        QTest::newRow("value too long") << QJsonObject{{u"cluster_name"_s, QString(1025, u'a')}}
+                                        << QStringList{u"/scope/cluster_name"_s};
         QTest::newRow("project is no UUID")
             << QJsonObject{{u"project_id"_s, u"pay"_s}} << QStringList{u"/scope/project_id"_s};
         QTest::newRow("project in braces") << QJsonObject{{u"project_id"_s, project.toString()}}
