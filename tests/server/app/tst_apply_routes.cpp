@@ -106,6 +106,8 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(pointerOf(site.apply({addShop, callOf("POST", u"agents"_s)})), u"/calls/1/path"_s);
+        QCOMPARE(pointerOf(site.apply({callOf("DELETE", u"roles/"_s + QString(8192, u'a'))})),
+                 u"/calls/0/path"_s);
         QCOMPARE(site.count("projects") + site.count("roles WHERE name = 'leads'"), 0);
         QCOMPARE(site.events("project.create") + site.events("protection.apply"), 0);
         QCOMPARE(site.apply({callOf("DELETE", workflow, "{}", R"(,"if_match":"\"1\"")")}).status,
