@@ -27,7 +27,10 @@ QJsonObject storeFrom(ObjectReader &outer, const JsonNode &node)
     ObjectReader reader(node, Strictness::Lenient);
     const QString type = reader.requiredText(u"provider_type");
     const QString cluster = reader.text(u"cluster_name").value_or(QString());
-    const QString paused = reader.text(u"paused").value_or(QString());
+    QString paused = reader.text(u"paused").value_or(QString());
+    // An unknown value pauses all jobs too. It could be of any length, so it isn't stored.
+    if (!paused.isEmpty() && paused != "patches"_L1)
+        paused = u"all"_s;
     const QString trouble = domain::failureReason(reader.text(u"trouble").value_or(QString()));
     QString mount =
         api::hasMounts(type) ? reader.text(u"default_mount").value_or(QString()) : QString();

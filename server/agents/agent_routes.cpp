@@ -3,6 +3,7 @@
 #include "server/agents/agent_lifecycle.h"
 #include "server/agents/agent_report.h"
 #include "server/agents/routes.h"
+#include "server/platform/common/name_rules.h"
 #include "server/platform/rest/replacement_body.h"
 #include "server/platform/rest/routes.h"
 
@@ -56,6 +57,15 @@ Response secretResponse(JsonWriter &json, const QUuid &agentId, int status)
     response.resourceId = core::toText(agentId);
     response.secretBody = true;
     return response;
+}
+
+std::optional<QString> revokeReasonFrom(ObjectReader &body)
+{
+    constexpr qsizetype maxCharacters = 4000;
+    auto reason = body.text(u"reason");
+    if (reason && domain::characterCount(*reason) > maxCharacters)
+        body.fault(body.pointerTo(u"reason"), u"must be at most 4,000 characters"_s);
+    return reason;
 }
 
 } // namespace
@@ -177,7 +187,7 @@ void addAgentRoutes(Routes &routes, const services::AgentLifecycle &lifecycle)
                     const QUuid id = idOf(request);
                     std::optional<QString> reason;
                     readOptionalBody(request, Strictness::Strict,
-                                     [&](ObjectReader &body) { reason = body.text(u"reason"); });
+                                     [&](ObjectReader &body) { reason = revokeReasonFrom(body); });
                     orRefuse(lifecycle.revoke(request.call, id, reason));
                     return Response::noContent();
                 });

@@ -1,6 +1,9 @@
 #include "server/inventory/discovered_secret.h"
 
+#include "server/platform/common/location.h"
 #include "shared/api/provider_types.h"
+#include "shared/api/typed_input.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <map>
@@ -74,6 +77,14 @@ std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sight
     return folded;
 }
 
+bool fitsLabelLimit(const QJsonObject &labels)
+{
+    qsizetype bytes = 0;
+    for (auto label = labels.begin(); label != labels.end() && bytes <= maxLabelBytes; ++label)
+        bytes += label.key().toUtf8().size() + label.value().toString().toUtf8().size();
+    return bytes <= maxLabelBytes;
+}
+
 QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config)
 {
     QJsonObject known;
@@ -83,6 +94,20 @@ QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &
             known.insert(option.name, value);
     }
     return known;
+}
+
+QString validateOptionSizes(const QJsonObject &config)
+{
+    for (auto option = config.begin(); option != config.end(); ++option) {
+        QString fault;
+        if (option.value().isObject())
+            fault = validateTags(option.value());
+        else if (option.value().toString().toUtf8().size() > api::maxRefBytes)
+            fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
+        if (!fault.isEmpty())
+            return u"The option %1 %2."_s.arg(core::quoted(option.key()), fault);
+    }
+    return {};
 }
 
 } // namespace sb::domain

@@ -95,8 +95,16 @@ struct DiscoveryReport
 /// kept from an earlier entry.
 std::vector<SecretSighting> foldedByRef(const std::vector<SecretSighting> &sightings);
 
+/// Limit for the names and values of one secret's labels together. Every list of secrets includes
+/// them. Vault, the most generous store with a limit of its own, allows 40 KiB.
+inline constexpr qsizetype maxLabelBytes = 64 * 1024;
+[[nodiscard]] bool fitsLabelLimit(const QJsonObject &labels);
+
 /// Returns the known members of a provider configuration that have the right type. Drops everything
 /// else an agent sends, credentials above all.
 QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config);
+/// Returns the error if an option is too large, or an empty string. Each discovered secret stores a
+/// copy of the options.
+QString validateOptionSizes(const QJsonObject &config);
 
 } // namespace sb::domain

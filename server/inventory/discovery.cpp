@@ -1,6 +1,7 @@
 #include "server/inventory/discovery.h"
 
 #include "server/agents/agent_targeting.h"
+#include "server/inventory/discovered_secret.h"
 #include "server/platform/common/location.h"
 #include "server/platform/common/name_rules.h"
 #include "shared/api/job_payload.h"
@@ -133,9 +134,14 @@ core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
         } else if (member.key() == "label_selector"_L1) {
             if (!isLabelSelector(member.value()))
                 fault(member.key(), u"must be an object with string values"_s);
+            else if (!fitsLabelLimit(member.value().toObject()))
+                fault(member.key(), u"must be at most %1 KiB"_s.arg(maxLabelBytes / 1024));
         } else if (member.key() == "target_provider_config"_L1) {
             if (isKnownType && !isProviderConfig(providerType, member.value()))
                 fault(member.key(), validateConfig(providerType));
+            else if (const QString size = validateOptionSizes(member.value().toObject());
+                     !size.isEmpty())
+                fault(member.key(), size);
         } else {
             fault(member.key(),
                   core::unknownWord(u"key", member.key(),

@@ -24,6 +24,10 @@ namespace {
 constexpr qsizetype maxClusterLength = 253;
 constexpr qsizetype maxProviderTypeLength = 64;
 constexpr qsizetype maxRefLength = 1024;
+/// For a secret's version and checksum, in bytes.
+constexpr qsizetype maxVersionLength = 1024;
+/// Each takes about 550 bytes of memory, however short its text is.
+constexpr std::size_t maxItems = 200'000;
 /// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
 constexpr qsizetype maxValues = 2'000'000;
 
@@ -52,7 +56,17 @@ std::optional<QStringList> placesFrom(ObjectReader &reader, QStringView member)
     if (refs && !std::all_of(refs->begin(), refs->end(),
                              [](const QString &ref) { return isName(ref, maxRefLength); }))
         reader.fault(reader.pointerTo(member), nameRule(maxRefLength));
+    if (refs)
+        refs->removeDuplicates();
     return refs;
+}
+
+QString shortTextFrom(ObjectReader &reader, QStringView member)
+{
+    const QString text = reader.text(member).value_or(QString());
+    if (text.toUtf8().size() > maxVersionLength)
+        reader.fault(reader.pointerTo(member), u"must be at most %1 bytes"_s.arg(maxVersionLength));
+    return text;
 }
 
 QJsonObject labelsFrom(ObjectReader &reader)
@@ -67,7 +81,8 @@ QJsonObject labelsFrom(ObjectReader &reader)
         else if (!node.isNull())
             reader.fault(node.pointer(), u"must be a string"_s);
     }
-    return labels;
+    // Rejecting the report would let anyone who can label a secret stop the store's discoveries.
+    return domain::fitsLabelLimit(labels) ? labels : QJsonObject();
 }
 
 domain::SecretSighting sightingFrom(const JsonNode &node)
@@ -76,8 +91,8 @@ domain::SecretSighting sightingFrom(const JsonNode &node)
     domain::SecretSighting sighting;
     sighting.secretRef = nameFrom(reader, u"secret_ref", maxRefLength);
     sighting.labels = labelsFrom(reader);
-    sighting.version = reader.text(u"version").value_or(QString());
-    sighting.checksum = reader.text(u"checksum").value_or(QString());
+    sighting.version = shortTextFrom(reader, u"version");
+    sighting.checksum = shortTextFrom(reader, u"checksum");
     sighting.createdAtSource = reader.time(u"created_at_source");
     sighting.updatedAtSource = reader.time(u"updated_at_source");
     sighting.expiresAtSource = reader.time(u"expires_at_source");
@@ -96,16 +111,20 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
         reader.fault(reader.pointerTo(u"cluster_name"), nameRule(maxClusterLength));
     report.providerType = nameFrom(reader, u"provider_type", maxProviderTypeLength);
     const auto config = reader.object(u"provider_config");
-    const auto items = reader.array(u"items");
+    const auto list = reader.array(u"items");
+    const auto items = list ? list->elements() : std::vector<JsonNode>();
+    if (items.size() > maxItems)
+        reader.fault(reader.pointerTo(u"items"),
+                     u"must have at most 200,000 entries. Split the list across several posts"_s);
     report.notListed = placesFrom(reader, u"not_listed").value_or(QStringList());
     report.listedOnly = placesFrom(reader, u"listed_only");
-    orRefuse(reader.finish());
     if (config)
         report.providerConfig =
             domain::knownProviderConfig(report.providerType, config->toQJson().toObject());
-    if (!items)
-        return report;
-    for (const JsonNode &item : items->elements())
+    if (const QString fault = domain::validateOptionSizes(report.providerConfig); !fault.isEmpty())
+        reader.fault(reader.pointerTo(u"provider_config"), fault);
+    orRefuse(reader.finish());
+    for (const JsonNode &item : items)
         report.items.push_back(sightingFrom(item));
     return report;
 }

@@ -167,8 +167,10 @@ std::vector<SecretDifference> finishDiscovery(Transaction &tx, storage::Finished
                                               const std::vector<domain::DiscoveredPlace> &places)
 {
     std::vector<SecretDifference> gone;
+    const auto notListed = domain::notListedByPrefix(places, finished.notListed);
     for (const domain::DiscoveredPlace &place : places) {
         finished.place = place;
+        finished.notListed = notListed.at(place.prefix);
         storage::secret_states::recordDiscovery(tx, finished);
         // A secret that a filter leaves out may only have lost a label, and a listing without a job
         // may be one of several. These gaps count only after a time (markStale).

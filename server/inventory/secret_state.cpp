@@ -322,6 +322,32 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
     return places;
 }
 
+std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,
+                                                 QStringList notListed)
+{
+    std::map<QString, QStringList> byPrefix;
+    for (const DiscoveredPlace &place : places)
+        byPrefix.try_emplace(place.prefix);
+    notListed.sort();
+    const auto begin = notListed.cbegin();
+    const auto end = notListed.cend();
+    auto from = begin;
+    for (auto place = byPrefix.begin(); place != byPrefix.end(); ++place) {
+        auto &[prefix, entries] = *place;
+        for (qsizetype at = prefix.indexOf(u'/'); at >= 0; at = prefix.indexOf(u'/', at + 1)) {
+            if (std::binary_search(begin, from, prefix.first(at + 1)))
+                entries.append(prefix.first(at + 1));
+        }
+        const auto next = std::next(place);
+        auto to = next == byPrefix.end() ? end : std::lower_bound(from, end, next->first);
+        while (to != end && to->startsWith(prefix))
+            ++to;
+        entries.append(QStringList(from, to));
+        from = std::lower_bound(from, end, prefix);
+    }
+    return byPrefix;
+}
+
 QString notListedText(const QStringList &notListed)
 {
     return notListed.isEmpty()

@@ -5,6 +5,7 @@
 #include "shared/api/secret_details.h"
 #include "shared/core/timestamp.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -194,6 +195,13 @@ struct DiscoveredPlace
 /// these folders alone.
 std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
                                                const std::optional<QStringList> &listedOnly);
+
+/// Returns the entries of `notListed` to store with each place. Storing all of them with every
+/// place would take quadratic space. A place gets the entries in it and the folders above it. It
+/// also gets those between it and its neighbors in sorted order, so any folder that contains both
+/// an entry and a place still has that entry.
+std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,
+                                                 QStringList notListed);
 
 /// Returns `The agent cannot list 2 places.`, or nothing for an empty list. It names none, because
 /// its readers may lack `secret.list`.

@@ -75,28 +75,6 @@ QString validateSpelling(const QString &providerType, const QString &secretRef)
     return {};
 }
 
-/// Applies the limits that AWS has for a secret's tags. A larger filter could never match.
-QString validateTags(const QJsonValue &value)
-{
-    constexpr qsizetype maxTags = 50;
-    constexpr qsizetype maxKeyCharacters = 128;
-    constexpr qsizetype maxValueCharacters = 256;
-    const QJsonObject tags = value.toObject();
-    if (!value.isObject() || tags.contains(QString()) ||
-        !std::all_of(tags.begin(), tags.end(),
-                     [](const QJsonValue &tag) { return tag.isString(); }))
-        return u"must be an object with string values"_s;
-    if (tags.size() > maxTags)
-        return u"must have at most %1 tags"_s.arg(maxTags);
-    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
-        if (characterCount(tag.key()) > maxKeyCharacters)
-            return u"must have keys of at most %1 characters"_s.arg(maxKeyCharacters);
-        if (characterCount(tag.value().toString()) > maxValueCharacters)
-            return u"must have values of at most %1 characters"_s.arg(maxValueCharacters);
-    }
-    return {};
-}
-
 QString validateUnknownOption(const QString &providerType, const QString &key)
 {
     QStringList names;
@@ -184,6 +162,27 @@ QString validateClusterName(const QString &cluster)
         return u"must be at most %1 bytes"_s.arg(maxClusterBytes);
     if (containsControlCharacter(cluster))
         return u"must not contain control characters"_s;
+    return {};
+}
+
+QString validateTags(const QJsonValue &value)
+{
+    constexpr qsizetype maxTags = 50;
+    constexpr qsizetype maxKeyCharacters = 128;
+    constexpr qsizetype maxValueCharacters = 256;
+    const QJsonObject tags = value.toObject();
+    if (!value.isObject() || tags.contains(QString()) ||
+        !std::all_of(tags.begin(), tags.end(),
+                     [](const QJsonValue &tag) { return tag.isString(); }))
+        return u"must be an object with string values"_s;
+    if (tags.size() > maxTags)
+        return u"must have at most %1 tags"_s.arg(maxTags);
+    for (auto tag = tags.begin(); tag != tags.end(); ++tag) {
+        if (characterCount(tag.key()) > maxKeyCharacters)
+            return u"must have keys of at most %1 characters"_s.arg(maxKeyCharacters);
+        if (characterCount(tag.value().toString()) > maxValueCharacters)
+            return u"must have values of at most %1 characters"_s.arg(maxValueCharacters);
+    }
     return {};
 }
 

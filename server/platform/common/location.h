@@ -28,6 +28,8 @@ struct Target
 QString validateRefPrefix(const QString &prefix, const QString &providerType);
 QString validateMountPath(const QString &mount);
 QString validateClusterName(const QString &cluster);
+/// Applies the limits that AWS has for a secret's tags. A larger filter could never match.
+QString validateTags(const QJsonValue &value);
 
 /// Fails with 422 invalid_target and one detail per error, with a JSON pointer into the submitted
 /// body. Paths are kept byte for byte. Invisible characters that no script needs are rejected,

@@ -63,6 +63,7 @@ private Q_SLOTS:
     void mintingAndRevoking();
     void revealingTooEarly();
     void decidingWithUnfitTexts();
+    void longTextsAboutAnAgentAreNotStored();
 };
 
 void TestAgentSideRoutes::releasing()
@@ -289,6 +290,20 @@ void TestAgentSideRoutes::decidingWithUnfitTexts()
                  u"422 invalid_value"_s);
     }
     QCOMPARE(fixture.count("approvals"), 0);
+}
+
+void TestAgentSideRoutes::longTextsAboutAnAgentAreNotStored()
+{
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const QByteArray tooLong(4'001, 'x');
+    const QByteArray stores =
+        R"({"stores":[{"provider_type":"file","paused":")" + tooLong + "\"}]}";
+    QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s, stores).status, 204);
+    QCOMPARE(fixture.value("SELECT stores -> 0 ->> 'paused' FROM agents"), u"all"_s);
+    QCOMPARE(statusAndCode(fixture.post(u"/api/v1/agents/"_s + agent.id + u"/revoke"_s, u"admin"_s,
+                                        R"({"reason":")" + tooLong + "\"}")),
+             u"400 invalid_field"_s);
 }
 
 QTEST_GUILESS_MAIN(TestAgentSideRoutes)

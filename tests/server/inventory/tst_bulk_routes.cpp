@@ -53,6 +53,8 @@ private Q_SLOTS:
     void idsComeInTheOrderOfTheItems();
     void whatIsSeenAgainIsRenewed();
     void whatIsNotListedIsExcused();
+    void eachListedFolderStoresOnlyNearbyGaps();
+    void oversizedLabelsAreLeftOut();
     void oneRefTwiceInOnePost();
     void nothingFound_data();
     void nothingFound();
@@ -162,6 +164,34 @@ void TestBulkRoutes::whatIsNotListedIsExcused()
     QCOMPARE(post(R"("hr/")").status, 400);
 }
 
+void TestBulkRoutes::eachListedFolderStoresOnlyNearbyGaps()
+{
+    BrokerFixture fixture;
+    const Reply reply = fixture.asAgent(
+        fixture.mintAgent(), "POST", bulk,
+        postOf("[]", R"("cluster_name":"eu","provider_type":"vault",)"
+                     R"("listed_only":["e/","b/1/","b/2/","b/3/","b/2/","c/","c/d/"],)"
+                     R"("not_listed":["z","c/z","b/","a/","b/3/x","a/"])"));
+    QCOMPARE(reply.status, 200);
+    QCOMPARE(
+        fixture.value(
+            R"(SELECT string_agg(prefix || not_listed::text, ' ' ORDER BY prefix COLLATE "C") FROM discoveries)"),
+        uR"(b/1/["a/", "b/"] b/2/["b/"] b/3/["b/", "b/3/x"] c/["b/3/x", "c/z"] c/d/["c/z"] e/["c/z", "z"])"_s);
+}
+
+void TestBulkRoutes::oversizedLabelsAreLeftOut()
+{
+    BrokerFixture fixture;
+    const auto item = [](const QByteArray &ref, qsizetype size) {
+        return R"({"secret_ref":")" + ref + R"(","labels":{"k":")" + QByteArray(size - 1, 'x') +
+               R"("}})";
+    };
+    const QByteArray items = '[' + item("fits", 65'536) + ',' + item("large", 65'537) + ']';
+    QCOMPARE(fixture.asAgent(fixture.mintAgent(), "POST", bulk, postOf(items)).status, 200);
+    QCOMPARE(fixture.count("secrets"), 2);
+    QCOMPARE(fixture.value("SELECT secret_ref FROM secrets WHERE labels = '{}'"), u"large"_s);
+}
+
 void TestBulkRoutes::oneRefTwiceInOnePost()
 {
     BrokerFixture fixture;
@@ -225,6 +255,19 @@ void TestBulkRoutes::badReports_data()
     row("empty ref", postOf(R"([{"secret_ref":""}])"), u"/items/0/secret_ref"_s);
     row("long ref", postOf(R"([{"secret_ref":")" + QByteArray(1025, 'x') + R"("}])"),
         u"/items/0/secret_ref"_s);
+    const QByteArray tooLong = '"' + QByteArray(1025, 'x') + '"';
+    row("long version", postOf(R"([{"secret_ref":"a","version":)" + tooLong + "}]"),
+        u"/items/0/version"_s);
+    row("long checksum", postOf(R"([{"secret_ref":"a","checksum":)" + tooLong + "}]"),
+        u"/items/0/checksum"_s);
+    const QByteArray store = R"("cluster_name":"eu","provider_type":)";
+    row("long mount",
+        postOf("[]", store + R"("vault","provider_config":{"kvMount":)" + tooLong + "}"),
+        u"/provider_config"_s);
+    row("long tag",
+        postOf("[]", store + R"("aws-sm","provider_config":{"tagFilter":{"a":)" + tooLong + "}}"),
+        u"/provider_config"_s);
+    row("too many items", postOf('[' + QByteArray("{},").repeated(200'000) + "{}]"), u"/items"_s);
     row("no object", postOf(R"(["a"])"), u"/items/0"_s);
     row("number for a label", postOf(R"([{"secret_ref":"a","labels":{"n":1}}])"),
         u"/items/0/labels/n"_s);

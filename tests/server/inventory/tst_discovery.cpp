@@ -72,6 +72,15 @@ private Q_SLOTS:
         bad(R"({"target_provider_type":"vault","target_provider_config":null})",
             u"/payload/target_provider_config"_s);
         bad(R"({"target_provider_type":"vault","token":"t"})", u"/payload/token"_s);
+        const QByteArray labels = R"({")" + QByteArray(65'536, 'k') + R"(":"v"})";
+        QTest::newRow("large label selector")
+            << QByteArray(R"({"target_provider_type":"vault","label_selector":)" + labels + "}")
+            << u"/payload/label_selector"_s;
+        QTest::newRow("large tag filter")
+            << QByteArray(
+                   R"({"target_provider_type":"aws-sm","target_provider_config":{"tagFilter":)" +
+                   labels + "}}")
+            << u"/payload/target_provider_config"_s;
     }
 
     void payloads()
