@@ -53,6 +53,8 @@ class MeasuredServer:
         self.directory = directory
         # Both processes need the same keys.
         self.settings = dict(KEYS, LOG_LEVEL="info", SB_LOGIN_RATE="100000", SB_RATE_LIMIT="0", SB_DRAIN_DELAY="0s", **settings)
+        # The additional settings of the last restart.
+        self.overrides: dict[str, str] = {}
         self.dev = Server(directory, programs=programs, name="dev", start_seconds=START_SECONDS).dev(self.settings | RESTING)
         self.program, self.database_url, self.users = self.dev.program, self.dev.database_url, self.dev.users
         self.owner = self.database_url.replace("sb_app", "sb_owner")
@@ -73,6 +75,7 @@ class MeasuredServer:
     def restart(self, **settings: str) -> None:
         """Starts the measured server again, with these settings besides its first ones."""
         self.measured.stop()
+        self.overrides = settings
         self.measured.serve(self.database_url, self.settings | settings)
 
     def login(self, role: str) -> Headers:

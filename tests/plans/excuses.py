@@ -1,4 +1,4 @@
-"""What test_plans.py accepts, and why."""
+"""What the tests in this folder accept, and why."""
 
 from plan_judge import ACCESS, HISTORY, Excuse
 
@@ -48,3 +48,8 @@ COMMANDS_NOT_PLAYED = {
     "openapi": "It uses no database.",
     "webhook-secret": "It uses no database.",
 }
+
+# For test_input_growth.py, in MiB: the memory that a call may use regardless of its size, and the size of the rows that it may create.
+# An environment can have 1,000 targets. Computing the effect takes about 20 kB for each, and each can have almost 2 kB of text.
+MEMORY_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 32}
+ROW_EXCUSES = {"PUT /api/v1/environments/{id}/targets: body": 4}

@@ -108,9 +108,13 @@ class Stage(Visit):
     def name(self):
         return f"new-{next(self.turns)}"
 
+    def wait_for_response(self, connection):
+        """Lets a subclass watch the server during a call."""
+
     def send(self, call, reads_body):
         with socket.create_connection(("127.0.0.1", self.company.port), DEADLINE_SECONDS) as connection:
             connection.sendall(call)
+            self.wait_for_response(connection)
             with http.client.HTTPResponse(connection) as response:
                 response.begin()
                 return response, response.read() if reads_body else b""
