@@ -239,16 +239,20 @@ CREATE TABLE database_users (
     retry_at timestamp with time zone,
     found_by_claim uuid,
     is_lease_lost boolean DEFAULT false NOT NULL,
-    removed_at timestamp with time zone
+    removed_at timestamp with time zone,
+    lead_seconds integer DEFAULT 15 NOT NULL,
+    is_expired_unconfirmed boolean DEFAULT false NOT NULL,
+    confirmed_by uuid,
+    awaits_revocation boolean DEFAULT false NOT NULL
 );
 
 -- Whether a temporary database user must be removed: its time is up, its access or request has ended, the claim that created it ended
 -- without success, or its password was deleted before anybody revealed it.
--- Last changed in 0130_database_users.sql.
+-- Last changed in 0131_confirmed_removals.sql.
 CREATE FUNCTION sb_database_user_has_ended(u database_users) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ BEGIN
-    RETURN u.removal_started_at IS NOT NULL OR u.ends_at <= now() OR sb_access_runs(u.access_id) IS FALSE
+    RETURN u.removal_started_at IS NOT NULL OR u.ends_at - u.lead_seconds * interval '1 second' <= now() OR sb_access_runs(u.access_id) IS FALSE
         OR NOT EXISTS (SELECT FROM access_requests r JOIN sync_jobs j ON j.id = r.job_id
                        WHERE r.id = u.request_id AND j.claim_id = u.claim_id
                          AND CASE r.status
@@ -1825,16 +1829,16 @@ CREATE VIEW current_locks AS
      JOIN agents a ON ((a.id = l.agent_id)))
   WHERE ((a.status <> 'revoked'::text) AND jsonb_exists(a.abilities, 'orders'::text));
 
--- The temporary database users that the server is trying to remove. Operators are warned about those that are overdue. The server gives up
--- when the store is forgotten, and a day after the end of a lease that Vault has lost. Such a user never counts as removed.
--- Last changed in 0130_database_users.sql.
+-- The temporary database users that have ended and still need a revocation by Vault or a confirmation by a person. Operators are warned
+-- about those that are overdue. It omits forgotten stores, and leases that had already expired when an agent first looked them up.
+-- Last changed in 0131_confirmed_removals.sql.
 CREATE VIEW database_users_to_remove AS
  SELECT u.id,
     u.store_id,
     u.username,
-    ((u.failed_removals > 0) OR (LEAST(u.removal_started_at, u.ends_at) < (now() - '00:01:00'::interval))) AS is_overdue
+    ((u.removed_at IS NULL) AND ((u.failed_removals > 0) OR (LEAST(u.removal_started_at, u.ends_at) < (now() - '00:01:00'::interval)))) AS is_overdue
    FROM database_users u
-  WHERE ((u.removed_at IS NULL) AND (NOT (u.is_lease_lost AND (u.ends_at < (now() - '1 day'::interval)))) AND (NOT ( SELECT s.is_forgotten
+  WHERE (((u.removed_at IS NULL) OR u.awaits_revocation) AND (NOT u.is_expired_unconfirmed) AND (NOT ( SELECT s.is_forgotten
            FROM stores s
           WHERE (s.id = u.store_id))) AND sb_database_user_has_ended(u.*));
 
@@ -3050,7 +3054,7 @@ CREATE INDEX database_users_by_access ON database_users USING btree (access_id);
 
 CREATE INDEX database_users_by_request ON database_users USING btree (request_id);
 
-CREATE INDEX database_users_unremoved ON database_users USING btree (store_id) WHERE (removed_at IS NULL);
+CREATE INDEX database_users_unfinished ON database_users USING btree (store_id) WHERE ((removed_at IS NULL) OR awaits_revocation);
 
 CREATE UNIQUE INDEX discoveries_once ON discoveries USING btree (store_id, md5(((((COALESCE(kv_mount, ''::text) || '
 '::text) || prefix) || '
@@ -3335,6 +3339,9 @@ ALTER TABLE ONLY approvals
 
 ALTER TABLE ONLY argocd_endpoints
     ADD CONSTRAINT argocd_endpoints_environment_id_fkey FOREIGN KEY (environment_id) REFERENCES environments(id) ON DELETE SET NULL;
+
+ALTER TABLE ONLY database_users
+    ADD CONSTRAINT database_users_confirmed_by_fkey FOREIGN KEY (confirmed_by) REFERENCES users(id);
 
 ALTER TABLE ONLY database_users
     ADD CONSTRAINT database_users_request_id_fkey FOREIGN KEY (request_id) REFERENCES access_requests(id) ON DELETE CASCADE;

@@ -118,7 +118,7 @@ Result<JobResult> removeDatabaseUser(const JobTools &tools, const ParsedJob &job
         tools.random, stop, [&] { return (*source)->hasLease(leaseId, job.payload.issuer, stop); });
     if (!isKnown)
         return explained(u"Could not look up the lease."_s, isKnown.error());
-    // Without this record, the server only accepts the removal of a lease that has expired.
+    // Without this record, the server doesn't count the user as removed.
     if (*isKnown) {
         const auto recorded =
             callWithRetry<void>(tools.random, stop, [&](QObject *context, ApiCallback<void> done) {

@@ -29,7 +29,7 @@ constexpr std::chrono::seconds callTimeout(15);
 /// Vault returns all names of a folder in one answer.
 constexpr qint64 largestListing = 32 * 1024 * 1024;
 
-Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response)
+Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response, bool hasSideEffects = false)
 {
     if (response)
         return std::move(*response);
@@ -39,6 +39,8 @@ Result<HttpResponse> resultOf(client::ApiResult<HttpResponse> response)
     // The answer was too long and would be again.
     if (error.kind == client::ApiError::Kind::Malformed)
         return failure(ErrorCode::PayloadTooLarge, u"vault: "_s + error.toText());
+    if (hasSideEffects && error.isUnsent)
+        return placeTrouble(u"vault: "_s + error.toText());
     return failure(ErrorCode::Unavailable, u"vault: "_s + error.toText());
 }
 
@@ -75,10 +77,11 @@ Result<HttpResponse> VaultChannel::send(const VaultCall &call, const SecretBytes
                                         const std::stop_token &stop)
 {
     return resultOf(client::await<HttpResponse>(
-        [&](QObject *context, client::HttpCallback callback) {
-            m_http.send(requestFor(call, token), context, std::move(callback));
-        },
-        stop));
+                        [&](QObject *context, client::HttpCallback callback) {
+                            m_http.send(requestFor(call, token), context, std::move(callback));
+                        },
+                        stop),
+                    call.hasSideEffects);
 }
 
 std::vector<Result<HttpResponse>> VaultChannel::sendAll(const std::vector<VaultCall> &calls,

@@ -42,7 +42,8 @@ public:
     explicit VaultChannel(const VaultSettings &settings);
 
     /// Returns answers of every status as values. Returns Unavailable if no answer arrives, and
-    /// storeTrouble() if Vault's certificate is not trusted.
+    /// storeTrouble() if Vault's certificate is not trusted. A call with side effects that was
+    /// never sent returns placeTrouble().
     [[nodiscard]] core::Result<client::HttpResponse>
     send(const VaultCall &call, const core::SecretBytes &token, const std::stop_token &stop);
     /// Sends 1 to `atOnce` calls in parallel. The results have the order of `calls`.

@@ -1,6 +1,7 @@
 #include "agent/vault/vault_database.h"
 
 #include "agent/providers/json_parts.h"
+#include "agent/vault/vault_database_error.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
 
@@ -26,15 +27,55 @@ QByteArray vaultBody(const QJsonObject &members)
     return QJsonDocument(members).toJson(QJsonDocument::Compact);
 }
 
-/// Converts an error response to a call that needs `capability` on `path`.
+const QString seeAgentLog = u" See the agent's log for Vault's error."_s;
+
+/// Logs the error in a response, because Vault's own log doesn't have it. Returns the logged text.
+/// Only the log gets it, since requesters shouldn't learn about the database's setup.
+QString logVaultError(const HttpResponse &response, const QString &path)
+{
+    const auto body = codec::JsonDocument::parseObject(response.text());
+    QStringList errors;
+    for (const codec::JsonNode &error :
+         elementsIn(body ? std::optional(body->root()) : std::nullopt, u"errors")) {
+        if (error.isString())
+            errors.append(error.toText());
+    }
+    QString error = withoutQuotedSql(errors.join(u' '));
+    process::logLine(
+        process::LogLevel::Warning, u"sb.agent.job", u"Vault returned an error.", [&](auto &json) {
+            json.field(u"path", path).field(u"status", response.status).field(u"error", error);
+        });
+    return error;
+}
+
+/// Logs and converts an error response to a call that needs `capability` on `path`.
 core::Failure refusalOfCall(const HttpResponse &response, const QString &capability,
                             const QString &path)
 {
-    if (response.status != 403)
-        return vaultRefusal(response);
-    return failure(ErrorCode::Forbidden,
-                   u"Vault denied access. Its policy needs the capability “%1” on %2."_s.arg(
-                       capability, core::quoted(path)));
+    logVaultError(response, path);
+    if (response.status == 403)
+        return failure(ErrorCode::Forbidden,
+                       u"Vault denied access. Its policy needs the capability “%1” on %2."_s.arg(
+                           capability, core::quoted(path)));
+    core::Error error = vaultRefusal(response).value();
+    if (!isTrouble(error))
+        error.message += seeAgentLog;
+    return failure(error);
+}
+
+/// Like refusalOfCall, for a call that runs statements for a new user. The job only waits if it's
+/// certain that none has run. Otherwise `failed` says what went wrong.
+core::Failure refusalOfStatements(const HttpResponse &response, const QString &capability,
+                                  const QString &path, const QString &failed)
+{
+    // A rate limit, or a standby that can't serve the call.
+    if (response.status == 429 || response.status == 307 || response.status == 412)
+        return placeTrouble(refusalOfCall(response, capability, path).value().message);
+    if (response.status != 400 && response.status != 500)
+        return refusalOfCall(response, capability, path);
+    if (isDatabaseUnreachable(logVaultError(response, path)))
+        return placeTrouble(u"Vault could not connect to the database."_s + seeAgentLog);
+    return failure(ErrorCode::InvalidValue, failed + seeAgentLog);
 }
 
 Result<void> checkRoleTarget(const Target &target)
@@ -90,12 +131,9 @@ Result<BootClock::time_point> renewLeaseUntil(VaultChannel &channel, const QStri
                                        token, stop);
     if (!response)
         return failure(response);
-    if (response->status == 400)
-        return failure(
-            ErrorCode::InvalidValue,
-            u"Vault could not set the user's expiry. Check the Vault logs for the cause."_s);
     if (response->status != 200)
-        return refusalOfCall(*response, u"update"_s, path);
+        return refusalOfStatements(*response, u"update"_s, path,
+                                   u"Vault could not set the user's expiry."_s);
     const auto endsAt = endOfLease(memberJson(response->body, u"lease_duration"_s), *seconds);
     if (!endsAt)
         return vaultInvalidResponse();
@@ -123,7 +161,7 @@ Result<QString> VaultDatabase::checkMount(VaultChannel &channel, const std::stop
     if (!response)
         return failure(response);
     if (response->status != 200 && response->status != 400 && response->status != 403)
-        return vaultRefusal(*response);
+        return refusalOfCall(*response, u"read"_s, vaultMountInfo(mount));
     const auto body = codec::JsonDocument::parseObject(response->text());
     const auto data = body ? objectIn(body->root(), u"data") : std::nullopt;
     if (textIn(data, u"type") == "database"_L1 && textIn(data, u"path") == QString(mount + u'/'))
@@ -242,6 +280,16 @@ Result<VaultDatabase::UserToken> VaultDatabase::createToken(VaultChannel &channe
         return failure(response);
     if (response->status != 200 && response->status != 400)
         return refusalOfCall(*response, u"update"_s, path);
+    if (response->status == 400) {
+        const QString error = logVaultError(*response, path);
+        if (error.contains("batch tokens cannot create"_L1))
+            return failure(
+                ErrorCode::InvalidValue,
+                u"The agent has a batch token, which can't create tokens. Give it a service token."_s);
+        if (!error.contains("unknown role"_L1))
+            return failure(ErrorCode::InvalidValue,
+                           u"Vault could not create the user's token."_s + seeAgentLog);
+    }
     const auto body = codec::JsonDocument::parseObject(response->text());
     const auto auth = body ? objectIn(body->root(), u"auth") : std::nullopt;
     const auto orphan = auth ? auth->member(u"orphan") : std::nullopt;
@@ -273,11 +321,10 @@ Result<CreatedDatabaseUser> VaultDatabase::fetchCredentials(VaultChannel &channe
     if (response->status == 400 && response->text().contains("unknown role"))
         return failure(ErrorCode::NotFound,
                        u"Vault has no database role %1."_s.arg(core::quoted(target.secretRef)));
-    if (response->status == 500)
-        return placeTrouble(u"Vault could not create the user. The database may be down. Check the "
-                            "Vault logs for the cause."_s);
     if (response->status != 200)
-        return refusalOfCall(*response, u"read"_s, path);
+        return refusalOfStatements(
+            *response, u"read"_s, path,
+            u"The role's settings or SQL may be wrong, and a partly created user may have been left in the database."_s);
     const auto body = codec::JsonDocument::parseObject(response->text());
     if (!body)
         return vaultInvalidResponse();
@@ -377,10 +424,13 @@ WriteStep<void> VaultDatabase::revokeLease(const QString &leaseId, const std::st
         return lostOrRefused(failure(response));
     if (response->status == 204)
         return {};
-    if (response->status == 400)
-        return notWritten(failure(ErrorCode::InvalidValue,
-                                  u"The database may be down, or the user may own objects that "
-                                  "prevent dropping it. Check the Vault logs for the cause."_s));
+    if (response->status == 400) {
+        const QString cause =
+            isDatabaseUnreachable(logVaultError(*response, path))
+                ? u"It could not connect to the database."_s
+                : u"The user's objects may be locked, or may prevent dropping it."_s;
+        return notWritten(failure(ErrorCode::InvalidValue, cause + seeAgentLog));
+    }
     return lostOrRefused(refusalOfCall(*response, u"update"_s, path));
 }
 

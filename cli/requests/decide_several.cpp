@@ -125,7 +125,7 @@ QStringList confirmationLines(Session &session, const RequestSet &requests, bool
         };
         lines << QString() << requestTitle(request);
         add(u"store"_s, storeText(request));
-        for (const QString &line : keyChangeLines(request.keyChanges))
+        for (const QString &line : keyLinesOf(request))
             add(u"keys"_s, line);
         add(u"access"_s, api::accessText(request, now));
         add(u"not before"_s, api::notBeforeText(request, now));

@@ -8,6 +8,7 @@
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
+#include "shared/api/access_text.h"
 #include "shared/api/later_text.h"
 #include "shared/contract/routes.h"
 #include "shared/core/clock.h"
@@ -126,6 +127,8 @@ void printOwnTasks(Session &session)
         const auto request = parsed<api::AccessRequest>(row.toObject());
         print((request.isPending()
                    ? u"Your request for %1 has a comment. To read it, run: sbctl show %2"_s
+               : api::createsDatabaseUser(request)
+                   ? u"Your database user for %1 is ready. To see it, run: sbctl reveal %2"_s
                    : u"Your values from %1 are ready. To see them, run: sbctl reveal %2"_s)
                   .arg(terminalSafe(request.shownName()), shortenedId(core::toText(request.id))));
     }

@@ -14,6 +14,7 @@
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
+#include "shared/api/access_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
 #include "shared/client/backoff.h"
@@ -254,7 +255,7 @@ int showEnd(Session &session, const api::AccessRequest &request)
     if (!isForPrograms(session)) {
         if (!isDone)
             return exit_codes::refused;
-        printIndented(keyChangeLines(request.keyChanges));
+        printIndented(keyLinesOf(request));
         if (!request.isPatch())
             print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
         return executionOf(request).value_or(OrderExecution()).exitCode;
@@ -300,30 +301,83 @@ int watch(Session &session, const Invocation &given)
     }
 }
 
+int showEndedAccess(Session &session, const QJsonValue &response, const QString &message)
+{
+    const bool hasUsers = !response[u"database_users"].toArray().isEmpty();
+    return showDecided(session, response,
+                       hasUsers ? u"Its database users are being removed."_s : message);
+}
+
+int confirmRemoval(Session &session, const Invocation &given)
+{
+    const QString reason = given.value(u"--reason"_s);
+    if (reason.trimmed().isEmpty())
+        stop(u"Use --reason to say how you know that the user is gone."_s);
+    QStringList usernames = given.options.value(u"--username"_s);
+    const bool confirmsAll = given.has(u"--all"_s);
+    if (confirmsAll && !usernames.isEmpty())
+        stop(u"Use either --username or --all."_s);
+    const QUuid id = namedRequestId(session, given);
+    if (usernames.isEmpty() && !confirmsAll) {
+        usernames = api::usersToConfirm(session.orStop(fetchRequest(session, id)));
+        if (usernames.size() > 1)
+            stop(terminalSafe(
+                u"This request has %1 users to confirm: %2. Use --username for each one that is gone, or --all."_s
+                    .arg(QString::number(usernames.size()), usernames.join(u", "_s))));
+    }
+    const QString key = client::makeIdempotencyKey();
+    const auto confirmed =
+        session.orStop(session.waitWithRetry<api::AccessRequest>([&](QObject *context, auto done) {
+            session.requests().confirmRemoval(id, usernames, reason, key, context, done);
+        }));
+    return showDecided(session, confirmed.source, u"Removal confirmed."_s);
+}
+
+Command confirmRemovalCommand()
+{
+    return {.words = {requestWord, u"confirm-removal"_s},
+            .positionals = {requestWord},
+            .options = {{u"--reason"_s, u"TEXT"_s,
+                         u"How you know that the user is gone, for the audit trail (required)"_s},
+                        {.name = u"--username"_s,
+                         .valueName = u"NAME"_s,
+                         .help = u"The database user to confirm, if there are several"_s,
+                         .isRepeatable = true},
+                        {u"--all"_s, {}, u"Confirm every user whose removal has been tried"_s}},
+            .help = u"Confirm that a temporary database user is gone\n\nUse this if Vault can't "
+                    u"confirm the removal. It doesn't drop the user, "
+                    u"so check the database first. You need the permission agent.mint, and an "
+                    u"agent must have tried to remove the user. "
+                    u"If Vault still knows the lease, the server keeps trying to revoke it."_s,
+            .examples = {u"sbctl request confirm-removal d68d11b5 --reason \"Dropped by hand\""_s},
+            .run = confirmRemoval};
+}
+
 Command requestListCommand()
 {
-    return {.words = {requestWord, u"list"_s},
-            .options = withPaging(
-                {{u"--inbox"_s, {}, u"Only requests you can vote on or review now"_s},
-                 {u"--to-review"_s, {}, u"Only emergency approvals awaiting review"_s},
-                 {u"--decided"_s, {}, u"Only requests you voted on, most recent vote first"_s},
-                 {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
-                 {u"--search"_s, u"WORDS"_s,
-                  u"Only requests with these words in their secret, keys, reason or requester"_s},
-                 {u"--running"_s, {}, u"Only requests with active timed access"_s},
-                 {.name = u"--status"_s,
-                  .valueName = u"STATUS"_s,
-                  .help = u"Only requests with this status"_s,
-                  .words = api::allNames<api::RequestStatus>()},
-                 {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
-                 {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
-                 {u"--since"_s, u"TIME"_s,
-                  u"Only requests since this time, such as 7d or 2026-03-31"_s},
-                 {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
-            .help = u"List the requests you have access to, newest first"_s,
-            .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
-                         u"sbctl request list --secret shop/db --type read --since 7d"_s},
-            .run = listRequests};
+    return {
+        .words = {requestWord, u"list"_s},
+        .options = withPaging(
+            {{u"--inbox"_s, {}, u"Only requests you can vote on or review now"_s},
+             {u"--to-review"_s, {}, u"Only emergency approvals awaiting review"_s},
+             {u"--decided"_s, {}, u"Only requests you voted on, most recent vote first"_s},
+             {u"--emergency"_s, {}, u"Only requests that you can approve in an emergency"_s},
+             {u"--search"_s, u"WORDS"_s,
+              u"Only requests with these words in their secret, keys, reason, requester or database users"_s},
+             {u"--running"_s, {}, u"Only requests with active timed access"_s},
+             {.name = u"--status"_s,
+              .valueName = u"STATUS"_s,
+              .help = u"Only requests with this status"_s,
+              .words = api::allNames<api::RequestStatus>()},
+             {u"--type"_s, u"patch|read"_s, u"Only requests of this type"_s},
+             {u"--secret"_s, u"SECRET"_s, u"Only requests for this secret"_s},
+             {u"--since"_s, u"TIME"_s,
+              u"Only requests since this time, such as 7d or 2026-03-31"_s},
+             {u"--until"_s, u"TIME"_s, u"Only requests before this time"_s}}),
+        .help = u"List the requests you have access to, newest first"_s,
+        .examples = {u"sbctl request list --inbox"_s, u"sbctl request list --status pending"_s,
+                     u"sbctl request list --secret shop/db --type read --since 7d"_s},
+        .run = listRequests};
 }
 
 } // namespace
@@ -368,11 +422,14 @@ std::vector<Command> requestCommands()
              .successMessage = u"Withdrawn."_s}),
         takingStep({.word = u"end-access"_s,
                     .help = u"End active timed access\n\nThe requester or an approver can end it. "
-                            u"Any values that have not been revealed are deleted. If nothing has "
+                            u"Any values that have not been revealed are deleted, and temporary "
+                            u"database users are removed. If nothing has "
                             u"been revealed yet, reject or withdraw the request instead."_s,
                     .example = u"d68d11b5"_s,
                     .route = routes::requestEndAccess,
-                    .successMessage = u"Any unrevealed values were deleted."_s}),
+                    .successMessage = u"Any unrevealed values were deleted."_s,
+                    .show = showEndedAccess}),
+        confirmRemovalCommand(),
         onAnyRequest(u"explain"_s, explain,
                      u"Show which policy applies to a request and who can approve it"_s),
         onAnyRequest(u"timeline"_s, timeline,

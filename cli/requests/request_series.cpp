@@ -59,7 +59,7 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
     print(u"  "_s + stateText(*response));
     // A voter has read them before.
     if (id.isEmpty()) {
-        printIndented(keyChangeLines(response->keyChanges));
+        printIndented(keyLinesOf(*response));
         for (const QString &warning : api::warningLines(*response))
             print(u"  warning: "_s + terminalSafe(warning));
     }

@@ -65,8 +65,14 @@ void printWarnings(const AccessRequest &request)
 
 void printDatabaseUsers(const AccessRequest &request)
 {
-    for (const api::DatabaseUser &user : request.databaseUsers)
-        printSentences(u"database user"_s, {api::withLocalTimes(user.text)});
+    const bool folds = terminalWidth() && !request.foldedUsersText.isEmpty();
+    for (const api::DatabaseUser &user : request.databaseUsers) {
+        if (!folds || !user.isFolded)
+            printSentences(u"database user"_s, {api::withLocalTimes(user.text)});
+    }
+    if (folds)
+        printSentences(u"database user"_s,
+                       {request.foldedUsersText + u" Use -o json to list them."_s});
 }
 
 /// Prints what follows the fields or the state of a request.
@@ -221,15 +227,17 @@ QString fullEnvironmentName(Session &session, const QJsonValue &scope)
 QString actionsText(const AccessRequest &request)
 {
     QStringList actions;
-    for (const auto &[may, action] : {std::pair(std::optional(request.mayDecide), u"approve"_s),
-                                      {request.mayReject, u"reject"_s},
-                                      {request.mayCancel, u"cancel"_s},
-                                      {request.mayCorrect, u"correct"_s},
-                                      {request.mayComment, u"comment"_s},
-                                      {request.mayEndAccess, u"end-access"_s},
-                                      {request.mayUndo, u"undo"_s},
-                                      {request.mayUseEmergency, u"emergency"_s},
-                                      {request.mayReview, u"review"_s}}) {
+    for (const auto &[may, action] :
+         {std::pair(std::optional(request.mayDecide), u"approve"_s),
+          {request.mayReject, u"reject"_s},
+          {request.mayCancel, u"cancel"_s},
+          {request.mayCorrect, u"correct"_s},
+          {request.mayComment, u"comment"_s},
+          {request.mayEndAccess, u"end-access"_s},
+          {!api::usersToConfirm(request).isEmpty(), u"confirm-removal"_s},
+          {request.mayUndo, u"undo"_s},
+          {request.mayUseEmergency, u"emergency"_s},
+          {request.mayReview, u"review"_s}}) {
         if (may.value_or(false))
             actions.append(action);
     }
@@ -268,6 +276,8 @@ QString titleWithin(const AccessRequest &unverified, int cells)
     if (request.deletesOrRestores())
         return u"%1: %2 %3"_s.arg(listedId(request.id),
                                   request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
+    if (api::createsDatabaseUser(request))
+        return u"%1: get a temporary database user in %2"_s.arg(listedId(request.id), name);
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change to"_s : u"change"_s;
     return u"%1: %2 %3 in %4"_s.arg(
@@ -288,7 +298,8 @@ QJsonObject requestForPeople(Session &session, const AccessRequest &request)
                         localTime(request.createdAt));
     fields[u"history_text"] = historyText(request);
     // Otherwise the list below the fields has all keys.
-    if (keyChangeLines(request.keyChanges).size() <= request.targetKeys.size())
+    if (!api::createsDatabaseUser(request) &&
+        keyLinesOf(request).size() <= request.targetKeys.size())
         fields[u"keys_text"] = api::markedKeys(request).join(u", "_s);
     fields[u"undo_text"] = api::undoText(request);
     fields[u"not_before_text"] = api::notBeforeText(request, now);
@@ -346,6 +357,11 @@ std::vector<Column> requestListColumns()
             {u"KEYS"_s, u"target_keys"_s},
             {u"REQUESTER"_s, u"requester_name"_s},
             {u"CREATED"_s, u"created_at"_s}};
+}
+
+QStringList keyLinesOf(const AccessRequest &request)
+{
+    return api::createsDatabaseUser(request) ? QStringList() : keyChangeLines(request.keyChanges);
 }
 
 QString statusText(const AccessRequest &request)
@@ -436,10 +452,8 @@ void warnOfValues(const AccessRequest &request)
 void warnOfRead(const AccessRequest &request)
 {
     warnOfValues(request);
-    for (const api::DatabaseUser &user : request.databaseUsers) {
-        if (user.requestId == request.id && user.state == api::DatabaseUserState::Active)
-            printError(terminalSafe(api::withLocalTimes(user.text)));
-    }
+    if (const QString end = api::ownDatabaseUserText(request); !end.isEmpty())
+        printError(terminalSafe(end));
     if (request.status == RequestStatus::Executed && !request.isPatch() && !request.note.isEmpty())
         printError(u"Warning: "_s + terminalSafe(request.note));
 }
@@ -457,11 +471,10 @@ void warnOfKeys(const AccessRequest &request)
 
 int showRequest(Session &session, const AccessRequest &request)
 {
-    const QStringList keys = keyChangeLines(request.keyChanges);
     if (isForPrograms(session)) {
         const int shown = session.showObject(request.source, requestFieldsForPrograms());
         if (session.form() == OutputForm::Table) {
-            printLines(u"key changes"_s, keys);
+            printLines(u"key changes"_s, keyChangeLines(request.keyChanges));
             printDatabaseUsers(request);
         }
         return shown;
@@ -471,6 +484,7 @@ int showRequest(Session &session, const AccessRequest &request)
     const int shown =
         session.showObject(requestForPeople(session, request), requestFieldsForPeople());
     printDetails(request);
+    const QStringList keys = keyLinesOf(request);
     if (!keys.isEmpty())
         print(u"\nKeys"_s);
     printIndented(keys);
@@ -515,7 +529,7 @@ int showSubmitted(Session &session, const AccessRequest &request)
         return showExecution(session, request);
     }
     print(u"Requested "_s + requestTitle(request));
-    printIndented(keyChangeLines(request.keyChanges));
+    printIndented(keyLinesOf(request));
     if (request.dueAt)
         print(u"After this change, the secret will be due for rotation on %1."_s.arg(
             api::laterText(*request.dueAt)));
@@ -542,7 +556,7 @@ int showDecided(Session &session, const QJsonValue &response, const QString &don
     if (isForPrograms(session))
         return showRequest(session, request);
     print(u"Request "_s + requestTitle(request));
-    printIndented(keyChangeLines(request.keyChanges));
+    printIndented(keyLinesOf(request));
     printAccess(request);
     print(isOpen(request) ? withProgress(done, request) : done);
     printDatabaseUsers(request);

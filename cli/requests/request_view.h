@@ -24,6 +24,8 @@ namespace sb::cli {
 
 /// Returns `1f0c9a77: change PASSWORD of shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);
+/// Returns what happens to each key, or nothing for a database user.
+[[nodiscard]] QStringList keyLinesOf(const api::AccessRequest &request);
 /// The same for a question. No text of the requester can make it longer than two rows.
 [[nodiscard]] QString shortTitle(const api::AccessRequest &request);
 /// Returns the state in the server's words: `Pending. 1 more approval is needed.`

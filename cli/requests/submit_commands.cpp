@@ -576,8 +576,9 @@ int submitReads(Session &session, const Invocation &given, RequestTargets target
 std::vector<Option> readTargetOptions()
 {
     std::vector<Option> options = targetOptions();
-    options.push_back({forOption, u"DURATION"_s,
-                       u"Request access for this long after the first reveal, such as 4h"_s});
+    options.push_back(
+        {forOption, u"DURATION"_s,
+         u"Request access for this long after the first reveal, such as 4h. A database user's time starts at approval"_s});
     return options;
 }
 

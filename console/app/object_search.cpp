@@ -7,11 +7,13 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/secret_text.h"
+#include "shared/api/access_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
 #include <array>
 
+#include <QRegularExpression>
 #include <QUrl>
 
 namespace sb::console {
@@ -51,6 +53,19 @@ QString resultTitle(const QString &word, QStringList parts)
     return u"%1: %2"_s.arg(word, parts.join(u" · "_s));
 }
 
+QString requestResultTitle(const api::AccessRequest &request)
+{
+    return resultTitle(tr("Request"), {request.shownName(), labelOfRequestStatus(request.status),
+                                       request.requesterName, request.justification});
+}
+
+/// The name of a temporary database user has several parts, one of which is random.
+bool mayBeDatabaseUser(const QString &words)
+{
+    static const QRegularExpression name(uR"(\A(?=.*[-_])[\w-]{10,200}\z)"_s);
+    return words.contains(name) && !core::uuidFromText(words);
+}
+
 } // namespace
 
 ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette &palette)
@@ -59,7 +74,12 @@ ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette 
     m_typing.setSingleShot(true);
     m_typing.setInterval(searchPause);
     connect(&palette, &CommandPalette::wordsChanged, this, &ObjectSearch::follow);
-    connect(&m_typing, &QTimer::timeout, this, &ObjectSearch::fetchSecrets);
+    connect(&m_typing, &QTimer::timeout, this, [this] {
+        if (mayBeDatabaseUser(m_palette.words()))
+            fetchRequestsOfDatabaseUser();
+        if (m_window.pageInfo(u"secrets"_s))
+            fetchSecrets();
+    });
     connect(&m_names, &NameDirectory::changed, this, &ObjectSearch::offer);
 }
 
@@ -67,7 +87,9 @@ void ObjectSearch::follow()
 {
     if (!std::exchange(m_hasLists, true))
         fetchLists();
-    if (m_window.pageInfo(u"secrets"_s))
+    m_databaseUserCall.cancel();
+    m_requestsOfDatabaseUser.clear();
+    if (m_window.pageInfo(u"secrets"_s) || mayBeDatabaseUser(m_palette.words()))
         m_typing.start();
     offer();
 }
@@ -102,6 +124,29 @@ void ObjectSearch::fetchSecrets()
             } else {
                 m_problem = problemText(response.error());
             }
+            offer();
+        });
+}
+
+void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor)
+{
+    client::RequestFilter filter{.type = u"read"_s};
+    filter.search = m_palette.words();
+    m_session.requests().list(
+        filter, {.limit = maxOfOneKind, .cursor = cursor}, m_databaseUserCall,
+        [this](auto response) {
+            // The server searches a limited number of requests per page.
+            if (response && response->items.empty() && !response->nextCursor.isEmpty())
+                return fetchRequestsOfDatabaseUser(response->nextCursor);
+            if (response)
+                m_requestsOfDatabaseUser = std::move(response->items);
+            else if (response.error().kind != client::ApiError::Kind::Cancelled)
+                m_problem = problemText(response.error());
+            // The newest requests already cover other matches.
+            std::erase_if(m_requestsOfDatabaseUser, [this](const api::AccessRequest &request) {
+                return !api::createsDatabaseUser(request) ||
+                       hasAllWords(requestResultTitle(request), m_palette.words());
+            });
             offer();
         });
 }
@@ -176,18 +221,18 @@ void ObjectSearch::offer()
             return secretArgument(secret.id, secret.shownName());
         },
         found);
+    const auto idOf = [](const api::AccessRequest &request) { return core::toText(request.id); };
+    collect(u"inbox"_s, m_requests, requestResultTitle, idOf, found);
     collect(
-        u"inbox"_s, m_requests,
-        [](const api::AccessRequest &request) {
-            return resultTitle(tr("Request"),
-                               {request.shownName(), labelOfRequestStatus(request.status),
-                                request.requesterName, request.justification});
+        u"inbox"_s, m_requestsOfDatabaseUser,
+        [this](const api::AccessRequest &request) -> QString {
+            return requestResultTitle(request) + u" · "_s + m_palette.words();
         },
-        [](const api::AccessRequest &request) { return core::toText(request.id); }, found);
+        idOf, found);
     if (found.empty())
         collectLinked(found);
-    const bool isSearching =
-        m_typing.isActive() || m_secretCall.isRunning() || m_requestCall.isRunning();
+    const bool isSearching = m_typing.isActive() || m_secretCall.isRunning() ||
+                             m_requestCall.isRunning() || m_databaseUserCall.isRunning();
     m_palette.setObjects(std::move(found), isSearching ? tr("Searching…") : m_problem);
 }
 

@@ -21,6 +21,8 @@ private:
     /// Fetches the names and the newest requests, once.
     void fetchLists();
     void fetchSecrets();
+    /// Lists don't have the names of database users, so only the server can find their requests.
+    void fetchRequestsOfDatabaseUser(const QString &cursor = {});
     void offer();
     /// Adds the request or secret of a pasted link or ID.
     void collectLinked(std::vector<PaletteCommand> &found) const;
@@ -35,11 +37,13 @@ private:
     NameDirectory m_names;
     client::CallSlot m_requestCall{this};
     client::CallSlot m_secretCall{this};
+    client::CallSlot m_databaseUserCall{this};
     QTimer m_typing;
     std::vector<api::AccessRequest> m_requests;
     std::vector<api::DiscoveredSecret> m_secrets;
     /// What the server has found them for.
     QString m_secretWords;
+    std::vector<api::AccessRequest> m_requestsOfDatabaseUser;
     QString m_problem;
     bool m_hasLists = false;
 };

@@ -241,7 +241,9 @@ void SecretDetail::offerButtons()
         buttons << m_undoDelete;
     if (isSeveral && m_context.session.may(model::permissions::secretRequest))
         buttons << m_change;
-    if (api::factsOf(m_secret.location.providerType).createsDatabaseUsers)
+    const bool isRole = api::factsOf(m_secret.location.providerType).createsDatabaseUsers;
+    m_read->setText(isRole ? tr("&Request user…") : tr("&Read…"));
+    if (isRole)
         buttons.removeIf([this](const QPushButton *button) {
             return button == m_delete || button == m_rotate || button == m_change;
         });

@@ -70,6 +70,7 @@ public:
         : m_facts(facts), m_user(user), m_now(now)
     {
         addFirstSteps();
+        addDatabaseUsers();
         addStores();
         addAgents();
         addFailures();
@@ -168,6 +169,24 @@ private:
                 return !user.isService() && user.id != m_user.id;
             });
         return hasColleague ? tr("Your colleagues have accounts.") : QString();
+    }
+
+    void addDatabaseUsers()
+    {
+        if (!m_facts.stores)
+            return;
+        for (const api::Store &store : m_facts.stores->items) {
+            if (!store.databaseUserNote.isEmpty())
+                lines.push_back(
+                    {.name = u"databaseUsers"_s,
+                     .icon = u"error"_s,
+                     .title =
+                         tr("Database users in %1 were not removed").arg(nameInOverview(store)),
+                     .note = oneLine(store.databaseUserNote),
+                     .button = tr("Show requests"),
+                     .page = u"inbox"_s,
+                     .argument = withoutFilter});
+        }
     }
 
     void addStores()

@@ -5,6 +5,7 @@
 #include "console/requests/timeline_text.h"
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
+#include "shared/api/access_text.h"
 #include "shared/api/request_text.h"
 #include "shared/lock/kept_orders.h"
 
@@ -75,6 +76,8 @@ ProgressText progressText(const AccessRequest &request, bool isOwn)
                 Tone::Bad};
     if (const auto checked = checkExecution(request); checked && checked->tone != Tone::Good)
         return {tr("Request for %1: %2").arg(secret, checked->text), checked->tone};
+    if (isOwn && request.isReadyToReveal() && api::createsDatabaseUser(request))
+        return {tr("Your database user for %1 is ready to reveal.").arg(secret)};
     if (isOwn && request.isReadyToReveal())
         return {tr("The values in %1 are ready to reveal.").arg(secret)};
     const QString progress = request.status == Status::Approved

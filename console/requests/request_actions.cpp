@@ -4,6 +4,7 @@
 #include "console/locks/known_locks.h"
 #include "console/requests/batch_text.h"
 #include "console/requests/decide/comment_dialog.h"
+#include "console/requests/decide/confirm_removal_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
@@ -43,6 +44,9 @@ QString whatWithdrawingDoes(const api::AccessRequest &request)
                    ? tr("The request for %1 will be closed and can no longer be approved. Its new "
                         "values will be deleted from the server.")
                    : tr("The request for %1 will be closed and can no longer be approved.");
+    if (api::createsDatabaseUser(request))
+        return tr("The request for %1 is already approved. If you have not revealed its database "
+                  "user yet, the user will be removed.");
     return request.isPatch() ? tr("The request for %1 is already approved. If no agent has fetched "
                                   "a value yet, nothing will be written.")
                              : tr("The request for %1 is already approved. If you have not "
@@ -134,6 +138,11 @@ std::vector<RequestActions::Offer> RequestActions::ownSteps(const api::AccessReq
              .run = std::bind_front(&RequestActions::endAccess, this),
              .isShown = request.mayEndAccess.value_or(false) &&
                         api::hasRunningAccess(request, currentTime())},
+            {.name = u"confirmRemoval"_s,
+             .text = tr("Confirm removal…"),
+             .what = tr("Record that you checked the database and the user is gone"),
+             .run = std::bind_front(&RequestActions::confirmRemoval, this),
+             .isShown = !api::usersToConfirm(request).isEmpty()},
             {.name = u"undo"_s,
              .text = tr("&Undo…"),
              .what = tr("Request to revert the keys to their state before this change"),
@@ -156,6 +165,8 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
     const bool mayDecide = isPending && request.mayDecide;
     const bool reviews = request.mayReview.value_or(false);
     const bool revealsAgain = m_detail.sequel().revealsAgain;
+    const QString again =
+        api::createsDatabaseUser(request) ? tr("Get anothe&r user") : tr("&Reveal again");
     const QString count =
         m_detail.isSet() ? u" %1"_s.arg(m_detail.set().requests.size()) : QString();
     return {{.name = u"emergency"_s,
@@ -177,7 +188,7 @@ std::vector<RequestActions::Offer> RequestActions::mainSteps(const api::AccessRe
              .isShown = mayDecide || request.mayReject.value_or(false),
              .needs = Needs::Vote},
             {.name = u"reveal"_s,
-             .text = revealsAgain ? tr("&Reveal again") : tr("&Reveal values…"),
+             .text = revealsAgain ? again : tr("&Reveal values…"),
              .what = tr("Open the list of values. You can view each one once (Enter in the list)"),
              .run = std::bind_front(
                  revealsAgain ? &RequestActions::revealAgain : &RequestActions::reveal, this),
@@ -299,16 +310,27 @@ void RequestActions::endAccess(const api::AccessRequest &request)
                 done({});
             });
     };
-    auto *dialog =
-        new ConfirmDialog({.title = tr("End this access?"),
-                           .what = tr("%1 will no longer be able to reveal %2 without a new "
-                                      "request. Any values not yet revealed will be deleted.")
-                                       .arg(request.requesterId == m_session.user().id
-                                                ? tr("You")
-                                                : oneLine(requesterText(request)),
-                                            oneLine(request.shownName().left(400))),
-                           .action = tr("&End access")},
-                          action, m_page.window());
+    const QString effect = api::createsDatabaseUser(request)
+                               ? tr("All database users from this access will be removed. %1 will "
+                                    "need a new request to use %2 again.")
+                               : tr("%1 will no longer be able to reveal %2 without a new request. "
+                                    "Any values not yet revealed will be deleted.");
+    auto *dialog = new ConfirmDialog({.title = tr("End this access?"),
+                                      .what = effect.arg(request.requesterId == m_session.user().id
+                                                             ? tr("You")
+                                                             : oneLine(requesterText(request)),
+                                                         oneLine(request.shownName().left(400))),
+                                      .action = tr("&End access")},
+                                     action, m_page.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    // It may have succeeded even if its reply was lost.
+    connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);
+    dialog->open();
+}
+
+void RequestActions::confirmRemoval(const api::AccessRequest &request)
+{
+    auto *dialog = new ConfirmRemovalDialog(m_session, request, m_page.window());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     // It may have succeeded even if its reply was lost.
     connect(dialog, &QDialog::finished, &m_detail, &RequestDetail::refresh);

@@ -80,6 +80,7 @@ private:
     void comment(const api::AccessRequest &request);
     void withdraw(const api::AccessRequest &request);
     void endAccess(const api::AccessRequest &request);
+    void confirmRemoval(const api::AccessRequest &request);
     void undo(const api::AccessRequest &request);
     void requestAgain(const api::AccessRequest &request);
     void reveal(const api::AccessRequest &request);

@@ -10,6 +10,7 @@
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
 #include "shared/api/access_text.h"
+#include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 
 #include <algorithm>
@@ -188,6 +189,7 @@ void RequestDetail::setRequest(const api::AccessRequest &request, const RequestS
         m_request.mayRevealAgain = fetched.mayRevealAgain;
         m_request.mayEndAccess = fetched.mayEndAccess;
         m_request.databaseUsers = std::move(fetched.databaseUsers);
+        m_request.foldedUsersText = std::move(fetched.foldedUsersText);
         m_request.mayUndo = fetched.mayUndo;
         m_request.undone = std::move(fetched.undone);
         m_request.maySeeSecret = fetched.maySeeSecret;
@@ -357,7 +359,7 @@ void RequestDetail::renderOutcome()
                              !m_sequel.revealsAgain && !m_request.correctedById;
     api::AccessRequest adjusted = m_request;
     // Only the events show why no value is left.
-    if (values && !isRevealable)
+    if (values && !isRevealable && !api::createsDatabaseUser(m_request))
         adjusted.progressText = values->waiting == 0
                                     ? tr("All values have been revealed.")
                                     : tr("The time limit for revealing these values has passed. "
@@ -424,6 +426,9 @@ void RequestDetail::renderNext()
 void RequestDetail::renderDetails()
 {
     const auto &explanation = m_policy->explanation();
+    QStringList users;
+    for (const api::DatabaseUser &user : m_request.databaseUsers)
+        users.append(oneLine(api::withLocalTimes(user.text)));
     m_further->setFacts(
         {{tr("ID"), core::toText(m_request.id), true},
          {tr("Requested"), exactText(m_request.createdAt)},
@@ -431,6 +436,7 @@ void RequestDetail::renderDetails()
          {tr("Project"), projectText(m_request, m_projectName)},
          {tr("Environment"), m_request.environment.value_or(QString())},
          {tr("Store"), storeText(m_request)},
+         {tr("Database users"), users.join(u'\n')},
          // After the end of a request, its approvers and agents no longer matter.
          {tr("Can approve"),
           explanation && m_request.isPending() ? approversText(*explanation) : QString()},

@@ -105,6 +105,8 @@ CardLine lineOfKey(const AccessRequest &request, const QString &key, const api::
 
 std::vector<CardLine> linesOfKeys(const AccessRequest &request)
 {
+    if (api::createsDatabaseUser(request))
+        return {};
     const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     QHash<QString, const api::KeyChange *> known;
     QStringList keys;
@@ -191,7 +193,9 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         api::withLocalTimes(request.keyChanges.value_or(api::KeyChanges()).summaryText);
     std::vector<CardLine> lines{
         {.name = tr("Key check"),
-         .text = u"%1 %2"_s.arg(keyCheck, lastUpdateText(request)).trimmed()},
+         .text = api::createsDatabaseUser(request)
+                     ? QString()
+                     : u"%1 %2"_s.arg(keyCheck, lastUpdateText(request)).trimmed()},
         labelledLine(tr("Undo"), api::undoText(request)),
         labelledLine(tr("Access"), api::accessText(request, currentTime())),
         labelledLine(tr("Not before"), api::notBeforeText(request, currentTime())),
@@ -204,11 +208,16 @@ std::vector<CardLine> linesBelowKeys(const AccessRequest &request)
         labelledLine(tr("Ticket"), request.ticket),
         lineOfCorrection(request)};
     for (const api::DatabaseUser &user : request.databaseUsers) {
+        if (user.isFolded)
+            continue;
         CardLine line = labelledLine(tr("Database user"), api::withLocalTimes(user.text));
-        if (user.state == api::DatabaseUserState::NotRemoved)
+        if (user.isExpiredUnconfirmed)
+            line.chip = {tr("Not confirmed"), Tone::Neutral};
+        else if (user.state == api::DatabaseUserState::NotRemoved)
             line.chip = {tr("Not removed"), Tone::Bad};
         lines.push_back(std::move(line));
     }
+    lines.push_back(labelledLine(tr("Other users"), request.foldedUsersText));
     std::ranges::move(linesOfQuotes(request), std::back_inserter(lines));
     return lines;
 }

@@ -205,6 +205,8 @@ QString actionText(const AccessRequest &request)
 
 QString keysText(const AccessRequest &request)
 {
+    if (api::createsDatabaseUser(request))
+        return tr("database user");
     return request.targetKeys.isEmpty() ? tr("all keys") : api::markedKeys(request).join(u", "_s);
 }
 

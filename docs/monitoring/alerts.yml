@@ -161,7 +161,7 @@ groups:
           severity: critical
         annotations:
           summary: "Temporary database users that should be gone may still work: {{ $value }}"
-          description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. See “When a user is not removed” in database-users.md."
+          description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. If a user is already gone, run “sbctl request confirm-removal”. See “When a user is not removed” in database-users.md."
 
       - alert: SecretBrokerSecretsOverdue
         expr: max(sb_secrets_overdue) > 0

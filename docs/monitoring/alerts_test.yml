@@ -566,7 +566,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Temporary database users that should be gone may still work: 2"
-              description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. See “When a user is not removed” in database-users.md."
+              description: "“sbctl doctor” names them, and their requests show why the removal is not confirmed. If a user is already gone, run “sbctl request confirm-removal”. See “When a user is not removed” in database-users.md."
       - eval_time: 20m
         alertname: SecretBrokerDatabaseUserNotRemoved
         exp_alerts: []

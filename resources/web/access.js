@@ -30,11 +30,12 @@ export function accessTag(request) {
   return canStart(request) && tag(`Access for ${lengthText(request.access_seconds)}`, 'accent');
 }
 
-/** @param {AccessRequest} request */
+/** @param {AccessRequest} request The text can have times, see `withLocalTimes`. */
 export function accessText(request) {
   if (!request.access_seconds && !request.access_request_id) return '';
   // That warning has the duration.
   if (request.warnings.includes('allows_repeated_reveals')) return '';
+  if (request.database_access_text) return request.database_access_text;
   const what = request.access_seconds ? `Access for ${lengthText(request.access_seconds)}` : 'Repeat reveal during timed access';
   if (accessLeft(request)) return `${what}. Ends in ${accessLeft(request)}.`;
   if (request.access_ends_at || request.access_request_id) return `${what}. Ended.`;
@@ -56,11 +57,11 @@ export function accessField(first = 0) {
     const min = isForUser && max !== 0 ? 1 : 0;
     const all = [0, 900, 1800, 3600, 7200, 14400, 28800, 43200, 86400, 259200, 604800, first, max ?? 0];
     const lengths = [...new Set(all)].filter((seconds) => seconds >= min && seconds <= (max ?? Infinity)).sort((one, other) => one - other);
-    const start = isForUser ? '' : ' from the first reveal';
+    const start = isForUser ? ' from approval' : ' from the first reveal';
     update(input, ...lengths.map((value) => h('option', {value}, value ? lengthText(value) + start : 'Single reveal')));
     input.value = String(lengths.filter((seconds) => seconds <= (wanted || min * 3600)).pop() ?? lengths[0]);
     setText(hint, max === 0 ? 'The workflow allows only one reveal.'
-      : 'During this time, you can reveal the values again without another approval. ' +
+      : `During this time, you can ${isForUser ? 'get more database users' : 'reveal the values again'} without another approval. ` +
       (max ? `The workflow allows up to ${lengthText(max)}.` : 'The maximum depends on the workflow.'));
   }
   limitTo();

@@ -6,8 +6,8 @@ import {h} from './dom.js';
 import {Slip, ask, field} from './forms.js';
 import {prose} from './links.js';
 import {keysToDecide, reasonBlock, warningsToDecide} from './request_facts.js';
-import {approvalEffect, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName, sentenceParts,
-  withLocalTimes} from './request_text.js';
+import {approvalEffect, createsDatabaseUser, deletesOrRestores, isOwn, isProduction, laterTag, productionTag, progressText, requesterName,
+  sentenceParts, withLocalTimes} from './request_text.js';
 import {me} from './session.js';
 import {personText} from './words.js';
 
@@ -63,7 +63,8 @@ export function reject(request) {
 
 /** @param {AccessRequest} request */
 export function withdraw(request) {
-  const outcome = request.type === 'patch' ? 'Its values will be deleted and nothing will be written.' : 'Nothing will be revealed.';
+  const outcome = request.type === 'patch' ? 'Its values will be deleted and nothing will be written.'
+    : request.database_users?.some((user) => user.request_id === request.id) ? 'Its database user will be removed.' : 'Nothing will be revealed.';
   const effect = `The request will be closed${request.approve_count > 0 ? ' and its approvals will no longer count' : ''}. ` +
     (deletesOrRestores(request) ? 'The secret will not be changed.' : outcome);
   return confirm(request, {title: 'Withdraw this request?', submit: 'Withdraw', isDangerous: true, fields: [h('p', {}, effect)]},
@@ -72,8 +73,9 @@ export function withdraw(request) {
 
 /** @param {AccessRequest} request */
 export function endAccess(request) {
-  const effect = `${isOwn(request) ? 'You' : requesterName(request)} will no longer be able to reveal the values without a new request. ` +
-    'Any values not yet revealed will be deleted.';
+  const who = isOwn(request) ? 'You' : requesterName(request);
+  const effect = createsDatabaseUser(request) ? `All database users from this access will be removed. ${who} will need a new request to get another.`
+    : `${who} will no longer be able to reveal the values without a new request. Any values not yet revealed will be deleted.`;
   return confirm(request, {title: 'End this access?', submit: 'End access', isDangerous: true, fields: [h('p', {}, effect)]},
     (post) => post('end-access'));
 }

@@ -1,7 +1,7 @@
 // The keys of a request as a table: what happens to each key, where its value comes from, and when it was last set.
 import {h} from './dom.js';
 import {keyState, keySummary} from './key_changes.js';
-import {supplierText} from './request_text.js';
+import {createsDatabaseUser, supplierText} from './request_text.js';
 import {ago, exact} from './time.js';
 import {alphabetText, isDefaultAlphabet, nameText, visible} from './words.js';
 
@@ -47,6 +47,7 @@ function keyRow(request, key, change, source) {
 
 /** @param {AccessRequest} request Suspicious keys come first, because a long table scrolls. */
 export function keyTable(request) {
+  if (createsDatabaseUser(request)) return false;
   const generated = new Map(Object.entries(request.generated_values ?? {}));
   const changes = new Map(request.key_changes?.keys.map((each) => [each.key_name, each]));
   const isSuspicious = (/** @type {string} */ key) => Boolean(changes.get(key)?.is_suspicious);

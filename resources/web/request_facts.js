@@ -78,13 +78,20 @@ export function shortFacts(request) {
     random.size > 0 && h('p', {class: 'hint'}, `Random values will have ${[...random].join(' or ')}.`)];
 }
 
+/** @param {AccessRequest} request */
+function databaseUsers({database_users: users = [], folded_users_text: folded}) {
+  const lines = (/** @type {boolean} */ isFolded) => users.filter((user) => Boolean(user.is_folded) === isFolded).map((user) => h('p', {},
+    user.state === 'not_removed' && (user.is_expired_unconfirmed ? tag('Not confirmed', 'plain') : tag('Not removed', 'bad')), ' ',
+    withLocalTimes(user.text)));
+  return [...lines(false), Boolean(folded) && h('details', {}, h('summary', {}, folded), ...lines(true))];
+}
+
 /** @param {AccessRequest} request Most requests have none of these. */
 export function optionalFacts(request) {
   return [
     fact('Undo', undoText(request)),
-    fact('Access', accessText(request)),
-    fact('Database users', ...(request.database_users ?? []).map(({state, text}) =>
-      h('p', {}, state === 'not_removed' && tag('Not removed', 'bad'), ' ', withLocalTimes(text)))),
+    fact('Access', withLocalTimes(accessText(request))),
+    fact('Database users', ...databaseUsers(request)),
     fact('Not before', request.not_before && planned(request.not_before)),
     fact('Secret due date', request.due_at && exact(request.due_at)),
     fact('Ticket', visible(request.ticket ?? '')),

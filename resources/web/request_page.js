@@ -15,8 +15,8 @@ import {forBrowsers, lockRemark} from './locked.js';
 import {follow, seen} from './notices.js';
 import {projectName} from './project_names.js';
 import {colleagueComment, correctionBlocks, details, optionalFacts, reasonBlock, timeAgo} from './request_facts.js';
-import {approvalEffect, deletesOrRestores, firstRequestText, isOpen, isOwn, missedTimeText, progressText, resultTone, reviewText, secretText,
-  sentenceParts, statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
+import {approvalEffect, createsDatabaseUser, deletesOrRestores, firstRequestText, isOpen, isOwn, missedTimeText, progressText, resultTone,
+  reviewText, secretText, sentenceParts, statusTag, summaryTags, warningRemarks, withLocalTimes} from './request_text.js';
 import {revealedValues} from './reveal.js';
 import {addressOf, navigate, reloadData, reloadSoon, scrollToTop} from './router.js';
 import {me} from './session.js';
@@ -164,7 +164,7 @@ export function requestPage(id) {
       request.may_review && button('Review…', () => decide(closeReview), {'class': 'primary', 'aria-keyshortcuts': 'E'}),
       request.may_decide && button('Approve…', () => decide(approve), {'class': 'primary', 'aria-keyshortcuts': 'A'}),
       request.may_end_access && Boolean(accessLeft(request)) && button('End access…', () => endAccess(request).then(reloadData)),
-      revealsAgain && button('Reveal again', () => run(revealAgain), {class: 'primary'}),
+      revealsAgain && button(createsDatabaseUser(request) ? 'Get another user' : 'Reveal again', () => run(revealAgain), {class: 'primary'}),
       request.may_undo && button('Undo…', () => undo(request)),
       isOwn(request) && !isOpen(request) && !revealsAgain && !request.corrected_by_id && !request.order && !deletesOrRestores(request) &&
         button('Request again', again),
@@ -175,6 +175,7 @@ export function requestPage(id) {
     if (body.hidden) return;
     update(title, sentence(request));
     update(notes, reasonBlock(request), lockRemark(loaded.found), ...linkOffers(request), ...remarks(request));
+    values.showNote(withLocalTimes(request.database_users?.filter((user) => user.request_id === request.id).pop()?.text ?? ''));
     const facts = optionalFacts(request);
     update(change, keyTable(request), facts.some(Boolean) && h('dl', {class: 'optional-facts'}, ...facts));
     update(thread, ...threadItems(request, loaded.events));

@@ -4,7 +4,7 @@ import {h, tag} from './dom.js';
 import {isUnchecked, lockedTag, uncheckedText} from './locked.js';
 import {me} from './session.js';
 import {planned, secondsUntil} from './time.js';
-import {nameText, personText, visible, withoutDirections} from './words.js';
+import {databaseUserType, nameText, personText, visible, withoutDirections} from './words.js';
 
 /** @param {AccessRequest} request */
 export const isOwn = (request) => request.requester_id === me().id;
@@ -12,6 +12,8 @@ export const isOwn = (request) => request.requester_id === me().id;
 export const isProduction = (request) => request.target_scope.environment_type === 'prod';
 /** @param {AccessRequest} request */
 export const deletesOrRestores = (request) => Boolean(request.deletes_secret || request.restores_secret);
+/** @param {AccessRequest} request */
+export const createsDatabaseUser = (request) => request.location.provider_type === databaseUserType;
 /** @param {AccessRequest} request */
 export const isReadyToReveal = (request) => request.status === 'executed' && Boolean(request.values_expire_at);
 /** @param {AccessRequest} request Something is still to happen. */

@@ -53,7 +53,8 @@ export function revealedValues(requestId, wiped) {
   const all = h('div', {class: 'buttons'});
   const fault = faultLine();
   const statusLine = h('p', {class: 'unseen', role: 'status'});
-  const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'),
+  const note = h('p', {hidden: true});
+  const element = h('section', {class: 'card', hidden: true}, h('h2', {}, 'Values'), note,
     h('p', {class: 'hint'},
       'You can reveal each value once. When you switch to another tab or app, ' +
       'whatever you copied last is cleared from this page and the rest is hidden.'),
@@ -184,6 +185,11 @@ export function revealedValues(requestId, wiped) {
     async load() {
       wraps = await get(`requests/${requestId}/wraps`);
       draw();
+    },
+    /** @param {string} text Goes above the values. */
+    showNote(text) {
+      note.hidden = !text;
+      setText(note, text);
     },
     hasAny: () => held.size > 0,
     loss() {

@@ -233,7 +233,9 @@ interface AccessRequest extends Warned {
   corrected_by_id?: string;
   correction?: {changes: string[]; comments: RequestComment[]};
   colleague_comment?: RequestComment;
-  database_users?: {state: string, text: string}[];
+  database_users?: {request_id: string; state: string; text: string; is_expired_unconfirmed?: boolean; is_folded?: boolean}[];
+  folded_users_text?: string;
+  database_access_text?: string;
   rollout_failure?: string;
   ticket?: string;
   pipeline_text?: string;

@@ -77,7 +77,7 @@ QString unremovedUsersText(const QStringList &usernames)
         named.append(core::quoted(username));
     if (usernames.size() > maxNamed)
         named.append(u"%1 more"_s.arg(usernames.size() - maxNamed));
-    return u"These temporary database users may still work, because their removal is not confirmed: %1. Their requests show why."_s
+    return u"These temporary database users may still work, because their removal is not confirmed: %1. To see why, search the requests for each name."_s
         .arg(core::enumeration(named));
 }
 

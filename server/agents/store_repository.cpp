@@ -362,7 +362,7 @@ UnremovedUsers stores::unremovedUsers(Transaction &tx, const QUuid &id)
 {
     static const QString listUsers = uR"(
         SELECT jsonb_agg(username ORDER BY username) AS names, sb_us(max(ends_at) FILTER (WHERE ends_at > now())) AS last_end
-        FROM database_users WHERE store_id = ? AND removed_at IS NULL)"_s;
+        FROM database_users WHERE store_id = ? AND (removed_at IS NULL OR awaits_revocation))"_s;
 
     const Row row = tx.queryRow(listUsers, {id}).value();
     return {.names = row.textList("names"_L1), .lastEnd = row.optionalTime("last_end"_L1)};

@@ -79,6 +79,7 @@ void addRequestRoutes(handlers::Routes &routes, const ServiceSet &set)
     addRequestQueryRoutes(routes, set.requestQuery, set.explainer, set.timeline, pagesUrl);
     addDecisionRoutes(routes, set.decision, set.requestQuery, pagesUrl);
     addTimedAccessRoutes(routes, set.timedAccess, set.requestQuery, pagesUrl);
+    addDatabaseUserRoutes(routes, set.unitOfWork, set.requestQuery, pagesUrl);
     addCommentRoutes(routes, set.comments);
     addOverviewRoutes(routes, set.overviewQuery);
     addEmergencyRoutes(routes, set.emergency, set.requestQuery, pagesUrl);

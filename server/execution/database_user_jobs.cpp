@@ -9,8 +9,6 @@
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
 
-#include <algorithm>
-
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
@@ -52,19 +50,20 @@ Result<MaybeAudited<bool>> recordNewUser(Transaction &tx, const api::Job &job,
         return failure(ErrorCode::InvalidValue, u"The database user would outlive its access."_s,
                        u"/seconds"_s);
     storage::database_users::lockAccess(tx, access.id);
-    if (const auto room = domain::checkRoomForDatabaseUser(
-            storage::database_users::countUnremoved(tx, access.id));
-        !room)
+    const int otherUsers = storage::database_users::countUnremoved(tx, access.id);
+    if (const auto room = domain::checkRoomForDatabaseUser(otherUsers); !room)
         return failure(room);
 
-    const core::Timestamp end = storage::database_users::insert(tx, {.requestId = requestId,
-                                                                     .accessId = access.id,
-                                                                     .claimId = claimId,
-                                                                     .storeId = *job.storeId,
-                                                                     .username = lease.username,
-                                                                     .leaseId = lease.leaseId,
-                                                                     .issuer = lease.issuer,
-                                                                     .seconds = lease.seconds});
+    const core::Timestamp end = storage::database_users::insert(
+        tx, {.requestId = requestId,
+             .accessId = access.id,
+             .claimId = claimId,
+             .storeId = *job.storeId,
+             .username = lease.username,
+             .leaseId = lease.leaseId,
+             .issuer = lease.issuer,
+             .seconds = lease.seconds,
+             .leadSeconds = domain::removalLeadSeconds(lease.seconds, otherUsers)});
     storage::jobs::markUsed(tx, job.id);
     // The values of an earlier claim belong to another user.
     for (const QString &key : api::databaseUserKeys())
@@ -95,7 +94,7 @@ void addDatabaseUserToPayload(Transaction &tx, api::Job &job)
     api::JobPayload payload = api::jobPayloadFrom(job.payload).value();
     payload.databaseUser = api::RequestedDatabaseUser{
         .name = domain::databaseUserLabel(access.requesterEmail, access.id),
-        .seconds = std::max<qint64>(access.secondsLeft - domain::databaseUserMarginSeconds, 0)};
+        .seconds = domain::leaseSecondsWithin(access.secondsLeft)};
     job.payload = api::toJson(payload);
 }
 
@@ -146,49 +145,50 @@ JobOutcome withDatabaseUserChecked(Transaction &tx, const api::Job &job, const J
             .claimId = outcome.claimId};
 }
 
-void noteNothingRevoked(Transaction &tx, const api::Job &job)
-{
-    if (job.type == api::JobType::Revoke && job.claimId)
-        storage::database_users::unmarkLeaseFound(tx, userToRemoveIn(job), *job.claimId);
-}
-
 std::vector<AuditEvent> endRemoval(Transaction &tx, const api::Job &job, const JobOutcome &outcome)
 {
-    if (!outcome.succeeded && outcome.wroteNothing)
-        noteNothingRevoked(tx, job);
     const QUuid id = userToRemoveIn(job);
     // A job that has returned to the queue no longer has the time of its claim.
-    const auto user =
-        storage::database_users::lockUnremoved(tx, id, job.claimedAt.value_or(job.createdAt));
+    const auto user = storage::database_users::lockForRemoval(
+        tx, id, job.claimId, job.claimedAt.value_or(job.createdAt));
     if (!user)
         return {};
     AuditEvent event =
         databaseUserEvent(tx, u"database_user.remove"_s, user->accessId,
                           {{u"username"_s, user->username}, {u"job_id"_s, core::toText(job.id)}});
-    const domain::RemovalVerdict verdict = domain::verdictOnRemoval(user->evidence);
-    if (outcome.succeeded && verdict == domain::RemovalVerdict::TooEarly) {
-        storage::database_users::retryAfterExpiry(tx, id);
-        return {};
+    const auto unconfirmed = [&](const QString &reason) -> std::vector<AuditEvent> {
+        event.status = AuditStatus::Failure;
+        event.metadata.insert(u"reason"_s, reason);
+        return {event};
+    };
+    if (!outcome.succeeded) {
+        storage::database_users::markRemovalFailed(
+            tx, id,
+            {.error = outcome.error,
+             .retrySeconds = domain::removalRetrySeconds(user->failures + 1, user->isConfirmed)});
+        // The job's own events record every attempt. The request only shows new causes.
+        if (user->isConfirmed || (user->failures > 0 && outcome.error == user->error))
+            return {};
+        return unconfirmed(outcome.error);
     }
-    if (outcome.succeeded && verdict == domain::RemovalVerdict::Removed) {
+    const domain::RemovalVerdict verdict = domain::verdictOnRemoval(user->evidence);
+    if (verdict == domain::RemovalVerdict::Removed) {
         storage::database_users::markRemoved(tx, id);
         return {event};
     }
-    const QString error = outcome.succeeded
-                              ? u"Vault lost track of its lease before it expired. Check the "
-                                "database, and drop the user if it still exists."_s
-                              : outcome.error;
-    storage::database_users::markRemovalFailed(
-        tx, id,
-        {.error = error,
-         .isLeaseLost = outcome.succeeded,
-         .retrySeconds = domain::removalRetrySeconds(user->failures + 1)});
-    // The job's own events record every attempt. The request only shows new causes.
-    if (user->failures > 0 && error == user->error)
+    if (user->isConfirmed) {
+        storage::database_users::markRemoved(tx, id);
         return {};
-    event.status = AuditStatus::Failure;
-    event.metadata.insert(u"reason"_s, error);
-    return {event};
+    }
+    if (verdict == domain::RemovalVerdict::Expired) {
+        storage::database_users::markExpired(tx, id);
+        return unconfirmed(u"Its lease had already expired."_s);
+    }
+    const QString error =
+        u"Vault no longer knows its lease. Someone who manages stores must check "
+        "that the user is gone from the database, and then confirm the removal."_s;
+    storage::database_users::markLeaseLost(tx, id, error);
+    return unconfirmed(error);
 }
 
 } // namespace sb::services

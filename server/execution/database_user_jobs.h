@@ -29,11 +29,7 @@ recordLease(storage::Transaction &tx, const api::Job &job, const ReportedLease &
 [[nodiscard]] JobOutcome withDatabaseUserChecked(storage::Transaction &tx, const api::Job &job,
                                                  const JobOutcome &outcome);
 
-/// Call this when the agent is certain that the job's claim has changed nothing. If the lease
-/// disappears later, this claim doesn't explain it.
-void noteNothingRevoked(storage::Transaction &tx, const api::Job &job);
-
-/// Marks the user of a finished removal job as removed, or schedules another attempt.
+/// Records the result of a finished removal job. Only a failed job leads to another attempt.
 [[nodiscard]] std::vector<AuditEvent> endRemoval(storage::Transaction &tx, const api::Job &job,
                                                  const JobOutcome &outcome);
 

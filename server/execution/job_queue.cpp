@@ -388,10 +388,8 @@ Result<void> JobQueue::release(const domain::CallContext &call, const QUuid &job
         const QString trouble = domain::failureReason(storeTrouble.value_or(QString()));
         if (storeTrouble)
             event.metadata.insert(u"store_trouble"_s, trouble);
-        if (given.wroteNothing) {
+        if (given.wroteNothing)
             storage::jobs::settleWrite(tx, jobId);
-            noteNothingRevoked(tx, job);
-        }
         auto events = giveBack(tx, job,
                                storeTrouble ? domain::afterStoreTrouble(job)
                                             : domain::afterRelease(job, claimLimits()),

@@ -27,6 +27,16 @@ struct ArchiveSql
     QString isFree = u"true"_s;
 };
 
+/// The database user `d` may still work, or has a lease that an agent found and must still revoke.
+/// Nobody can use an expired user whose password was never revealed.
+const QString blocksArchiving = uR"(
+    CASE WHEN d.removed_at IS NOT NULL THEN d.awaits_revocation AND d.found_by_claim IS NOT NULL
+                                            AND NOT (SELECT s.is_forgotten FROM stores s WHERE s.id = d.store_id)
+         WHEN d.is_expired_unconfirmed THEN (
+             SELECT true FROM secret_wraps p JOIN sync_jobs c ON c.request_id = p.request_id AND c.claim_id = d.claim_id
+             WHERE p.request_id = d.request_id AND p.key_name = 'password' AND p.consumed_by_user IS NOT NULL LIMIT 1)
+         ELSE true END)"_s;
+
 /// No EXISTS here and below: PostgreSQL may answer that by reading a whole table, for every page.
 QString isOldRequest(const QString &row)
 {
@@ -36,12 +46,12 @@ QString isOldRequest(const QString &row)
             (SELECT false FROM secret_wraps w WHERE w.request_id = %1.id AND w.shredded_at IS NULL LIMIT 1),
             (SELECT false FROM request_accesses a WHERE a.request_id = %1.id AND a.ends_at >= least(%2, now())),
             (SELECT false FROM sync_jobs j WHERE j.request_id = %1.id AND j.status IN ('queued', 'claimed') LIMIT 1),
-            (SELECT false FROM database_users d WHERE (d.request_id = %1.id OR d.access_id = %1.id) AND d.removed_at IS NULL LIMIT 1),
+            (SELECT false FROM database_users d WHERE (d.request_id = %1.id OR d.access_id = %1.id) AND (%3) LIMIT 1),
             (SELECT false FROM gitops_observations o WHERE o.request_id = %1.id AND o.terminal_at IS NULL LIMIT 1),
             (SELECT false FROM notification_outbox n WHERE n.request_id = %1.id HAVING bool_or(n.finished_at IS NULL)),
             (SELECT false FROM emergencies m WHERE m.request_id = %1.id AND m.reviewed_at IS NULL),
             (SELECT false FROM audit_events later WHERE later.correlation_id = %1.id AND later.occurred_at >= %2 LIMIT 1),
-            true))"_s.arg(row, archiveDate);
+            true))"_s.arg(row, archiveDate, blocksArchiving);
 }
 
 /// A mark is an agent's own text about a write, and could tell something about the value.
@@ -53,7 +63,8 @@ QString jobRecord(const QString &row)
 ArchiveSql sqlOfRequests()
 {
     // The columns of wraps are named one by one, so that no later one with a secret gets in.
-    // A request that uses no column of version 0.6.0 must equal its line in a file of 0.5.0.
+    // A request that uses no column of version 0.6.0 must equal its line in a file of 0.5.0. The
+    // same goes for database users and 0.9.0.
     const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
@@ -69,7 +80,10 @@ ArchiveSql sqlOfRequests()
         'wraps', ARRAY(SELECT to_jsonb(w) FROM (
             SELECT id, key_name, created_at, expires_at, consumed_at, consumed_by_agent, consumed_by_user, superseded_at, shredded_at
             FROM secret_wraps WHERE request_id = x.id) w ORDER BY w.created_at, w.id))
-        || coalesce((SELECT jsonb_build_object('database_users', jsonb_agg(to_jsonb(d) ORDER BY d.created_at, d.id))
+        || coalesce((SELECT jsonb_build_object('database_users', jsonb_agg(
+                                to_jsonb(d) - ARRAY['lead_seconds', 'is_expired_unconfirmed', 'confirmed_by', 'awaits_revocation']
+                                || jsonb_strip_nulls(jsonb_build_object('is_expired_unconfirmed', nullif(d.is_expired_unconfirmed, false),
+                                                                        'confirmed_by', d.confirmed_by)) ORDER BY d.created_at, d.id))
                      FROM database_users d WHERE d.request_id = x.id HAVING count(*) > 0), '{}'))"_s;
     return {.table = u"access_requests"_s,
             .time = u"created_at"_s,
@@ -78,6 +92,7 @@ ArchiveSql sqlOfRequests()
             .names = uR"((SELECT jsonb_object_agg(u.id, u.email) FROM users u
                 WHERE u.id = ANY (ARRAY(SELECT a.approver_id FROM approvals a WHERE a.request_id = x.id)
                                   || ARRAY(SELECT unnest(ARRAY[m.user_id, m.reviewer_id]) FROM emergencies m WHERE m.request_id = x.id)
+                                  || ARRAY(SELECT d.confirmed_by FROM database_users d WHERE d.request_id = x.id)
                                   || ARRAY(SELECT c.author_id FROM request_comments c WHERE c.request_id = x.id) || x.requester_id)))"_s};
 }
 

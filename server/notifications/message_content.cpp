@@ -4,9 +4,11 @@
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/change_text.h"
+#include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/person_text.h"
 #include "shared/core/wording.h"
@@ -30,6 +32,8 @@ QString verbOf(const NotifiedRequest &request)
 {
     if (request.deletesOrRestores())
         return domain::nounOfPatch(request);
+    if (api::createsDatabaseUser(request))
+        return domain::actionText(request) + u" with the role"_s;
     const bool isPlain = !request.targetKeys.isEmpty() && request.removedKeys.isEmpty() &&
                          !request.undoesId && !api::isWholeValue(request.targetProviderConfig);
     if (!isPlain)
@@ -138,7 +142,9 @@ private:
             return verbOf(m_first) + u' ' + secrets() + durationOf(m_first);
         QStringList verbs;
         for (const NotifiedRequest &request : m_notification.requests)
-            verbs.append(request.isPatch() ? domain::nounOfPatch(request) : u"read"_s);
+            verbs.append(request.isPatch()                   ? domain::nounOfPatch(request)
+                         : api::createsDatabaseUser(request) ? u"get database users for"_s
+                                                             : u"read"_s);
         verbs.sort();
         verbs.removeDuplicates();
         return core::alternatives(verbs) + u' ' + secrets();
@@ -205,7 +211,12 @@ private:
                 .headline = u"%1 %2 %3"_s.arg(owner(), requestsText(), isOne() ? one : many),
                 .next = next};
         };
-        const auto values = [&](const QString &state) {
+        const auto values = [&](const QString &state, const QString &stateOfUser) {
+            if (isOne() && api::createsDatabaseUser(m_first))
+                return MessageContent{.headline = u"%1 temporary database user %2: %3"_s.arg(
+                                          owner(), stateOfUser, secrets()),
+                                      .next = u"%1 can reveal its name and password once."_s.arg(
+                                          isForRequester() ? u"You"_s : requester())};
             return MessageContent{.headline = u"%1 values %2: %3"_s.arg(owner(), state, secrets()),
                                   .next = u"%1 can reveal each value once."_s.arg(
                                       isForRequester() ? u"You"_s : requester())};
@@ -219,7 +230,7 @@ private:
                          u"See the reason in Secret Broker."_s);
         case Executed:
             return allAre(&NotifiedRequest::isReadyToReveal)
-                       ? values(u"are ready"_s)
+                       ? values(u"are ready"_s, u"is ready"_s)
                        : ended(u"is complete"_s, u"are complete"_s, {});
         case Failed:
             return ended(u"failed"_s, u"failed"_s, u"See Secret Broker for details."_s);
@@ -227,7 +238,7 @@ private:
             return ended(u"was withdrawn"_s, u"were withdrawn"_s,
                          u"A decision is no longer needed."_s);
         case Expiring:
-            return values(u"will be deleted soon"_s);
+            return values(u"will be deleted soon"_s, u"will be removed soon"_s);
         case Commented:
             return {.headline = u"%1 commented on %2 %3"_s.arg(
                         actor(), isForRequester() ? u"your"_s : u"the"_s, requestsText()),
@@ -311,12 +322,15 @@ private:
         if (!isForRequester())
             lines.push_back(
                 {u"Requested by"_s, person(m_first.requesterName, m_first.requesterEmail)});
-        if (m_isMail)
+        if (m_isMail && !api::createsDatabaseUser(m_first))
             addKeys(lines);
         lines.push_back({u"Environment"_s, m_quote(environmentOf(m_first))});
         if (!domain::asksForDecision(m_notification.event))
             return lines;
-        if (m_first.accessSeconds)
+        if (api::createsDatabaseUser(m_first))
+            lines.push_back(
+                {u"Access"_s, api::withLocalTimes(domain::databaseAccessText(m_first))});
+        else if (m_first.accessSeconds)
             lines.push_back({u"Access"_s, u"unlimited reveals"_s + durationOf(m_first)});
         if (m_first.correctsId)
             lines.push_back({u"Corrects"_s, u"an earlier request"_s});

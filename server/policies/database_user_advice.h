@@ -15,4 +15,15 @@ namespace sb::domain {
         .arg(core::quoted(workflowName), api::settingWord(workflowName));
 }
 
+/// For a role that falls under the default workflow. Allowing timed access there would affect every
+/// secret that has no rule of its own.
+[[nodiscard]] inline QString protectionAdvice(const QString &secretName)
+{
+    return QStringLiteral(
+               "Requests for temporary database users are refused until their role has a "
+               "rule that allows timed access. To add one, run: sbctl protect %1 "
+               "--approver EMAIL")
+        .arg(api::settingWord(secretName));
+}
+
 } // namespace sb::domain

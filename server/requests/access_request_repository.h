@@ -74,9 +74,9 @@ struct RequestFilter
     bool awaitsMe = false;
     /// Only requests that the viewer can approve in an emergency now.
     bool mayUseEmergency = false;
-    /// Every word must appear in the place, a key, the justification, or the requester's name or
-    /// email address. A search scans a limited number of requests per page, so a short page may not
-    /// be the last one.
+    /// Every word must appear in the place, a key, the justification, a database user's name, or
+    /// the requester's name or email address. A search scans a limited number of requests per page,
+    /// so a short page may not be the last one.
     QStringList words = {};
     /// The words as typed, if decoding changed them in `words`. Either list may match.
     QStringList typedWords = {};

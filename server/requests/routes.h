@@ -47,6 +47,8 @@ void addCommentRoutes(Routes &routes, const services::RequestComments &comments)
 void addRevealRoutes(Routes &routes, const services::WrapReveal &reveal);
 void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,
                           const services::RequestQuery &query, const QString &pagesUrl);
+void addDatabaseUserRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                           const services::RequestQuery &query, const QString &pagesUrl);
 void addValueSupplyRoutes(Routes &routes, const services::ValueSupply &supply);
 
 } // namespace sb::handlers

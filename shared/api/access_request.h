@@ -280,6 +280,11 @@ struct AccessRequest
     std::optional<bool> mayEndAccess = {};
     /// The temporary database users of the whole access, oldest first. Not set in lists.
     std::vector<DatabaseUser> databaseUsers = {};
+    /// Counts those that short lists omit.
+    QString foldedUsersText = {};
+    /// Describes the access of a request for a database user. Lists only have it along with
+    /// `summary`. It has times, see `withLocalTimes`.
+    QString databaseAccessText = {};
     QString rejectReason = {};
     QString failureReason = {};
     /// A sentence if the change was written but its rollout failed. Lists only have it along with
@@ -476,6 +481,8 @@ struct AccessRequest
             field("may_reveal_again", &R::mayRevealAgain).readableIfSet().computed(),
             field("may_end_access", &R::mayEndAccess).readableIfSet().computed(),
             field("database_users", &R::databaseUsers).readableIfSet().computed(),
+            field("folded_users_text", &R::foldedUsersText).readableIfSet().computed(),
+            field("database_access_text", &R::databaseAccessText).readableIfSet().computed(),
             field("reject_reason", &R::rejectReason).readableIfSet(),
             field("failure_reason", &R::failureReason).readableIfSet(),
             field("rollout_failure", &R::rolloutFailure).readableIfSet().computed(),

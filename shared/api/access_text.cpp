@@ -1,6 +1,7 @@
 #include "shared/api/access_text.h"
 
 #include "shared/api/provider_types.h"
+#include "shared/api/request_text.h"
 
 namespace sb::api {
 
@@ -31,6 +32,30 @@ bool hasRunningAccess(const AccessRequest &request, core::Timestamp now)
     return request.accessIsRunning.value_or(false) && request.accessEndsAt > now;
 }
 
+bool createsDatabaseUser(const AccessRequest &request)
+{
+    return !request.isPatch() && factsOf(request.targetProviderType).createsDatabaseUsers;
+}
+
+QString ownDatabaseUserText(const AccessRequest &request)
+{
+    for (const DatabaseUser &user : request.databaseUsers) {
+        if (user.requestId == request.id && user.state == DatabaseUserState::Active)
+            return withLocalTimes(user.text);
+    }
+    return {};
+}
+
+QStringList usersToConfirm(const AccessRequest &request)
+{
+    QStringList names;
+    for (const DatabaseUser &user : request.databaseUsers) {
+        if (user.mayConfirmRemoval)
+            names.append(user.username);
+    }
+    return names;
+}
+
 QString accessText(const AccessRequest &request, core::Timestamp now)
 {
     if (!request.accessSeconds && !request.accessRequestId)
@@ -38,6 +63,8 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
     // That warning has the duration.
     if (request.isPending() && request.warnings.contains("allows_repeated_reveals"_L1))
         return {};
+    if (createsDatabaseUser(request))
+        return withLocalTimes(request.databaseAccessText);
     const QString what = request.accessSeconds
                              ? u"Access for "_s + accessLengthText(*request.accessSeconds)
                              : u"Repeat reveal during timed access"_s;
@@ -47,9 +74,6 @@ QString accessText(const AccessRequest &request, core::Timestamp now)
         return what + u". Ended."_s;
     const bool canStart = request.isPending() || request.status == RequestStatus::Approved ||
                           request.isReadyToReveal();
-    // The user's own time starts earlier.
-    if (canStart && factsOf(request.targetProviderType).createsDatabaseUsers)
-        return what + u'.';
     return what + (canStart ? u", starting at the first reveal."_s : u". Never started."_s);
 }
 

@@ -14,6 +14,14 @@ namespace sb::api {
 /// Returns whether the access ran at the time of the answer, and still does by this clock.
 [[nodiscard]] bool hasRunningAccess(const AccessRequest &request, core::Timestamp now);
 
+[[nodiscard]] bool createsDatabaseUser(const AccessRequest &request);
+
+/// Returns the server's sentence about the working user that this request created, or nothing.
+[[nodiscard]] QString ownDatabaseUserText(const AccessRequest &request);
+
+/// Returns the names of the database users whose removal the caller can confirm.
+[[nodiscard]] QStringList usersToConfirm(const AccessRequest &request);
+
 /// Returns sentences about the access that the request asks for or uses, or nothing.
 [[nodiscard]] QString accessText(const AccessRequest &request, core::Timestamp now);
 

@@ -1,5 +1,6 @@
 #include "shared/api/alike_requests.h"
 
+#include "shared/api/access_text.h"
 #include "shared/api/store_rules.h"
 
 #include <algorithm>
@@ -23,6 +24,8 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
         return {u"replacement"_s, u" of a whole secret"_s};
     if (request.isPatch())
         return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
+    if (createsDatabaseUser(request))
+        return {u"database user"_s, {}};
     const QString keys = request.targetKeys.isEmpty() ? u" of all keys"_s : QString();
     return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
 }

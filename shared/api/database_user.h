@@ -15,7 +15,7 @@ inline constexpr QStringView databaseUsersAbility = u"database_users";
     return {QStringLiteral("username"), QStringLiteral("password")};
 }
 
-/// `NotRemoved`: the user should be gone, but Vault hasn't confirmed that.
+/// `NotRemoved`: the user should be gone, but neither Vault nor a person has confirmed that.
 enum class DatabaseUserState { Active, Removed, NotRemoved };
 
 constexpr EnumNames<DatabaseUserState, 3> enumNames(DatabaseUserState)
@@ -35,7 +35,16 @@ struct DatabaseUser
     OpenEnum<DatabaseUserState> state = DatabaseUserState::Active;
     /// The user's lease has expired by this time.
     core::Timestamp endsAt = {};
+    /// When its removal starts, unless the access ends earlier.
+    std::optional<core::Timestamp> worksUntil = {};
     std::optional<core::Timestamp> removedAt = {};
+    /// The email address of the person who confirmed the removal. Empty if Vault did.
+    QString confirmedBy = {};
+    /// Its lease had already expired when an agent first looked it up.
+    bool isExpiredUnconfirmed = false;
+    bool mayConfirmRemoval = false;
+    /// Short lists omit this user. AccessRequest::foldedUsersText counts it instead.
+    bool isFolded = false;
     /// Says all of this, and why a removal is unconfirmed. It has times, see `withLocalTimes`.
     QString text = {};
 
@@ -44,12 +53,18 @@ struct DatabaseUser
     static constexpr auto fields()
     {
         using U = DatabaseUser;
-        return FieldList{field("username", &U::username).readable(),
-                         field("request_id", &U::requestId).readable(),
-                         field("state", &U::state).readable().computed(),
-                         field("ends_at", &U::endsAt).readable(),
-                         field("removed_at", &U::removedAt).readableIfSet(),
-                         field("text", &U::text).readable().computed()};
+        return FieldList{
+            field("username", &U::username).readable(),
+            field("request_id", &U::requestId).readable(),
+            field("state", &U::state).readable().computed(),
+            field("ends_at", &U::endsAt).readable(),
+            field("works_until", &U::worksUntil).readableIfSet().computed(),
+            field("removed_at", &U::removedAt).readableIfSet(),
+            field("confirmed_by", &U::confirmedBy).readableIfSet().computed(),
+            field("is_expired_unconfirmed", &U::isExpiredUnconfirmed).readableIfSet().computed(),
+            field("may_confirm_removal", &U::mayConfirmRemoval).readableIfSet().computed(),
+            field("is_folded", &U::isFolded).readableIfSet().computed(),
+            field("text", &U::text).readable().computed()};
     }
 };
 

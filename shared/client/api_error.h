@@ -45,6 +45,8 @@ struct ApiError
     int foreignStatus = 0;
     /// The call changes something, and the server may have done that.
     bool isInDoubt = false;
+    /// No connection could be opened, so the request was certainly not sent.
+    bool isUnsent = false;
 
     [[nodiscard]] bool isForeign() const { return kind == Kind::Foreign; }
 

@@ -105,6 +105,7 @@ HttpCall::HttpCall(QNetworkReply *reply, const HttpRequest &sent, QObject *conte
       m_maxResponseSize(sent.maxResponseSize)
 {
     m_reply->setParent(this);
+    connect(m_reply, &QNetworkReply::requestSent, this, [this] { m_isSent = true; });
     connect(m_reply, &QNetworkReply::readyRead, this, &HttpCall::checkSize);
     connect(m_reply, &QNetworkReply::finished, this, &HttpCall::finish);
     connect(m_context, &QObject::destroyed, this, &HttpCall::abandon);
@@ -204,8 +205,12 @@ ApiError HttpCall::failure() const
         return ApiError::unreachable(u"%1 did not respond in time."_s.arg(place));
     const QString fault =
         isClosedWhileSending(*m_reply) ? u"Connection closed"_s : m_reply->errorString();
-    return ApiError::unreachable(
+    ApiError error = ApiError::unreachable(
         u"%1 %2: %3"_s.arg(QString::fromLatin1(m_method), place, fault + adviceFor(*m_reply)));
+    // Qt may have sent the request on an earlier connection.
+    error.isUnsent = !m_isSent && (m_reply->error() == QNetworkReply::ConnectionRefusedError ||
+                                   m_reply->error() == QNetworkReply::HostNotFoundError);
+    return error;
 }
 
 } // namespace sb::client

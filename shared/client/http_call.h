@@ -67,6 +67,7 @@ private:
     qint64 m_maxResponseSize;
     bool m_isTooLong = false;
     bool m_isLate = false;
+    bool m_isSent = false;
 };
 
 } // namespace sb::client

@@ -286,6 +286,17 @@ RequestApi::RequestApi(const BrokerClient &broker)
                                       json.take());
                   }),
       endAccess(broker, postWithoutBody(routes::requestEndAccess)),
+      confirmRemoval(broker,
+                     [](const QUuid &id, const QStringList &usernames, const QString &reason,
+                        const KeyText &key) {
+                         JsonWriter json;
+                         json.beginObject()
+                             .field(u"usernames", usernames)
+                             .field(u"reason", reason)
+                             .endObject();
+                         return creation(contract::pathOf(routes::requestConfirmRemoval, id), key,
+                                         json.take());
+                     }),
       comments(broker, callAt(routes::requestComments)),
       comment(broker,
               [](const QUuid &id, const QString &text, const KeyText &key) {

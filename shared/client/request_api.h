@@ -143,6 +143,8 @@ public:
     /// Returns the repeat reveal. Without keys, it has those of the named request.
     const Method<api::AccessRequest, QUuid, QStringList, KeyText> revealAgain;
     const Method<api::AccessRequest, QUuid, KeyText> endAccess;
+    /// Takes the names of the database users that are gone, and the reason.
+    const Method<api::AccessRequest, QUuid, QStringList, QString, KeyText> confirmRemoval;
     /// Oldest first.
     const Method<Page<api::Comment>, QUuid> comments;
     const Method<api::Comment, QUuid, QString, KeyText> comment;

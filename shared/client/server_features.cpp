@@ -102,6 +102,7 @@ const std::vector<Feature> &newerFeatures()
         {"0.8.0", "removing a folder's protection", {protectionsRemove}},
         {"0.8.0", "listing requests that are waiting for their requester", {"awaits_me"}},
         {"0.9.0", "erasing a user's name", {userEraseName}},
+        {"0.10.0", "confirming the removal of a database user", {requestConfirmRemoval}},
     };
     return features;
 }

@@ -115,6 +115,7 @@ inline constexpr char requestRedact[] = "/api/v1/requests/{id}/redact";
 inline constexpr char requestDecline[] = "/api/v1/requests/{id}/decline";
 inline constexpr char requestRevealAgain[] = "/api/v1/requests/{id}/reveal-again";
 inline constexpr char requestEndAccess[] = "/api/v1/requests/{id}/end-access";
+inline constexpr char requestConfirmRemoval[] = "/api/v1/requests/{id}/confirm-removal";
 inline constexpr char requestEmergency[] = "/api/v1/requests/{id}/emergency";
 inline constexpr char requestRemind[] = "/api/v1/requests/{id}/remind";
 inline constexpr char requestCallEmergency[] = "/api/v1/requests/{id}/call-emergency";

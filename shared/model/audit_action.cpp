@@ -32,6 +32,7 @@ constexpr AuditAction namedActions[] = {
     {u"auth.trust_login", u"Sign in as pipeline"},
     {u"database.new_key", u"Abandon lost key"},
     {u"database.restore", u"Restore database"},
+    {u"database_user.confirm_removal", u"Confirm removal of database user"},
     {u"database_user.create", u"Create temporary database user"},
     {u"database_user.remove", u"Remove temporary database user"},
     {u"dek.issue", u"Issue data key"},

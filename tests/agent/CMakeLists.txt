@@ -1,5 +1,5 @@
 foreach(test tst_agent_config tst_bundle tst_file_provider tst_file_rights tst_journal_rules tst_own_identity
-        tst_store_choice tst_store_watch tst_token_command)
+        tst_store_choice tst_store_watch tst_token_command tst_vault_database_error)
     sb_add_test(${test} LIBS sb_agent)
 endforeach()
 foreach(test tst_other_places tst_vault_listing tst_vault_provider tst_vault_token tst_vault_writing)

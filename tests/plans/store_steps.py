@@ -114,6 +114,9 @@ def database_user(stage):
 
     stage.api(f"POST {request}/end-access", {})
     job, claimed = claim("revoke")
+    stage.api(f"POST {job}/complete", {"status": "failed", "error": "A table is locked."}, claimed)
+    stage.api(f"POST {request}/confirm-removal", {"reason": "Dropped by hand."})
+    job, claimed = claim("revoke")
     stage.api(f"POST {job}/database-user", lease, claimed)
     stage.api(f"POST {job}/complete", {"status": "succeeded"}, claimed)
     if not stage.api("GET " + request)["database_users"][0].get("removed_at"):

@@ -34,13 +34,13 @@ foreach(store FakeVault OpenBao Aws AwsParams Azure Google Kubernetes)
 endforeach()
 set_tests_properties(test_try_in_fakevault test_try_in_azure test_try_in_google PROPERTIES LABELS long)
 set_tests_properties(test_try_in_openbao test_try_in_aws test_try_in_awsparams test_try_in_kubernetes PROPERTIES LABELS all-only)
-foreach(store FakeVault OpenBao OpenBaoWithPostgres18 Vault)
+foreach(store FakeVault OpenBao OpenBaoWithPostgres18 OpenBaoWithMariaDb Vault)
     string(TOLOWER test_database_users_in_${store} test)
-    sb_add_python_test(test_database_users NAME ${test} ARGS In${store} MAY_SKIP TIMEOUT 900 COST 60)
+    sb_add_python_test(test_database_users NAME ${test} ARGS In${store} MAY_SKIP TIMEOUT 1800 COST 60)
 endforeach()
 set_tests_properties(test_database_users_in_fakevault PROPERTIES LABELS long)
-set_tests_properties(test_database_users_in_openbao test_database_users_in_openbaowithpostgres18 test_database_users_in_vault
-    PROPERTIES LABELS all-only)
+set_tests_properties(test_database_users_in_openbao test_database_users_in_openbaowithpostgres18 test_database_users_in_openbaowithmariadb
+    test_database_users_in_vault PROPERTIES LABELS all-only)
 # The name of a file selects all its tests.
 get_property(tests DIRECTORY PROPERTY TESTS)
 foreach(test IN LISTS tests)

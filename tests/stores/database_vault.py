@@ -145,8 +145,11 @@ class DatabaseVault:
         self.run_sql(statements, self.written[f"database/config/{lease['role']['db_name']}"], status)
 
     def run_sql(self, statements, connection, status):
-        if run([*self.postgres.psql(), "-1", "-f", "-"], self.postgres.login(connection), typed=statements, code=None).returncode:
-            raise Refusal(status, "the database reported an error")
+        done = run([*self.postgres.psql(), "-1", "-f", "-"], self.postgres.login(connection), typed=statements, code=None)
+        if done.returncode == 2:
+            raise Refusal(status, "failed to connect to `user=openbao database=shop`: dial error")
+        if done.returncode:
+            raise Refusal(status, f"failed to execute query: {done.stderr}")
 
     def create_user(self, name, _, token):
         role = self.written.get(f"database/roles/{name}")

@@ -80,5 +80,20 @@ class Postgres:
                  "the user is connected")
         return session
 
+    def keep_reading(self, user):
+        """Returns a psql process that reads a table until that fails."""
+        script = Path(self.directory, "watch.sql")
+        script.write_text("SELECT id FROM orders \\watch 0.2\n", encoding="utf-8")
+        session = start([*self.psql(), "-f", str(script)], self.login(user), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        wait_for(lambda: self.sql(f"SELECT pid FROM pg_stat_activity WHERE usename = '{user['username']}' AND query LIKE '%orders%'"),
+                 "the user is connected")
+        return session
+
+    def run_as_owner(self, statements):
+        run(self.psql(), self.owner, typed=statements)
+
+    def drop_user(self, name):
+        self.sql(f'DROP ROLE "{name}"')
+
     def temporary_users(self):
         return self.sql("SELECT rolname FROM pg_roles WHERE rolvaliduntil IS NOT NULL").split()

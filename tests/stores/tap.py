@@ -1,6 +1,7 @@
-"""A TCP proxy on loopback that records HTTP requests, and can lose a response."""
+"""A TCP proxy on loopback that records HTTP requests, and can refuse one or lose its response."""
 
 import contextlib
+import json
 import re
 import select
 import socket
@@ -9,12 +10,13 @@ import threading
 
 
 class Tap(socketserver.ThreadingTCPServer):
-    daemon_threads = True
+    daemon_threads = allow_reuse_address = True
 
     def __init__(self, port):
         super().__init__(("127.0.0.1", 0), None)
         self.target, self.url = ("127.0.0.1", port), f"http://127.0.0.1:{self.server_address[1]}"
         self.paths, self.trap, self.is_down = [], None, False
+        self.refusal, self.last_path = None, None
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def stop(self):
@@ -27,6 +29,20 @@ class Tap(socketserver.ThreadingTCPServer):
         self.trap = (pattern, action, done)
         return done
 
+    def refuse(self, pattern, status, error="refused by the test"):
+        """Responds like Vault to the next request for a path that matches, without passing it on. Returns an Event that is set afterwards."""
+        body, done = json.dumps({"errors": [error]}), threading.Event()
+        self.refusal = (pattern, f"HTTP/1.1 {status} Refused\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode(), done)
+        return done
+
+    def close_after(self, pattern):
+        """Passes on the next response for a path that matches, and then refuses connections until `reopen`."""
+        self.last_path = pattern
+
+    def reopen(self):
+        self.socket = socket.create_server(self.server_address)
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
     def finish_request(self, request, client_address):
         with contextlib.suppress(ConnectionError), socket.create_connection(self.target) as server:
             path = ""
@@ -37,6 +53,16 @@ class Tap(socketserver.ThreadingTCPServer):
                 if source is request and (line := re.match(rb"[A-Z]+ (\S+) HTTP/1", data)):
                     path = line[1].decode()
                     self.paths.append(path)
+                    if (refusal := self.refusal) and re.search(refusal[0], path):
+                        self.refusal = None
+                        refusal[2].set()
+                        request.sendall(refusal[1])
+                        continue
+                if source is server and self.last_path and re.search(self.last_path, path):
+                    self.last_path = None
+                    self.shutdown()
+                    self.socket.close()
+                    data = data.replace(b"\r\n", b"\r\nConnection: close\r\n", 1)
                 if source is server and (trap := self.trap) and re.search(trap[0], path):
                     self.trap = None
                     trap[1]()

@@ -1,7 +1,6 @@
 #!/usr/bin/env python3
-"""Temporary database users with real programs and a real PostgreSQL, set up by the commands in the manual. The argument names a class."""
+"""Temporary database users with real programs and a real database, set up by the commands in the manual. The argument names a class."""
 
-import base64
 import json
 import os
 import re
@@ -14,136 +13,15 @@ from pathlib import Path
 
 import conda
 import database_vault
-from broker import Broker
-from harness import BIN, BUILD, DEADLINE_SECONDS, PASSWORD, PATIENT_SERVER, SOURCE, free_port, home, kill, psql, run, sbctl, start, wait_for
+from database_site import MYSQL_REQUEST, MYSQL_SETUP, PROTECT, REQUEST, RIGHTS, SETTINGS, DatabaseSite
+from harness import BIN, BUILD, DEADLINE_SECONDS, PATIENT_SERVER, kill, psql, run, sbctl, start, wait_for
+from mariadb import MariaDb
 from openbao import OpenBao, program
 from postgres import Postgres
-from tap import Tap
-
-PAGE = Path(SOURCE, "docs/database-users.md").read_text(encoding="utf-8")
-PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST = re.findall(r"(?ms)^```sh\n(.*?)^```", PAGE)
-SETTINGS = {"SB_RATE_LIMIT": "0", "SB_WORKER_JOBS_RECOVERY_INTERVAL": "1s"}
 
 
-class DatabaseUsers:
-    """The tests. A subclass adds `start_vault`, which returns the server and the command line of its client."""
-
-    @classmethod
-    def setUpClass(cls):
-        place = tempfile.TemporaryDirectory(prefix="database-users-")
-        cls.addClassCleanup(place.cleanup)
-        cls.directory = place.name
-        cls.postgres = cls.start_postgres()
-        cls.addClassCleanup(cls.postgres.remove)
-        cls.vault, client = cls.start_vault()
-        cls.addClassCleanup(cls.vault.stop)
-        cls.broker = Broker(place.name, "vault-db", port=free_port(), **SETTINGS)
-        cls.addClassCleanup(cls.broker.stop)
-        cls.call = cls.broker.call
-        cls.to_vault, cls.to_server = Tap(int(cls.vault.url.rpartition(":")[2])), Tap(cls.broker.server.port)
-        cls.addClassCleanup(cls.to_vault.stop)
-        cls.addClassCleanup(cls.to_server.stop)
-        os.mkdir(f"{place.name}/bin")
-        Path(place.name, "bin/bao").write_text(f'#!/bin/sh\n{client} "$@"\n', encoding="utf-8")
-        os.chmod(f"{place.name}/bin/bao", 0o700)
-        cls.add_account("ben")
-
-        cls.shell(PREPARE + ENGINE + RIGHTS + AGENT)
-        cls.start_agent()
-        wait_for(lambda: cls.call("admin", "GET /secrets")["items"], "the roles are discovered")
-        cls.advice = cls.shell(PROTECT)
-
-    @classmethod
-    def start_postgres(cls):
-        return Postgres()
-
-    @classmethod
-    def add_account(cls, name, *roles):
-        cls.broker.users[name] = {"email": f"{name}@example.org", "password": PASSWORD}
-        account = cls.call("admin", "POST /users", cls.broker.users[name])
-        psql(cls.broker.server.database_url, "UPDATE users SET needs_new_password = false")
-        for role in roles:
-            cls.broker.sbctl("admin", "grant", "add", f"{name}@example.org", role)
-        return account["id"]
-
-    @classmethod
-    def environment(cls, role):
-        return home(f"{cls.directory}/{role}", SB_SERVER=cls.broker.url, **cls.postgres.address,
-                    PATH=f"{cls.directory}/bin:{BIN}:{cls.postgres.programs}:{os.environ['PATH']}")
-
-    @classmethod
-    def shell(cls, commands):
-        vault = {"BAO_ADDR": cls.vault.url, "VAULT_ADDR": cls.vault.url, "VAULT_TOKEN": cls.vault.token}
-        done = run(["bash", "-euc", commands], cls.environment("admin") | cls.postgres.owner | vault, cwd=cls.directory)
-        return done.stdout + done.stderr
-
-    @classmethod
-    def agent_settings(cls):
-        settings = dict(line.split("=", 1) for line in Path(cls.directory, "agent.env").read_text(encoding="utf-8").splitlines())
-        return settings | {"SB_CP_ENDPOINT": cls.to_server.url, "SB_VAULT_ADDR": cls.to_vault.url, "SB_INSECURE_TRANSPORT": "true",
-                           "SB_LOCAL_ADDR": "127.0.0.1:0", "SB_SHUTDOWN_GRACE": "1s"}
-
-    @classmethod
-    def start_agent(cls):
-        cls.agent, _ = cls.broker.start_agent("agent", [], cls.agent_settings())
-
-    def add_role(self, name, max_ttl="8h", revocation=None):
-        command = ENGINE[ENGINE.index("bao write database/roles"):].replace("shop-read", name).replace("8h", max_ttl)
-        self.shell(re.sub(r'(?s)SELECT public.block_login.*;(?=" <<)', lambda manual: revocation or manual[0], command))
-
-    def approved(self, role="shop-read", seconds=3600, requester="developer", approver="ben"):
-        request = self.call(requester, "POST /requests/read", {"target_provider_type": "vault-db", "target_secret_ref": role, "target_keys": [],
-                                                               "access_seconds": seconds, "justification": "OPS-123"})["id"]
-        self.call(approver, f"POST /requests/{request}/approve", {})
-        return request
-
-    def shown(self, request):
-        return self.call("admin", f"GET /requests/{request}")
-
-    def wait_until(self, request, condition):
-        return wait_for(lambda: condition(shown := self.shown(request)) and shown, lambda: json.dumps(self.shown(request)), pause=0.2)
-
-    def reveal(self, request, requester="developer"):
-        """Returns the user of this request, after logging in with it."""
-        self.wait_until(request, lambda shown: shown["status"] == "executed")
-        user = {wrap["key_name"]: base64.b64decode(self.call(requester, f"GET /requests/{request}/wraps/{wrap['id']}")["value"]).decode()
-                for wrap in self.call(requester, f"GET /requests/{request}/wraps")}
-        self.assertTrue(self.postgres.accepts(user))
-        # PostgreSQL enforces the end itself, in case Vault is down by then.
-        ends_at = self.shown(request)["database_users"][-1]["ends_at"]
-        self.assertEqual(self.postgres.sql(f"SELECT rolvaliduntil <= '{ends_at}'::timestamptz + interval '5 seconds' FROM pg_roles "
-                                           f"WHERE rolname = '{user['username']}'"), "t")
-        return user
-
-    def end(self, request):
-        self.call("ben", f"POST /requests/{request}/end-access", {})
-
-    def in_database(self, request):
-        return [name for name in self.postgres.temporary_users() if request[:8] in name]
-
-    def expect_removed(self, request, user=None):
-        shown = self.wait_until(request, lambda shown: {listed["state"] for listed in shown["database_users"]} == {"removed"})
-        self.assertFalse({listed["username"] for listed in shown["database_users"]} & set(self.in_database(request)))
-        self.assertFalse(user and self.postgres.accepts(user))
-
-    def expect_failed_removal(self, request, user):
-        wait_for(lambda: user["username"] in self.call("admin", "GET /stores")[0].get("database_user_note", ""), "the failure is reported", pause=0.2)
-        self.assertEqual(self.shown(request)["database_users"][0]["state"], "not_removed")
-
-    def creations(self):
-        return sum(path.startswith("/v1/database/creds/") for path in self.to_vault.paths)
-
-    def kill_agent_after(self, tap, pattern, trigger):
-        """Kills the agent once the call has taken effect, and starts another that can claim its job."""
-        killed = tap.lose_response(pattern, lambda: kill(self.agent))
-        result = trigger()
-        self.assertTrue(killed.wait(DEADLINE_SECONDS))
-        self.replace_agent()
-        return result
-
-    def replace_agent(self):
-        psql(self.broker.server.database_url, "UPDATE sync_jobs SET claim_expires_at = now() WHERE status = 'claimed'")
-        self.start_agent()
+class DatabaseUsers(DatabaseSite):
+    """The tests for PostgreSQL that also run with the fake Vault."""
 
     def test_the_manual_ends_with_a_working_psql(self):
         self.assertIn(PROTECT.splitlines()[1].removesuffix(" --yes"), self.advice)
@@ -182,23 +60,23 @@ class DatabaseUsers:
     def test_ending_the_access_closes_connections_and_keeps_tables(self):
         request = self.approved()
         user = self.reveal(request)
-        session = self.postgres.connect(user, "BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'keeps the role locked'")
-        self.postgres.sql(f"CREATE TABLE notes (); ALTER TABLE notes OWNER TO \"{user['username']}\"")
-        self.postgres.sql(f"CREATE FUNCTION answer() RETURNS int RETURN 42; ALTER FUNCTION answer OWNER TO \"{user['username']}\"")
+        session = self.database.connect(user, "BEGIN; ALTER ROLE CURRENT_USER PASSWORD 'keeps the role locked'")
+        self.database.sql(f"CREATE TABLE notes (); ALTER TABLE notes OWNER TO \"{user['username']}\"")
+        self.database.sql(f"CREATE FUNCTION answer() RETURNS int RETURN 42; ALTER FUNCTION answer OWNER TO \"{user['username']}\"")
         started = time.monotonic()
         self.end(request)
         self.expect_removed(request, user)
         self.assertLess(time.monotonic() - started, 10)
         self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
-        self.assertEqual(self.postgres.sql("SELECT tableowner FROM pg_tables WHERE tablename = 'notes'"), "former_users")
+        self.assertEqual(self.database.sql("SELECT tableowner FROM pg_tables WHERE tablename = 'notes'"), "former_users")
 
     def test_a_locked_table_only_delays_dropping_its_owner(self):
         self.add_role("shop-other")
         first, second = self.approved(), self.approved("shop-other")
         owner, other = self.reveal(first), self.reveal(second)
-        self.postgres.sql(f"CREATE TABLE exports (); ALTER TABLE exports OWNER TO \"{owner['username']}\"; GRANT SELECT ON exports TO dba")
-        sessions = [self.postgres.connect(user, "SELECT") for user in (owner, other)]
-        dump = self.postgres.connect({"username": "dba", "password": "dba"}, "BEGIN; SELECT FROM exports")
+        self.database.sql(f"CREATE TABLE exports (); ALTER TABLE exports OWNER TO \"{owner['username']}\"; GRANT SELECT ON exports TO dba")
+        sessions = [self.database.connect(user, "SELECT") for user in (owner, other)]
+        dump = self.database.connect({"username": "dba", "password": "dba"}, "BEGIN; SELECT FROM exports")
         try:
             self.end(first)
             self.assertNotEqual(sessions[0].wait(DEADLINE_SECONDS), 0)
@@ -206,13 +84,13 @@ class DatabaseUsers:
             self.expect_removed(second, other)
             self.assertNotEqual(sessions[1].wait(DEADLINE_SECONDS), 0)
             self.expect_failed_removal(first, owner)
-            self.assertFalse(self.postgres.accepts(owner))
-            self.postgres.sql("SET lock_timeout = '1min'; SELECT FROM exports")
+            self.assertFalse(self.database.accepts(owner))
+            self.database.sql("SET lock_timeout = '1min'; SELECT FROM exports")
             third = self.approved("shop-other")
             self.reveal(third)
             self.end(third)
         finally:
-            self.postgres.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'dba'")
+            self.database.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'dba'")
             dump.wait(DEADLINE_SECONDS)
         self.expect_removed(first, owner)
 
@@ -224,11 +102,11 @@ class DatabaseUsers:
         self.expect_removed(request, user)
 
     def test_a_user_expires_with_a_shorter_max_ttl(self):
-        self.add_role("shop-brief", "10s")
+        self.add_role("shop-brief", "20s")
         request = self.approved("shop-brief")
         user = self.reveal(request)
         ends_at = self.shown(request)["database_users"][0]["ends_at"]
-        self.assertEqual(self.postgres.sql(f"SELECT '{ends_at}' < now() + interval '15 seconds'"), "t")
+        self.assertEqual(self.database.sql(f"SELECT '{ends_at}' < now() + interval '25 seconds'"), "t")
         self.expect_removed(request, user)
 
     def test_an_unknown_or_forbidden_role_fails_the_request(self):
@@ -240,14 +118,14 @@ class DatabaseUsers:
     def test_jobs_wait_while_the_database_is_down(self):
         first = self.approved()
         user = self.reveal(first)
-        self.postgres.stop()
+        self.database.stop()
         try:
             self.end(first)
             second = self.approved()
             self.expect_failed_removal(first, user)
-            self.wait_until(second, lambda shown: shown["status"] == "approved" and "may be down" in json.dumps(shown))
+            self.wait_until(second, lambda shown: shown["status"] == "approved" and "could not connect to the database" in json.dumps(shown))
         finally:
-            self.postgres.start()
+            self.database.start()
         self.expect_removed(first, user)
         user = self.reveal(second)
         self.end(second)
@@ -256,13 +134,17 @@ class DatabaseUsers:
     def test_a_user_that_cannot_be_dropped_is_reported(self):
         request = self.approved()
         user = self.reveal(request)
-        self.postgres.sql(f"CREATE TABLE elsewhere (); ALTER TABLE elsewhere OWNER TO \"{user['username']}\"", "postgres")
+        self.database.sql(f"CREATE TABLE elsewhere (); ALTER TABLE elsewhere OWNER TO \"{user['username']}\"", "postgres")
         self.end(request)
         self.expect_failed_removal(request, user)
-        self.assertFalse(self.postgres.accepts(user))
-        self.assertIn(user["username"], sbctl("doctor", env=self.environment("admin"), code=None).stdout)
-        self.postgres.sql("DROP TABLE elsewhere", "postgres")
-        self.expect_removed(request, user)
+        self.assertFalse(self.database.accepts(user))
+        self.assertIn(user["username"], self.doctor())
+        self.assertIn("cannot be dropped because some objects depend on it", self.agent_log())
+        # A confirmation doesn't stop the revocation.
+        self.confirm(request)
+        self.assertNotIn(user["username"], self.doctor())
+        self.database.sql("DROP TABLE elsewhere", "postgres")
+        wait_for(lambda: not self.in_database(request), "the user is dropped", pause=0.5)
 
     def test_a_lease_that_vault_lost_is_not_confirmed(self):
         request = self.approved()
@@ -271,6 +153,56 @@ class DatabaseUsers:
         self.assertEqual(self.vault.call("PUT", f"sys/leases/revoke/{lease}", {"sync": True})[0], 204)
         self.end(request)
         self.expect_failed_removal(request, user)
+        self.confirm(request)
+        self.expect_removed(request, user)
+
+    def test_sbctl_lists_a_few_users_and_asks_which_to_confirm(self):
+        request = self.approved()
+        self.reveal(request)
+        for _ in range(5):
+            self.reveal(self.call("developer", f"POST /requests/{request}/reveal-again")["id"])
+        names = self.in_database(request)
+        admin = self.environment("admin")
+        page = run(["script", "-qec", f"stty cols 200; sbctl request show {request}", "/dev/null"], admin).stdout
+        self.assertEqual(sum(name in page for name in names), 3)
+        self.assertIn("3 more users: 3 active.", page)
+        self.assertNotIn("username", page)
+        self.assertIn(request, sbctl("request", "list", "--search", names[0], env=admin).stdout)
+
+        confirm = ["request", "confirm-removal", request, "--reason", "Checked"]
+        self.assertIn("still active", sbctl(*confirm, env=admin, code=6).stderr)
+        for lease in psql(self.broker.server.database_url, f"SELECT lease_id FROM database_users WHERE access_id = '{request}'").split():
+            self.vault.call("PUT", f"sys/leases/revoke/{lease}", {"sync": True})
+        self.end(request)
+        self.wait_until(request, lambda shown: all(user.get("may_confirm_removal") for user in shown["database_users"]))
+        self.assertIn("6 users to confirm", sbctl(*confirm, env=admin, code=2).stderr)
+        sbctl(*confirm, "--username", names[0], env=admin)
+        self.assertEqual([user["username"] for user in self.shown(request)["database_users"] if user["state"] == "removed"], names[:1])
+        sbctl(*confirm, "--all", env=admin)
+        self.expect_removed(request)
+
+    def test_a_creation_waits_only_if_no_user_can_exist(self):
+        for trouble in ({"status": 429}, {"status": 503, "error": "Vault is sealed"}):
+            refused = self.to_vault.refuse("^/v1/database/creds/", **trouble)
+            request = self.approved()
+            self.reveal(request)
+            self.assertTrue(refused.is_set())
+            self.end(request)
+
+        self.to_vault.close_after("/token/create/")
+        request = self.approved()
+        try:
+            self.wait_until(request, lambda shown: "Connection refused" in shown.get("note", "") or shown["status"] == "failed")
+        finally:
+            self.to_vault.reopen()
+        self.assertEqual(self.shown(request)["status"], "approved")
+        self.reveal(request)
+        self.end(request)
+
+        for status in (500, 502):
+            self.to_vault.refuse("^/v1/database/creds/", status)
+            failed = self.wait_until(self.approved(), lambda shown: shown["status"] == "failed")
+            self.assertIn("agent's log", failed["failure_reason"])
 
     def test_the_agent_has_narrow_rights(self):
         token = Path(self.directory, "vault-token").read_text(encoding="utf-8")
@@ -325,7 +257,7 @@ class DatabaseUsers:
         psql(self.broker.server.database_url, reverse)
         self.end(request)
         self.expect_failed_removal(request, user)
-        self.assertTrue(self.postgres.accepts(user))
+        self.assertTrue(self.database.accepts(user))
         psql(self.broker.server.database_url, reverse)
         self.expect_removed(request, user)
 
@@ -341,16 +273,16 @@ class DatabaseUsers:
         self.add_role("shop-plain", "15s", 'DROP ROLE \\"{{name}}\\";')
         request = self.approved("shop-plain")
         user = self.reveal(request)
-        session = self.postgres.connect(user, "SET ROLE shop_read")
+        session = self.database.connect(user, "SET ROLE shop_read")
         self.addCleanup(kill, session)
-        self.postgres.sql(f"CREATE TABLE drafts (); ALTER TABLE drafts OWNER TO \"{user['username']}\"")
+        self.database.sql(f"CREATE TABLE drafts (); ALTER TABLE drafts OWNER TO \"{user['username']}\"")
         self.end(request)
         self.expect_failed_removal(request, user)
-        self.assertTrue(self.postgres.accepts(user))
-        wait_for(lambda: not self.postgres.accepts(user), "PostgreSQL rejects the password", pause=1)
+        self.assertTrue(self.database.accepts(user))
+        wait_for(lambda: not self.database.accepts(user), "PostgreSQL rejects the password", pause=1)
         self.assertEqual(self.shown(request)["database_users"][0]["state"], "not_removed")
-        self.postgres.sql("DROP TABLE drafts")
-        self.expect_removed(request, user)
+        self.database.sql("DROP TABLE drafts")
+        wait_for(lambda: not self.in_database(request), "Vault or an agent revokes the lease", pause=0.5)
         self.assertIsNone(session.poll())
 
     def test_users_end_on_time_after_crashes_and_with_everything_stopped(self):
@@ -373,57 +305,203 @@ class DatabaseUsers:
         kill(self.agent)
         self.broker.server.stop()
         try:
-            wait_for(lambda: not any(request[:8] in name for name in self.postgres.temporary_users() for request in [*requests, last]),
+            wait_for(lambda: not any(request[:8] in name for name in self.database.temporary_users() for request in [*requests, last]),
                      "Vault drops the users", pause=1)
             self.assertLess(time.monotonic(), end_of_access)
-            self.assertFalse(self.postgres.accepts(user))
+            self.assertFalse(self.database.accepts(user))
         finally:
             self.broker.start_server(PATIENT_SERVER | SETTINGS)
         self.wait_until(last, lambda shown: shown["database_users"][0]["state"] == "not_removed")
         self.start_agent()
-        self.expect_removed(last, user)
+        self.assertEqual(self.expect_unconfirmed(last, "wasn't confirmed")["state"], "not_removed")
+        self.assertNotIn(user["username"], self.doctor())
 
     def test_a_removal_survives_a_crash_after_each_step(self):
-        for tap, step in ((self.to_vault, "/leases/lookup"), (self.to_server, "/database-user$"), (self.to_vault, "/leases/revoke/")):
+        for tap, step in ((self.to_vault, "/leases/lookup"), (self.to_server, "/database-user$")):
             request = self.approved()
             user = self.reveal(request)
             self.kill_agent_after(tap, step, lambda: self.end(request))
             self.expect_removed(request, user)
+        # Nobody has seen this revocation succeed.
+        request = self.approved()
+        user = self.reveal(request)
+        self.kill_agent_after(self.to_vault, "/leases/revoke/", lambda: self.end(request))
+        self.expect_unconfirmed(request, "no longer knows its lease")
+        self.assertFalse(self.database.accepts(user))
+        self.confirm(request)
 
 
 class InFakeVault(DatabaseUsers, unittest.TestCase):
     @classmethod
     def start_vault(cls):
         client = f"PYTHONPATH='{os.environ['PYTHONPATH']}' '{sys.executable}' -B '{database_vault.__file__}'"
-        return database_vault.DatabaseVault(cls.postgres), client
+        return database_vault.DatabaseVault(cls.database), client
 
 
-class WithRealVault(DatabaseUsers):
-    """Adds the tests of behaviour that the fake doesn't imitate."""
+class InAnyDatabase(DatabaseSite):
+    """The tests for PostgreSQL and MariaDB that need a real Vault."""
+
+    def test_a_user_is_removed_when_its_time_is_up(self):
+        request = self.approved(seconds=60)
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.expect_removed(request, user)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+        listed = self.shown(request)["database_users"][0]
+        self.assertTrue(listed["works_until"] <= listed["removed_at"] <= listed["ends_at"], listed)
+
+    def test_a_user_that_was_dropped_by_hand_is_removed(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.database.drop_user(user["username"])
+        self.end(request)
+        self.expect_removed(request, user)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+    def test_after_a_restored_snapshot_a_person_must_confirm_the_removal(self):
+        self.shell("bao operator raft snapshot save snapshot")
+        request = self.approved(seconds=60)
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.addCleanup(kill, session)
+        lease = psql(self.broker.server.database_url, f"SELECT lease_id FROM database_users WHERE request_id = '{request}'")
+        self.shell("bao operator raft snapshot restore snapshot")
+        wait_for(lambda: self.vault.call("PUT", "sys/leases/lookup", {"lease_id": lease})[0] == 400, "the snapshot is restored")
+
+        self.assertEqual(self.expect_unconfirmed(request, "no longer knows its lease")["state"], "not_removed")
+        self.assertIsNone(session.poll())
+        self.assertIn(user["username"], self.doctor())
+        known_values = f"GET /reports/known-values?email={self.broker.users['developer']['email']}"
+        self.assertIn("removal not confirmed", json.dumps(self.call("admin", known_values)))
+
+        statements = self.vault.must("GET", "database/roles/shop-read")["data"]["revocation_statements"][0]
+        self.database.run_as_owner(self.BEFORE_REVOKING + statements.replace("{{name}}", user["username"]))
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+        self.confirm(request)
+        self.expect_removed(request, user)
+        self.assertEqual(self.shown(request)["database_users"][0]["confirmed_by"], self.broker.users["admin"]["email"])
+        self.assertNotIn(user["username"], self.doctor())
+
+    def test_a_broken_grant_fails_once_and_the_agent_logs_why(self):
+        self.add_role("shop-broken", mistake=self.BROKEN_GRANT)
+        creations, users = self.creations(), set(self.database.temporary_users())
+        failed = self.wait_until(self.approved("shop-broken"), lambda shown: shown["status"] == "failed")
+        self.assertIn("See the agent's log", failed["failure_reason"])
+        self.assertRegex(self.agent_log(), "database/creds/shop-broken.*missing")
+        self.assertEqual(self.creations(), creations + 1)
+        self.assertLessEqual(len(set(self.database.temporary_users()) - users), 1)
+
+    def test_the_agent_does_not_log_a_quoted_statement(self):
+        self.add_role("shop-typo", mistake=("'{{password}}'", "'{{password}}' 'canary-{{password}}'"))
+        self.wait_until(self.approved("shop-typo"), lambda shown: shown["status"] == "failed")
+        self.assertRegex(self.agent_log(), "database/creds/shop-typo.*syntax.* near …")
+        self.assertNotIn("canary", self.agent_log())
+
+    def test_a_creation_waits_while_the_database_is_down(self):
+        self.database.stop()
+        try:
+            request = self.approved()
+            self.wait_until(request, lambda shown: "could not connect to the database" in shown.get("note", ""))
+        finally:
+            self.database.start()
+        user = self.reveal(request)
+        self.end(request)
+        self.expect_removed(request, user)
+
+
+class WithRealVault(DatabaseUsers, InAnyDatabase):
+    """Adds the tests for PostgreSQL that need a real Vault."""
+
+    BEFORE_REVOKING = "GRANT openbao TO CURRENT_USER;"
+    BROKEN_GRANT = ("ROLE openbao;", 'ROLE openbao; GRANT SELECT ON missing TO "{{name}}";')
+
+    def test_a_hundred_users_are_removed_before_their_leases_expire(self):
+        request = self.approved(seconds=180)
+        self.reveal(request)
+        for _ in range(99):
+            self.call("developer", f"POST /requests/{request}/reveal-again")
+        self.call("developer", f"POST /requests/{request}/reveal-again", status=409)
+        self.wait_until(request, lambda shown: len(shown["database_users"]) == 100)
+        self.wait_until(request, lambda shown: any(user["state"] != "active" for user in shown["database_users"]))
+        self.expect_removed(request)
+
+    def test_an_agent_with_a_batch_token_says_so(self):
+        token = self.vault.must("POST", "auth/token/create-orphan", {"policies": ["secret-broker-database-agent"], "type": "batch"})
+        Path(self.directory, "batch-token").write_text(token["auth"]["client_token"], encoding="utf-8")
+        os.chmod(f"{self.directory}/batch-token", 0o600)
+        kill(self.agent)
+        self.addCleanup(self.start_agent)
+        agent, _ = self.broker.start_agent("batch", [], self.agent_settings() | {"SB_VAULT_TOKEN_FILE": f"{self.directory}/batch-token"})
+        self.addCleanup(kill, agent)
+        self.assertIn("batch token", self.wait_until(self.approved(), lambda shown: shown["status"] == "failed")["failure_reason"])
 
     def test_the_database_log_has_no_working_password(self):
         request = self.approved()
         user = self.reveal(request)
-        logged = re.findall(r"""ROLE "?([\w-]+)"? .*PASSWORD '(.*?)'""", self.postgres.log())
+        logged = re.findall(r"""ROLE "?([\w-]+)"? .*PASSWORD '(.*?)'""", self.database.log())
         for name in (user["username"], "openbao"):
             passwords = [password for role, password in logged if role == name]
             self.assertTrue(passwords, name)
             for password in passwords:
-                self.assertFalse(self.postgres.accepts({"username": name, "password": password}), name)
-        self.assertNotIn(user["password"], self.postgres.log())
+                self.assertFalse(self.database.accepts({"username": name, "password": password}), name)
+        self.assertNotIn(user["password"], self.database.log())
         self.end(request)
 
 
-class InOpenBao(WithRealVault, unittest.TestCase):
+class WithOpenBao:
     @classmethod
     def start_vault(cls):
         bao = program(f"{BUILD}/tests")
         return OpenBao(bao, f"{cls.directory}/vault"), f"'{bao}'"
 
 
+class InOpenBao(WithOpenBao, WithRealVault, unittest.TestCase):
+    pass
+
+
+class InOpenBaoWithMariaDb(WithOpenBao, InAnyDatabase, unittest.TestCase):
+    SETUP = MYSQL_SETUP
+    BEFORE_REVOKING = ""
+    BROKEN_GRANT = ("ON shop.*", "ON missing.*")
+
+    @classmethod
+    def start_database(cls):
+        return MariaDb()
+
+    def test_the_manual_ends_with_a_working_client(self):
+        request = self.approved(seconds=7200)
+        self.reveal(request)
+        output = run(["bash", "-c", MYSQL_REQUEST], self.environment("developer"), typed="SELECT current_user(), id FROM orders").stdout
+        name = re.search(r"(developer-[\w-]+)@%\t42", output)[1]
+        self.assertIn(request, sbctl("request", "list", "--search", name, env=self.environment("admin")).stdout)
+        self.end(request)
+        self.expect_removed(request)
+
+    def test_a_locked_table_does_not_delay_a_removal(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        with self.database.holding("LOCK TABLES shop.orders WRITE"):
+            self.end(request)
+            self.expect_removed(request, user)
+            self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+    def test_a_removal_is_retried_after_a_backup_has_locked_all_tables(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        with self.database.holding("FLUSH TABLES WITH READ LOCK"):
+            self.end(request)
+            self.expect_failed_removal(request, user)
+            self.assertRegex(self.agent_log(), "sys/leases/revoke/.*invalid connection")
+        self.expect_removed(request, user)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+
 class InOpenBaoWithPostgres18(InOpenBao):
     @classmethod
-    def start_postgres(cls):
+    def start_database(cls):
         # PostgreSQL doesn't run as root, and other users may not be able to read the build directory.
         place = tempfile.TemporaryDirectory(prefix="postgresql-")
         cls.addClassCleanup(place.cleanup)

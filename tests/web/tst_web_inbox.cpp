@@ -633,8 +633,14 @@ private Q_SLOTS:
         QCOMPARE(broker().count("access_requests WHERE access_seconds = 3600"), 1);
         test::leaveUnremovedUser(broker());
         person.see(u"Not removed"_s);
-        person.see(u"“dora-1” may still work until"_s);
-        person.checkLayout(u"database-user"_s);
+        person.see(u"“dora-x4k2m9qa” may still work"_s);
+        person.see(u"A database user for 1 hour, starting at approval."_s);
+        person.expect(u"!document.querySelector('.key-table')"_s);
+        test::addFailedRemovals(broker(), 6);
+        const QString id = broker().value("SELECT request_id FROM database_users LIMIT 1");
+        test::Visitor &admin = visit(u"admin"_s, u"/requests/"_s + id);
+        admin.see(u"4 more users: 4 not removed."_s);
+        admin.checkLayout(u"database-user"_s);
     }
 };
 

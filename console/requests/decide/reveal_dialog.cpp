@@ -56,7 +56,9 @@ RevealDialog::RevealDialog(Session &session, const api::AccessRequest &request, 
     setObjectName(u"revealDialog"_s);
     QString terms = tr("You can reveal each value once. After you close this window, the values "
                        "can no longer be shown.");
-    if (request.accessSeconds && !request.accessEndsAt)
+    if (api::createsDatabaseUser(request))
+        terms = u"%1 %2"_s.arg(oneLine(api::ownDatabaseUserText(request)), terms).trimmed();
+    else if (request.accessSeconds && !request.accessEndsAt)
         terms += u' ' + tr("Timed access starts with your first reveal and lasts %1.")
                             .arg(api::accessLengthText(*request.accessSeconds));
     showResult(

@@ -59,7 +59,7 @@ void AccessField::fill()
     for (const qint64 each : lengths)
         addItem(each == 0 ? tr("Single reveal")
                 : m_isDurationRequired
-                    ? api::accessLengthText(each)
+                    ? tr("%1 from approval").arg(api::accessLengthText(each))
                     : tr("%1 from the first reveal").arg(api::accessLengthText(each)),
                 each);
     setCurrentIndex(findData(chosen));

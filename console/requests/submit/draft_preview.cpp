@@ -4,6 +4,7 @@
 #include "console/style/text_style.h"
 #include "console/style/tr.h"
 #include "console/texts/key_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/uuid_text.h"
@@ -66,6 +67,8 @@ QString summaryOfDraft(const api::RequestDraft &draft, const std::vector<api::Se
     const auto keys = [](qsizetype count) {
         return counted(static_cast<int>(count), tr("key"), tr("keys"));
     };
+    if (api::factsOf(draft.targetProviderType).createsDatabaseUsers)
+        return tr("Creates a temporary database user.");
     if (draft.type == api::RequestType::Read)
         return draft.targetKeys.isEmpty() ? tr("Reads all keys.")
                                           : tr("Reads %1.").arg(keys(draft.targetKeys.size()));

@@ -256,6 +256,8 @@ void SubmitRequestDialog::showFields()
     else if (isPatch)
         sendButton().setText(count > 1 ? tr("Request %1 &changes").arg(count)
                                        : tr("Request &change"));
+    else if (isForUser && count <= 1)
+        sendButton().setText(tr("Re&quest database user"));
     else
         sendButton().setText(count > 1 ? tr("Re&quest to read %1 secrets").arg(count)
                                        : tr("Re&quest read"));
@@ -264,9 +266,10 @@ void SubmitRequestDialog::showFields()
 void SubmitRequestDialog::showHeading(bool isProduction)
 {
     if (m_named)
-        return nameSecret(m_read->isChecked() ? tr("Read %1")
-                          : m_isRotation      ? tr("Rotate %1")
-                                              : tr("Change %1"),
+        return nameSecret(isForDatabaseUser()   ? tr("Database user for %1")
+                          : m_read->isChecked() ? tr("Read %1")
+                          : m_isRotation        ? tr("Rotate %1")
+                                                : tr("Change %1"),
                           *m_named);
     setHeading(m_corrected ? tr("Correct your request") : tr("Create request"),
                isProduction ? Chip{tr("Production"), Tone::Production} : Chip());
@@ -283,7 +286,7 @@ void SubmitRequestDialog::showPreview()
     m_values->offerKeys(known);
     m_ticks->offerKeys(known);
     m_keyCheck->setSentence(keyCheckOf(preview));
-    m_keyCheck->setVisible(!m_keyCheck->text().isEmpty());
+    m_keyCheck->setVisible(!m_keyCheck->text().isEmpty() && !isForDatabaseUser());
     if (preview.isLocked)
         showLocks();
     showPreviewWarnings(*m_warnings, preview);

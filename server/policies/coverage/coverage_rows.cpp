@@ -150,7 +150,9 @@ CoverageRow coverageRowOf(const RuleIndex &index, const PlaceVariants &variants)
         notes.append(u"Its project is archived, so the server refuses requests."_s);
     if (api::factsOf(variants.place.location.providerType).createsDatabaseUsers &&
         read.choice.workflow && read.choice.workflow->maxAccessSeconds == 0)
-        notes.append(timedAccessAdvice(read.choice.workflow->name));
+        notes.append(read.choice.workflow->isDefault
+                         ? protectionAdvice(row.folder)
+                         : timedAccessAdvice(read.choice.workflow->name));
     notes.removeAll(QString());
     notes.removeDuplicates();
     row.note = notes.join(u' ');

@@ -139,6 +139,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller,
             RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
             more->request.colleagueComment = request.colleagueComment;
         }
+        request.databaseAccessText = domain::databaseAccessText(request);
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
     }
 }
@@ -203,13 +204,13 @@ void markHiddenUndone(Transaction &tx, const domain::Caller &caller, AccessReque
         request.undone.insert(u"is_hidden"_s, true);
 }
 
-void addDatabaseUsers(Transaction &tx, AccessRequest &request)
+void addDatabaseUsers(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
 {
     if (!domain::createsDatabaseUser(request) || request.isPending())
         return;
-    for (const domain::DatabaseUser &user :
-         storage::database_users::listByAccess(tx, request.accessRequestId.value_or(request.id)))
-        request.databaseUsers.push_back(domain::describeDatabaseUser(user));
+    const QUuid accessId = request.accessRequestId.value_or(request.id);
+    domain::describeDatabaseUsers(request, storage::database_users::listByAccess(tx, accessId),
+                                  caller);
 }
 
 /// Such an access still counts as running, so that people can end it before an undo revives it.
@@ -297,7 +298,7 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     request.mayUndo = offersUndo(tx, call.actor, request);
     markHiddenUndone(tx, call.actor, request);
     markPausedAccess(tx, request);
-    addDatabaseUsers(tx, request);
+    addDatabaseUsers(tx, call.actor, request);
     return request;
 }
 

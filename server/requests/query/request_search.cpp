@@ -190,6 +190,8 @@ const QString textOfRequest = searchedText(u"?"_s, u"?"_s, uR"(
     lower(concat_ws(' ', concat_ws('/', r.kv_mount, r.effective_ref), r.cluster_name, r.target_keys, r.justification,
                     CASE WHEN r.store_id IS NULL THEN concat(r.target_provider_type, '/', r.cluster_name, ':', r.kv_mount || '//',
                                                              replace(replace(r.effective_ref, '%', '%25'), ':', '%3A')) END,
+                    CASE WHEN r.target_provider_type = 'vault-db' THEN (
+                        SELECT string_agg(d.username, ' ') FROM database_users d WHERE d.request_id = r.id OR d.access_id = r.id) END,
                     (SELECT u.display_name || ' ' || u.email FROM users u WHERE u.id = r.requester_id))))"_s);
 
 /// `mayDecideCondition` implies this condition, which has an index. An inbox therefore does not

@@ -200,6 +200,16 @@ QString undoneText(const api::AccessRequest &request)
            (name.isEmpty() ? QString() : u" by "_s + withDoubledBraces(name)) + u'.';
 }
 
+/// The text is empty, or begins with a space.
+QString revealOfUserText(const api::AccessRequest &request, SentenceReader reader)
+{
+    if (!request.valuesExpireAt)
+        return {};
+    return u" %1 can reveal its name and password once, until %2."_s.arg(
+        reader.isRequester ? u"You"_s : requesterText(request),
+        timePlaceholder(*request.valuesExpireAt));
+}
+
 QString executedText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (request.isPatch()) {
@@ -208,14 +218,14 @@ QString executedText(const api::AccessRequest &request, SentenceReader reader)
                                                       : change) +
                undoneText(request);
     }
+    if (createsDatabaseUser(request))
+        return u"A temporary database user was created."_s + revealOfUserText(request, reader);
     const bool hasVersion = !request.versionRead.isEmpty() &&
                             api::factsOf(request.targetProviderType).hasReadableVersions;
-    QString done = u"An agent read %1%2. "_s.arg(
+    const QString done = u"An agent read %1%2. "_s.arg(
         valueCountText(request),
         hasVersion ? QString(u" from version "_s + withDoubledBraces(request.versionRead))
                    : QString());
-    if (createsDatabaseUser(request))
-        done = u"A temporary database user was created. "_s;
     if (request.valuesExpireAt)
         return done + u"%1 can reveal each value once, until %2."_s.arg(
                           reader.isRequester ? u"You"_s : requesterText(request),
@@ -377,6 +387,10 @@ QString warningTextFor(const api::AccessRequest &request, const QString &code,
                        const QString &aboutGroups)
 {
     const api::ProviderType &store = api::factsOf(request.targetProviderType);
+    if (code == "allows_repeated_reveals"_L1 && createsDatabaseUser(request))
+        return databaseAccessText(request);
+    if (code == "asked_twice"_L1 && createsDatabaseUser(request))
+        return u"The requester has another request for a database user with this role."_s;
     if (code == "allows_repeated_reveals"_L1)
         return u"Access for %1, starting at the first reveal. %2"_s.arg(
             api::accessLengthText(request.accessSeconds.value()), model::warningText(code));
@@ -439,6 +453,7 @@ void addSentences(api::AccessRequest &request, const QUuid &readerId, core::Time
     const SentenceReader reader{
         .isRequester = request.requesterId == readerId, .now = now, .delay = delay};
     request.progressText = progressText(request, reader);
+    request.databaseAccessText = databaseAccessText(request);
     request.approvalEffect = request.mayDecide ? approvalEffect(request, reader) : QString();
 }
 

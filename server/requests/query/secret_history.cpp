@@ -6,6 +6,7 @@
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_visibility.h"
 #include "server/requests/submit/undo_permission.h"
+#include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/api/store_rules.h"
 #include "shared/core/wording.h"
@@ -91,6 +92,10 @@ QString describeAction(const AccessRequest &request, HistoryKind kind,
         return kind == HistoryKind::Unknown
                    ? u"requested to %1. The outcome is unknown."_s.arg(domain::actionText(request))
                    : QString(api::changeText(request, api::Tense::Perfect) + u'.');
+    if (api::createsDatabaseUser(request))
+        return values.revealed.isEmpty()
+                   ? u"got a temporary database user, but has not revealed it."_s
+                   : u"got a temporary database user."_s;
     const QString keys = keysText(request.targetKeys);
     if (kind == HistoryKind::Unknown)
         return u"requested to change %1. The outcome is unknown."_s.arg(keys);

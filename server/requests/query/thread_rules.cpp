@@ -3,6 +3,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
+#include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
@@ -70,8 +71,14 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
                 u"confirm the "_s + (request.deletesSecret ? u"deletion"_s : nounOfPatch(request));
         else if (request.deletesOrRestores())
             work = actionText(request);
+        else if (api::createsDatabaseUser(request))
+            work = u"create the database user"_s;
         return {.text = u"%1 could not %2."_s.arg(agent, work), .quote = request.failureReason};
     }
+    // The first request of the access has the event database_user.create, which names the user.
+    if (api::createsDatabaseUser(request))
+        return {.text = request.accessRequestId ? u"%1 created the database user."_s.arg(agent)
+                                                : QString()};
     QString done = api::changeText(request, api::Tense::Perfect);
     if (done.isEmpty())
         done = (request.isPatch() ? u"wrote "_s : u"read "_s) +
@@ -100,9 +107,21 @@ ThreadLine rolloutLine(const AuditEvent &event)
     return {.text = u"The rollout of %1 could not be confirmed."_s.arg(application)};
 }
 
+/// The events of the database users tell what such a job has done.
+bool isAboutRemovalJob(const AuditEvent &event, const AccessRequest &request)
+{
+    return api::createsDatabaseUser(request) &&
+           !event.resource.endsWith(core::toText(request.jobId.value_or(QUuid())));
+}
+
 ThreadLine databaseUserLine(const AuditEvent &event)
 {
+    if (event.status == api::AuditStatus::Denied)
+        return {};
     const QString user = u"database user "_s + core::quoted(textIn(event, "username"_L1));
+    if (event.action == "database_user.confirm_removal"_L1)
+        return {.text = u"%1 confirmed the removal of %2."_s.arg(nameIn(event), user),
+                .quote = textIn(event, "reason"_L1)};
     if (event.status != api::AuditStatus::Success)
         return {.text = u"Could not confirm the removal of %1."_s.arg(user),
                 .quote = textIn(event, "reason"_L1)};
@@ -135,7 +154,9 @@ ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
         {u"request.remind"_s, {.text = u"reminded the approvers"_s}},
         {u"request.call_emergency"_s, {.text = u"alerted the emergency approvers"_s}},
         {u"request.redact"_s, {.text = u"removed some text"_s}},
-        {u"request.reveal_again"_s, {.text = u"requested the values again"_s}},
+        {u"request.reveal_again"_s,
+         {.text = api::createsDatabaseUser(request) ? u"requested another database user"_s
+                                                    : u"requested the values again"_s}},
         {u"request.end_access"_s,
          {.text = hasCause ? u"ended access by disabling the requester"_s : u"ended access"_s}},
         {u"value.link"_s, {.text = u"created a link for entering the value of "_s + key}},
@@ -148,7 +169,7 @@ ThreadLine lineOf(const AuditEvent &event, const AccessRequest &request,
 {
     const QString &action = event.action;
     if (action == "job.fail"_L1 || event.metadata.contains("job_status"_L1))
-        return resultLine(event, request);
+        return isAboutRemovalJob(event, request) ? ThreadLine() : resultLine(event, request);
     if (action == "request.gitops_observation_finished"_L1)
         return rolloutLine(event);
     if (action.startsWith("database_user."_L1))
@@ -224,6 +245,31 @@ QHash<QString, QString> peopleOf(const AccessRequest &request,
     return people;
 }
 
+/// An access can have a hundred database users. Of many similar events, only the last keeps its
+/// sentence.
+void foldDatabaseUserLines(std::vector<api::TimelineEvent> &thread)
+{
+    constexpr std::size_t mostListed = 3;
+    QHash<QStringList, std::vector<api::TimelineEvent *>> similar;
+    for (api::TimelineEvent &event : thread) {
+        if (!event.text.isEmpty() &&
+            (event.type.startsWith("database_user."_L1) || event.type == "request.reveal_again"_L1))
+            similar[{event.type, event.actor, event.status, event.quote}].push_back(&event);
+    }
+    for (const std::vector<api::TimelineEvent *> &events : std::as_const(similar)) {
+        if (events.size() <= mostListed)
+            continue;
+        for (api::TimelineEvent *earlier : std::span(events).first(events.size() - 1)) {
+            earlier->text.clear();
+            earlier->quote.clear();
+        }
+        api::TimelineEvent &last = *events.back();
+        last.text = last.text.chopped(1) + (last.type == "request.reveal_again"_L1
+                                                ? u" (%1 times)."_s.arg(events.size())
+                                                : u" and %1 others."_s.arg(events.size() - 1));
+    }
+}
+
 } // namespace
 
 std::vector<api::TimelineEvent> threadOf(const std::vector<AuditEvent> &events,
@@ -255,6 +301,8 @@ std::vector<api::TimelineEvent> threadOf(const std::vector<AuditEvent> &events,
                           .text = line.text,
                           .quote = line.quote});
     }
+    if (api::createsDatabaseUser(request))
+        foldDatabaseUserLines(thread);
     return thread;
 }
 

@@ -1,6 +1,10 @@
 #include "server/requests/values/database_user_removal.h"
 
 #include "server/agents/job_repository.h"
+#include "server/requests/key_rules.h"
+#include "server/requests/query/request_query.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_visibility.h"
 #include "server/requests/values/database_user_repository.h"
 #include "shared/api/job_payload.h"
 
@@ -24,6 +28,9 @@ api::Job removalJobFor(const storage::UserToRemove &user)
                                                         .leaseId = user.leaseId,
                                                         .issuer = user.issuer}),
                  .correlationId = user.accessId};
+    // Further attempts must not fill the request's timeline, or keep it from being archived.
+    if (user.isConfirmed)
+        job.correlationId = job.id;
     if (!user.storeName.isEmpty()) {
         job.scopeCluster = user.storeName;
         job.agentScope.insert(u"cluster_name"_s, user.storeName);
@@ -65,6 +72,42 @@ int queueDueRemovals(const UnitOfWork &unitOfWork, const domain::CallContext &sy
         return MaybeAudited<int>{.value = count, .events = std::move(events)};
     };
     return unitOfWork.write(system, queue).value();
+}
+
+core::Result<domain::AccessRequest> confirmRemoval(const UnitOfWork &unitOfWork,
+                                                   const RequestQuery &query,
+                                                   const domain::CallContext &call,
+                                                   const QUuid &requestId,
+                                                   const RemovalConfirmation &confirmation)
+{
+    static const QString action = u"database_user.confirm_removal"_s;
+    if (const auto readable = domain::checkJustification(confirmation.reason, true, u"/reason"_s);
+        !readable)
+        return core::failure(readable);
+    return unitOfWork.write(
+        call, [&](Transaction &tx) -> core::Result<Audited<domain::AccessRequest>> {
+            const auto request = ifVisible(storage::requests::find(tx, requestId), call.actor);
+            if (!request)
+                return core::failure(request);
+            const QUuid accessId = request->accessRequestId.value_or(requestId);
+            storage::database_users::lockUnremoved(tx, accessId);
+            const auto users = domain::selectUsersToConfirm(
+                storage::database_users::listByAccess(tx, accessId), confirmation.usernames);
+            if (!users)
+                return auditedRefusal(users.error(), action, requestResource(requestId), requestId);
+            const domain::AccessRequest first = storage::requests::find(tx, accessId).value();
+            std::vector<AuditEvent> events;
+            for (const domain::DatabaseUser &user : *users) {
+                storage::database_users::confirmRemoval(tx, user.id, call.actor.id);
+                events.push_back(decisionEvent(
+                    action, first,
+                    {{u"username"_s, user.username}, {u"reason"_s, confirmation.reason}}));
+            }
+            auto details = query.details(tx, call, requestId);
+            if (!details)
+                return core::failure(details);
+            return Audited<domain::AccessRequest>(std::move(*details), std::move(events));
+        });
 }
 
 } // namespace sb::services

@@ -12,6 +12,8 @@ namespace {
 const QString fromLiveRemoval = uR"(
     FROM sync_jobs j WHERE j.discover_target = 'database_user:' || u.id AND j.status IN ('queued', 'claimed'))"_s;
 
+const QString endOfUser = u"(u.ends_at - u.lead_seconds * interval '1 second')"_s;
+
 } // namespace
 
 ClaimedAccess database_users::accessOfJob(Transaction &tx, const QUuid &jobId)
@@ -61,13 +63,14 @@ core::Timestamp database_users::insert(Transaction &tx, const NewDatabaseUser &u
     // The transaction began after the agent measured the remaining time, and before the server
     // checked it. So this end is neither before that of the lease nor after that of the access.
     static const QString insertUser = uR"(
-        INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, lease_id, issuer, ends_at)
-        VALUES (?, ?, ?, ?, ?, ?, coalesce(?, ''), now() + ?::bigint * interval '1 second')
+        INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, lease_id, issuer, ends_at, lead_seconds)
+        VALUES (?, ?, ?, ?, ?, ?, coalesce(?, ''), now() + ?::bigint * interval '1 second', ?::bigint)
         RETURNING ends_at)"_s;
 
     return tx
-        .queryRow(insertUser, {user.requestId, user.accessId, user.claimId, user.storeId,
-                               user.username, user.leaseId, user.issuer, user.seconds})
+        .queryRow(insertUser,
+                  {user.requestId, user.accessId, user.claimId, user.storeId, user.username,
+                   user.leaseId, user.issuer, user.seconds, user.leadSeconds})
         .value()
         .time("ends_at"_L1);
 }
@@ -85,8 +88,9 @@ std::optional<QString> database_users::leaseOfClaim(Transaction &tx, const QUuid
 void database_users::limitValues(Transaction &tx, const QUuid &claimId)
 {
     static const QString limitExpiry = uR"(
-        UPDATE secret_wraps w SET expires_at = u.ends_at FROM database_users u
-        WHERE u.claim_id = ? AND w.request_id = u.request_id AND w.expires_at > u.ends_at)"_s;
+        UPDATE secret_wraps w SET expires_at = %1 FROM database_users u
+        WHERE u.claim_id = ? AND w.request_id = u.request_id AND w.expires_at > %1)"_s.arg(
+        endOfUser);
 
     tx.execute(limitExpiry, {claimId});
 }
@@ -96,20 +100,29 @@ std::vector<domain::DatabaseUser> database_users::listByAccess(Transaction &tx,
 {
     // The note of a waiting job says what is wrong with the store.
     static const QString listUsers = uR"(
-        SELECT %1, u.ends_at <= now() AS is_past_end,
+        SELECT %1, u.id, sb_us(%3) AS works_until, u.ends_at <= now() AS is_past_end, u.is_expired_unconfirmed, u.awaits_revocation,
                CASE WHEN u.removed_at IS NULL THEN sb_database_user_has_ended(u) END AS has_ended,
-               u.removed_at IS NULL AND NOT EXISTS (SELECT FROM database_users_to_remove t WHERE t.id = u.id) AS is_abandoned,
-               coalesce((SELECT j.note %2), u.removal_error) AS removal_error
+               (SELECT s.is_forgotten FROM stores s WHERE s.id = u.store_id) AS is_store_forgotten,
+               (SELECT c.email FROM users c WHERE c.id = u.confirmed_by) AS confirmed_by,
+               (SELECT c.display_name FROM users c WHERE c.id = u.confirmed_by) AS confirmer_name,
+               coalesce((SELECT j.note %2), u.removal_error) AS removal_error, u.failed_removals > 0 AS has_failed
         FROM database_users u WHERE u.access_id = ? ORDER BY u.created_at, u.id)"_s.arg(
-        columnsOf<api::DatabaseUser>(u"u"_s), fromLiveRemoval);
+        columnsOf<api::DatabaseUser>(u"u"_s), fromLiveRemoval, endOfUser);
 
     std::vector<domain::DatabaseUser> users;
     for (const Row &row : tx.query(listUsers, {accessId})) {
         domain::DatabaseUser &user = users.emplace_back(objectFrom<domain::DatabaseUser>(row));
         user.hasEnded = row.flag("has_ended"_L1);
         user.isPastEnd = row.flag("is_past_end"_L1);
-        user.isAbandoned = user.hasEnded && row.flag("is_abandoned"_L1);
+        user.id = row.uuid("id"_L1);
+        user.worksUntil = row.time("works_until"_L1);
+        user.isExpiredUnconfirmed = row.flag("is_expired_unconfirmed"_L1);
+        user.awaitsRevocation = row.flag("awaits_revocation"_L1);
+        user.isStoreForgotten = row.flag("is_store_forgotten"_L1);
+        user.confirmedBy = row.text("confirmed_by"_L1);
+        user.confirmerName = row.text("confirmer_name"_L1);
         user.removalError = row.text("removal_error"_L1);
+        user.hasFailedRemoval = row.flag("has_failed"_L1);
     }
     return users;
 }
@@ -122,14 +135,15 @@ database_users::startRemovals(Transaction &tx, const std::optional<QUuid> &acces
         FROM stores s
         WHERE s.id = started.store_id AND started.id = ANY (ARRAY(
             SELECT u.id FROM database_users u
-            WHERE u.id IN (SELECT id FROM database_users_to_remove) AND u.removed_at IS NULL
+            WHERE u.id IN (SELECT id FROM database_users_to_remove) AND (u.removed_at IS NULL OR u.awaits_revocation) AND NOT u.is_lease_lost
               AND (:access::uuid IS NULL OR u.access_id = :access) AND (u.retry_at IS NULL OR u.retry_at <= now())
               AND NOT EXISTS (SELECT %1)
             ORDER BY u.failed_removals, u.created_at
             LIMIT ?
             FOR NO KEY UPDATE OF u SKIP LOCKED))
         RETURNING started.id, started.access_id, started.store_id, started.lease_id, started.issuer, s.provider_type, s.name,
-                  'database_user:' || started.id AS job_target)"_s.arg(fromLiveRemoval);
+                  started.awaits_revocation, 'database_user:' || started.id AS job_target)"_s.arg(
+        fromLiveRemoval);
 
     std::vector<UserToRemove> users;
     for (const Row &row : tx.query(startDue, {{"access", accessId}, limit}))
@@ -140,7 +154,8 @@ database_users::startRemovals(Transaction &tx, const std::optional<QUuid> &acces
                          .storeName = row.text("name"_L1),
                          .leaseId = row.text("lease_id"_L1),
                          .issuer = row.text("issuer"_L1),
-                         .jobTarget = row.text("job_target"_L1)});
+                         .jobTarget = row.text("job_target"_L1),
+                         .isConfirmed = row.flag("awaits_revocation"_L1)});
     return users;
 }
 
@@ -151,63 +166,80 @@ void database_users::markLeaseFound(Transaction &tx, const QUuid &id, const QUui
     tx.execute(mark, {claimId, id});
 }
 
-void database_users::unmarkLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId)
+std::optional<RemovalState> database_users::lockForRemoval(Transaction &tx, const QUuid &id,
+                                                           const std::optional<QUuid> &claimId,
+                                                           core::Timestamp attemptStart)
 {
-    static const QString unmark =
-        u"UPDATE database_users SET found_by_claim = NULL WHERE id = ? AND found_by_claim = ?"_s;
-
-    tx.execute(unmark, {id, claimId});
-}
-
-std::optional<RemovalState> database_users::lockUnremoved(Transaction &tx, const QUuid &id,
-                                                          core::Timestamp attemptStart)
-{
-    // `ends_at` is rounded up, so the lease can expire a few seconds earlier. Vault adds 5 seconds
-    // to the expiry in the database.
+    // `ends_at` is rounded up, so the lease can expire a few seconds earlier.
     static const QString lockUser = uR"(
-        SELECT access_id, username, failed_removals, removal_error, found_by_claim IS NOT NULL AS was_found, is_lease_lost,
-               now() >= ends_at - interval '5 seconds' AS may_have_expired, sb_ts(?) >= ends_at + interval '5 seconds' AS is_past_expiry
-        FROM database_users WHERE id = ? AND removed_at IS NULL FOR NO KEY UPDATE)"_s;
+        SELECT access_id, username, failed_removals, removal_error, awaits_revocation, found_by_claim = ?::uuid AS is_found,
+               found_by_claim IS NOT NULL AS was_found, sb_ts(?) >= ends_at - interval '3 seconds' AND NOT is_lease_lost AS may_have_expired
+        FROM database_users WHERE id = ? AND (removed_at IS NULL OR awaits_revocation) FOR NO KEY UPDATE)"_s;
 
-    const auto row = tx.queryRow(lockUser, {attemptStart, id});
+    const auto row = tx.queryRow(lockUser, {claimId, attemptStart, id});
     if (!row)
         return std::nullopt;
     return RemovalState{.accessId = row->uuid("access_id"_L1),
                         .username = row->text("username"_L1),
                         .failures = static_cast<int>(row->integer("failed_removals"_L1)),
                         .error = row->text("removal_error"_L1),
-                        .evidence = {.wasLeaseFound = row->flag("was_found"_L1),
-                                     .isLeaseLost = row->flag("is_lease_lost"_L1),
-                                     .mayHaveExpired = row->flag("may_have_expired"_L1),
-                                     .isPastExpiry = row->flag("is_past_expiry"_L1)}};
+                        .isConfirmed = row->flag("awaits_revocation"_L1),
+                        .evidence = {.isLeaseFound = row->flag("is_found"_L1),
+                                     .wasLeaseEverFound = row->flag("was_found"_L1),
+                                     .mayHaveExpired = row->flag("may_have_expired"_L1)}};
 }
 
 void database_users::markRemoved(Transaction &tx, const QUuid &id)
 {
-    static const QString mark =
-        u"UPDATE database_users SET removed_at = now(), removal_error = NULL, retry_at = NULL WHERE id = ?"_s;
+    static const QString mark = uR"(
+        UPDATE database_users SET removed_at = coalesce(removed_at, now()), awaits_revocation = false, removal_error = NULL, retry_at = NULL
+        WHERE id = ?)"_s;
 
     tx.execute(mark, {id});
 }
 
-void database_users::retryAfterExpiry(Transaction &tx, const QUuid &id)
+void database_users::markExpired(Transaction &tx, const QUuid &id)
 {
-    static const QString postpone =
-        u"UPDATE database_users SET retry_at = ends_at + interval '5 seconds' WHERE id = ?"_s;
+    static const QString mark =
+        u"UPDATE database_users SET is_expired_unconfirmed = true, removal_error = NULL, retry_at = NULL WHERE id = ?"_s;
 
-    tx.execute(postpone, {id});
+    tx.execute(mark, {id});
+}
+
+void database_users::markLeaseLost(Transaction &tx, const QUuid &id, const QString &error)
+{
+    static const QString mark =
+        u"UPDATE database_users SET is_lease_lost = true, failed_removals = failed_removals + 1, removal_error = ? WHERE id = ?"_s;
+
+    tx.execute(mark, {error, id});
 }
 
 void database_users::markRemovalFailed(Transaction &tx, const QUuid &id,
                                        const RemovalFailure &failure)
 {
     static const QString mark = uR"(
-        UPDATE database_users
-        SET failed_removals = failed_removals + 1, removal_error = ?, is_lease_lost = is_lease_lost OR ?::boolean,
-            retry_at = now() + ? * interval '1 second'
+        UPDATE database_users SET failed_removals = failed_removals + 1, removal_error = ?, retry_at = now() + ? * interval '1 second'
         WHERE id = ?)"_s;
 
-    tx.execute(mark, {failure.error, failure.isLeaseLost, failure.retrySeconds, id});
+    tx.execute(mark, {failure.error, failure.retrySeconds, id});
+}
+
+void database_users::lockUnremoved(Transaction &tx, const QUuid &accessId)
+{
+    static const QString lockUsers =
+        u"SELECT FROM database_users WHERE access_id = ? AND removed_at IS NULL ORDER BY id FOR NO KEY UPDATE"_s;
+
+    tx.query(lockUsers, {accessId});
+}
+
+void database_users::confirmRemoval(Transaction &tx, const QUuid &id, const QUuid &confirmerId)
+{
+    static const QString confirm = uR"(
+        UPDATE database_users
+        SET removed_at = now(), confirmed_by = ?, awaits_revocation = NOT is_lease_lost AND NOT is_expired_unconfirmed, is_expired_unconfirmed = false
+        WHERE id = ?)"_s;
+
+    tx.execute(confirm, {confirmerId, id});
 }
 
 } // namespace sb::storage

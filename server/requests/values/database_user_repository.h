@@ -31,6 +31,7 @@ struct NewDatabaseUser
     QString leaseId = {};
     QString issuer = {};
     qint64 seconds = 0;
+    qint64 leadSeconds = 0;
 };
 
 /// A user that needs a removal job.
@@ -45,6 +46,8 @@ struct UserToRemove
     QString issuer = {};
     /// For Schedule::target.
     QString jobTarget = {};
+    /// A person has confirmed the removal.
+    bool isConfirmed = false;
 };
 
 /// A user whose removal job is ending.
@@ -54,13 +57,13 @@ struct RemovalState
     QString username = {};
     int failures = 0;
     QString error = {};
+    bool isConfirmed = false;
     domain::RemovalEvidence evidence = {};
 };
 
 struct RemovalFailure
 {
     QString error = {};
-    bool isLeaseLost = false;
     int retrySeconds = 0;
 };
 
@@ -73,7 +76,7 @@ void lockAccess(Transaction &tx, const QUuid &accessId);
 [[nodiscard]] int countUnremoved(Transaction &tx, const QUuid &accessId);
 /// Counts the repeat reveals of the access that are still going to create a user.
 [[nodiscard]] int countUpcoming(Transaction &tx, const QUuid &accessId);
-/// Returns when the user ends.
+/// Returns when the lease ends.
 core::Timestamp insert(Transaction &tx, const NewDatabaseUser &user);
 /// Returns the lease ID of the user that this claim of the request's job has recorded.
 [[nodiscard]] std::optional<QString> leaseOfClaim(Transaction &tx, const QUuid &requestId,
@@ -90,15 +93,20 @@ void limitValues(Transaction &tx, const QUuid &claimId);
 [[nodiscard]] std::vector<UserToRemove>
 startRemovals(Transaction &tx, const std::optional<QUuid> &accessId, int limit);
 void markLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
-/// Undoes `markLeaseFound` if this claim made the mark.
-void unmarkLeaseFound(Transaction &tx, const QUuid &id, const QUuid &claimId);
-/// Returns nullopt if the user is already removed or archived. `attemptStart` is not later than the
-/// agent's lookup of the lease.
-[[nodiscard]] std::optional<RemovalState> lockUnremoved(Transaction &tx, const QUuid &id,
-                                                        core::Timestamp attemptStart);
+/// Returns nullopt if the user no longer needs a revocation, or is archived. `attemptStart` is not
+/// later than the claim's lookup of the lease.
+[[nodiscard]] std::optional<RemovalState> lockForRemoval(Transaction &tx, const QUuid &id,
+                                                         const std::optional<QUuid> &claimId,
+                                                         core::Timestamp attemptStart);
+/// Ends the attempts to revoke the lease. A person's confirmation is kept.
 void markRemoved(Transaction &tx, const QUuid &id);
-void retryAfterExpiry(Transaction &tx, const QUuid &id);
+void markExpired(Transaction &tx, const QUuid &id);
+void markLeaseLost(Transaction &tx, const QUuid &id, const QString &error);
 void markRemovalFailed(Transaction &tx, const QUuid &id, const RemovalFailure &failure);
+
+/// Locks the users of the access that are not removed.
+void lockUnremoved(Transaction &tx, const QUuid &accessId);
+void confirmRemoval(Transaction &tx, const QUuid &id, const QUuid &confirmerId);
 
 } // namespace database_users
 

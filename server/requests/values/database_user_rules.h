@@ -1,24 +1,28 @@
 // Rules for temporary database users (docs/database-users.md).
 #pragma once
 
-#include "shared/api/access_request.h"
+#include "server/platform/common/caller.h"
+#include "shared/api/access_text.h"
 #include "shared/core/result.h"
 
 namespace sb::domain {
 
 /// Limit for the users of one access that are not removed.
-inline constexpr int maxDatabaseUsers = 10;
-/// Agents are asked to end a user this many seconds early. That covers the time that calls take,
-/// rounding, and the 5 seconds that Vault adds to the expiry in the database.
-inline constexpr qint64 databaseUserMarginSeconds = 10;
+inline constexpr int maxDatabaseUsers = 100;
 
 struct DatabaseUser : api::DatabaseUser
 {
+    QUuid id = {};
     /// See the SQL function sb_database_user_has_ended.
     bool hasEnded = false;
     bool isPastEnd = false;
+    bool hasFailedRemoval = false;
     /// The server no longer tries to remove it.
-    bool isAbandoned = false;
+    bool isStoreForgotten = false;
+    /// A person has confirmed the removal, but Vault may still know the lease.
+    bool awaitsRevocation = false;
+    /// Goes with `confirmedBy`.
+    QString confirmerName = {};
     /// Why the last attempt to remove the user failed or is waiting.
     QString removalError = {};
 };
@@ -26,17 +30,15 @@ struct DatabaseUser : api::DatabaseUser
 /// What the server knows when an agent reports that Vault accepted a revocation.
 struct RemovalEvidence
 {
-    /// This or an earlier attempt found the lease, and may have revoked it.
-    bool wasLeaseFound = false;
-    /// An earlier attempt missed the lease before its end, without an explanation.
-    bool isLeaseLost = false;
-    /// The lease may have expired by now.
+    /// This attempt found the lease before it revoked it.
+    bool isLeaseFound = false;
+    /// This or an earlier attempt found the lease.
+    bool wasLeaseEverFound = false;
+    /// The lease may have expired before this attempt began.
     bool mayHaveExpired = false;
-    /// Even the expiry in the database had passed when this attempt began.
-    bool isPastExpiry = false;
 };
 
-[[nodiscard]] bool createsDatabaseUser(const api::AccessRequest &request);
+using api::createsDatabaseUser;
 
 /// Refuses a signed order, and keys other than both or none. Accepts reads of other stores.
 [[nodiscard]] core::Result<void> checkDatabaseUserRead(const api::AccessRequest &request);
@@ -48,17 +50,38 @@ struct RemovalEvidence
 /// into SQL statements, so it only has lowercase ASCII letters, digits and hyphens.
 [[nodiscard]] QString databaseUserLabel(const QString &email, const QUuid &accessId);
 
-/// `TooEarly`: the lease may have expired or been lost, and the password may work for a few more
-/// seconds.
-enum class RemovalVerdict { Removed, TooEarly, LeaseLost };
+/// Returns the longest lease for a new user of an access with this much time left. Returns 0 if
+/// that leaves no time to use the user and remove it.
+[[nodiscard]] qint64 leaseSecondsWithin(qint64 accessSecondsLeft);
+
+/// True if this running access is for database users, and ends too soon to create another.
+[[nodiscard]] bool isTooLateForDatabaseUser(const api::AccessRequest &first, core::Timestamp now);
+
+/// Returns how long before its lease expires the removal of a new user starts. The more users its
+/// access already has, the earlier, so that agents can remove them all in time.
+[[nodiscard]] qint64 removalLeadSeconds(qint64 leaseSeconds, int otherUsers);
+
+/// The last two are final, and only a person can then confirm the removal. `Expired` is what
+/// happens normally if no agent is online when the user ends.
+enum class RemovalVerdict { Removed, Expired, LeaseLost };
 
 /// Vault also accepts the revocation of a lease that it doesn't know, so that alone proves nothing.
 [[nodiscard]] RemovalVerdict verdictOnRemoval(const RemovalEvidence &evidence);
 
-/// Returns the seconds until the next attempt, after this many have failed.
-[[nodiscard]] int removalRetrySeconds(int failures);
+/// Returns the seconds until the next attempt, after this many have failed. Attempts are rarer once
+/// a person has confirmed the removal.
+[[nodiscard]] int removalRetrySeconds(int failures, bool isConfirmed);
 
-/// Returns the user with its state and text.
-[[nodiscard]] api::DatabaseUser describeDatabaseUser(const DatabaseUser &user);
+/// Returns the users with these names, or all that can be confirmed if `usernames` is empty. Fails
+/// with InvalidValue for an unknown name, and with WrongState unless a removal has been tried.
+[[nodiscard]] core::Result<std::vector<DatabaseUser>>
+selectUsersToConfirm(const std::vector<DatabaseUser> &users, const QStringList &usernames);
+
+/// Sets `databaseUsers` and `foldedUsersText`. `users` are those of the access, oldest first.
+void describeDatabaseUsers(api::AccessRequest &request, const std::vector<DatabaseUser> &users,
+                           const Caller &reader);
+
+/// Returns AccessRequest::databaseAccessText, which is empty for other requests.
+[[nodiscard]] QString databaseAccessText(const api::AccessRequest &request);
 
 } // namespace sb::domain

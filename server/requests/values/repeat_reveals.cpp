@@ -1,12 +1,14 @@
 #include "server/requests/values/repeat_reveals.h"
 
 #include "server/platform/common/reauthentication_rules.h"
+#include "server/policies/workflow_repository.h"
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/values/database_user_repository.h"
 #include "server/requests/values/timed_access_repository.h"
 #include "server/requests/values/timed_access_rules.h"
+#include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
 
 namespace sb::services {
@@ -25,6 +27,8 @@ std::optional<AccessRequest> RepeatReveals::findCovering(storage::Transaction &t
         auto first = wanted.accessRequestId.value_or(id) == id ? storage::requests::find(tx, id)
                                                                : std::nullopt;
         if (first && domain::accessCovers(*first, wanted) &&
+            (wanted.accessRequestId ||
+             !domain::isTooLateForDatabaseUser(*first, core::SystemClock().now())) &&
             !storage::timed_access::hasLostSecret(tx, id))
             return first;
     }
@@ -52,7 +56,12 @@ core::Result<AccessRequest> RepeatReveals::underAccess(storage::Transaction &tx,
         return failure(core::ErrorCode::WrongState,
                        u"Access has ended, or the secret was deleted or now belongs to a different "
                        u"environment. Create a new request."_s);
-    if (const auto allowed = domain::checkRequestedDuration(wanted); !allowed)
+    // Only the advice for database users depends on this.
+    const bool hasDefaultWorkflow = domain::createsDatabaseUser(wanted) &&
+                                    storage::workflows::find(tx, wanted.snapshot.workflowId)
+                                        .value_or(api::Workflow())
+                                        .isDefault;
+    if (const auto allowed = domain::checkRequestedDuration(wanted, hasDefaultWorkflow); !allowed)
         return failure(allowed);
     return wanted;
 }

@@ -4,9 +4,11 @@
 #include "server/platform/rest/routes.h"
 #include "server/requests/request_response.h"
 #include "server/requests/routes.h"
+#include "server/requests/values/database_user_removal.h"
 #include "server/requests/values/timed_access.h"
 #include "server/requests/values/wrap_reveal.h"
 #include "shared/api/request_text.h"
+#include "shared/model/permission.h"
 
 namespace sb::handlers {
 
@@ -98,6 +100,25 @@ void addTimedAccessRoutes(Routes &routes, const services::TimedAccess &access,
 
     routes.post(paths::requestEndAccess, replayedIfVisible(query), [&](const Request &request) {
         return respondWithoutApprovals(pagesUrl, orRefuse(access.end(request.call, idOf(request))));
+    });
+}
+
+void addDatabaseUserRoutes(Routes &routes, const services::UnitOfWork &unitOfWork,
+                           const services::RequestQuery &query, const QString &pagesUrl)
+{
+    Route forStoreManagers = replayedIfVisible(query);
+    forStoreManagers.permission = model::permissions::agentMint;
+    forStoreManagers.needsFreshLogin = true;
+    routes.post(paths::requestConfirmRemoval, forStoreManagers, [&](const Request &request) {
+        const QUuid id = idOf(request);
+        const auto body = orRefuse(request.jsonObject());
+        codec::ObjectReader reader(body.root());
+        services::RemovalConfirmation confirmation{.reason = reader.requiredText(u"reason")};
+        api::readValue(reader, u"usernames"_s, confirmation.usernames);
+        orRefuse(reader.finish());
+        return respondWithoutApprovals(
+            pagesUrl,
+            orRefuse(services::confirmRemoval(unitOfWork, query, request.call, id, confirmation)));
     });
 }
 

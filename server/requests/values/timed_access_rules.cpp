@@ -18,13 +18,14 @@ namespace sb::domain {
 
 using namespace Qt::StringLiterals;
 
-core::Result<void> checkRequestedDuration(const AccessRequest &request)
+core::Result<void> checkRequestedDuration(const AccessRequest &request, bool hasDefaultWorkflow)
 {
     const auto refuse = [](const QString &why) {
         return core::failure(core::ErrorCode::InvalidValue, why, u"/access_seconds"_s);
     };
     if (createsDatabaseUser(request) && request.snapshot.maxAccessSeconds == 0)
-        return refuse(timedAccessAdvice(request.snapshot.workflowName));
+        return refuse(hasDefaultWorkflow ? protectionAdvice(request.shownName())
+                                         : timedAccessAdvice(request.snapshot.workflowName));
     if (createsDatabaseUser(request) && !request.accessSeconds)
         return refuse(u"A temporary database user needs a duration of up to %1. In sbctl, use "
                       "--for."_s.arg(api::accessLengthText(request.snapshot.maxAccessSeconds)));

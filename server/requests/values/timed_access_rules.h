@@ -9,7 +9,8 @@
 namespace sb::domain {
 
 /// Checks the duration that a request asks for against the rules that apply to it.
-core::Result<void> checkRequestedDuration(const AccessRequest &request);
+core::Result<void> checkRequestedDuration(const AccessRequest &request,
+                                          bool hasDefaultWorkflow = false);
 
 /// Returns whether the access of `first` covers `wanted`. A different duration counts as a request
 /// for a new access. Does not check the current time or the secret.

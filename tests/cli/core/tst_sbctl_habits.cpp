@@ -201,7 +201,7 @@ QStringList otherParameters()
         --remind-after DURATION; --request REQUEST; --request-id REQUEST; --request-ttl DURATION;
         --reveal-ttl DURATION; --role ROLE; --run COMMAND; --secret REF; --server URL; --since TIME;
         --store STORE; --text TEXT; --timeout DURATION; --tls-server-name NAME;
-        --token-file FILE; --until TIME; --valid DURATION; --value-file PATH;
+        --token-file FILE; --until TIME; --username NAME; --valid DURATION; --value-file PATH;
         --workflow WORKFLOW; --wrap-ttl-approved DURATION; --wrap-ttl-claimed DURATION;
         --wrap-ttl-created DURATION; -f FILE; <agent-key>; <agent>; <application>; <command>;
         <file>; <group>; <job>; <mapping>; <new-name>; <policy>; <project/environment>; <project>;

@@ -79,6 +79,16 @@ private Q_SLOTS:
         QVERIFY(attentionOf(console::OverviewFacts(), {}, now).empty());
     }
 
+    void unremovedDatabaseUsersNeedAttention()
+    {
+        console::OverviewFacts facts;
+        facts.stores.emplace().items = {{.name = u"shop-db"_s, .databaseUserNote = u"“dora”"_s}};
+        const auto lines = attentionOf(facts, {}, {});
+        QCOMPARE(lines.size(), 1U);
+        QCOMPARE(lines.front().title, u"Database users in shop-db were not removed"_s);
+        QCOMPARE(lines.front().note, u"“dora”"_s);
+    }
+
     /// The demo has such a rule, because it runs without a mail server.
     void aRuleWithoutChannelsIsNoAlarm()
     {

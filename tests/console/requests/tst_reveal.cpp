@@ -1,5 +1,7 @@
 // Revealed values: shown once, hidden by default and wiped afterwards.
+#include "console/app/command_palette.h"
 #include "console/forms/confirm_dialog.h"
+#include "console/requests/decide/confirm_removal_dialog.h"
 #include "console/requests/decide/reveal_dialog.h"
 #include "console/requests/inbox_page.h"
 #include "console/style/time_text.h"
@@ -67,6 +69,13 @@ QByteArray valueIn(RevealDialog *dialog, const QString &key = u"A"_s)
 {
     const std::string_view bytes = secretIn(dialog, key).lines().value().view();
     return {bytes.data(), static_cast<qsizetype>(bytes.size())};
+}
+
+void savePicture(QWidget &window, const QString &name)
+{
+    test::settle();
+    if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty())
+        QVERIFY(window.grab().save(u"%1/%2.png"_s.arg(folder, name)));
 }
 
 } // namespace
@@ -255,10 +264,54 @@ private Q_SLOTS:
         ConsoleFixture::click(send);
         QTRY_COMPARE(fixture.broker.count("access_requests WHERE access_seconds = 3600"), 1);
         test::leaveUnremovedUser(fixture.broker);
-        QTRY_VERIFY(test::factIn(page, u"Database user"_s).contains(u"dora-1"));
+        QTRY_VERIFY(test::factIn(page, u"Database user"_s).contains(u"dora-x4k2m9qa"));
+        QCOMPARE(test::factIn(page, u"Access"_s),
+                 u"A database user for 1 hour, starting at approval."_s);
+        QVERIFY(!ConsoleFixture::child<QPushButton>(page, u"confirmRemoval"_s)->isVisible());
+        savePicture(*page->window(), u"console-database-user"_s);
+    }
+
+    void anAdministratorFindsAUserAndConfirmsItsRemoval()
+    {
+        ConsoleFixture fixture;
+        fixture.broker.sql("UPDATE workflow_definitions SET max_access_seconds = 14400");
+        QCOMPARE(
+            fixture.broker
+                .post(
+                    u"/api/v1/requests/read"_s, u"developer"_s,
+                    R"({"target_provider_type":"vault-db","target_secret_ref":"shop-read","justification":"OPS-123","access_seconds":3600})")
+                .status,
+            201);
+        test::leaveUnremovedUser(fixture.broker);
+        test::addFailedRemovals(fixture.broker, 6);
+        fixture.signIn(u"admin"_s);
+        auto *page = fixture.allRequests();
+        test::triggerMenu(fixture.window(), u"&Search…"_s);
+        auto *palette = fixture.dialog<console::CommandPalette>();
+        test::typeInto(palette, u"words"_s, u"dora-x4k2m9qa"_s);
+        QTRY_COMPARE(ConsoleFixture::child<QListWidget>(palette, u"commands"_s)->count(), 1);
+        QTest::keyClick(ConsoleFixture::child<QLineEdit>(palette, u"words"_s), Qt::Key_Return);
+        // The details load again once the list has the request's row.
+        QTRY_COMPARE(page->panel().filter().rowCount(), 1);
         test::settle();
-        if (const QString folder = qEnvironmentVariable("SB_TEST_PICTURES"); !folder.isEmpty())
-            QVERIFY(page->window()->grab().save(folder + u"/console-database-user.png"_s));
+        QTRY_COMPARE(test::factIn(page, u"Other users"_s), u"4 more users: 4 not removed."_s);
+        savePicture(*page->window(), u"console-unremoved-users"_s);
+
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"confirmRemoval"_s));
+        auto *dialog = fixture.dialog<console::ConfirmRemovalDialog>();
+        ConsoleFixture::child<QListWidget>(dialog, u"users"_s)
+            ->item(1)
+            ->setCheckState(Qt::Unchecked);
+        ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)
+            ->setPlainText(u"Dropped by hand"_s);
+        savePicture(*dialog, u"console-confirm-removal"_s);
+        ConsoleFixture::click(ConsoleFixture::child<QPushButton>(dialog, u"send"_s));
+        QTRY_COMPARE(test::factIn(page, u"Other users"_s), u"4 more users: 4 removed."_s);
+        QCOMPARE(
+            fixture.broker.value(
+                "SELECT string_agg(username, ',') FROM database_users WHERE confirmed_by IS NULL"),
+            u"dora-copy-1"_s);
+        savePicture(*page->window(), u"console-confirmed-users"_s);
     }
 
     void theRequestSaysHowLongItsValuesWait()

@@ -203,6 +203,8 @@ const std::map<QByteArray, BodyOf> &bodies()
          {{{"reason", K::Text, true}}, {{u"reason"_s, u"down"_s}}}},
         {"POST /api/v1/requests/{id}/review",
          {{{"comment", K::Text, true}}, {{u"comment"_s, u"fine"_s}}}},
+        {"POST /api/v1/requests/{id}/confirm-removal",
+         {{{"reason", K::Text, true}, {"usernames", K::List}}, {{u"reason"_s, u"dropped"_s}}}},
         {"POST /api/v1/requests/{id}/comments",
          {{{"text", K::Text, true}}, {{u"text"_s, u"why?"_s}}}},
         {"POST /api/v1/requests/{id}/redact",

@@ -117,6 +117,7 @@ const std::map<QByteArray, QString> &gates()
         {"POST /api/v1/requests/{id}/undo", u"secret.request"_s},
         {"POST /api/v1/requests/{id}/emergency", u"bearer"_s},
         {"POST /api/v1/requests/{id}/review", u"bearer"_s},
+        {"POST /api/v1/requests/{id}/confirm-removal", u"agent.mint"_s},
         {"POST /api/v1/requests/{id}/remind", u"bearer"_s},
         {"POST /api/v1/requests/{id}/call-emergency", u"bearer"_s},
         {"POST /api/v1/requests/{id}/comments", u"bearer"_s},

@@ -5,7 +5,6 @@
 #include "server/maintenance/recovery.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "server/requests/values/database_user_removal.h"
-#include "server/requests/values/database_user_rules.h"
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/json_text.h"
 
@@ -127,6 +126,39 @@ public:
         return eachOf(request(id)[u"database_users"], u"state"_s);
     }
 
+    QJsonObject firstUser(const QString &id)
+    {
+        return read(u"/requests/"_s + id)[u"database_users"][0].toObject();
+    }
+
+    Reply confirm(const QString &id, const QJsonArray &usernames = {},
+                  const QString &who = u"admin"_s)
+    {
+        return send("POST", u"/requests/%1/confirm-removal"_s.arg(id),
+                    {{u"reason"_s, u"Dropped by hand"_s}, {u"usernames"_s, usernames}}, who);
+    }
+
+    void addUsers(const QString &id, int count)
+    {
+        for (int user = 0; user < count; ++user) {
+            QCOMPARE(act(id, u"reveal-again"_s).status, 201);
+            deliver(agent.claim(u"read"_s), u"again-%1"_s.arg(user));
+        }
+    }
+
+    QString thread(const QString &id)
+    {
+        QStringList texts = eachOf(read(u"/requests/%1/timeline"_s.arg(id)), u"text"_s);
+        texts.removeAll(QString());
+        return texts.join(u'\n');
+    }
+
+    QStringList knownValues()
+    {
+        return eachOf(read(u"/reports/known-values?email=developer@example.org"_s)[u"items"],
+                      u"state"_s);
+    }
+
     QJsonObject store() { return read(u"/stores"_s)[0].toObject(); }
 
     qint64 overdue()
@@ -153,23 +185,6 @@ class TestDatabaseUsers : public QObject
 
 private Q_SLOTS:
 
-    void labelsAreSafeInSql()
-    {
-        const QUuid id(u"96ce97ed-0000-4000-8000-000000000000"_s);
-        QCOMPARE(domain::databaseUserLabel(u"Dora@example.org"_s, id),
-                 u"dora-example-org-96ce97ed"_s);
-        QCOMPARE(domain::databaseUserLabel(u"o'hara\";--@x"_s, id), u"o-hara-x-96ce97ed"_s);
-        QCOMPARE(domain::databaseUserLabel(u"ü@ö"_s, id), u"96ce97ed"_s);
-        QCOMPARE(domain::databaseUserLabel(QString(200, u'a'), id).size(), 41);
-    }
-
-    void retriesSlowDownToFiveMinutes()
-    {
-        QCOMPARE(domain::removalRetrySeconds(1), 5);
-        QCOMPARE(domain::removalRetrySeconds(3), 20);
-        QCOMPARE(domain::removalRetrySeconds(1000), 300);
-    }
-
     void refusesWhatCannotWorkBeforeAnybodyApproves()
     {
         Shop shop;
@@ -188,7 +203,10 @@ private Q_SLOTS:
         for (const QJsonObject &body : bodies)
             QVERIFY2(shop.trySubmit(body).status / 100 == 4, test::jsonText(body).constData());
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 0");
-        QVERIFY(shop.trySubmit(readOfRole()).body.contains("--max-access"));
+        // The default workflow applies to the whole company.
+        const QByteArray advice = shop.trySubmit(readOfRole()).body;
+        QVERIFY2(advice.contains("sbctl protect") && !advice.contains("--max-access"),
+                 advice.constData());
         QCOMPARE(shop.count("access_requests"), 0);
 
         shop.sql("UPDATE workflow_definitions SET max_access_seconds = 3600");
@@ -251,6 +269,15 @@ private Q_SLOTS:
         QCOMPARE(shop.record(job, u"again"_s, 301).status, 422);
     }
 
+    void aRerunAtTheVeryEndOfTheAccessIsANewRequest()
+    {
+        Shop shop;
+        (void)shop.withRunningAccess();
+        QVERIFY(shop.trySubmit(readOfRole()).object().contains(u"access_request_id"));
+        shop.sql("UPDATE request_accesses SET ends_at = now() + interval '25 seconds'");
+        QCOMPARE(shop.trySubmit(readOfRole()).object().value(u"status").toString(), u"pending"_s);
+    }
+
     void eachClaimHasItsOwnUser()
     {
         Shop shop;
@@ -292,27 +319,32 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed + removed);
     }
 
-    void repeatsTakeBothKeysAndStopAtTenUsers()
+    void repeatsTakeBothKeysAndStopAtAHundredUsers()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
         QCOMPARE(
             shop.act(id, u"reveal-again"_s, {{u"target_keys"_s, QJsonArray{u"password"_s}}}).status,
             422);
-        for (int user = 2; user < 10; ++user) {
-            QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
-            shop.deliver(shop.agent.claim(u"read"_s), QString::number(user));
-        }
+        shop.addUsers(id, 98);
         QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
         QCOMPARE(shop.act(id, u"reveal-again"_s).error(), u"wrong_state"_s);
         // As if two submissions had raced for the last place.
         shop.sql("UPDATE database_users SET removed_at = now()");
         QCOMPARE(shop.act(id, u"reveal-again"_s).status, 201);
         shop.sql("UPDATE database_users SET removed_at = NULL");
-        shop.deliver(shop.agent.claim(u"read"_s), u"tenth"_s);
-        QCOMPARE(shop.record(shop.agent.claim(u"read"_s), u"eleventh"_s).error(), u"wrong_state"_s);
+        shop.deliver(shop.agent.claim(u"read"_s), u"last"_s);
+        QCOMPARE(shop.record(shop.agent.claim(u"read"_s), u"extra"_s).error(), u"wrong_state"_s);
         QCOMPARE(shop.act(id, u"reveal-again"_s).error(), u"wrong_state"_s);
-        QCOMPARE(shop.states(id), QStringList(10, u"active"_s));
+        QCOMPARE(shop.states(id), QStringList(100, u"active"_s));
+
+        QCOMPARE(shop.request(id).value(u"folded_users_text").toString(),
+                 u"97 more users: 97 active."_s);
+        QVERIFY(!shop.firstUser(id).value(u"is_folded").toBool());
+        const QString thread = shop.thread(id);
+        QVERIFY2(thread.contains(u"Created database user “last” and 99 others.") &&
+                     thread.count(u'\n') < 10,
+                 qPrintable(thread));
     }
 
     void aUserThatNobodyRevealedIsRemoved_data()
@@ -346,22 +378,56 @@ private Q_SLOTS:
         QCOMPARE(shop.states(id), removed);
     }
 
-    void anExpiredUserStillNeedsAConfirmation()
+    void theRemovalStartsBeforeTheLeaseExpires()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
-        // An unknown lease proves nothing while the database may still accept the password.
-        shop.sql("UPDATE database_users SET ends_at = now()");
+        const auto timeOf = [user = shop.firstUser(id)](QStringView member) {
+            return QDateTime::fromString(user[member].toString(), Qt::ISODate);
+        };
+        QCOMPARE(timeOf(u"works_until").secsTo(timeOf(u"ends_at")), 15);
+        shop.sql("UPDATE database_users SET ends_at = now() + interval '14 seconds'");
         QCOMPARE(shop.sweep(), 1);
-        const QJsonObject early = shop.agent.claim(u"revoke"_s);
-        shop.sql("UPDATE database_users SET ends_at = (SELECT max(claimed_at) FROM sync_jobs)");
-        shop.agent.complete(early);
-        QCOMPARE(shop.count("database_users WHERE failed_removals = 0 AND retry_at > ends_at"), 1);
+        shop.agent.complete(shop.findLease());
+        QCOMPARE(shop.states(id), removed);
+    }
+
+    void aLeaseThatExpiredBeforeItsLookupIsUnconfirmedWithoutAnAlert_data()
+    {
+        QTest::addColumn<bool>("isRevealed");
+        QTest::newRow("revealed") << true;
+        QTest::newRow("not revealed") << false;
+    }
+
+    void aLeaseThatExpiredBeforeItsLookupIsUnconfirmedWithoutAnAlert()
+    {
+        QFETCH(const bool, isRevealed);
+        Shop shop;
+        const QString id = isRevealed ? shop.withRunningAccess() : shop.withUser();
+        shop.sql("UPDATE request_accesses SET ends_at = now()");
+        shop.sql("UPDATE secret_wraps SET encrypted_value = NULL, data_key_ciphertext = NULL, "
+                 "nonce = NULL, shredded_at = now() WHERE shredded_at IS NULL");
         shop.passEnd();
-        QCOMPARE(shop.states(id), notRemoved);
+        QCOMPARE(shop.sweep(), 1);
+        shop.agent.fail(shop.agent.claim(u"revoke"_s), u"Could not look up the lease."_s);
+        QCOMPARE(shop.overdue(), 1);
         QCOMPARE(shop.sweep(), 1);
         shop.agent.complete(shop.agent.claim(u"revoke"_s));
-        QCOMPARE(shop.states(id), removed);
+
+        const QJsonObject user = shop.firstUser(id);
+        QCOMPARE(shop.states(id), notRemoved);
+        QVERIFY(user[u"is_expired_unconfirmed"].toBool() && !user.contains(u"removed_at"));
+        QVERIFY(user[u"text"].toString().contains(u"removal wasn't confirmed"));
+        QCOMPARE(shop.overdue(), 0);
+        QVERIFY(!shop.store().contains(u"database_user_note"));
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(shop.knownValues().size(), isRevealed ? 2 : 0);
+        QCOMPARE(shop.archivable().empty(), isRevealed);
+
+        QCOMPARE(shop.confirm(id).status, 200);
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(shop.knownValues(), QStringList());
+        QVERIFY(shop.archivable().at(0).record.contains("confirmed_by"));
     }
 
     void aFailedRemovalIsReportedAndRetried()
@@ -386,7 +452,7 @@ private Q_SLOTS:
         QVERIFY(!shop.store().contains(u"database_user_note"));
     }
 
-    void anEarlierAttemptExplainsAnUnknownLease()
+    void anEarlierLookupDoesNotProveARevocation()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
@@ -394,28 +460,115 @@ private Q_SLOTS:
         const QJsonObject job = shop.findLease();
         QCOMPARE(shop.record(job, u"other"_s).error(), u"wrong_state"_s);
         shop.lapseClaims();
+        shop.passEnd();
         shop.agent.complete(shop.agent.claim(u"revoke"_s));
-        QCOMPARE(shop.states(id), removed);
+        QCOMPARE(shop.states(id), notRemoved);
+        QCOMPARE(shop.overdue(), 1);
     }
 
-    void aLostLeaseIsNeverConfirmed()
+    void aLostLeaseAlertsUntilSomeoneConfirmsTheRemoval()
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
         shop.act(id, u"end-access"_s);
-        // This attempt revoked nothing, so it explains nothing.
-        shop.agent.fail(shop.findLease(), u"down"_s, {{u"wrote_nothing"_s, true}});
-        for (int attempt = 0; attempt < 2; ++attempt) {
-            QCOMPARE(shop.sweep(), 1);
-            shop.agent.complete(shop.agent.claim(u"revoke"_s));
-            QCOMPARE(shop.states(id), notRemoved);
-            shop.passEnd();
-        }
+        shop.agent.complete(shop.agent.claim(u"revoke"_s));
         shop.sql("UPDATE database_users SET ends_at = now() - interval '25 hours'");
         QCOMPARE(shop.sweep(), 0);
-        QVERIFY(shop.store()[u"database_user_note"].toString().contains(u"dora"));
-        QVERIFY(test::jsonText(shop.request(id)).contains("stopped trying"));
         QCOMPARE(shop.states(id), notRemoved);
+        QCOMPARE(shop.overdue(), 1);
+        QVERIFY(shop.store()[u"database_user_note"].toString().contains(u"dora"));
+
+        QVERIFY(shop.firstUser(id).value(u"may_confirm_removal").toBool());
+        QVERIFY(!shop.read(u"/requests/"_s + id,
+                           developer)[u"database_users"][0][u"may_confirm_removal"]
+                     .toBool());
+        QCOMPARE(shop.confirm(id, {}, u"approver"_s).status, 403);
+        QCOMPARE(shop.confirm(QUuid::createUuid().toString(QUuid::WithoutBraces)).status, 404);
+        QCOMPARE(shop.confirm(id, {u"nobody"_s}).status, 422);
+        QCOMPARE(
+            shop.send("POST", u"/requests/%1/confirm-removal"_s.arg(id), {{u"reason"_s, u" "_s}})
+                .status,
+            422);
+        QCOMPARE(shop.confirm(id).status, 200);
+        QCOMPARE(shop.confirm(id).error(), u"wrong_state"_s);
+
+        QCOMPARE(shop.states(id), removed);
+        const QJsonObject user = shop.firstUser(id);
+        QCOMPARE(user[u"confirmed_by"].toString(), u"admin@example.org"_s);
+        QVERIFY(user[u"text"].toString().contains(u"admin@example.org"));
+        QVERIFY2(shop.thread(id).endsWith(u" confirmed the removal of database user “dora”."),
+                 qPrintable(shop.thread(id)));
+        QCOMPARE(shop.count("audit_events WHERE action = 'database_user.confirm_removal' AND actor "
+                            "LIKE 'user:%' AND metadata ->> 'reason' = 'Dropped by hand'"),
+                 1);
+        QCOMPARE(shop.overdue(), 0);
+        QVERIFY(!shop.store().contains(u"database_user_note"));
+        QCOMPARE(shop.sweep(), 0);
+    }
+
+    void aConfirmationNeedsAnAttemptAndDoesNotStopTheRevocation()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.addUsers(id, 1);
+        QCOMPARE(shop.confirm(id).error(), u"wrong_state"_s);
+        shop.act(id, u"end-access"_s);
+        QCOMPARE(shop.confirm(id, {u"dora"_s}).error(), u"wrong_state"_s);
+        for (int user = 0; user < 2; ++user)
+            shop.agent.fail(shop.findLease(), u"locked"_s);
+        QCOMPARE(shop.confirm(id, {u"dora"_s}).status, 200);
+        QCOMPARE(shop.states(id), removed + notRemoved);
+        QCOMPARE(shop.confirm(id).status, 200);
+        QCOMPARE(shop.overdue(), 0);
+        QVERIFY(shop.archivable().empty());
+
+        QCOMPARE(shop.sweep(), 2);
+        for (int user = 0; user < 2; ++user)
+            shop.agent.fail(shop.findLease(), u"still locked"_s);
+        QCOMPARE(shop.overdue(), 0);
+        QCOMPARE(shop.sweep(), 2);
+        shop.agent.complete(shop.findLease());
+        shop.agent.complete(shop.agent.claim(u"revoke"_s));
+        QCOMPARE(shop.sweep(), 0);
+        QCOMPARE(
+            shop.count("database_users WHERE confirmed_by IS NOT NULL AND removed_at IS NOT NULL"),
+            2);
+        QVERIFY(!shop.archivable().empty());
+        QVERIFY2(!shop.thread(id).contains(u"could not create"), qPrintable(shop.thread(id)));
+    }
+
+    void textsDescribeADatabaseUser()
+    {
+        Shop shop;
+        const QString pending =
+            shop.trySubmit(readOfRole(u"shop-write"_s)).object().value(u"id").toString();
+        const QByteArray asked =
+            test::jsonText(shop.read(u"/requests/"_s + pending, u"approver"_s).toObject());
+        QVERIFY2(asked.count("A database user for 1 hour, starting at approval.") == 2 &&
+                     !asked.contains("first reveal"),
+                 asked.constData());
+        const QString id = shop.withRunningAccess();
+        const auto text = [&] {
+            return shop.request(id).value(u"database_access_text").toString();
+        };
+        QVERIFY(text().contains(u"without approval until {time:"));
+        shop.act(id, u"end-access"_s);
+        QVERIFY(text().endsWith(u"Access has ended."));
+        QVERIFY2(!shop.thread(id).contains(u"2 values"), qPrintable(shop.thread(id)));
+    }
+
+    void aSearchFindsTheRequestOfAUser()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.addUsers(id, 2);
+        const auto found = [&](const QString &name) {
+            return eachOf(shop.read(u"/requests?search="_s + name), u"id"_s);
+        };
+        QCOMPARE(found(u"DORA"_s), QStringList{id});
+        // The repeat reveal, and the approved request.
+        QCOMPARE(found(u"again-1"_s).mid(1), QStringList{id});
+        QCOMPARE(found(u"again-2"_s), QStringList());
     }
 
     void removalsSurviveARecovery()
@@ -466,29 +619,26 @@ private Q_SLOTS:
     {
         Shop shop;
         const QString id = shop.withRunningAccess();
-        const auto known = [&] {
-            return eachOf(
-                shop.read(u"/reports/known-values?email=developer@example.org"_s)[u"items"],
-                u"state"_s);
-        };
         const auto reported = [&] {
             return shop.read(u"/reports/requests"_s)[u"items"][0].toObject();
         };
-        QCOMPARE(known(), QStringList(2, u"current"_s));
+        QCOMPARE(shop.knownValues(), QStringList(2, u"current"_s));
         shop.act(id, u"end-access"_s);
-        QCOMPARE(known(), QStringList(2, u"unclear"_s));
+        QCOMPARE(shop.knownValues(), QStringList(2, u"unclear"_s));
         QCOMPARE(test::textsOf(reported().value(u"database_users")), QStringList{u"dora"_s});
         QVERIFY(!reported().contains(u"database_users_removed_at"));
         QVERIFY(shop.archivable().empty());
 
         shop.agent.complete(shop.findLease());
-        QCOMPARE(known(), QStringList());
+        QCOMPARE(shop.knownValues(), QStringList());
         QVERIFY(reported().contains(u"database_users_removed_at"));
         QCOMPARE(shop.count("audit_events WHERE action LIKE 'database_user.%' AND metadata ->> "
                             "'username' = 'dora'"),
                  2);
         QCOMPARE(shop.archivable().size(), 1U);
         QVERIFY(shop.archivable().front().record.contains("shop-read/dora"));
+        // It must equal its line in an archive from 0.9.0.
+        QVERIFY(!shop.archivable().front().record.contains("confirmed"));
     }
 
     void forgettingAStoreNamesItsUsers()
@@ -508,6 +658,9 @@ private Q_SLOTS:
             1);
         QCOMPARE(shop.sweep(), 0);
         QCOMPARE(shop.states(id), notRemoved);
+        QCOMPARE(shop.confirm(id).status, 200);
+        shop.sql("UPDATE request_accesses SET ends_at = now()");
+        QCOMPARE(shop.archivable().size(), 1U);
     }
 
     void protectCoverageAndLintNameTheMissingTimedAccess()

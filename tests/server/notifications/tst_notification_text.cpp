@@ -107,6 +107,32 @@ private Q_SLOTS:
                  qPrintable(mail));
     }
 
+    void aDatabaseUserIsNamed()
+    {
+        Notification notification = aNotification(NotificationEvent::Submitted);
+        domain::NotifiedRequest &request = notification.requests[0];
+        request.type = api::RequestType::Read;
+        request.targetProviderType = u"vault-db"_s;
+        request.effectiveRef = u"shop-read"_s;
+        request.targetKeys = api::databaseUserKeys();
+        request.accessSeconds = 7200;
+        QVERIFY(
+            notify::subjectOf(notification)
+                .endsWith(
+                    u"wants to get a temporary database user with the role shop-read for 2 hours"_s));
+        for (const QString &text : {notify::mailTextOf(notification, {}),
+                                    QString::fromUtf8(notify::slackBodyOf(notification, {})),
+                                    QString::fromUtf8(notify::teamsBodyOf(notification, {}))})
+            QVERIFY2(text.contains(u"A database user for 2 hours, starting at approval."_s) &&
+                         !text.contains(u"password"_s),
+                     qPrintable(text));
+
+        notification.event = NotificationEvent::Executed;
+        request.status = api::RequestStatus::Executed;
+        request.valuesExpireAt = notification.at;
+        QVERIFY(notify::subjectOf(notification).contains(u"temporary database user is ready"_s));
+    }
+
     void aWholeValueIsNamed()
     {
         Notification notification = aNotification();

@@ -327,6 +327,13 @@ void TestRevokedWhileWaiting::addFollowUps()
             m_fixture->submitRead(),
             "UPDATE access_requests SET status = 'executed', access_seconds = 3600 WHERE id = $id; "
             "INSERT INTO request_accesses VALUES ($id, now(), now() + interval '1 hour')"));
+    add("POST", "/api/v1/requests/{id}/confirm-removal",
+        prepared(m_fixture->submitPatch(),
+                 "WITH s AS (INSERT INTO stores (provider_type, name) VALUES ('vault-db', "
+                 "$id::text) RETURNING id) "
+                 "INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, "
+                 "lease_id, issuer, ends_at, failed_removals) "
+                 "SELECT $id, $id, $id, id, 'dora', 'lease', '', now(), 1 FROM s"));
     add("POST", "/api/v1/requests/{id}/undo",
         prepared(m_fixture->submitPatch(),
                  "UPDATE access_requests SET status = 'executed', finished_at = now(), "

@@ -1,0 +1,62 @@
+#include "console/requests/decide/confirm_removal_dialog.h"
+
+#include "console/requests/decide/vote_parts.h"
+#include "console/style/text_style.h"
+#include "shared/api/access_text.h"
+
+#include <algorithm>
+
+namespace sb::console {
+
+using namespace Qt::StringLiterals;
+
+ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRequest &request,
+                                           QWidget *parent)
+    : FormDialog(tr("Confirm the removal?"), tr("Confirm re&moval"), Enter::DoesNothing, parent),
+      m_session(session), m_requestId(request.id), m_users(new QListWidget(this)),
+      m_reason(new QPlainTextEdit(this))
+{
+    constexpr int maxVisibleUsers = 6;
+    setObjectName(u"confirmRemovalDialog"_s);
+    m_users->setObjectName(u"users"_s);
+    for (const QString &name : api::usersToConfirm(request)) {
+        auto *item = new QListWidgetItem(oneLine(name), m_users);
+        item->setData(Qt::UserRole, name);
+        item->setCheckState(Qt::Checked);
+    }
+    m_users->setFixedHeight(
+        m_users->sizeHintForRow(0) * std::min(m_users->count(), maxVisibleUsers) + spacing::two);
+    addField(u"/usernames"_s, tr("Database &users that are gone"), m_users);
+    m_reason->setObjectName(u"reason"_s);
+    m_reason->setTabChangesFocus(true);
+    m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
+    addField(u"/reason"_s, tr("&Reason"), m_reason);
+    addBesideLabel(*m_reason,
+                   {hintAbove(*m_reason, tr("Kept in the audit trail. Don't include secrets."))});
+    addEffect(Tone::Warning,
+              tr("This doesn't drop any user, so check the database first. The selected users will "
+                 "count as removed, "
+                 "and the request and audit trail will name you. This can't be undone."));
+    m_reason->setFocus();
+}
+
+void ConfirmRemovalDialog::send()
+{
+    QStringList usernames;
+    for (int row = 0; row < m_users->count(); ++row) {
+        if (const QListWidgetItem *item = m_users->item(row); item->checkState() == Qt::Checked)
+            usernames.append(item->data(Qt::UserRole).toString());
+    }
+    if (usernames.isEmpty())
+        return showFault(u"/usernames"_s, tr("Select at least one user."));
+    const QString reason = m_reason->toPlainText().trimmed();
+    if (reason.isEmpty())
+        return showFault(u"/reason"_s, tr("Explain how you know that the users are gone."));
+    QObject *context = call().start();
+    m_session.requests().confirmRemoval(m_requestId, usernames, reason, key().text(), context,
+                                        closing<api::AccessRequest>());
+}
+
+} // namespace sb::console
+
+#include "moc_confirm_removal_dialog.cpp"
