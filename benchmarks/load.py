@@ -77,10 +77,13 @@ def drive(port: int, callers: Iterable[Caller]) -> float:
     connections = {each.socket.fileno(): each for each in (Connection(port, caller) for caller in callers)}
     try:
         with select.epoll() as poll:
-            for descriptor in connections:
-                poll.register(descriptor, select.EPOLLIN)
             began = time.perf_counter()
-            active = sum(each.send_next() for each in connections.values())
+            active = 0
+            for descriptor, connection in connections.items():
+                # The server may close an unused connection while another call is still running.
+                if connection.send_next():
+                    poll.register(descriptor, select.EPOLLIN)
+                    active += 1
             while active:
                 events = poll.poll(TIMEOUT_SECONDS)
                 if not events:
