@@ -4,6 +4,7 @@
 #include "server/identity/oidc/oidc_tokens.h"
 #include "server/identity/oidc/user_identity_repository.h"
 #include "server/identity/users/user_repository.h"
+#include "server/platform/crypto/signed_text.h"
 
 #include <QLoggingCategory>
 #include <QUrlQuery>
@@ -34,6 +35,15 @@ core::Failure refusedLogout(const domain::CallContext &call, const core::Error &
 Result<QJsonObject> OidcLogout::verify(const core::SecretBytes &token) const
 {
     return signedClaims(m_provider, token);
+}
+
+std::optional<QJsonObject> OidcLogout::verifyFromCache(const core::SecretBytes &token) const
+{
+    const auto keys = m_provider.cachedKeys();
+    if (!keys)
+        return std::nullopt;
+    const auto claims = crypto::verifySigned(core::viewOf(token), *keys);
+    return claims ? std::optional(*claims) : std::nullopt;
 }
 
 Result<void> OidcLogout::end(const domain::CallContext &call,
@@ -91,7 +101,18 @@ QUrl OidcLogout::page(const domain::CallContext &call, const QString &idToken) c
                   qUtf8Printable(metadata.error().message), qUtf8Printable(call.requestId));
         return {};
     }
-    QUrl page = metadata->endSession;
+    return pageOf(*metadata, idToken);
+}
+
+std::optional<QUrl> OidcLogout::pageFromCache(const QString &idToken) const
+{
+    const auto metadata = m_provider.cachedMetadata();
+    return metadata ? std::optional(pageOf(*metadata, idToken)) : std::nullopt;
+}
+
+QUrl OidcLogout::pageOf(const oidc::Metadata &metadata, const QString &idToken) const
+{
+    QUrl page = metadata.endSession;
     if (page.isEmpty())
         return {};
     // OpenID Connect RP-Initiated Logout 1.0, 2.

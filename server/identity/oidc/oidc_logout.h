@@ -19,6 +19,8 @@ public:
 
     /// Checks a logout token's signature and returns its claims. May call the provider.
     [[nodiscard]] core::Result<QJsonObject> verify(const core::SecretBytes &token) const;
+    /// The same without calling the provider. Returns nullopt unless a cached key signed the token.
+    [[nodiscard]] std::optional<QJsonObject> verifyFromCache(const core::SecretBytes &token) const;
     /// Ends the sessions that belong to the provider's session that the logout token names. If it
     /// names none, ends all sessions of the person. Has no effect for a person without an account.
     /// Returns BadRequest for an invalid token, and Unavailable if the provider's keys cannot be
@@ -28,8 +30,11 @@ public:
     /// Returns the page on which people log out at the provider. Empty if it has none, or is away.
     /// `idToken` is that of the browser's last login, and may be empty.
     [[nodiscard]] QUrl page(const domain::CallContext &call, const QString &idToken) const;
+    /// The same without calling the provider. Returns nullopt if its metadata isn't cached.
+    [[nodiscard]] std::optional<QUrl> pageFromCache(const QString &idToken) const;
 
 private:
+    [[nodiscard]] QUrl pageOf(const oidc::Metadata &metadata, const QString &idToken) const;
     [[nodiscard]] std::vector<QUuid> endSessions(storage::Transaction &tx,
                                                  const domain::LoggedOut &out) const;
 

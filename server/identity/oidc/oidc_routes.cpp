@@ -239,7 +239,7 @@ Response finalRedirect(const LoginOffer &offer, const Request &request,
 {
     Response response = redirect(offer, request, step);
     if (!step.idToken.isEmpty()) {
-        // Otherwise, the token of the person before would stay.
+        // Clear the cookie if the token doesn't fit, or the previous user's token would remain.
         const bool fits = step.idToken.size() <= maxCookieLength;
         setCookie(response, personCookie, fits ? step.idToken : QByteArray(),
                   fits ? personCookieSeconds : 0,
@@ -322,20 +322,26 @@ Response exchangeCode(const services::OidcLogin &logins, const services::Session
     return ifBusy;
 }
 
+core::SecretBytes logoutTokenOf(const Request &request)
+{
+    const QUrlQuery form(QString::fromUtf8(request.body));
+    QByteArray token = form.queryItemValue(u"logout_token"_s, QUrl::FullyDecoded).toUtf8();
+    return core::SecretBytes::takeFrom(token);
+}
+
 Response backChannelLogout(const services::OidcLogout &logouts, const Request &request)
 {
+    const auto endSessions = [&logouts, &request](const core::Result<QJsonObject> &claims) {
+        orRefuse(logouts.end(request.call, claims));
+        // The specification requires 200.
+        return Response{.status = 200, .contentType = {}};
+    };
+    // Providers rarely retry a logout, so it must not queue behind logins that hang.
+    if (const auto claims = logouts.verifyFromCache(logoutTokenOf(request)))
+        return endSessions(*claims);
     return afterProviderCall(
         http::busy(request.call.requestId),
-        [&logouts, &request] {
-            const QUrlQuery form(QString::fromUtf8(request.body));
-            QByteArray token = form.queryItemValue(u"logout_token"_s, QUrl::FullyDecoded).toUtf8();
-            return logouts.verify(core::SecretBytes::takeFrom(token));
-        },
-        [&logouts, &request](const auto &claims) {
-            orRefuse(logouts.end(request.call, claims));
-            // The standard wants this status.
-            return Response{.status = 200, .contentType = {}};
-        });
+        [&logouts, &request] { return logouts.verify(logoutTokenOf(request)); }, endSessions);
 }
 
 Response redirectToLogoutPage(const services::OidcLogout &logouts, const LoginOffer &offer,
@@ -343,15 +349,15 @@ Response redirectToLogoutPage(const services::OidcLogout &logouts, const LoginOf
 {
     const Response ownPage = redirectTo(offer.publicUrl + QString::fromLatin1(paths::oidcResult),
                                         {{names::outcome, loggedOut}});
+    const auto open = [ownPage](const QUrl &page) {
+        return page.isEmpty() ? ownPage : redirectTo(page.toString(QUrl::FullyEncoded));
+    };
+    const QString idToken = cookieIn(request, personCookie, u"[A-Za-z0-9_.-]+"_s);
+    if (const auto page = logouts.pageFromCache(idToken))
+        return open(*page);
     return afterProviderCall(
-        ownPage,
-        [&logouts, &request] {
-            return logouts.page(request.call,
-                                cookieIn(request, personCookie, u"[A-Za-z0-9_.-]+"_s));
-        },
-        [ownPage](const QUrl &page) {
-            return page.isEmpty() ? ownPage : redirectTo(page.toString(QUrl::FullyEncoded));
-        });
+        ownPage, [&logouts, &request, idToken] { return logouts.page(request.call, idToken); },
+        open);
 }
 
 /// Adds the routes that a browser opens during a login.

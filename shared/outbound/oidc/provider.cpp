@@ -261,6 +261,18 @@ Result<QByteArray> Provider::newKeys() const
     return keysOfAge(0s);
 }
 
+std::optional<Metadata> Provider::cachedMetadata() const
+{
+    const std::lock_guard lock(m_mutex);
+    return Clock::now() - m_metadata.fetched < usableKeyTime ? m_metadata.value : std::nullopt;
+}
+
+std::optional<QByteArray> Provider::cachedKeys() const
+{
+    const std::lock_guard lock(m_mutex);
+    return Clock::now() - m_keys.fetched < usableKeyTime ? m_keys.value : std::nullopt;
+}
+
 QUrl Provider::loginPage(const Metadata &metadata, const LoginRequest &request) const
 {
     QUrl url = metadata.authorization;

@@ -96,6 +96,10 @@ public:
     /// half a minute.
     [[nodiscard]] core::Result<QByteArray> newKeys() const;
 
+    /// These two never call the provider. They return what was fetched within the last day.
+    [[nodiscard]] std::optional<Metadata> cachedMetadata() const;
+    [[nodiscard]] std::optional<QByteArray> cachedKeys() const;
+
     /// Returns the address of the provider's login page.
     [[nodiscard]] QUrl loginPage(const Metadata &metadata, const LoginRequest &request) const;
     /// Returns InvalidCredentials if the provider rejects the code.

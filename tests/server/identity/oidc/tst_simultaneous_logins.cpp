@@ -174,6 +174,10 @@ private Q_SLOTS:
     void aHangingProviderDelaysOnlyItsOwnLogins()
     {
         restartWith(minConnections);
+        const QString logoutPage = m_fixture->provider.issuer() + u"/end"_s;
+        m_fixture->provider.behave({.metadata = {{u"end_session_endpoint"_s, logoutPage}}});
+        const Reply session = m_fixture->exchange(valueIn(m_fixture->logIn(), u"code"_s));
+        QCOMPARE(session.status, 200);
         const std::vector<Call> returning = callbacks();
         m_fixture->provider.behave({.delay = 1h});
         const Crowd crowd(m_fixture->url(), returning);
@@ -184,6 +188,15 @@ private Q_SLOTS:
         });
         QTRY_VERIFY(metric(uR"(sb_http_queue_depth{lane="identity_provider"})"_s) > 0);
         verifyThatOtherCallsWork();
+
+        const auto send = [&](const Call &call) { return m_fixture->broker().http->send(call); };
+        const Call logout{.method = "POST",
+                          .path = QString::fromLatin1(routes::oidcLogout),
+                          .body = "logout_token=" + m_fixture->provider.logoutToken(u"ada-1"_s)};
+        QCOMPARE(send(logout).status, 200);
+        QCOMPARE(m_fixture->callWith(session, QString::fromLatin1(routes::me)).status, 401);
+        const Reply left = send({.path = QString::fromLatin1(routes::oidcEndSession)});
+        QVERIFY(left.header("location").startsWith(logoutPage.toLatin1()));
 
         // A login that can't get a worker in time ends in the program that started it.
         QTRY_VERIFY(!crowd.received().empty());
