@@ -130,9 +130,6 @@ core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
             fault = u"must be a string"_s;
         else if (value.isEmpty())
             fault = u"must not be empty"_s;
-        // No secret has a longer path, and all other values are shorter.
-        else if (value.toUtf8().size() > api::maxRefBytes)
-            fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
         else if (key == environmentTypeKey && !api::fromName<api::EnvironmentType>(value))
             fault = api::unknownName<api::EnvironmentType>(u"environment type", value);
         else if (key == refPrefixKey)
@@ -158,12 +155,17 @@ std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Sc
 {
     std::vector<core::ErrorDetail> faults;
     for (const auto &[key, value] : scope) {
-        const auto old = kept.find(key);
-        // Environments named under older rules may contain such characters. A scope must use the
-        // same name.
-        if (key == u"environment"_s || (old != kept.end() && old->second == value))
+        if (const auto old = kept.find(key); old != kept.end() && old->second == value)
             continue;
-        if (const QString fault = validateVisible(value); !fault.isEmpty())
+        QString fault;
+        // A longer value could never match.
+        if (value.toUtf8().size() > api::maxRefBytes)
+            fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
+        // Environments named under older rules may contain invisible characters. A scope must use
+        // the same name.
+        else if (key != u"environment"_s)
+            fault = validateVisible(value);
+        if (!fault.isEmpty())
             faults.push_back({core::jsonPointer(pointer, key), fault});
     }
     return faults;

@@ -70,13 +70,13 @@ bool scopeCovers(const Scope &scope, const ScopeTarget &place);
 bool holdsFor(const Caller &identity, const QString &permission, const ScopeTarget &place);
 
 /// Checks a submitted scope. Fails with 422 invalid_value and one detail per unknown key and per
-/// value that is empty, too long or not a string. project_id must be a UUID and is converted to
-/// lower case. environment_type must be a known type. `pointer` refers to the scope.
+/// value that is empty or not a string. project_id must be a UUID and is converted to lower case.
+/// environment_type must be a known type. `pointer` refers to the scope.
 core::Result<Scope> checkScope(const Scope &scope, const QString &pointer,
                                const QStringList &namedKeys = scopeKeys());
 
-/// Returns one detail per value with an invisible character that no script needs. No request can
-/// match such a value. Values that `kept` already contains are not checked.
+/// Returns one detail per value that is too long or has an invisible character that no script
+/// needs. No request can match such a value. Values that `kept` already contains are not checked.
 std::vector<core::ErrorDetail> validateVisibleScope(const Scope &scope, const Scope &kept,
                                                     const QString &pointer);
 

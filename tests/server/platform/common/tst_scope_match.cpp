@@ -238,10 +238,6 @@ private Q_SLOTS:
                                 << QStringList{u"/scope/environment"_s};
         QTest::newRow("empty value")
             << QJsonObject{{u"kv_mount"_s, u""_s}} << QStringList{u"/scope/kv_mount"_s};
-        QTest::newRow("longest value")
-            << QJsonObject{{u"secret_ref_prefix"_s, QString(1024, u'a')}} << QStringList();
-        QTest::newRow("value too long") << QJsonObject{{u"cluster_name"_s, QString(1025, u'a')}}
-                                        << QStringList{u"/scope/cluster_name"_s};
         QTest::newRow("project is no UUID")
             << QJsonObject{{u"project_id"_s, u"pay"_s}} << QStringList{u"/scope/project_id"_s};
         QTest::newRow("project in braces") << QJsonObject{{u"project_id"_s, project.toString()}}
@@ -268,6 +264,20 @@ private Q_SLOTS:
         for (const auto &detail : read.error().details)
             reported += detail.pointer;
         QCOMPARE(reported, pointers);
+    }
+
+    void onlyNewValuesHaveALengthLimit()
+    {
+        const Scope longest{{u"secret_ref_prefix"_s, QString(1024, u'a')}};
+        QVERIFY(validateVisibleScope(longest, {}, u"/scope"_s).empty());
+        for (const QString &key : {u"cluster_name"_s, u"environment"_s}) {
+            const Scope tooLong{{key, QString(1025, u'a')}};
+            const auto faults = validateVisibleScope(tooLong, {}, u"/scope"_s);
+            QCOMPARE(faults.size(), std::size_t{1});
+            QCOMPARE(faults.front().pointer, u"/scope/"_s + key);
+            QVERIFY(checkScope(tooLong, u"/scope"_s));
+            QVERIFY(validateVisibleScope(tooLong, tooLong, u"/scope"_s).empty());
+        }
     }
 
     void bringsProjectIdsToLowerCase()
