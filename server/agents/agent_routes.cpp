@@ -3,7 +3,6 @@
 #include "server/agents/agent_lifecycle.h"
 #include "server/agents/agent_report.h"
 #include "server/agents/routes.h"
-#include "server/platform/common/name_rules.h"
 #include "server/platform/rest/replacement_body.h"
 #include "server/platform/rest/routes.h"
 
@@ -59,13 +58,15 @@ Response secretResponse(JsonWriter &json, const QUuid &agentId, int status)
     return response;
 }
 
+/// Shortens a long reason. Rejecting it would leave the agent with its access.
 std::optional<QString> revokeReasonFrom(ObjectReader &body)
 {
-    constexpr qsizetype maxCharacters = 4000;
+    constexpr qsizetype maxLength = 4000;
     auto reason = body.text(u"reason");
-    if (reason && domain::characterCount(*reason) > maxCharacters)
-        body.fault(body.pointerTo(u"reason"), u"must be at most 4,000 characters"_s);
-    return reason;
+    if (!reason || reason->size() <= maxLength)
+        return reason;
+    const bool splitsPair = reason->at(maxLength).isLowSurrogate();
+    return reason->first(splitsPair ? maxLength - 1 : maxLength) + u'…';
 }
 
 } // namespace

@@ -301,9 +301,12 @@ void TestAgentSideRoutes::longTextsAboutAnAgentAreNotStored()
         R"({"stores":[{"provider_type":"file","paused":")" + tooLong + "\"}]}";
     QCOMPARE(fixture.asAgent(agent, "POST", u"/heartbeat"_s, stores).status, 204);
     QCOMPARE(fixture.value("SELECT stores -> 0 ->> 'paused' FROM agents"), u"all"_s);
-    QCOMPARE(statusAndCode(fixture.post(u"/api/v1/agents/"_s + agent.id + u"/revoke"_s, u"admin"_s,
-                                        R"({"reason":")" + tooLong + "\"}")),
-             u"400 invalid_field"_s);
+    const Reply revoked = fixture.post(u"/api/v1/agents/"_s + agent.id + u"/revoke"_s, u"admin"_s,
+                                       R"({"reason":")" + tooLong + "\"}");
+    QCOMPARE(revoked.status, 204);
+    QCOMPARE(fixture.value(
+                 "SELECT metadata ->> 'reason' FROM audit_events WHERE action = 'agent.revoke'"),
+             QString(4000, u'x') + u'…');
 }
 
 QTEST_GUILESS_MAIN(TestAgentSideRoutes)
