@@ -6,6 +6,7 @@
 #include "server/execution/job_queue.h"
 #include "server/execution/queue_watch.h"
 #include "server/execution/routes.h"
+#include "server/inventory/discovery_limits.h"
 #include "server/platform/common/failure_reason.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/rest/routes.h"
@@ -55,7 +56,8 @@ std::optional<domain::SecretState> stateAt(ObjectReader &outer, QStringView memb
     reader.require(u"exists");
     domain::SecretState state{
         .exists = reader.boolean(u"exists").value_or(false),
-        .version = domain::failureReason(reader.text(u"version").value_or(QString())),
+        .version = domain::failureReason(
+            domain::storedVersion(reader.text(u"version").value_or(QString()))),
         .form = reader.text(u"form").value_or(QString()),
         .jsonError = domain::failureReason(reader.text(u"json_error").value_or(QString())),
         .keys = reader.textList(u"keys"),

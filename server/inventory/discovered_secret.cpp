@@ -1,9 +1,6 @@
 #include "server/inventory/discovered_secret.h"
 
-#include "server/platform/common/location.h"
 #include "shared/api/provider_types.h"
-#include "shared/api/typed_input.h"
-#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <map>
@@ -94,20 +91,6 @@ QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &
             known.insert(option.name, value);
     }
     return known;
-}
-
-QString validateOptionSizes(const QJsonObject &config)
-{
-    for (auto option = config.begin(); option != config.end(); ++option) {
-        QString fault;
-        if (option.value().isObject())
-            fault = validateTags(option.value());
-        else if (option.value().toString().toUtf8().size() > api::maxRefBytes)
-            fault = u"must be at most %1 bytes"_s.arg(api::maxRefBytes);
-        if (!fault.isEmpty())
-            return u"The option %1 %2."_s.arg(core::quoted(option.key()), fault);
-    }
-    return {};
 }
 
 } // namespace sb::domain

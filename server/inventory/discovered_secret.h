@@ -103,8 +103,5 @@ inline constexpr qsizetype maxLabelBytes = 64 * 1024;
 /// Returns the known members of a provider configuration that have the right type. Drops everything
 /// else an agent sends, credentials above all.
 QJsonObject knownProviderConfig(const QString &providerType, const QJsonObject &config);
-/// Returns the error if an option is too large, or an empty string. Each discovered secret stores a
-/// copy of the options.
-QString validateOptionSizes(const QJsonObject &config);
 
 } // namespace sb::domain

@@ -2,6 +2,7 @@
 
 #include "server/agents/agent_targeting.h"
 #include "server/inventory/discovered_secret.h"
+#include "server/inventory/discovery_limits.h"
 #include "server/platform/common/location.h"
 #include "server/platform/common/name_rules.h"
 #include "shared/api/job_payload.h"
@@ -58,6 +59,46 @@ QString validateConfig(const QString &providerType)
                            : u"must contain only these options, with non-empty values: "_s + names;
 }
 
+/// Checks everything except the size limits, which the targets in an existing configuration may
+/// exceed.
+core::Result<void> checkPayloadForm(const QJsonObject &payload)
+{
+    const QString providerType = payload.value(u"target_provider_type"_s).toString();
+    core::Error error{.code = core::ErrorCode::InvalidValue};
+    const auto fault = [&](const QString &member, const QString &detail) {
+        error.details.push_back({core::jsonPointer(u"/payload"_s, member), detail});
+    };
+    const bool isKnownType = api::providerTypeNames().contains(providerType);
+    if (!isKnownType)
+        fault(u"target_provider_type"_s, api::unknownProviderType(providerType));
+    if (const QString slash = api::validateLeadingSlash(
+            {.providerType = providerType, .text = payload.value(u"scope"_s).toString()});
+        !slash.isEmpty())
+        fault(u"scope"_s, slash);
+    for (auto member = payload.begin(); member != payload.end(); ++member) {
+        if (member.key() == "target_provider_type"_L1)
+            continue;
+        if (member.key() == "cluster_name"_L1 || member.key() == "scope"_L1) {
+            if (!isPlainText(member.value()))
+                fault(member.key(), u"must be a string of 1 to 1,024 characters"_s);
+        } else if (member.key() == "label_selector"_L1) {
+            if (!isLabelSelector(member.value()))
+                fault(member.key(), u"must be an object with string values"_s);
+        } else if (member.key() == "target_provider_config"_L1) {
+            if (isKnownType && !isProviderConfig(providerType, member.value()))
+                fault(member.key(), validateConfig(providerType));
+        } else {
+            fault(member.key(),
+                  core::unknownWord(u"key", member.key(),
+                                    {u"target_provider_type"_s, u"target_provider_config"_s,
+                                     u"cluster_name"_s, u"scope"_s, u"label_selector"_s}));
+        }
+    }
+    if (error.details.empty())
+        return {};
+    return core::failure(std::move(error));
+}
+
 core::Failure misconfigured(const QString &pointer, const QString &detail)
 {
     return core::failure(core::ErrorCode::InvalidValue, detail, pointer);
@@ -95,14 +136,14 @@ core::Result<DiscoverTarget> discoverTargetFrom(const QJsonValue &entry, const Q
                           .providerType = object.value(u"provider_type"_s).toString(),
                           .providerConfig = object.value(u"provider_config"_s).toObject()};
     QJsonObject payload = payloadOf(target);
-    // Inserted unconverted, so that checkDiscoveryPayload sees a wrong type.
+    // Inserted unconverted, so that checkPayloadForm sees a wrong type.
     if (object.contains(u"provider_config"_s))
         payload.insert(u"target_provider_config"_s, object.value(u"provider_config"_s));
     if (object.contains(u"scope"_s)) {
         payload.insert(u"scope"_s, object.value(u"scope"_s));
         target.scope = object.value(u"scope"_s).toString();
     }
-    if (const auto usable = checkDiscoveryPayload(payload); !usable)
+    if (const auto usable = checkPayloadForm(payload); !usable)
         return misconfigured(pointer, usable.error());
     if (const auto reachable = jobTargetFrom(agentScopeOf(target)); !reachable)
         return misconfigured(pointer, reachable.error());
@@ -113,45 +154,17 @@ core::Result<DiscoverTarget> discoverTargetFrom(const QJsonValue &entry, const Q
 
 core::Result<void> checkDiscoveryPayload(const QJsonObject &payload)
 {
-    const QString providerType = payload.value(u"target_provider_type"_s).toString();
-    core::Error error{.code = core::ErrorCode::InvalidValue};
-    const auto fault = [&](const QString &member, const QString &detail) {
-        error.details.push_back({core::jsonPointer(u"/payload"_s, member), detail});
-    };
-    const bool isKnownType = api::providerTypeNames().contains(providerType);
-    if (!isKnownType)
-        fault(u"target_provider_type"_s, api::unknownProviderType(providerType));
-    if (const QString slash = api::validateLeadingSlash(
-            {.providerType = providerType, .text = payload.value(u"scope"_s).toString()});
-        !slash.isEmpty())
-        fault(u"scope"_s, slash);
-    for (auto member = payload.begin(); member != payload.end(); ++member) {
-        if (member.key() == "target_provider_type"_L1)
-            continue;
-        if (member.key() == "cluster_name"_L1 || member.key() == "scope"_L1) {
-            if (!isPlainText(member.value()))
-                fault(member.key(), u"must be a string of 1 to 1,024 characters"_s);
-        } else if (member.key() == "label_selector"_L1) {
-            if (!isLabelSelector(member.value()))
-                fault(member.key(), u"must be an object with string values"_s);
-            else if (!fitsLabelLimit(member.value().toObject()))
-                fault(member.key(), u"must be at most %1 KiB"_s.arg(maxLabelBytes / 1024));
-        } else if (member.key() == "target_provider_config"_L1) {
-            if (isKnownType && !isProviderConfig(providerType, member.value()))
-                fault(member.key(), validateConfig(providerType));
-            else if (const QString size = validateOptionSizes(member.value().toObject());
-                     !size.isEmpty())
-                fault(member.key(), size);
-        } else {
-            fault(member.key(),
-                  core::unknownWord(u"key", member.key(),
-                                    {u"target_provider_type"_s, u"target_provider_config"_s,
-                                     u"cluster_name"_s, u"scope"_s, u"label_selector"_s}));
-        }
-    }
-    if (error.details.empty())
+    if (const auto usable = checkPayloadForm(payload); !usable)
+        return core::failure(usable);
+    auto faults = validateOptionSizes(payload.value("target_provider_config"_L1).toObject(),
+                                      u"/payload/target_provider_config"_s);
+    if (!fitsLabelLimit(payload.value("label_selector"_L1).toObject()))
+        faults.push_back(
+            {u"/payload/label_selector"_s, u"must be at most %1 KiB"_s.arg(maxLabelBytes / 1024)});
+    if (faults.empty())
         return {};
-    return core::failure(std::move(error));
+    return core::failure(
+        core::Error{.code = core::ErrorCode::InvalidValue, .details = std::move(faults)});
 }
 
 QJsonObject payloadOf(const DiscoverTarget &target)

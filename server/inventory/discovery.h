@@ -38,7 +38,7 @@ struct DiscoverTarget
 
 /// Reads entries with `name`, `cluster`, `provider_type` and the optional `provider_config` and
 /// `scope`. Fails with InvalidValue for an unknown member, a missing or repeated name, and whatever
-/// checkDiscoveryPayload rejects. The message names the position of the first error.
+/// checkDiscoveryPayload rejects, except for sizes. The message names the first error's position.
 [[nodiscard]] core::Result<std::vector<DiscoverTarget>>
 discoverTargetsFrom(const QJsonArray &entries);
 

@@ -59,10 +59,9 @@ void discovery_jobs::addListing(Transaction &tx, const QUuid &jobId, const Listi
         UPDATE sync_jobs j SET listing = (
             SELECT jsonb_build_object('claim_id', j.claim_id, 'started_at', sb_us(j.claimed_at), 'store_id', ?::uuid, 'kv_mount', ?::text,
                                       'counts', coalesce(so_far.counts, '{}') || ?::jsonb, 'added', coalesce(so_far.added, 0) + ?::integer,
-                                      'not_listed', coalesce(so_far.not_listed, '[]') || ?::jsonb,
-                                      'listed_only', coalesce(so_far.listed_only, '[]') || ?::jsonb)
+                                      'not_listed', ?::jsonb, 'listed_only', ?::jsonb)
             FROM jsonb_to_record(CASE WHEN j.listing ->> 'claim_id' = j.claim_id::text THEN j.listing ELSE '{}' END)
-                 AS so_far (counts jsonb, added integer, not_listed jsonb, listed_only jsonb))
+                 AS so_far (counts jsonb, added integer))
         WHERE id = ?)"_s;
 
     tx.execute(addReport,

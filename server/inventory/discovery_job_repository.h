@@ -55,6 +55,7 @@ namespace discovery_jobs {
                                                         const api::Store &store);
 /// Returns the store that the agent of a job was to list, if that is certain.
 [[nodiscard]] std::optional<QUuid> findStore(Transaction &tx, const QUuid &jobId);
+/// Adds the listing's counts to those so far, and replaces `notListed` and `listedOnly`.
 void addListing(Transaction &tx, const QUuid &jobId, const Listing &listing);
 /// Returns nullopt if the last claim has posted no report.
 [[nodiscard]] std::optional<Listing> findListing(Transaction &tx, const QUuid &jobId);

@@ -1,14 +1,18 @@
 // Inventory reports of agents (docs/agent-protocol.md).
 #include "server/agents/agent_calls.h"
 #include "server/agents/claim_header.h"
+#include "server/inventory/discovery_limits.h"
 #include "server/inventory/routes.h"
 #include "server/inventory/secret_reports.h"
 #include "server/platform/common/name_rules.h"
 #include "server/platform/rest/body_schema.h"
 #include "server/platform/rest/routes.h"
+#include "shared/api/provider_types.h"
 #include "shared/codec/json_writer.h"
 
 #include <algorithm>
+
+#include <QJsonDocument>
 
 namespace sb::handlers {
 
@@ -24,10 +28,10 @@ namespace {
 constexpr qsizetype maxClusterLength = 253;
 constexpr qsizetype maxProviderTypeLength = 64;
 constexpr qsizetype maxRefLength = 1024;
-/// For a secret's version and checksum, in bytes.
-constexpr qsizetype maxVersionLength = 1024;
-/// Each takes about 550 bytes of memory, however short its text is.
-constexpr std::size_t maxItems = 200'000;
+/// Each item needs about 550 bytes of memory, however small it is.
+constexpr qsizetype maxItems = 200'000;
+/// The options are stored with each item and each folder in `listed_only`. This limits the total.
+constexpr qsizetype maxCopiedOptionBytes = qsizetype{32} * 1024 * 1024;
 /// Enough for 50,000 secrets with 40 values each. The parsed document stays below 100 MiB.
 constexpr qsizetype maxValues = 2'000'000;
 
@@ -50,39 +54,79 @@ QString nameFrom(ObjectReader &reader, QStringView member, qsizetype longest)
     return name;
 }
 
-std::optional<QStringList> placesFrom(ObjectReader &reader, QStringView member)
+/// Returns no elements if there are too many.
+std::vector<JsonNode> elementsFrom(ObjectReader &reader, QStringView member, qsizetype maxCount)
 {
-    auto refs = reader.textList(member);
-    if (refs && !std::all_of(refs->begin(), refs->end(),
-                             [](const QString &ref) { return isName(ref, maxRefLength); }))
+    const auto list = reader.array(member);
+    auto elements = list ? list->elements() : std::vector<JsonNode>();
+    if (std::ssize(elements) <= maxCount)
+        return elements;
+    reader.fault(reader.pointerTo(member), u"must have at most %1 entries"_s.arg(maxCount));
+    return {};
+}
+
+QStringList placesFrom(ObjectReader &reader, QStringView member, qsizetype maxCount)
+{
+    if (elementsFrom(reader, member, maxCount).empty())
+        return {};
+    QStringList refs = reader.textList(member).value_or(QStringList());
+    if (!std::ranges::all_of(refs, [](const QString &ref) { return isName(ref, maxRefLength); }))
         reader.fault(reader.pointerTo(member), nameRule(maxRefLength));
-    if (refs)
-        refs->removeDuplicates();
+    refs.removeDuplicates();
     return refs;
 }
 
-QString shortTextFrom(ObjectReader &reader, QStringView member)
+/// Copies an object's strings, and passes its other values to `onOther`. To save memory, it stops
+/// copying once the result is over the limit for labels, so later checks still reject it.
+template <typename OnOther> QJsonObject textsFrom(const JsonNode &object, const OnOther &onOther)
 {
-    const QString text = reader.text(member).value_or(QString());
-    if (text.toUtf8().size() > maxVersionLength)
-        reader.fault(reader.pointerTo(member), u"must be at most %1 bytes"_s.arg(maxVersionLength));
-    return text;
+    QJsonObject texts;
+    qsizetype bytes = 0;
+    for (const auto &[name, node] : object.sortedMembers()) {
+        if (!node.isString()) {
+            onOther(node);
+        } else if (bytes <= domain::maxLabelBytes) {
+            bytes += name.size() + std::ssize(node.utf8());
+            texts.insert(name, node.toText());
+        }
+    }
+    return texts;
 }
 
 QJsonObject labelsFrom(ObjectReader &reader)
 {
-    QJsonObject labels;
     const auto object = reader.object(u"labels");
     if (!object)
-        return labels;
-    for (const auto &[name, node] : object->sortedMembers()) {
-        if (node.isString())
-            labels.insert(name, node.toText());
-        else if (!node.isNull())
+        return {};
+    return textsFrom(*object, [&](const JsonNode &node) {
+        if (!node.isNull())
             reader.fault(node.pointer(), u"must be a string"_s);
+    });
+}
+
+/// Reads only what could be an option, because a copy of everything could take 500 MiB.
+QJsonObject optionsFrom(ObjectReader &reader, const QString &providerType)
+{
+    const auto object = reader.object(u"provider_config");
+    if (!object)
+        return {};
+    QJsonObject sent;
+    for (const api::ProviderOption &option : api::providerOptions(providerType)) {
+        const auto node = object->member(option.name);
+        if (node && node->isString()) {
+            sent.insert(option.name, node->toText());
+        } else if (node && node->isObject()) {
+            bool hasOnlyTexts = true;
+            const QJsonObject texts =
+                textsFrom(*node, [&](const JsonNode &) { hasOnlyTexts = false; });
+            if (hasOnlyTexts)
+                sent.insert(option.name, texts);
+        }
     }
-    // Rejecting the report would let anyone who can label a secret stop the store's discoveries.
-    return domain::fitsLabelLimit(labels) ? labels : QJsonObject();
+    QJsonObject options = domain::knownProviderConfig(providerType, sent);
+    for (const auto &fault : domain::validateOptionSizes(options, object->pointer()))
+        reader.fault(fault.pointer, fault.detail);
+    return options;
 }
 
 domain::SecretSighting sightingFrom(const JsonNode &node)
@@ -91,8 +135,8 @@ domain::SecretSighting sightingFrom(const JsonNode &node)
     domain::SecretSighting sighting;
     sighting.secretRef = nameFrom(reader, u"secret_ref", maxRefLength);
     sighting.labels = labelsFrom(reader);
-    sighting.version = shortTextFrom(reader, u"version");
-    sighting.checksum = shortTextFrom(reader, u"checksum");
+    sighting.version = domain::storedVersion(reader.text(u"version").value_or(QString()));
+    sighting.checksum = domain::storedVersion(reader.text(u"checksum").value_or(QString()));
     sighting.createdAtSource = reader.time(u"created_at_source");
     sighting.updatedAtSource = reader.time(u"updated_at_source");
     sighting.expiresAtSource = reader.time(u"expires_at_source");
@@ -110,20 +154,19 @@ domain::DiscoveryReport reportFrom(const JsonNode &root)
     if (!report.clusterName.isEmpty() && !isName(report.clusterName, maxClusterLength))
         reader.fault(reader.pointerTo(u"cluster_name"), nameRule(maxClusterLength));
     report.providerType = nameFrom(reader, u"provider_type", maxProviderTypeLength);
-    const auto config = reader.object(u"provider_config");
-    const auto list = reader.array(u"items");
-    const auto items = list ? list->elements() : std::vector<JsonNode>();
-    if (items.size() > maxItems)
-        reader.fault(reader.pointerTo(u"items"),
-                     u"must have at most 200,000 entries. Split the list across several posts"_s);
-    report.notListed = placesFrom(reader, u"not_listed").value_or(QStringList());
-    report.listedOnly = placesFrom(reader, u"listed_only");
-    if (config)
-        report.providerConfig =
-            domain::knownProviderConfig(report.providerType, config->toQJson().toObject());
-    if (const QString fault = domain::validateOptionSizes(report.providerConfig); !fault.isEmpty())
-        reader.fault(reader.pointerTo(u"provider_config"), fault);
+    report.providerConfig = optionsFrom(reader, report.providerType);
+    const auto items = elementsFrom(reader, u"items", maxItems);
+    report.notListed = placesFrom(reader, u"not_listed", domain::maxNotListed);
+    const QStringList folders = placesFrom(reader, u"listed_only", domain::maxListedFolders);
+    if (reader.has(u"listed_only"))
+        report.listedOnly = folders;
+    const qsizetype optionBytes =
+        QJsonDocument(report.providerConfig).toJson(QJsonDocument::Compact).size();
+    if (optionBytes * (std::ssize(items) + folders.size()) > maxCopiedOptionBytes)
+        reader.fault(reader.pointerTo(u"provider_config"),
+                     u"must be at most 32 MiB when repeated for each item and folder in a post"_s);
     orRefuse(reader.finish());
+    orRefuse(domain::checkPlaceTotals(folders, report.notListed));
     for (const JsonNode &item : items)
         report.items.push_back(sightingFrom(item));
     return report;

@@ -7,6 +7,7 @@
 #include "server/agents/store_repository.h"
 #include "server/inventory/automatic_discovery.h"
 #include "server/inventory/discovery_job_repository.h"
+#include "server/inventory/discovery_limits.h"
 #include "server/inventory/secret_identity_repository.h"
 #include "server/inventory/secret_state_repository.h"
 #include "server/platform/common/sentence_text.h"
@@ -17,6 +18,7 @@
 #include <iterator>
 
 #include <QJsonDocument>
+#include <QLoggingCategory>
 
 namespace sb::services {
 
@@ -29,6 +31,8 @@ using storage::Transaction;
 using AuditEvents = std::vector<AuditEvent>;
 
 namespace {
+
+Q_LOGGING_CATEGORY(discoveryLog, "sb.discovery")
 
 /// More provisional rows than this are left to the sweeper.
 constexpr int placesBeforeListing = 5000;
@@ -80,12 +84,28 @@ Result<storage::ServedStore> listedStore(Transaction &tx, const domain::Caller &
                 u"store, or the name is an alias for a store that the agent has never served."_s);
 }
 
-AuditEvent listingEvent(const domain::DiscoveryReport &report)
+/// Returns the number of secrets that lost their labels. Rejecting the report instead would let
+/// anyone who can label a secret stop the store's discoveries.
+qint64 dropOversizedLabels(domain::DiscoveryReport &report)
+{
+    qint64 count = 0;
+    for (domain::SecretSighting &item : report.items) {
+        if (!domain::fitsLabelLimit(item.labels)) {
+            item.labels = {};
+            ++count;
+        }
+    }
+    return count;
+}
+
+AuditEvent listingEvent(const domain::DiscoveryReport &report, qint64 oversizedLabels)
 {
     QJsonObject metadata{{u"provider_type"_s, report.providerType},
                          {u"count"_s, static_cast<qint64>(report.items.size())}};
     if (!report.notListed.isEmpty())
         metadata.insert(u"not_listed"_s, static_cast<qint64>(report.notListed.size()));
+    if (oversizedLabels > 0)
+        metadata.insert(u"oversized_labels"_s, oversizedLabels);
     return {.action = u"discovery.upsert"_s,
             .resource = u"cluster:"_s + report.clusterName,
             .metadata = metadata};
@@ -192,10 +212,29 @@ std::optional<core::Timestamp> startOf(const std::vector<storage::RunningDiscove
     return claimId ? std::optional(core::Timestamp{}) : std::nullopt;
 }
 
-Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
-                                                       const domain::CallContext &call,
-                                                       domain::DiscoveryReport &report,
-                                                       const std::optional<QUuid> &claimId)
+/// Adds one post to the job's earlier ones. Fails if they have too many places in total.
+Result<void> addToJob(Transaction &tx, const QUuid &jobId, storage::Listing listing)
+{
+    const auto merged = [](QStringList earlier, const QStringList &more) {
+        earlier.append(more);
+        earlier.removeDuplicates();
+        return earlier;
+    };
+    if (const auto earlier = storage::discovery_jobs::findListing(tx, jobId)) {
+        listing.notListed = merged(earlier->notListed, listing.notListed);
+        if (listing.listedOnly && earlier->listedOnly)
+            listing.listedOnly = merged(*earlier->listedOnly, *listing.listedOnly);
+    }
+    auto fits =
+        domain::checkPlaceTotals(listing.listedOnly.value_or(QStringList()), listing.notListed);
+    if (fits)
+        storage::discovery_jobs::addListing(tx, jobId, listing);
+    return fits;
+}
+
+Result<Audited<std::map<QString, QUuid>>>
+storeListing(Transaction &tx, const domain::CallContext &call, domain::DiscoveryReport &report,
+             const std::optional<QUuid> &claimId, qint64 oversizedLabels)
 {
     AuditEvents events;
     const auto served = listedStore(tx, call.actor, report, events);
@@ -210,7 +249,7 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
         return failure(ErrorCode::Unavailable, u"The store was just merged. Try again."_s);
     report.clusterName = store->name;
     foldNames(report);
-    events.push_back(listingEvent(report));
+    events.push_back(listingEvent(report, oversizedLabels));
     setMount(report, *store, served->defaultMount, job);
     storage::secret_identity::completePlaces(tx, std::nullopt, placesBeforeListing);
 
@@ -222,16 +261,18 @@ Result<Audited<std::map<QString, QUuid>>> storeListing(Transaction &tx,
     if (!running.empty())
         append(events, noticeOutsideChanges(tx, taken.differences, running.front().id));
     if (job) {
-        storage::discovery_jobs::addListing(
-            tx, job->id,
-            {.storeId = store->id,
-             .kvMount = mountOf(report),
-             .counts = {{sightings.empty() ? QString() : sightings.front().secretRef,
-                         static_cast<qint64>(sightings.size())}},
-             .added = static_cast<int>(
-                 std::ranges::count(taken.differences, u"appeared"_s, &SecretDifference::kind)),
-             .notListed = report.notListed,
-             .listedOnly = foldersOf(report, job->reportsFolders)});
+        const auto added =
+            addToJob(tx, job->id,
+                     {.storeId = store->id,
+                      .kvMount = mountOf(report),
+                      .counts = {{sightings.empty() ? QString() : sightings.front().secretRef,
+                                  static_cast<qint64>(sightings.size())}},
+                      .added = static_cast<int>(std::ranges::count(taken.differences, u"appeared"_s,
+                                                                   &SecretDifference::kind)),
+                      .notListed = report.notListed,
+                      .listedOnly = foldersOf(report, job->reportsFolders)});
+        if (!added)
+            return failure(added);
     } else if (!claimId && running.empty()) {
         const api::JobPayload payload{.providerConfig = report.providerConfig};
         finishDiscovery(
@@ -337,13 +378,20 @@ Result<std::vector<QUuid>> takeListing(const UnitOfWork &unitOfWork,
                                        const std::optional<QUuid> &claimId)
 {
     const QString sentName = report.clusterName;
+    const qint64 oversizedLabels = dropOversizedLabels(report);
     const auto idsByRef = unitOfWork.write(call, [&](Transaction &tx) {
         // An attempt before this one has put the store's own name there.
         report.clusterName = sentName;
-        return storeListing(tx, call, report, claimId);
+        return storeListing(tx, call, report, claimId, oversizedLabels);
     });
     if (!idsByRef)
         return failure(idsByRef);
+    if (oversizedLabels > 0)
+        qCWarning(discoveryLog,
+                  "Ignored the labels of %s in the store “%s”, because they exceed 64 KiB. "
+                  "Request ID: %s",
+                  qUtf8Printable(domain::countText(oversizedLabels, u"secret"_s)),
+                  qUtf8Printable(report.clusterName), qUtf8Printable(call.requestId));
     std::vector<QUuid> ids;
     ids.reserve(report.items.size());
     for (const domain::SecretSighting &item : report.items)

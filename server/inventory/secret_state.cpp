@@ -312,11 +312,14 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
     prefix = api::foldedName(type, prefix);
     if (api::factsOf(type).hasFolders && !prefix.isEmpty() && !prefix.endsWith(u'/'))
         prefix += u'/';
+    QStringList folders = listedOnly.value_or(QStringList{prefix});
+    folders.sort();
     std::vector<DiscoveredPlace> places;
-    for (const QString &folder : listedOnly.value_or(QStringList{prefix})) {
+    for (const QString &folder : std::as_const(folders)) {
         if (prefix.startsWith(folder))
             return {{.prefix = prefix, .labels = labels}};
-        if (folder.startsWith(prefix))
+        const bool isCovered = !places.empty() && folder.startsWith(places.back().prefix);
+        if (folder.startsWith(prefix) && !isCovered)
             places.push_back({.prefix = folder, .labels = labels});
     }
     return places;
@@ -325,25 +328,24 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
 std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,
                                                  QStringList notListed)
 {
-    std::map<QString, QStringList> byPrefix;
-    for (const DiscoveredPlace &place : places)
-        byPrefix.try_emplace(place.prefix);
     notListed.sort();
-    const auto begin = notListed.cbegin();
     const auto end = notListed.cend();
-    auto from = begin;
-    for (auto place = byPrefix.begin(); place != byPrefix.end(); ++place) {
-        auto &[prefix, entries] = *place;
-        for (qsizetype at = prefix.indexOf(u'/'); at >= 0; at = prefix.indexOf(u'/', at + 1)) {
-            if (std::binary_search(begin, from, prefix.first(at + 1)))
-                entries.append(prefix.first(at + 1));
-        }
+    std::map<QString, QStringList> byPrefix;
+    // The first entry that doesn't sort before the previous place.
+    auto from = notListed.cbegin();
+    // Of the folders before `from`, the last one that isn't inside another.
+    QString outermost;
+    for (auto place = places.begin(); place != places.end(); ++place) {
+        QStringList &entries = byPrefix[place->prefix];
+        if (!outermost.isEmpty() && place->prefix.startsWith(outermost))
+            entries.append(outermost);
         const auto next = std::next(place);
-        auto to = next == byPrefix.end() ? end : std::lower_bound(from, end, next->first);
-        while (to != end && to->startsWith(prefix))
-            ++to;
-        entries.append(QStringList(from, to));
-        from = std::lower_bound(from, end, prefix);
+        entries.append(QStringList(
+            from, next == places.end() ? end : std::lower_bound(from, end, next->prefix)));
+        for (; from != end && *from < place->prefix; ++from) {
+            if (from->endsWith(u'/') && (outermost.isEmpty() || !from->startsWith(outermost)))
+                outermost = *from;
+        }
     }
     return byPrefix;
 }

@@ -197,9 +197,10 @@ std::vector<DiscoveredPlace> placesOfDiscovery(const api::JobPayload &payload,
                                                const std::optional<QStringList> &listedOnly);
 
 /// Returns the entries of `notListed` to store with each place. Storing all of them with every
-/// place would take quadratic space. A place gets the entries in it and the folders above it. It
-/// also gets those between it and its neighbors in sorted order, so any folder that contains both
-/// an entry and a place still has that entry.
+/// place would take quadratic space. A place gets the entries in it and the outermost folder above
+/// it. It also gets those between it and its neighbors, so any folder that contains both an entry
+/// and a place still has that entry. The places must be sorted, and none may be inside another, as
+/// placesOfDiscovery returns them.
 std::map<QString, QStringList> notListedByPrefix(const std::vector<DiscoveredPlace> &places,
                                                  QStringList notListed);
 

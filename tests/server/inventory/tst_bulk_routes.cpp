@@ -34,6 +34,14 @@ QByteArray manyItems(int count, int from = 0)
     return items + "]";
 }
 
+QByteArray manyFolders(int count, int from)
+{
+    QByteArrayList folders;
+    for (int at = from; at < from + count; ++at)
+        folders.append('"' + QByteArray::number(at) + "/\"");
+    return '[' + folders.join(',') + ']';
+}
+
 } // namespace
 
 class TestBulkRoutes : public QObject
@@ -54,7 +62,10 @@ private Q_SLOTS:
     void whatIsSeenAgainIsRenewed();
     void whatIsNotListedIsExcused();
     void eachListedFolderStoresOnlyNearbyGaps();
+    void nestedFoldersAreStoredOnce();
+    void aJobHasOneLimitForAllItsPosts();
     void oversizedLabelsAreLeftOut();
+    void longVersionsAreStoredAsHashes();
     void oneRefTwiceInOnePost();
     void nothingFound_data();
     void nothingFound();
@@ -176,7 +187,65 @@ void TestBulkRoutes::eachListedFolderStoresOnlyNearbyGaps()
     QCOMPARE(
         fixture.value(
             R"(SELECT string_agg(prefix || not_listed::text, ' ' ORDER BY prefix COLLATE "C") FROM discoveries)"),
-        uR"(b/1/["a/", "b/"] b/2/["b/"] b/3/["b/", "b/3/x"] c/["b/3/x", "c/z"] c/d/["c/z"] e/["c/z", "z"])"_s);
+        uR"(b/1/["a/", "b/"] b/2/["b/"] b/3/["b/", "b/3/x"] c/["b/3/x", "c/z"] e/["c/z", "z"])"_s);
+}
+
+void TestBulkRoutes::nestedFoldersAreStoredOnce()
+{
+    BrokerFixture fixture;
+    const Reply reply =
+        fixture.asAgent(fixture.mintAgent(), "POST", bulk,
+                        postOf("[]", R"("cluster_name":"eu","provider_type":"vault",)"
+                                     R"("listed_only":["aaa","a","aa","b/c/1/","b/c/2/","b/c/3/"],)"
+                                     R"("not_listed":["aaaa","b/c/","b/"])"));
+    QCOMPARE(reply.status, 200);
+    QCOMPARE(
+        fixture.value(
+            R"(SELECT string_agg(prefix || not_listed::text, ' ' ORDER BY prefix COLLATE "C") FROM discoveries)"),
+        uR"(a["aaaa", "b/", "b/c/"] b/c/1/["aaaa", "b/", "b/c/"] b/c/2/["b/"] b/c/3/["b/"])"_s);
+}
+
+void TestBulkRoutes::aJobHasOneLimitForAllItsPosts()
+{
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const QByteArray store = R"("cluster_name":"eu","provider_type":"vault")";
+    const auto claim = [&] {
+        return fixture.asAgent(agent, "POST", u"/jobs/claim"_s, R"({"stores":[{)" + store + "}]}");
+    };
+    QCOMPARE(claim().status, 204);
+    const Reply started = fixture.post(
+        u"/api/v1/jobs"_s, u"admin"_s,
+        R"({"job_type":"discover","payload":{"target_provider_type":"vault","cluster_name":"eu"}})");
+    QVERIFY2(started.status < 300, started.body.constData());
+    QCOMPARE(claim().status, 200);
+    const auto post = [&](int count, int from) {
+        return fixture.asAgent(
+            agent, "POST", bulk,
+            postOf("[]", store + R"(,"listed_only":)" + manyFolders(count, from)));
+    };
+    QCOMPARE(post(6000, 0).status, 200);
+    // Agents repeat their folders in every post.
+    QCOMPARE(post(6000, 4000).status, 200);
+    QCOMPARE(post(1, 10'000).status, 400);
+    QCOMPARE(fixture.count("sync_jobs WHERE jsonb_array_length(listing -> 'listed_only') = 10000"),
+             1);
+}
+
+void TestBulkRoutes::longVersionsAreStoredAsHashes()
+{
+    BrokerFixture fixture;
+    const auto agent = fixture.mintAgent();
+    const auto stored = [&](const QByteArray &text) {
+        const QByteArray items =
+            R"([{"secret_ref":"a","version":")" + text + R"(","checksum":")" + text + R"("}])";
+        return fixture.asAgent(agent, "POST", bulk, postOf(items)).status == 200
+                   ? fixture.value("SELECT version FROM secrets WHERE checksum = version")
+                   : QString();
+    };
+    QCOMPARE(stored(QByteArray(512, 'x')), QString(512, u'x'));
+    QCOMPARE(stored(QByteArray(2000, 'x')),
+             fixture.value("SELECT 'sha256:' || encode(sha256(repeat('x', 2000)::bytea), 'hex')"));
 }
 
 void TestBulkRoutes::oversizedLabelsAreLeftOut()
@@ -190,6 +259,7 @@ void TestBulkRoutes::oversizedLabelsAreLeftOut()
     QCOMPARE(fixture.asAgent(fixture.mintAgent(), "POST", bulk, postOf(items)).status, 200);
     QCOMPARE(fixture.count("secrets"), 2);
     QCOMPARE(fixture.value("SELECT secret_ref FROM secrets WHERE labels = '{}'"), u"large"_s);
+    QCOMPARE(fixture.count("audit_events WHERE metadata ->> 'oversized_labels' = '1'"), 1);
 }
 
 void TestBulkRoutes::oneRefTwiceInOnePost()
@@ -256,17 +326,24 @@ void TestBulkRoutes::badReports_data()
     row("long ref", postOf(R"([{"secret_ref":")" + QByteArray(1025, 'x') + R"("}])"),
         u"/items/0/secret_ref"_s);
     const QByteArray tooLong = '"' + QByteArray(1025, 'x') + '"';
-    row("long version", postOf(R"([{"secret_ref":"a","version":)" + tooLong + "}]"),
-        u"/items/0/version"_s);
-    row("long checksum", postOf(R"([{"secret_ref":"a","checksum":)" + tooLong + "}]"),
-        u"/items/0/checksum"_s);
     const QByteArray store = R"("cluster_name":"eu","provider_type":)";
     row("long mount",
         postOf("[]", store + R"("vault","provider_config":{"kvMount":)" + tooLong + "}"),
-        u"/provider_config"_s);
+        u"/provider_config/kvMount"_s);
     row("long tag",
         postOf("[]", store + R"("aws-sm","provider_config":{"tagFilter":{"a":)" + tooLong + "}}"),
+        u"/provider_config/tagFilter"_s);
+    row("large options for many items",
+        postOf('[' + QByteArray("{},").repeated(33'000) + "{}]",
+               store + R"("vault","provider_config":{"kvPrefix":")" + QByteArray(1024, 'x') +
+                   "\"}"),
         u"/provider_config"_s);
+    const auto places = [&](const QByteArray &member, qsizetype count) {
+        return postOf("[]", store + R"("vault",")" + member + R"(":[)" +
+                                QByteArray(R"("a/",)").repeated(count - 1) + R"("a/"])");
+    };
+    row("too many listed folders", places("listed_only", 10'001), u"/listed_only"_s);
+    row("too many unlisted places", places("not_listed", 200'001), u"/not_listed"_s);
     row("too many items", postOf('[' + QByteArray("{},").repeated(200'000) + "{}]"), u"/items"_s);
     row("no object", postOf(R"(["a"])"), u"/items/0"_s);
     row("number for a label", postOf(R"([{"secret_ref":"a","labels":{"n":1}}])"),

@@ -80,7 +80,7 @@ private Q_SLOTS:
             << QByteArray(
                    R"({"target_provider_type":"aws-sm","target_provider_config":{"tagFilter":)" +
                    labels + "}}")
-            << u"/payload/target_provider_config"_s;
+            << u"/payload/target_provider_config/tagFilter"_s;
     }
 
     void payloads()
@@ -112,6 +112,15 @@ private Q_SLOTS:
         QVERIFY(!payloadOf(targets->back()).contains(u"scope"_s));
         for (const DiscoverTarget &target : *targets)
             QVERIFY(checkDiscoveryPayload(payloadOf(target)));
+    }
+
+    void aConfiguredTargetMayExceedTheSizeLimits()
+    {
+        QVERIFY(
+            discoverTargetsFrom(parsed(R"([{"name":"eu","cluster":"eu","provider_type":"aws-sm",)"
+                                       R"("provider_config":{"tagFilter":{"a":")" +
+                                       QByteArray(1024, 'v') + R"("}}}])")
+                                    .array()));
     }
 
     void malformedTargets_data()
