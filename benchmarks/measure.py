@@ -45,7 +45,7 @@ from processes import MeasuredServer, resident_mib
 MAX_MEMORY_MIB = 48
 IDLE_AGENTS = 1000
 # The server paces idle agents to 200 claims a second (server/execution/idle_agents.h).
-MAX_HERD_CLAIMS = 220
+MIN_HERD_CLAIMS, MAX_HERD_CLAIMS = 100, 220
 MAX_HERD_CORES = 0.6
 MAX_LARGE_SUBMIT_MS = 50
 BULK_SECRETS = 50_000
@@ -174,8 +174,8 @@ def herd(options: argparse.Namespace) -> bool:
     (began, cpu_before), (ended, cpu_after) = marks
     rate, cores = measured / (ended - began), (cpu_after - cpu_before) / (ended - began)
     print(f"\nWhile {IDLE_AGENTS:,} agents ask for work without a pause, the server handles **{rate:.0f} claims per second** "
-          f"(limit: {MAX_HERD_CLAIMS}), using **{cores:.2f} cores** with PostgreSQL (limit: {MAX_HERD_CORES}).", flush=True)
-    return rate <= MAX_HERD_CLAIMS and cores <= MAX_HERD_CORES
+          f"(expected: {MIN_HERD_CLAIMS} to {MAX_HERD_CLAIMS}), using **{cores:.2f} cores** with PostgreSQL (limit: {MAX_HERD_CORES}).", flush=True)
+    return MIN_HERD_CLAIMS <= rate <= MAX_HERD_CLAIMS and cores <= MAX_HERD_CORES
 
 
 def large_submit(options: argparse.Namespace) -> bool:
