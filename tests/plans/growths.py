@@ -9,8 +9,8 @@ from collections import namedtuple
 from places import compact
 
 # `apply(document, size)` returns the document with about `size` more bytes at `pointer`. `repeats`: it adds many elements or members.
-# `is_undescribed`: it adds something that the description may not have, so the server may ignore it.
-Growth = namedtuple("Growth", "pointer name apply repeats is_undescribed is_pair", defaults=(False, False, False))
+# `may_be_ignored`: it adds something that isn't in the API description.
+Growth = namedtuple("Growth", "pointer name apply repeats may_be_ignored is_pair", defaults=(False, False, False))
 # The server accepts 32 levels, and the valid document needs some of them.
 DEPTH = 24
 # The members that must differ between the elements of a list.
@@ -114,16 +114,16 @@ def growths_at(description, place):
             yield growth(name, lambda items, size, repeat=repeat: repeat(next(iter(items), example), size), repeats=True)
     if isinstance(place.value, dict):
         member = description.member_example(place)
-        yield growth("a long name", lambda value, size: value | long_name(member, size), is_undescribed=True)
-        yield growth("many members", lambda value, size: value | many_members(member, size), repeats=True, is_undescribed=True)
+        yield growth("a long name", lambda value, size: value | long_name(member, size), may_be_ignored=True)
+        yield growth("many members", lambda value, size: value | many_members(member, size), repeats=True, may_be_ignored=True)
         for name, build in free_values():
             yield growth(name, lambda value, size, build=build: value | as_members(build(size)), is_pair=True)
     elif is_untyped and not isinstance(place.value, list):
         # The server may accept a list or an object here too.
-        yield growth("many distinct elements", distinct_elements, repeats=True, is_undescribed=True)
-        yield growth("a long name", long_name, is_undescribed=True)
-        yield growth("many members", many_members, repeats=True, is_undescribed=True)
-        yield growth("a member with a long string", lambda text, size: {"a": long_string("a", size)}, is_undescribed=True)
+        yield growth("many distinct elements", distinct_elements, repeats=True, may_be_ignored=True)
+        yield growth("a long name", long_name, may_be_ignored=True)
+        yield growth("many members", many_members, repeats=True, may_be_ignored=True)
+        yield growth("a member with a long string", lambda text, size: {"a": long_string("a", size)}, may_be_ignored=True)
 
 
 def pairs_of(largest):

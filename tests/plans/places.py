@@ -10,7 +10,8 @@ from urllib.parse import parse_qsl, urlencode
 # the document with `change(value)` at this place. Edits of different places can be combined.
 Place = namedtuple("Place", "pointer schema value is_sent edit")
 # `build(value)` returns the request with this JSON value in the body or in a token. `limit` is the size of the largest request, in bytes.
-Document = namedtuple("Document", "name schema value limit build")
+# `is_valid`: the server accepts the request with the unchanged value.
+Document = namedtuple("Document", "name schema value limit build is_valid", defaults=(True,))
 # In bytes. The description has no limit for forms and SCIM.
 SMALL_BODY, SCIM_GROUP_BODY = 64 * 1024, 1024 * 1024
 

@@ -29,7 +29,7 @@ class Sweep(Stage):
 
     def __init__(self, company, provider):
         super().__init__(company, provider, crowd=30)
-        # By the name of a place: whether the step's own call had it, which makes the rest of the call more likely to be valid.
+        # Maps each place to whether the step's own call included it. If so, variants are more likely to be valid.
         self.tried = {}
         self.failures = []
         self.directory = people_steps.Directory(self)
@@ -74,8 +74,7 @@ class Sweep(Stage):
             raise ProgramError(f"{name}: the server responded with {response.status} before it read the input.")
         return Outcome(response.status, body, seconds)
 
-    def try_out(self, name, request, reads_body=True):
-        """Measures a request and reverts its changes."""
+    def measure_and_revert(self, name, request, reads_body=True):
         outcome = self.measure(name, request, reads_body)
         self.undo.revert()
         return outcome

@@ -23,7 +23,7 @@ class TextSweep(Sweep):
 
     def check(self, field, valid, reads_body):
         def measure(request):
-            return self.try_out(field.name, request, reads_body)
+            return self.measure_and_revert(field.name, request, reads_body)
 
         def is_slow(request, plain):
             cost = measure(request)

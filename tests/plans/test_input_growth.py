@@ -2,6 +2,8 @@
 
 import argparse
 import functools
+import json
+import math
 import re
 from collections import namedtuple
 
@@ -11,7 +13,7 @@ from pages import Pages, largest_row
 from places import compact
 from sweep import Sweep, run_sweep
 from tokens import tokens_in
-from watchdog import MIB, Runaway, Watchdog
+from watchdog import MAX_HEAP, MIB, Runaway, Watchdog
 
 # In bytes. Each is four times the previous one, and one of them fills most of 64 KiB, 1 MiB and 4 MiB, the usual body limits.
 SIZES = [44 * 4**step for step in range(10)]
@@ -20,6 +22,8 @@ FIRST, USUAL, _, LARGE, HUGE = SIZES[4:9]
 MAX_TIME_RATIO = 8
 # Memory beyond that of the valid call, as a multiple of the request's size. Smaller requests count as SMALL_REQUEST bytes.
 MAX_MEMORY_RATIO, SMALL_REQUEST = 64, 64 * 1024
+# The size of the rows that a call writes, measured in the same way.
+MAX_WRITTEN_RATIO = 64
 # Released clients accept responses of 32 MiB, and a page has 100 rows by default.
 MAX_ROW = 32 * MIB // 100
 # Shorter CPU times are too noisy to compare. After a longer one, the input isn't enlarged any further.
@@ -35,8 +39,26 @@ class Excessive(Exception):
     """An input costs too much."""
 
 
-def is_superlinear(small, large):
-    return small.status == large.status and large.seconds > max(MAX_TIME_RATIO * small.seconds, NOTABLE_SECONDS)
+def is_accepted(cost):
+    return cost.status < 400
+
+
+def is_superlinear(small, large, fixed_seconds=0.0):
+    """`fixed_seconds` is what the call costs at any size, which could hide quadratic growth."""
+    # The smaller input may have been rejected before the costly part.
+    if small.status != large.status and not is_accepted(small):
+        return False
+    return (large.seconds > max(MAX_TIME_RATIO * small.seconds, NOTABLE_SECONDS)
+            or large.seconds - fixed_seconds > MAX_TIME_RATIO * max(small.seconds - fixed_seconds, NOTABLE_SECONDS / 2))
+
+
+def server_error(request, outcome):
+    """Returns the status if the server failed, including in a call of a dry run."""
+    # The time limit for a series is in elapsed time, so a busy machine can reach it.
+    if request.path.endswith("/apply") and outcome.status == 503 and b"took too long" in outcome.body:
+        return None
+    inner = json.loads(outcome.body)["answers"] if request.path.endswith("/dry-run") and outcome.status == 200 else []
+    return next((status for status in (outcome.status, *(each["status"] for each in inner)) if status >= 500), None)
 
 
 def memory_ratio(cost, baseline):
@@ -69,7 +91,7 @@ class GrowthSweep(Sweep):
                           *(f"    {ratio:.0f}  {name}" for ratio, name in highest)])
 
     def sweep(self, operation, request, reads_body):
-        # The server delays its response to a claim that finds no job. Later claims find one.
+        # Skip streams and waiting claims, which don't respond immediately.
         if not reads_body or not re.search(self.options.only, operation):
             return
         body = self.description.body_of(operation, request)
@@ -94,11 +116,15 @@ class GrowthSweep(Sweep):
 
     def cost_of(self, name, request):
         """Returns the cost and the response. The call's changes remain."""
-        with self.watchdog.watching():
-            outcome = self.measure(name, request)
-        if outcome.status == 500:
-            raise Excessive("the server responded with 500")
-        return Cost(outcome.status, outcome.seconds, self.watchdog.memory), outcome.body
+        for _ in range(3):
+            with self.watchdog.watching():
+                outcome = self.measure(name, request)
+            if not (error := server_error(request, outcome)):
+                return Cost(outcome.status, outcome.seconds, self.watchdog.memory), outcome.body
+            # Only a 503 can be caused by a busy machine.
+            if error != 503:
+                break
+        raise Excessive(f"the server responded with {error}")
 
 
 class Trial:
@@ -107,8 +133,10 @@ class Trial:
     def __init__(self, sweep, document):
         self.sweep, self.document = sweep, document
         # The first call may prepare statements and load keys.
-        for _ in range(2):
-            self.valid = self.try_out(document.value)
+        first, self.valid = (self.measure_and_revert(document.value) for _ in range(2))
+        self.fixed_seconds = min(first.seconds, self.valid.seconds)
+        if document.is_valid and not is_accepted(self.valid):
+            sweep.fail(f"{document.name}: the server responded to the unchanged call with {self.valid.status}, so its variants prove nothing.")
         # By growth: the largest size that the server accepted, and its cost.
         self.accepted = {}
         # The growths that the server rejected at some size, and those that cost too much.
@@ -138,7 +166,7 @@ class Trial:
         ids = [*UUID.findall(request.path), *UUID.findall(response[:100].decode(errors="replace"))[:1], *filter(None, written.ids[:2])]
         return cost._replace(size=len(compact(value)), written=written), list(dict.fromkeys(ids))
 
-    def try_out(self, value):
+    def measure_and_revert(self, value):
         cost, _ = self.send(value)
         self.sweep.undo.revert()
         return cost
@@ -147,14 +175,11 @@ class Trial:
         return growth.apply(self.document.value, size)
 
     def cost_at(self, growth, size):
-        cost = self.try_out(self.value_at(growth, size))
+        cost = self.measure_and_revert(self.value_at(growth, size))
         if self.sweep.options.verbose:
             print(f"        {self.name_of(growth)}: {cost.size} bytes, status {cost.status}, {cost.seconds:.3f} s, {cost.memory} bytes of memory, "
                   f"{cost.written.total} stored")
         return cost
-
-    def is_accepted(self, cost):
-        return cost.status < 400
 
     def stores(self, cost, size):
         return cost.written.total - self.valid.written.total > size / 4
@@ -170,27 +195,40 @@ class Trial:
             cost = self.cost_at(growth, size)
             self.check_memory(growth, size, cost)
             self.check_time(growth, size, cost, smaller)
-            if self.is_accepted(cost):
+            self.check_written(cost)
+            if is_accepted(cost):
                 self.accepted[growth] = size, cost
             else:
                 self.limited.add(growth)
             is_costly = cost.seconds - (smaller or self.valid).seconds > NOTABLE_SECONDS / 2
             if growth.is_pair:
-                goes_on = size < LARGE and (is_costly or self.stores(cost, size) or (self.is_accepted(cost) and size < USUAL))
+                should_continue = size < LARGE and (is_costly or self.stores(cost, size) or (is_accepted(cost) and size < USUAL))
             else:
-                goes_on = self.stores(cost, size) or (size < HUGE and (is_costly or self.is_accepted(cost) or size < USUAL))
+                should_continue = self.stores(cost, size) or (size < HUGE and (is_costly or is_accepted(cost) or size < USUAL))
             # A pair stops growing once both dimensions are at their limits.
-            if not goes_on or cost.seconds > ENOUGH_SECONDS or (smaller and cost.size < 1.5 * smaller.size):
+            if not should_continue or cost.seconds > ENOUGH_SECONDS or (smaller and cost.size < 1.5 * smaller.size):
+                if not growth.is_pair:
+                    self.try_to_fill_memory(growth, size, cost)
                 break
             smaller = cost
         if not growth.is_pair and growth not in self.accepted:
             self.find_small_limit(growth)
 
+    def try_to_fill_memory(self, growth, size, cost):
+        """Linear memory can still be too much. Sends the size at which it would be, if the route allows that size."""
+        if size < USUAL or cost.memory <= self.valid.memory:
+            return
+        needed = size * MAX_HEAP // (cost.memory - self.valid.memory)
+        largest = min(self.sweep.options.max_size, self.document.limit - SMALL_REQUEST)
+        size = min(needed + needed // 10, largest)
+        if needed <= largest and len(compact(self.value_at(growth, size))) < self.document.limit:
+            self.cost_at(growth, size)
+
     def find_small_limit(self, growth):
         """Finds the largest accepted size below the first one."""
         for size in SIZES[:SIZES.index(FIRST)]:
             cost = self.cost_at(growth, size)
-            if not self.is_accepted(cost):
+            if not is_accepted(cost):
                 return
             self.check_memory(growth, size, cost)
             self.accepted[growth] = size, cost
@@ -204,18 +242,23 @@ class Trial:
         ratio = memory_ratio(cost, self.valid), f"{self.name_of(growth)}: {cost.size:,} bytes took {cost.memory / MIB:.1f} MiB"
         self.sweep.ratios[self.document.name] = max(self.sweep.ratios.get(self.document.name, ratio), ratio)
 
+    def check_written(self, cost):
+        if cost.written.total - self.valid.written.total > MAX_WRITTEN_RATIO * max(cost.size, SMALL_REQUEST):
+            raise Excessive(f"{cost.size:,} bytes resulted in {cost.written.total / MIB:.0f} MiB of rows")
+
     def check_time(self, growth, size, cost, smaller):
         if cost.seconds <= NOTABLE_SECONDS or (not smaller and cost.seconds < 2 * self.valid.seconds):
             return
         smaller = smaller or self.cost_at(growth, size // 4)
-        if is_superlinear(smaller, cost) and persists(lambda: is_superlinear(self.cost_at(growth, size // 4), self.cost_at(growth, size))):
+        if is_superlinear(smaller, cost, self.fixed_seconds) and persists(
+                lambda: is_superlinear(self.cost_at(growth, size // 4), self.cost_at(growth, size), self.fixed_seconds)):
             raise Excessive(f"{cost.size:,} bytes took {cost.seconds:.2f} s, but {smaller.size:,} bytes took {smaller.seconds:.3f} s")
 
     def combinable(self):
         """Returns one accepted growth of each kind per place, with its largest size. Growths that the server ignores are left out."""
         best = {}
         for growth, (size, cost) in self.accepted.items():
-            is_ignored = growth.is_undescribed and size > USUAL and not self.stores(cost, size)
+            is_ignored = growth.may_be_ignored and size > USUAL and not self.stores(cost, size)
             key = growth.pointer, growth.repeats
             # Distinct elements come after equal ones, and replace them.
             if not growth.is_pair and not is_ignored and (growth.repeats or key not in best):
@@ -279,7 +322,7 @@ def main():
     parser.add_argument("--quick", action="store_true", help="grow only a selection of calls, and to less than 1 MiB")
     parser.add_argument("--only", metavar="PATTERN", default="", help="grow only the operations that match, such as 'POST .*/roles'")
     parser.add_argument("--verbose", action="store_true", help="print every measurement")
-    parser.set_defaults(max_size=SIZES[-1])
+    parser.set_defaults(max_size=math.inf)
     options = parser.parse_args()
     if options.quick:
         options.steps, options.only, options.max_size = QUICK_STEPS, QUICK_OPERATIONS, MIB
