@@ -108,7 +108,7 @@ public:
                                   const domain::AskingProgram &program, const QByteArray &browser,
                                   const core::Result<oidc::Metadata> &metadata) const;
 
-    /// Uses up the login that the provider's response belongs to. Returns its program, or a fault.
+    /// Consumes the pending login for the provider's response. Returns its program, or a fault.
     [[nodiscard]] LoginStep resume(const domain::CallContext &call,
                                    const ProviderResponse &response) const;
     /// Calls the provider to exchange its code, and validates everything that it returns. The
