@@ -1,6 +1,7 @@
 // `sb-server check-config`: checks whether `serve` would start with the current settings.
 #include "server/commands/dependency_checks.h"
 #include "server/commands/service_settings.h"
+#include "server/commands/settings_file.h"
 #include "server/platform/database/storage_error.h"
 
 namespace sb::app {
@@ -22,20 +23,41 @@ void checkStorageSettings(CheckReport &report, const config::ServerConfig &confi
     checkKeyService(report, config, isCurrent ? &database : nullptr);
 }
 
+/// The systemd unit runs this as root before each start, because the service can't read the file.
+int checkSyntax(ServiceSettings &settings)
+{
+    const core::Result<QByteArray> &content = settings.content();
+    if (!content) {
+        printError(content.error().message);
+        return exit_codes::usage;
+    }
+    warnOfIneffectiveLines(settings);
+    for (const NamedLine &invalid : invalidNames(*content))
+        printError(u"warning: Line %1 of %2 has an invalid variable name. Write NAME=value without "
+                   u"“export”, and save the file as UTF-8 without a byte order mark."_s.arg(
+                       QString::number(invalid.number), settings.path()));
+    return hasMalformedLines(*content) ? exit_codes::failed : exit_codes::done;
+}
+
 } // namespace
 
 int runCheckConfig(const CommandLine &line)
 {
     ServiceSettings settings(line);
+    if (line.checksSyntaxOnly)
+        return checkSyntax(settings);
     auto service = settings.becomeService(u"DATABASE_URL"_s);
     if (!service) {
         printError(service.error().message);
         return exit_codes::usage;
     }
-    if (*service) {
+    if (*service)
         print(u"Checking the service settings in %1."_s.arg(line.envFile));
+    else if (settings.isNamed())
+        print(u"Checking the environment instead of %1, because DATABASE_URL or DATABASE_URL_FILE "
+              u"is set."_s.arg(line.envFile));
+    if (*service || settings.isNamed())
         warnOfIneffectiveLines(settings);
-    }
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;

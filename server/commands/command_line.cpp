@@ -57,7 +57,8 @@ const std::vector<Syntax> &syntaxes()
          .options = withServiceOptions({{u"--app-role"_s, &CommandLine::appRole}})},
         {.words = {u"check-config"_s},
          .command = Command::CheckConfig,
-         .options = withServiceOptions({})},
+         .options = withServiceOptions({}),
+         .flags = {{u"--syntax-only"_s, &CommandLine::checksSyntaxOnly}}},
         {.words = {u"user"_s, u"add"_s},
          .command = Command::UserAdd,
          .options = withServiceOptions({{u"--email"_s, &CommandLine::email},
@@ -236,10 +237,11 @@ static const QString wholeHelp = uR"(sb-server - the Secret Broker server
       the table owner. Also run it after moving the database to another PostgreSQL
       instance, or to finish a restore.
 
-  sb-server check-config [--env-file FILE] [--service-user USER]
+  sb-server check-config [--syntax-only] [--env-file FILE] [--service-user USER]
       Check the settings, then the database, the key service and the port. Exits with 0
       if `serve` would start. Settings are read from the environment or, as with doctor,
-      from the service.
+      from the service. With --syntax-only, it only reports malformed lines in FILE, and
+      exits with 1 if there are any.
 
   sb-server user add --email EMAIL [--name NAME] [--role ROLE] [--password-stdin]
                      [--env-file FILE] [--service-user USER]

@@ -49,6 +49,8 @@ struct CommandLine
     QString envFile = {};
     /// `envFile` comes from --env-file, and is not just the default.
     bool namesEnvFile = false;
+    /// check-config: only checks how the lines of `envFile` are written.
+    bool checksSyntaxOnly = false;
     /// System user that runs the service. Empty means `secret-broker`, the user that the packages
     /// create.
     QString serviceUser = {};

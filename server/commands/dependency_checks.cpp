@@ -232,12 +232,12 @@ void reportListener(CheckReport &report, const process::ListenAddress &address,
 
 bool checkDatabaseChoice(CheckReport &report, ServiceSettings &settings, const QString &url)
 {
-    const ServiceSettings::Override found = settings.overrideBy(url);
+    const ServiceSettings::Comparison found = settings.compareDatabases(url);
     if (!found.warning.isEmpty())
         report.warn(u"settings"_s, found.warning);
     QString fault;
     try {
-        fault = found.isOtherDatabase ? refusalToUse(url) : QString();
+        fault = found.isOtherDatabase ? foreignDatabaseError(url) : QString();
     } catch (const storage::StorageError &error) {
         fault = u"DATABASE_URL: "_s + QString::fromUtf8(error.what());
     }

@@ -110,7 +110,7 @@ Result<std::unique_ptr<ServiceUser>> ServiceSettings::becomeService(const QStrin
     return std::make_unique<ServiceUser>(*user);
 }
 
-ServiceSettings::Override ServiceSettings::overrideBy(const QString &url)
+ServiceSettings::Comparison ServiceSettings::compareDatabases(const QString &url)
 {
     if (!m_isNamed || !m_environmentHasDatabase || url.isEmpty() ||
         !storage::validateConninfo(url).isEmpty())
@@ -129,7 +129,10 @@ ServiceSettings::Override ServiceSettings::overrideBy(const QString &url)
     const auto isSameAsHere = [&](const QString &name) {
         return settings.value(name).isEmpty() || settings.value(name) == here.value(name);
     };
-    if (isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
+    const bool mayHideDatabase = !settings.contains(databaseVariable) &&
+                                 !settings.contains(databaseFileVariable) &&
+                                 hasMalformedLines(*read);
+    if (!mayHideDatabase && isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
         return {};
     const auto named = databaseIn(settings);
     if (!named)
@@ -144,10 +147,10 @@ ServiceSettings::Override ServiceSettings::overrideBy(const QString &url)
 
 bool ServiceSettings::confirmDatabase(const QString &url)
 {
-    const Override found = overrideBy(url);
+    const Comparison found = compareDatabases(url);
     if (!found.warning.isEmpty())
         printError(u"warning: "_s + found.warning);
-    const QString refusal = found.isOtherDatabase ? refusalToUse(url) : QString();
+    const QString refusal = found.isOtherDatabase ? foreignDatabaseError(url) : QString();
     if (!refusal.isEmpty())
         printError(refusal + u" Nothing was changed."_s);
     return refusal.isEmpty();
@@ -160,7 +163,7 @@ void warnOfIneffectiveLines(ServiceSettings &settings)
         printError(u"warning: "_s + warning);
 }
 
-QString refusalToUse(const QString &url)
+QString foreignDatabaseError(const QString &url)
 {
     const storage::DatabaseSummary found = storage::summaryOf(
         storage::Database({.url = url, .applicationName = u"sb-server settings"_s}));

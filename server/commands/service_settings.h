@@ -41,7 +41,7 @@ public:
     /// that fails with NotFound. Throws like ServiceUser.
     [[nodiscard]] core::Result<std::unique_ptr<ServiceUser>> becomeService(const QString &needed);
 
-    struct Override
+    struct Comparison
     {
         /// Empty if there is nothing to warn about.
         QString warning = {};
@@ -50,10 +50,10 @@ public:
 
     /// Compares the database in use, at `url`, with the one in a named file that the environment
     /// overrides.
-    [[nodiscard]] Override overrideBy(const QString &url);
+    [[nodiscard]] Comparison compareDatabases(const QString &url);
 
-    /// Prints the warning of overrideBy() and the error of refusalToUse(), if any. Returns whether
-    /// the command may continue. Throws StorageError.
+    /// Prints the warning of compareDatabases() and the error of foreignDatabaseError(), if any.
+    /// Returns whether the command may continue. Throws StorageError.
     [[nodiscard]] bool confirmDatabase(const QString &url);
 
 private:
@@ -69,6 +69,6 @@ void warnOfIneffectiveLines(ServiceSettings &settings);
 
 /// Returns why a command must not use the database at `url` instead of the one in its settings
 /// file, or an empty string. Throws StorageError.
-[[nodiscard]] QString refusalToUse(const QString &url);
+[[nodiscard]] QString foreignDatabaseError(const QString &url);
 
 } // namespace sb::app

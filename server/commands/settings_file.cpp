@@ -199,6 +199,11 @@ QStringList ineffectiveLineWarnings(const QByteArray &content, const QString &pa
     return warnings;
 }
 
+bool hasMalformedLines(const QByteArray &content)
+{
+    return !invalidNames(content).empty() || !ineffectiveLineWarnings(content, {}).isEmpty();
+}
+
 bool isSetting(const QString &name)
 {
     return name.startsWith("SB_"_L1) || name.startsWith("API_"_L1) || name.startsWith("AWS_"_L1) ||

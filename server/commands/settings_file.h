@@ -38,6 +38,9 @@ struct NamedLine
 /// warnings never quote the line.
 [[nodiscard]] QStringList ineffectiveLineWarnings(const QByteArray &content, const QString &path);
 
+/// Returns whether any line has an invalid name or doesn't set the setting that it starts with.
+[[nodiscard]] bool hasMalformedLines(const QByteArray &content);
+
 /// Returns the line numbers of comments that end with a backslash. systemd before version 254
 /// treats the next line as part of the comment. settingsIn() does not.
 [[nodiscard]] std::vector<qsizetype> openComments(const QByteArray &content);

@@ -3,6 +3,7 @@
 
 import os
 import pathlib
+import re
 import shutil
 import tempfile
 import unittest
@@ -137,6 +138,30 @@ class SettingsFile(unittest.TestCase):
         self.addCleanup(stop, start([*self.program, "serve", "--env-file", "typo.env"], log=str(log), cwd=self.folder))
         wait_for_log(str(log), "listens on")
         self.assertIn("warning: Line 6 of typo.env starts with a setting's name but doesn't set it", log.read_text(encoding="utf-8"))
+
+    def test_the_service_warns_before_it_starts(self):
+        unit = pathlib.Path(SOURCE, "packaging/systemd/sb-server.service").read_text(encoding="utf-8")
+        (words,) = re.findall(r"(?m)^ExecStartPre=-\+/usr/bin/sb-server (.*) --env-file /etc/secret-broker/server.env$", unit)
+        # systemd passes the settings to this command too.
+        env = {"DATABASE_URL": self.database.url()}
+        self.assertEqual(self.command(*words.split(), env=env), "")
+        for more in ("SB_SECOND_FACTOR: required\n", f"export SB_WEBHOOK_SECRET={PASSWORD}\n"):
+            self.write("typo.env", self.text + more)
+            self.assertIn("warning: Line 6 of typo.env", self.command(*words.split(), file="typo.env", env=env, code=1))
+
+    def test_a_malformed_database_line_gets_a_warning(self):
+        env = {"DATABASE_URL": self.database.url()}
+        for start_of_line in ("export DATABASE_URL=", "DATABASE_URL: "):
+            self.write("typo.env", f"{start_of_line}postgresql://sb:{PASSWORD}@localhost/other\n")
+            self.assertIn("Could not check whether typo.env names the same database", self.command("migrate", file="typo.env", env=env))
+        self.write("partial.env", "LOG_LEVEL=warn\n")
+        self.assertNotIn("warning", self.command("migrate", file="partial.env", env=env))
+
+    def test_check_config_says_when_it_ignores_the_file(self):
+        self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
+        output = self.command("check-config", file="typo.env", env={"DATABASE_URL": self.database.url()}, code=2)
+        self.assertIn("Checking the environment instead of typo.env", output)
+        self.assertIn("Line 6 of typo.env", output)
 
     def test_doctor_does_not_quote_an_invalid_line(self):
         self.write("typo.env", self.text + f"SB_WEBHOOK_SECRET: {PASSWORD}==\n")

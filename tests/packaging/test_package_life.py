@@ -148,6 +148,9 @@ class PackageLife(unittest.TestCase):
         for command in ("doctor", "check-config"):
             self.assertRegex(self.machine.run(f"sb-server {command}"), r"ok +listener *: API_ADDR 127.0.0.1:8080 is in use by the server")
         self.assertRegex(self.machine.run("sb-server doctor"), r"ok +service *: running since")
+        self.machine.run("echo 'SB_SECOND_FACTOR: required' >>/etc/secret-broker/server.env; systemctl restart sb-server; "
+                         "sed -i '$d' /etc/secret-broker/server.env")
+        self.assertIn("starts with a setting's name but doesn't set it", self.machine.run("journalctl --identifier sb-server"))
         self.machine.run("runuser -u postgres -- env DATABASE_URL=dbname=secret_broker sb-server user add "
                          f"--email dora@example.org --role developer --password-stdin <<<'{PASSWORD}'")
         for role in PEOPLE:

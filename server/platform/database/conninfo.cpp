@@ -191,7 +191,7 @@ bool DatabaseAddress::isSameAs(const DatabaseAddress &other) const
 QString DatabaseAddress::text() const
 {
     if (mayContainPassword)
-        return u"the database whose URL has an unencoded special character"_s;
+        return u"the database (not named here, because its URL could reveal a password)"_s;
     if (!service.isEmpty())
         return u"the database of the PostgreSQL service "_s + core::quoted(service);
     return u"%1 at %2:%3"_s.arg(name.isEmpty() ? u"the default database"_s

@@ -123,8 +123,8 @@ void TestRefusedSettings::theUnitKnowsTheExitCode()
                                    QRegularExpression::MultilineOption);
     QVERIFY(codes.match(text).hasMatch());
     // systemd applies RestartPreventExitStatus only to the main process. It would repeat a failing
-    // ExecStartPre forever.
-    QVERIFY(!text.contains(u"ExecStartPre="_s));
+    // ExecStartPre forever, unless "-" makes it ignore the failure.
+    QCOMPARE(text.count(u"ExecStartPre="_s), text.count(u"ExecStartPre=-"_s));
 }
 
 void TestRefusedSettings::aHungHsmLetsTheServerEnd()
