@@ -157,6 +157,8 @@ QString VaultListing::root() const
 
 core::Failure VaultListing::closed(const QString &capability, const QString &hint) const
 {
+    // The server looks for “(403)” to switch to single folders
+    // (server/agents/store_repository.cpp).
     return failure(ErrorCode::Forbidden,
                    u"The Vault policy does not allow this agent to list these secrets (403). It "
                    u"needs the %1 capability on %2/metadata/%3*.%4"_s.arg(

@@ -56,8 +56,8 @@ QString failedDiscoveryNote(const QString &error)
 QString foldersOnlyNote()
 {
     // Stored notes are recognized by this text, so it must not change.
-    return u"Only environments' targets are discovered, because the agent may not list the whole "
-           u"mount."_s;
+    return u"The agent isn't allowed to list the whole mount, so only folders that belong to "
+           u"an environment are discovered."_s;
 }
 
 void judgeHealth(api::Store &store, const HealthFacts &facts)

@@ -41,8 +41,8 @@ const QString isRootDenied = ofLastDiscovery(
 ///   default is known, because the same secrets could otherwise be recorded both with and without
 ///   a mount.
 /// - `mounts`: those and the default mounts.
-/// - `folders`: the prefixes of the targets in each mount whose root is denied. An empty prefix
-///   needs the root, so it shares the mount's jobs.
+/// - `folders`: the folder part of each target's prefix, in each mount whose root is denied. The
+///   agent has to list that folder anyway. An empty one is the root, and shares the mount's jobs.
 const QString withDiscoveredPlaces = uR"(
     WITH additional_mounts AS MATERIALIZED (
         SELECT DISTINCT s.id AS store_id, t.kv_mount AS mount, 'store:' || s.id || '/' || t.kv_mount AS target
@@ -52,12 +52,13 @@ const QString withDiscoveredPlaces = uR"(
     mounts AS (TABLE additional_mounts UNION ALL SELECT id, default_mount, 'store:' || id FROM stores WHERE auto_discover),
     denied_mounts AS MATERIALIZED (SELECT m.* FROM mounts m WHERE %1),
     folders AS MATERIALIZED (
-        SELECT DISTINCT m.store_id, m.mount, t.secret_ref_prefix AS prefix,
-               CASE WHEN t.secret_ref_prefix = '' THEN m.target
-                    ELSE 'store:' || m.store_id || '/' || m.mount || '//' || md5(t.secret_ref_prefix) END AS target
+        SELECT DISTINCT m.store_id, m.mount, f.prefix,
+               CASE WHEN f.prefix = '' THEN m.target
+                    ELSE 'store:' || m.store_id || '/' || m.mount || '//' || md5(f.prefix) END AS target
         FROM denied_mounts m JOIN stores s ON s.id = m.store_id
         JOIN store_targets t ON t.provider_type = s.provider_type AND s.name = coalesce(t.cluster_name, s.name)
                             AND m.mount = coalesce(t.kv_mount, s.default_mount)
+        CROSS JOIN LATERAL (SELECT coalesce(substring(t.secret_ref_prefix FROM '^.*/'), '') AS prefix) AS f
         WHERE EXISTS (SELECT FROM denied_mounts)))"_s.arg(isRootDenied);
 
 /// The error of the mount or folder `m`, or NULL. An expired job keeps the store's last error in
@@ -300,13 +301,17 @@ std::vector<IdleDiscovery> stores::listIdle(Transaction &tx)
 
 FolderDiscoveries stores::countFolderDiscoveries(Transaction &tx, const QUuid &id)
 {
-    static const QString countFolders = withDiscoveredPlaces + uR"(
-        SELECT count(*) AS total, count(%1) AS failed
-        FROM folders m JOIN stores s ON s.id = m.store_id AND s.default_mount = m.mount WHERE s.id = ?)"_s
-                                                                   .arg(lastMountError);
+    static const QString countFolders = withDiscoveredPlaces + uR"(,
+        own AS (SELECT m.* FROM folders m JOIN stores s ON s.id = m.store_id AND s.default_mount = m.mount WHERE s.id = ?)
+        SELECT count(*) AS total, count(%1) AS failed,
+               to_jsonb(ARRAY(SELECT DISTINCT jsonb_array_elements_text(d.not_listed) FROM own o
+                              JOIN discoveries d ON d.store_id = o.store_id AND d.kv_mount = o.mount AND d.prefix = o.prefix)) AS not_listed
+        FROM own m)"_s.arg(lastMountError);
 
     const Row row = tx.queryRow(countFolders, {id}).value();
-    return {.total = row.integer("total"_L1), .failed = row.integer("failed"_L1)};
+    return {.total = row.integer("total"_L1),
+            .failed = row.integer("failed"_L1),
+            .notListed = row.textList("not_listed"_L1)};
 }
 
 std::vector<DueStore> stores::listDue(Transaction &tx, const QStringList &ids)

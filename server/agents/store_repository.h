@@ -36,7 +36,7 @@ struct StoreRow : api::Store
 
 /// An automatic discovery that is turned on and has no job queued or running. A store has one for
 /// its default mount, and one for each additional mount that an environment's target names. If the
-/// agent may not list a mount's root, there is also one for each target in that mount.
+/// agent may not list a mount's root, there is also one for each folder with a target.
 struct IdleDiscovery
 {
     QUuid storeId = {};
@@ -61,6 +61,8 @@ struct FolderDiscoveries
     std::int64_t total = 0;
     /// Those whose last discovery failed.
     std::int64_t failed = 0;
+    /// What their last successful discoveries left out.
+    QStringList notListed = {};
 };
 
 /// A store whose discovery is due.

@@ -328,7 +328,10 @@ void noteOutcome(Transaction &tx, const api::Job &job, const api::JobPayload &pa
     if (isForFolder && folders.total == 0)
         return;
     if (hasSucceeded)
-        storage::stores::noteDiscovery(tx, store.id, true, domain::foldersOnlyNote());
+        storage::stores::noteDiscovery(
+            tx, store.id, true,
+            u"%1 %2"_s.arg(domain::foldersOnlyNote(), domain::notListedText(folders.notListed))
+                .trimmed());
     else if (folders.failed == folders.total)
         storage::stores::noteDiscovery(tx, store.id, false, note);
 }

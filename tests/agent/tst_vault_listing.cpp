@@ -207,6 +207,8 @@ private Q_SLOTS:
         const auto listed = provider.list({}, {});
         QCOMPARE(listed.error().code, ErrorCode::Forbidden);
         QVERIFY2(listed.error().message.contains(needed), qPrintable(listed.error().message));
+        // The server recognizes a denied root by this.
+        QVERIFY(listed.error().message.contains("(403)"_L1));
     }
 };
 

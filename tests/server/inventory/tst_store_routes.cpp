@@ -141,6 +141,8 @@ private Q_SLOTS:
     void targetsAreDiscoveredIfTheirMountIsDenied();
     void targetsAreDiscoveredIfTheDefaultMountIsDenied();
     void aFoldersDiscoveryLeavesOtherSecretsAlone();
+    void aTargetWithoutASlashIsDiscoveredThroughItsFolder();
+    void deniedSubfoldersAreReported();
     void filesThatOlderAgentsSkipAreNotMissing();
 };
 
@@ -555,8 +557,9 @@ void TestStoreRoutes::targetsAreDiscoveredIfTheDefaultMountIsDenied()
 {
     TwoMounts vault;
     vault.sql("UPDATE environment_targets SET kv_mount = NULL, secret_ref_prefix = 'crm/'");
-    const QString note = u"Only environments' targets are discovered, because the agent may not "
-                         u"list the whole mount."_s;
+    const QString note =
+        u"The agent isn't allowed to list the whole mount, so only folders that belong to "
+        u"an environment are discovered."_s;
     // The folder is empty, which is no failure.
     QCOMPARE(vault.discoverAllBut({u"secret"_s}), QStringList({u"secret"_s, u"secret//crm/"_s}));
     QCOMPARE(vault.state(), u"working: "_s + note);
@@ -592,6 +595,43 @@ void TestStoreRoutes::aFoldersDiscoveryLeavesOtherSecretsAlone()
     (void)storage::secret_states::markStale(tx, 0, 100);
     tx.commit();
     QCOMPARE(vault.listed(u"status=missing"_s), QStringList{u"shop/old"_s});
+}
+
+void TestStoreRoutes::aTargetWithoutASlashIsDiscoveredThroughItsFolder()
+{
+    TwoMounts vault;
+    vault.sql("UPDATE environment_targets SET secret_ref_prefix = 'shop/db'");
+    vault.addTarget("shop/mail");
+    QCOMPARE(vault.discoverAllBut({u"infra"_s}),
+             QStringList({u"infra"_s, u"infra//shop/"_s, u"secret"_s}));
+    QCOMPARE(vault.count("watch_gaps"), 0);
+
+    // This one also matches `billing-2/`, which only the root shows.
+    vault.addTarget("billing");
+    QCOMPARE(vault.discoverAllBut({u"infra"_s}).size(), 3);
+    QCOMPARE(vault.state(),
+             u"working: Discovery of mount “infra” failed: Denied (403) for infra."_s);
+}
+
+void TestStoreRoutes::deniedSubfoldersAreReported()
+{
+    TwoMounts vault;
+    vault.sql("UPDATE environment_targets SET kv_mount = NULL");
+    vault.addTarget("crm/");
+    QCOMPARE(vault.claimNext(), u"secret"_s);
+    vault.agent.fail(vault.job, u"Denied (403)."_s);
+    // The second folder's success must not erase what the first one left out.
+    for (const bool isPartial : {true, false}) {
+        const QString folder = vault.claimNext().section(u"//"_s, 1);
+        QVERIFY(!folder.isEmpty());
+        vault.agent.list(vault.job, {},
+                         {{u"not_listed"_s,
+                           isPartial ? QJsonArray{QString(folder + u"prod/"_s)} : QJsonArray()}});
+        vault.agent.complete(vault.job);
+        const QString state = vault.state();
+        QVERIFY2(state.startsWith("failing: "_L1) && state.endsWith("cannot list 1 location."_L1),
+                 qPrintable(state));
+    }
 }
 
 void TestStoreRoutes::filesThatOlderAgentsSkipAreNotMissing()
