@@ -8,6 +8,7 @@
 #include "shared/api/object_json.h"
 #include "shared/contract/routes.h"
 #include "shared/core/wording.h"
+#include "shared/model/permission.h"
 #include "shared/process/terminal.h"
 
 #include <algorithm>
@@ -85,6 +86,14 @@ bool dependsOnProjects(const ConfigDocument &document)
            document.groupRoles;
 }
 
+bool holdsEverywhere(const api::SignedInUser &caller, const QString &permission)
+{
+    return caller.may(permission) &&
+           std::ranges::any_of(caller.grants, [&](const api::Grant &grant) {
+               return grant.scope.empty() && grant.permissions.contains(permission);
+           });
+}
+
 Proposal propose(Session &session, const Invocation &given, bool isReviewed)
 {
     auto source = readFiles(given);
@@ -96,11 +105,14 @@ Proposal propose(Session &session, const Invocation &given, bool isReviewed)
         state.fetchStores(session);
     state.requireFeatures(session, source.document());
     source.rename(state.named(source.document()));
-    ConfigPlan plan = planOf(state.document(), source.document(),
-                             {.prunes = given.has(pruneOption),
-                              .kept = state.kept(),
-                              .caller = state.caller().email,
-                              .leftoverGrants = state.leftoverGrants()});
+    ConfigPlan plan = planOf(
+        state.document(), source.document(),
+        {.prunes = given.has(pruneOption),
+         .kept = state.kept(),
+         .caller = state.caller().email,
+         .leftoverGrants = state.leftoverGrants(),
+         .seesWorkflowUrls = holdsEverywhere(state.caller(), model::permissions::workflowEdit),
+         .seesWatchUrls = holdsEverywhere(state.caller(), model::permissions::projectEdit)});
     const bool lacksGrants = hasGrants && !state.document().grants;
     auto review = reviewOf(session, state, source, plan);
     if (const QString warning = state.visibilityWarning();

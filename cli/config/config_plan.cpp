@@ -230,6 +230,11 @@ private:
         // The server doesn't show this caller the full URLs.
         if (hasShortenedUrl(current))
             return withShortenedUrls(wanted);
+        // Without any URL to go by, only the permissions tell. The object itself may be hidden.
+        const bool seesAllUrls =
+            object == StepObject::Workflow ? m_rules.seesWorkflowUrls : m_rules.seesWatchUrls;
+        if (!seesAllUrls && withShortenedUrls(current) == current)
+            return wanted;
         for (const QString &error : restoreUrls(wanted, current))
             fault(object, name, pointer + u"/notification_channels"_s, error);
         return wanted;

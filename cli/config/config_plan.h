@@ -22,6 +22,9 @@ struct PlanRules
     QString caller = {};
     /// What a last administrator has kept from a former group, in the form of `grants`.
     QJsonArray leftoverGrants = {};
+    /// Whether the server shows the caller every full channel URL of workflows, and of watches.
+    bool seesWorkflowUrls = true;
+    bool seesWatchUrls = true;
 };
 
 /// A change that no route supports, or a name that does not exist.

@@ -147,9 +147,19 @@ private Q_SLOTS:
 
     void aNewObjectNeedsFullUrls()
     {
-        for (QByteArray file : {workflowWith({m_short}), watchWith({m_short})})
-            VERIFY_MATCH(admin(u"diff -f -"_s, file.replace("name: ", "name: new-")).ending(),
+        for (QByteArray file : {workflowWith({m_short}), watchWith({m_short})}) {
+            file.replace("name: ", "name: new-");
+            VERIFY_MATCH(admin(u"diff -f -"_s, file).ending(),
                          u"^2 [^\n]*matches no channel[^\n]*\n$"_s);
+            VERIFY_MATCH(m_fixture->runLine(u"developer"_s, u"diff -f -"_s, file).ending(),
+                         u"^1 "_s);
+        }
+    }
+
+    void aHiddenEnvironmentsUrlsAreNoError()
+    {
+        const QByteArray file = admin(u"export --shorten-urls"_s).out;
+        VERIFY_MATCH(asPipeline(u"outsider"_s, {}, u"diff -f -"_s, file).ending(), u"^1 "_s);
     }
 
     void removalsShowNoUrls()
