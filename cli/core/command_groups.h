@@ -10,8 +10,6 @@ namespace sb::cli {
 [[nodiscard]] std::vector<Command> dailyCommands(const std::vector<Command> &all);
 /// `change` and `read`.
 [[nodiscard]] std::vector<Command> namedSecretCommands();
-/// Lets `request patch` and `request read` take a secret's name, too.
-void acceptNamesInRequests(std::vector<Command> &all);
 /// `request patch`, `request read`, `request correct` and `request undo`.
 [[nodiscard]] std::vector<Command> submitCommands();
 [[nodiscard]] std::vector<Command> requestCommands();

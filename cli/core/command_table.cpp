@@ -72,7 +72,6 @@ const std::vector<Command> &commandTable()
                               invitationCommands(),  protectCommands(),      coverageCommands(),
                               copyCommands(),        deleteCommands()})
             std::move(commands.begin(), commands.end(), std::back_inserter(all));
-        acceptNamesInRequests(all);
         std::ranges::move(namedSecretCommands(), std::back_inserter(all));
         std::ranges::move(dailyCommands(all), std::back_inserter(all));
         std::ranges::for_each(all, addFormerNames);

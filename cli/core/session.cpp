@@ -208,12 +208,8 @@ QString Session::loginCommand() const
 int Session::reportError(const client::ApiError &error) const
 {
     const int exitCode = reportCause(error);
-    if (!error.isInDoubt)
-        return exitCode;
-    // The server's message may already advise a retry, which this must not contradict.
-    printError(error.error.message.contains("try again"_L1, Qt::CaseInsensitive)
-                   ? u"The operation may have succeeded, so check that first."_s
-                   : u"The operation may have succeeded. Check before you try again."_s);
+    if (error.isInDoubt)
+        printError(u"The operation may have succeeded, so check before you retry."_s);
     return exitCode;
 }
 

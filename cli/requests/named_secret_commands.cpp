@@ -1,4 +1,5 @@
-// `sbctl change` and `sbctl read`: requests for a secret that is given by its name.
+#include "cli/requests/named_secret_commands.h"
+
 #include "cli/core/command_groups.h"
 #include "cli/requests/awaited_read.h"
 #include "cli/requests/decide_several.h"
@@ -72,29 +73,6 @@ RequestTargets distinctTargets(Session &session, const Invocation &typed)
     std::set<QString> seen;
     std::erase_if(targets, [&](const RequestTarget &one) { return !seen.insert(one.name).second; });
     return targets;
-}
-
-int submitReadByName(Session &session, const Invocation &typed)
-{
-    const RequestTargets targets = distinctTargets(session, typed);
-    Invocation given = withKeyArguments(session, typed, targets.front());
-    if (!given.has(namedKeyOption) &&
-        std::ranges::all_of(targets, [&](const auto &each) { return needsNoKey(session, each); }))
-        given.options.insert(namedKeyOption, QStringList{api::valueKey.toString()});
-    return submitReads(session, given, targets);
-}
-
-int changeByName(Session &session, const Invocation &typed)
-{
-    const RequestTargets targets = distinctTargets(session, typed);
-    Invocation given = withKeyArguments(session, typed, targets.front());
-    const QStringList withKeys{namedKeyOption,  u"--value-file"_s, u"--value-stdin"_s,
-                               u"--env-file"_s, u"--generate"_s,   u"--ask"_s,
-                               u"--ask-link"_s, u"--remove"_s};
-    if (canAsk() &&
-        std::ranges::none_of(withKeys, [&](const QString &option) { return given.has(option); }))
-        given.options.insert(namedKeyOption, keysToChange(session, targets));
-    return submitChanges(session, given, targets);
 }
 
 /// True if a read of all keys returned a single value, in a store where that needs no key.
@@ -189,19 +167,27 @@ Command readCommand()
 
 } // namespace
 
-void acceptNamesInRequests(std::vector<Command> &all)
+int submitReadByName(Session &session, const Invocation &typed)
 {
-    const auto accept = [&](const QString &word, auto runByName) {
-        Command &command =
-            *std::ranges::find(all, QStringList{u"request"_s, word}, &Command::words);
-        command.acceptsName = true;
-        command.run = [run = command.run, runByName](Session &session, const Invocation &given) {
-            return given.positionals.contains(u"name"_s) ? runByName(session, given)
-                                                         : run(session, given);
-        };
-    };
-    accept(u"patch"_s, changeByName);
-    accept(u"read"_s, submitReadByName);
+    const RequestTargets targets = distinctTargets(session, typed);
+    Invocation given = withKeyArguments(session, typed, targets.front());
+    if (!given.has(namedKeyOption) &&
+        std::ranges::all_of(targets, [&](const auto &each) { return needsNoKey(session, each); }))
+        given.options.insert(namedKeyOption, QStringList{api::valueKey.toString()});
+    return submitReads(session, given, targets);
+}
+
+int changeByName(Session &session, const Invocation &typed)
+{
+    const RequestTargets targets = distinctTargets(session, typed);
+    Invocation given = withKeyArguments(session, typed, targets.front());
+    const QStringList withKeys{namedKeyOption,  u"--value-file"_s, u"--value-stdin"_s,
+                               u"--env-file"_s, u"--generate"_s,   u"--ask"_s,
+                               u"--ask-link"_s, u"--remove"_s};
+    if (canAsk() &&
+        std::ranges::none_of(withKeys, [&](const QString &option) { return given.has(option); }))
+        given.options.insert(namedKeyOption, keysToChange(session, targets));
+    return submitChanges(session, given, targets);
 }
 
 std::vector<Command> namedSecretCommands()

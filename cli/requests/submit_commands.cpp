@@ -8,6 +8,7 @@
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/named_secret_commands.h"
 #include "cli/requests/request_prompt.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
@@ -246,11 +247,15 @@ lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
 
 int submitPatch(Session &session, const Invocation &given)
 {
+    if (given.positionals.contains(u"name"_s))
+        return changeByName(session, given);
     return submitChanges(session, given, literalTargets(session, given));
 }
 
 int submitRead(Session &session, const Invocation &given)
 {
+    if (given.positionals.contains(u"name"_s))
+        return submitReadByName(session, given);
     return submitReads(session, given, literalTargets(session, given));
 }
 
@@ -640,6 +645,7 @@ std::vector<Command> submitCommands()
     return {
         {.words = {u"request"_s, u"patch"_s},
          .positionals = {u"provider"_s, u"secret"_s},
+         .acceptsName = true,
          .options = patchOptions,
          .help = u"Request new values for a secret\n\nOnce the request is approved, an agent "
                  u"writes the values. Values cannot be passed as arguments, because other users on "
@@ -651,6 +657,7 @@ std::vector<Command> submitCommands()
          .run = submitPatch},
         {.words = {u"request"_s, u"read"_s},
          .positionals = {u"provider"_s, u"secret"_s},
+         .acceptsName = true,
          .options = std::move(readOptions),
          .help = u"Request to read a secret's values\n\nOnce the request is approved, run “sbctl "
                  u"reveal” to see them. While you have timed access to the values, no new approval "

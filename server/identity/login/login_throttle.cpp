@@ -37,7 +37,7 @@ Result<void> LoginThrottle::admit(const domain::CallContext &call) const
                     .retryAfterSeconds = **wait});
 }
 
-void LoginThrottle::succeeded(storage::Transaction &tx, const QString &address) const
+void LoginThrottle::refund(storage::Transaction &tx, const QString &address) const
 {
     storage::call_rates::giveBack(tx, subjectOf(address), m_perMinute);
 }

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] core::Result<void> admit(const domain::CallContext &call) const;
     /// Takes back an attempt that succeeded or wasn't a guess. Many colleagues can share one
     /// address.
-    void succeeded(storage::Transaction &tx, const QString &address) const;
+    void refund(storage::Transaction &tx, const QString &address) const;
 
 private:
     const UnitOfWork &m_unitOfWork;

@@ -132,7 +132,7 @@ Result<PasswordService::Account> PasswordService::countLogin(const domain::CallC
         // A locked attempt checks no password. If it counted, one script with an old password would
         // block everyone at its address. Unknown accounts are locked too, so this reveals nothing.
         if (account.counted.lockedSeconds)
-            m_parts.throttle.succeeded(tx, call.peerAddress);
+            m_parts.throttle.refund(tx, call.peerAddress);
         // Also during a lock, because the audit event names the account.
         account.stored = storage::users::findByEmail(tx, email);
         return Unaudited<Account>{AuditExemption::LoginCounters, std::move(account)};
@@ -157,7 +157,7 @@ Result<ProvenUser> PasswordService::proven(const domain::CallContext &call, cons
             } else {
                 takeBackAttempt(m_parts.unitOfWork, call, [&](Transaction &tx) {
                     m_parts.guard.takeBack(tx, verified.user.email, call.peerAddress);
-                    m_parts.throttle.succeeded(tx, call.peerAddress);
+                    m_parts.throttle.refund(tx, call.peerAddress);
                 });
             }
             return failure(right);
@@ -171,7 +171,7 @@ Result<ProvenUser> PasswordService::proven(const domain::CallContext &call, cons
         if (!isSame(verified, now) || !useCode(tx))
             return false;
         m_parts.guard.succeeded(tx, verified.user.email, address);
-        m_parts.throttle.succeeded(tx, address);
+        m_parts.throttle.refund(tx, address);
         return true;
     };
     return user;

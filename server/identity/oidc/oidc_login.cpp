@@ -266,7 +266,7 @@ std::optional<LoginFault> OidcLogin::admit(const domain::CallContext &call,
                 stored.issuer = person.issuer;
                 stored.subject = person.subject;
             } else {
-                m_parts.throttle.succeeded(tx, call.peerAddress);
+                m_parts.throttle.refund(tx, call.peerAddress);
                 const auto events = followGroups(tx, stored, lastAdmin);
                 account.events.insert(account.events.end(), events.begin(), events.end());
                 if (account.closed && lastAdmin) {

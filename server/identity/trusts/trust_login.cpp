@@ -164,7 +164,7 @@ Result<OpenedSession> TrustLogin::open(const domain::CallContext &call, const ap
             const auto end = storage::trusts::insertLogin(tx, login);
             if (!end)
                 return trustLoginFailed();
-            m_parts.throttle.succeeded(tx, call.peerAddress);
+            m_parts.throttle.refund(tx, call.peerAddress);
             AuditEvent event{.action = u"auth.trust_login"_s,
                              .resource = userResource(user.id),
                              .metadata = login.run,
