@@ -8,6 +8,7 @@
 #include "shared/core/wording.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include <QSet>
@@ -58,6 +59,7 @@ public:
             m_review.checkedSteps = dryRun.steps;
             for (const StepResponse &each : dryRun.responses)
                 addResponse(each, dryRun);
+            addEmergencyWarnings(dryRun);
             if (dryRun.effect && m_review.errors.empty()) {
                 addPathMistakes(dryRun.effect->paths);
                 if (dryRun.steps == m_plan.steps.size() && !m_review.isForbidden())
@@ -174,6 +176,31 @@ private:
                 texts.append(warning.toString());
         }
         return texts;
+    }
+
+    /// Warns about each grant of an emergency role. The dry run knows what the plan does to the
+    /// role, but a pipeline usually may not try a grant, so the current role is the fallback.
+    void addEmergencyWarnings(const DryRunResult &dryRun)
+    {
+        std::map<std::size_t, QJsonValue> tried;
+        for (const StepResponse &each : dryRun.responses) {
+            if (const QJsonValue access = each.response.body.value("access"_L1); access.isObject())
+                tried.emplace(each.step, access);
+        }
+        for (std::size_t at = 0; at < m_plan.steps.size(); ++at) {
+            const ConfigStep &step = m_plan.steps[at];
+            if (step.kind == StepKind::Delete ||
+                (step.object != StepObject::Grant && step.object != StepObject::GroupRole))
+                continue;
+            QString text = m_state.emergencyTextOf(step.after.value("role"_L1).toString());
+            if (const auto found = tried.find(at); found != tried.end()) {
+                const QJsonValue &access = found->second;
+                text = access[u"is_emergency_role"].toBool() ? access[u"workflow_text"].toString()
+                                                             : QString();
+            }
+            if (!text.isEmpty())
+                m_review.warnings.push_back(findingOf(step.object, step.name, {}, text));
+        }
     }
 
     void addResponse(const StepResponse &given, const DryRunResult &dryRun)

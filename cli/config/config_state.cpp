@@ -114,6 +114,8 @@ void ConfigState::rememberAll(StepObject object, const QJsonArray &list)
         remember(object, name, one.value("id"_L1).toString());
         if (one.value("is_system"_L1).toBool())
             m_kept.append(keyOf(object, name));
+        if (object == StepObject::Role && one.value("is_emergency_role"_L1).toBool())
+            m_emergencyTexts.insert(name, one.value("workflow_text"_L1).toString());
     }
 }
 

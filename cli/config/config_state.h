@@ -35,6 +35,12 @@ public:
     /// grants don't cover them. Otherwise returns an empty string.
     [[nodiscard]] QString visibilityWarning() const;
 
+    /// Returns what workflows let the role do if it is an emergency role, or an empty string.
+    [[nodiscard]] QString emergencyTextOf(const QString &role) const
+    {
+        return m_emergencyTexts.value(role);
+    }
+
     /// System rows, in the form that `planOf` expects.
     [[nodiscard]] const QStringList &kept() const { return m_kept; }
 
@@ -85,6 +91,7 @@ private:
     bool m_mayListStores = false;
     ConfigDocument m_document;
     QStringList m_kept;
+    QHash<QString, QString> m_emergencyTexts;
     QJsonArray m_leftoverGrants;
     /// Keys are `noun:name` in m_ids and `noun:id` in m_names.
     QHash<QString, QString> m_ids;

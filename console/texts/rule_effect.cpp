@@ -266,8 +266,8 @@ RuleEffect grantEffect(const QString &who, const std::optional<api::Role> &role,
     if (!role)
         return {tr("Choose a role to see what it allows.")};
     const QString workflows = oneLine(role->workflowText);
-    if (role->isEmergencyRole && role->permissions.isEmpty())
-        return {workflows, Tone::Warning};
+    if (role->permissions.isEmpty() && !workflows.isEmpty())
+        return {workflows, role->isEmergencyRole ? Tone::Warning : Tone::Info};
     const RuleEffect effect = permissionsEffect(who, *role, scope, nameOf);
     if (role->isEmergencyRole)
         return {sentences({workflows, effect.text}), Tone::Warning};

@@ -51,9 +51,9 @@ struct AccessResult
     Scope probableScope = {};
     /// The role is meant for one folder, and the grant can cover more. `warnings` say so.
     bool isBeyondFolder = false;
-    /// For a new grant, as in Role.
+    /// Only for a new grant, as in Role.
     QString workflowText = {};
-    bool isEmergencyRole = false;
+    std::optional<bool> isEmergencyRole = {};
 
     bool operator==(const AccessResult &) const = default;
 

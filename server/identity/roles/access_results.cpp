@@ -227,7 +227,7 @@ api::GroupRoleResponse AccessResults::granted(const api::GroupRole &grant, const
                                        .scopes = scopes},
                                       response.warnings);
     response.workflowText = result.workflowText;
-    response.isEmergencyRole = result.isEmergencyRole;
+    response.isEmergencyRole = result.isEmergencyRole.value_or(false);
     const auto sizes = storage::holdings::groupSizes(m_tx);
     // Not among the warnings, because `sbctl user invite` tries its role on an invented group.
     if (!sizes.contains(grant.group))

@@ -102,14 +102,14 @@ QString workflowAbilityText(const RoleInWorkflows &role)
     };
     QStringList sentences;
     if (!role.inEmergency.isEmpty())
-        sentences.append(
-            u"In an emergency, anyone with this role can single-handedly approve "
-            u"requests that use %1, including their own."_s.arg(workflows(role.inEmergency)));
+        sentences.append(u"For %1, a person with this role can approve requests alone in an "
+                         u"emergency, including their own."_s.arg(workflows(role.inEmergency)));
     if (!role.asApprover.isEmpty())
-        sentences.append(u"Approvals from this role count for %1%2."_s.arg(
-            workflows(role.asApprover), role.permissions.contains(model::permissions::secretApprove)
-                                            ? QString()
-                                            : u" if another role lets the person approve"_s));
+        sentences.append(u"This role counts toward the approvals for %1%2."_s.arg(
+            workflows(role.asApprover),
+            role.permissions.contains(model::permissions::secretApprove)
+                ? QString()
+                : u", but only for people who can approve through another role"_s));
     return sentences.join(u' ');
 }
 

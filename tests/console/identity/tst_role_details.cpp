@@ -99,7 +99,7 @@ private Q_SLOTS:
         const test::SampleCompany company(fixture.broker);
         fixture.broker.addUser(u"oona"_s, {u"on-call"_s});
         fixture.signIn(u"admin"_s);
-        const QString ability = u"can single-handedly approve requests"_s;
+        const QString ability = u"can approve requests alone in an emergency"_s;
         VERIFY_HAS(sectionIn(openRow(fixture, u"users"_s, u"oona@"_s), u"userRoles"_s), ability);
         TablePage *page = openRow(fixture, u"access-report"_s, u"oona@"_s);
         VERIFY_HAS(test::detailTextIn(page), ability);

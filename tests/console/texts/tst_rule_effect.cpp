@@ -230,6 +230,12 @@ private Q_SLOTS:
                  (RuleEffect{u"Alone. Nina can approve requests, everywhere."_s, Tone::Warning}));
     }
 
+    void anApproverGroupNeedsNoPermissions()
+    {
+        const api::Role role{.name = u"security"_s, .workflowText = u"Counts."_s};
+        QCOMPARE(grantEffect(u"Nina"_s, role, {}, nameOf), (RuleEffect{u"Counts."_s, Tone::Info}));
+    }
+
     void anEnvironmentWithoutSecretsIsAWarning()
     {
         api::Environment environment{.name = u"prod"_s};

@@ -6,7 +6,7 @@ import unittest
 
 from manual_pages import PageTest
 
-EMERGENCY = "In an emergency, anyone with this role can single-handedly approve requests that use the workflow “two”, including their own."
+EMERGENCY = "For the workflow “two”, a person with this role can approve requests alone in an emergency, including their own."
 
 
 def target(prefix):
@@ -103,6 +103,19 @@ class Weakening(PageTest):
         self.assertIn(f"shop/prod/ looks like production, but {note}", self.script("sbctl doctor"))
         self.assertIn("Warning: This takes pay/ out of production.", self.script("sbctl environment set-type shop/prod --type dev"))
 
+    def test_a_plan_warns_about_grants_of_an_emergency_role(self):
+        self.open_teams()
+        self.script("sbctl role create reader --permission user.edit; sbctl user add pr@example.org --service; "
+                    "sbctl grant add pr@example.org reader; sbctl token create pr@example.org ci --token-file pr")
+        rules = {"grants": [{"users": ["ana@example.org"], "role": role} for role in ("on-call", "developer")],
+                 "group_roles": [{"groups": ["night"], "role": "on-call"}]}
+        self.assertEqual(self.apply(rules, "--dry-run").count(EMERGENCY), 2)
+        self.assertEqual(self.script("SB_TOKEN_FILE=pr sbctl diff -f rules.json", exit_code=1).count(EMERGENCY), 2)
+        # The same file turns the role into an emergency role.
+        rules = {"roles": [{"name": "night"}], "workflows": [{"name": "two", "min_approvers": 2, "emergency_role": "night"}],
+                 "grants": [{"users": ["ana@example.org"], "role": "night"}]}
+        self.assertEqual(self.apply(rules).count(EMERGENCY), 1)
+
     def test_an_emergency_role_is_described_wherever_it_is_shown(self):
         self.assertIn(EMERGENCY, self.open_teams())
         self.assertIn(EMERGENCY, self.type("sbctl grant add ana@example.org on-call --scope project=shop"))
@@ -123,8 +136,8 @@ class Weakening(PageTest):
         self.script("sbctl workflow update two --approver-role approver --further-group security=1 --emergency-role none")
         described = {role["name"]: role.get("workflow_text") for role in self.sbctl_json("ada", "role", "list")}
         self.assertEqual([described[name] for name in ("approver", "security", "on-call")], [
-            "Approvals from this role count for the workflow “two”.",
-            "Approvals from this role count for the workflow “two” if another role lets the person approve.", None])
+            "This role counts toward the approvals for the workflow “two”.",
+            "This role counts toward the approvals for the workflow “two”, but only for people who can approve through another role.", None])
 
 
 if __name__ == "__main__":
