@@ -379,8 +379,7 @@ QString productionWarning(const api::CoverageRow &row)
             : u"either its changes or its reads fall under the default rule. A change needs %1, "
               u"and a read needs %2"_s.arg(rules.change.text, rules.read.text);
     return u"%1 looks like production, but %2. Run “sbctl protect --production” to give the folder "
-           u"its own "
-           u"approvers."_s.arg(row.folder, lack);
+           u"its own approvers."_s.arg(row.folder, lack);
 }
 
 void checkCoverage(Report &report, Session &session, const QJsonValue &me)
@@ -408,8 +407,8 @@ void checkCoverage(Report &report, Session &session, const QJsonValue &me)
         else if (row.isOutsideProduction)
             warnings.append(
                 u"%1 looks like production, but isn't in a production environment, so its requests "
-                u"aren't tagged or reported as production. Check the types and targets in “sbctl "
-                u"environment list”."_s.arg(row.folder));
+                u"aren't tagged or reported as production. To fix this, run “sbctl environment "
+                u"set-targets” or “sbctl environment set-type”."_s.arg(row.folder));
     }
     for (const QString &warning : warnings.mid(0, maxWarnings))
         report.warn(what, warning);

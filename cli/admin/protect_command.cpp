@@ -44,8 +44,16 @@ void printProtectionPlan(const api::Protection &plan)
         print(terminalSafe(step));
     if (!plan.steps.isEmpty())
         print({});
-    for (const QString &line : plan.effect.displayLines() + plan.notes)
-        print(terminalSafe(line));
+    for (const QString &line : plan.effect.displayLines() + plan.notes) {
+        if (line != plan.effect.productionWarning)
+            print(terminalSafe(line));
+    }
+}
+
+void warnOfLeavingProduction(const api::Protection &plan)
+{
+    if (!plan.effect.productionWarning.isEmpty())
+        printError(terminalSafe(u"Warning: "_s + plan.effect.productionWarning));
 }
 
 /// Returns whether the options accept them all.
@@ -107,6 +115,7 @@ int protectFolder(Session &session, const Invocation &given)
     const api::Protection plan = session.orStop(std::move(tried));
     if (!isJson)
         printProtectionPlan(plan);
+    warnOfLeavingProduction(plan);
     const bool isPossible = printObjections(plan);
     if (plan.secrets == 0)
         printMountNotes(session);
@@ -153,6 +162,7 @@ int unprotectFolder(Session &session, const Invocation &given)
     if (!isJson && !input.environment && !plan.environment.isEmpty() &&
         canDeleteEnvironment(session, input))
         print(u"To delete the environment too, pass --environment."_s);
+    warnOfLeavingProduction(plan);
     // At a terminal, the answer accepts the effect that the person has read.
     const bool asks = !given.has(u"--dry-run"_s) && asksAboutPlan(session, given);
     const bool isPossible = asks || printObjections(plan);

@@ -43,13 +43,10 @@ QString productionHint(const PlaceVariants &variants)
         forChanges ? u"Changes"_s : u"Reads"_s);
 }
 
-/// An empty `hint` means that the folder has its own rules, but no production environment.
-void markAsProduction(CoverageRow &row, const QString &hint)
+/// Sets one of the row's flags, and adds the note for it only once.
+void markOnce(CoverageRow &row, bool CoverageRow::*flag, const QString &note)
 {
-    const QString note =
-        hint.isEmpty() ? u"This appears to be production, but isn't in a production environment."_s
-                       : hint;
-    if (!std::exchange(hint.isEmpty() ? row.isOutsideProduction : row.looksLikeProduction, true))
+    if (!std::exchange(row.*flag, true))
         row.note = u"%1 %2"_s.arg(note, row.note).trimmed();
 }
 
@@ -189,8 +186,14 @@ std::map<QString, CoverageRow> rowsByPrefix(const RuleIndex &index, const RuleSt
             CoverageRow &row =
                 rows.try_emplace(hasOwnRow ? path.first(end) : prefix, outcome).first->second;
             ++row.secrets;
-            if (end > 0 || (isSuspect && isProduction))
-                markAsProduction(row, hint);
+            if (end <= 0 && !(isSuspect && isProduction))
+                continue;
+            if (hint.isEmpty())
+                markOnce(
+                    row, &CoverageRow::isOutsideProduction,
+                    u"This appears to be production, but isn't in a production environment."_s);
+            else
+                markOnce(row, &CoverageRow::looksLikeProduction, hint);
         }
     }
     return rows;

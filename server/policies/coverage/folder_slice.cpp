@@ -113,7 +113,8 @@ std::optional<QString> changedFolder(const RuleSet &before, const RuleSet &after
 void sliceForEffect(RuleSet &before, RuleSet &after, const QString &folder)
 {
     // A policy for every store and mount adds nothing.
-    QSet<QStringList> mentions{QStringList(3)};
+    const QStringList anyMountTypeAndStore{QString(), QString(), QString()};
+    QSet<QStringList> mentions{anyMountTypeAndStore};
     QSet<QUuid> unneeded;
     // The path check of a rule for `shop/` also looks at the rules under `/shop/`.
     const QString rooted = u'/' + folder;

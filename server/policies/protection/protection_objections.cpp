@@ -8,6 +8,25 @@ using core::ErrorCode;
 using core::failure;
 using core::Result;
 
+namespace {
+
+/// Describes an effect that is weaker although no connected store gets a weaker workflow.
+QString indirectLossText(const api::Effect &effect)
+{
+    QStringList sentences;
+    for (const api::EffectRow &row : effect.rows) {
+        if (row.isWeaker)
+            sentences.append(row.storeId.isNull()
+                                 ? u"This weakens the rules for a store that isn't connected yet."_s
+                                 : u"This lets more people approve alone in an emergency."_s);
+    }
+    sentences.removeDuplicates();
+    return sentences.isEmpty() ? u"This weakens the rules for folders that you can't list."_s
+                               : sentences.join(u' ');
+}
+
+} // namespace
+
 std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
 {
     std::vector<api::Objection> objections;
@@ -17,9 +36,7 @@ std::vector<api::Objection> objectionsTo(const api::Effect &effect, bool weaken)
     // Earlier releases saved these changes without `weaken`, and scripts rely on that.
     if (effect.isWeaker && !effect.hasWeakerWorkflow)
         objections.push_back({api::ObjectionCode::Weaker, u"weaken"_s, true,
-                              u"This widens an emergency grant, or weakens the rules for a store "
-                              u"that isn't connected yet."_s,
-                              effect.isMixed});
+                              indirectLossText(effect), effect.isMixed});
     else if (effect.isMixed)
         add(api::ObjectionCode::Weaker, u"This replaces approvers or relaxes a setting."_s, true);
     else if (effect.isWeaker)

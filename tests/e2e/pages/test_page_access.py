@@ -10,6 +10,10 @@ from manual_pages import PASSWORD, PageTest, recipes_of, section_of
 
 
 class Access(PageTest):
+    def setUp(self):
+        super().setUp()
+        self.followed = []
+
     def follow(self, recipe, *arguments, **options):
         self.followed.append(recipe)
         return super().follow(recipe, *arguments, **options)
@@ -35,9 +39,8 @@ class Access(PageTest):
         self.log_in("approver")
         paths = ("crm/prod/a", "crm/prod/b", "crm/prod/c", "crm/prod/d", "prod/db", "dev/db", "other/db", "shop/prod/db", "hr/prod/db")
         self.add_store({path: {"OLD": "1"} for path in paths}, "vault", "eu")
-        self.followed = []
         self.follow_section("tutorial", "6. A rule for production")
-        self.followed = []
+        self.followed.clear()
         for step in (self.protect, self.roles, self.scopes, self.policies, self.groups, self.absence, self.fresh_login, self.times,
                      self.unprotect):
             step()

@@ -50,7 +50,7 @@ class Weakening(PageTest):
         self.approve_alone("shop/prod/pay/db", exit_code=4)
         for prefix, subject in (("shop/prod/new/", "A folder without known secrets"), ("shop/prod/pay/", "1 secret")):
             moved = {"projects": [self.project("toys", "toys/prod/", prefix)]}
-            self.assertIn(f"{subject} gets WEAKER: {prefix} lets more people with “on-call” approve in an emergency",
+            self.assertIn(f"{subject} gets WEAKER: {prefix} lets more holders of “on-call” approve in an emergency",
                           self.apply(moved, "--fail-if-weaker", exit_code=8))
         self.assertEqual(self.weakenings(), known)
         self.apply(moved)
@@ -62,7 +62,7 @@ class Weakening(PageTest):
         self.script("sbctl workflow update standard --emergency-role on-call")
         self.script("sbctl grant add ben@example.org on-call --scope environment_type=prod")
         known = self.weakenings()
-        self.assertIn("Warning: This widens an emergency grant", self.script("sbctl protect crm/prod/ --production"))
+        self.assertIn("Warning: This lets more people approve alone in an emergency.", self.script("sbctl protect crm/prod/ --production"))
         self.assertEqual(self.weakenings(), known + 1)
 
     def test_rules_for_a_store_that_connects_later_are_compared(self):
@@ -94,6 +94,8 @@ class Weakening(PageTest):
         replace = "sbctl environment set-targets shop/prod --target provider_type=vault,secret_ref_prefix=pay/"
         for command in (replace, "sbctl environment set-type shop/prod --type staging"):
             self.assertIn(warning, self.type(command, typed_answers=[("[y/N]", "n")], exit_code=1))
+        for form in ("table", "json"):
+            self.assertIn(warning, self.type(f"sbctl unprotect shop/prod/ --environment --weaken --dry-run -o {form} 2>&1 >/dev/null"))
         self.assertNotIn(note, self.script("sbctl coverage"))
         self.assertRegex(self.script("sbctl doctor"), "ok +rules: ")
 

@@ -1,4 +1,4 @@
-#include "server/policies/coverage/later_stores.h"
+#include "server/policies/coverage/placeholder_stores.h"
 
 #include "server/platform/common/selector_keys.h"
 #include "server/policies/coverage/rule_index.h"
@@ -35,8 +35,8 @@ RuleStore placeholderFor(const TypeAndName &wanted)
 
 } // namespace
 
-std::vector<RuleStore> laterStoresOf(const RuleSet &before, const RuleSet &after,
-                                     const std::vector<const GrantGroup *> &grants)
+std::vector<RuleStore> placeholderStoresOf(const RuleSet &before, const RuleSet &after,
+                                           const std::vector<const GrantGroup *> &grants)
 {
     std::set<TypeAndName> existing;
     // The empty mention only counts on a server without stores.

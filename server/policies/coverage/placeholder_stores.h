@@ -9,7 +9,8 @@ namespace sb::domain {
 /// Returns a placeholder for each store name and type that no store has, but that an enabled
 /// policy, a target or one of the `grants` mentions. A server without stores always gets one.
 /// Placeholders have a null ID.
-[[nodiscard]] std::vector<RuleStore> laterStoresOf(const RuleSet &before, const RuleSet &after,
-                                                   const std::vector<const GrantGroup *> &grants);
+[[nodiscard]] std::vector<RuleStore>
+placeholderStoresOf(const RuleSet &before, const RuleSet &after,
+                    const std::vector<const GrantGroup *> &grants);
 
 } // namespace sb::domain
