@@ -32,10 +32,6 @@ int checkSyntax(ServiceSettings &settings)
         return exit_codes::usage;
     }
     warnOfIneffectiveLines(settings);
-    for (const NamedLine &invalid : invalidNames(*content))
-        printError(u"warning: Line %1 of %2 has an invalid variable name. Write NAME=value without "
-                   u"“export”, and save the file as UTF-8 without a byte order mark."_s.arg(
-                       QString::number(invalid.number), settings.path()));
     return hasMalformedLines(*content) ? exit_codes::failed : exit_codes::done;
 }
 
@@ -58,6 +54,9 @@ int runCheckConfig(const CommandLine &line)
               u"is set."_s.arg(line.envFile));
     if (*service || settings.isNamed())
         warnOfIneffectiveLines(settings);
+    // systemd skips such lines, but `serve --env-file` refuses them.
+    if (*service && settings.isNamed() && !invalidNames(settings.content().value()).empty())
+        return exit_codes::usage;
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;

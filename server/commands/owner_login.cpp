@@ -75,6 +75,8 @@ int asOwner(ServiceSettings &settings, const std::function<bool(const QString &u
             printError(service.error().message);
             return exit_codes::usage;
         }
+        if (usesService && settings.isNamed())
+            warnOfIneffectiveLines(settings);
         const auto config = readConfiguration();
         if (!config || !hasDatabase(*config))
             return exit_codes::usage;

@@ -117,8 +117,8 @@ ServiceSettings::Comparison ServiceSettings::compareDatabases(const QString &url
         return {};
     const QProcessEnvironment here = QProcessEnvironment::systemEnvironment();
     const storage::DatabaseAddress used = storage::databaseAddressOf(url, here);
-    const QString choice = u"Using %1 because %2 is set in the environment."_s.arg(
-        used.text(),
+    const QString choice = u"Using %1 and ignoring %2, because %3 is set in the environment."_s.arg(
+        used.text(), m_path,
         here.value(databaseVariable).isEmpty() ? databaseFileVariable : databaseVariable);
     const Result<QByteArray> &read = content();
     if (!read)
@@ -129,10 +129,9 @@ ServiceSettings::Comparison ServiceSettings::compareDatabases(const QString &url
     const auto isSameAsHere = [&](const QString &name) {
         return settings.value(name).isEmpty() || settings.value(name) == here.value(name);
     };
-    const bool mayHideDatabase = !settings.contains(databaseVariable) &&
-                                 !settings.contains(databaseFileVariable) &&
-                                 hasMalformedLines(*read);
-    if (!mayHideDatabase && isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
+    const bool hasDatabaseSetting =
+        settings.contains(databaseVariable) || settings.contains(databaseFileVariable);
+    if (hasDatabaseSetting && isSameAsHere(databaseVariable) && isSameAsHere(databaseFileVariable))
         return {};
     const auto named = databaseIn(settings);
     if (!named)
@@ -158,9 +157,13 @@ bool ServiceSettings::confirmDatabase(const QString &url)
 
 void warnOfIneffectiveLines(ServiceSettings &settings)
 {
-    for (const QString &warning :
-         ineffectiveLineWarnings(settings.content().value_or(QByteArray()), settings.path()))
+    const QByteArray content = settings.content().value_or(QByteArray());
+    for (const QString &warning : ineffectiveLineWarnings(content, settings.path()))
         printError(u"warning: "_s + warning);
+    for (const NamedLine &invalid : invalidNames(content))
+        printError(u"warning: Line %1 of %2 has an invalid variable name. Write NAME=value without "
+                   u"“export”, and save the file as UTF-8 without a byte order mark."_s.arg(
+                       QString::number(invalid.number), settings.path()));
 }
 
 QString foreignDatabaseError(const QString &url)

@@ -64,7 +64,8 @@ private:
     std::optional<core::Result<QByteArray>> m_content;
 };
 
-/// Prints a warning for each line of the file that starts with a setting's name but doesn't set it.
+/// Prints a warning for each line of the file that has an invalid name, or that starts with a
+/// setting's name but doesn't set it.
 void warnOfIneffectiveLines(ServiceSettings &settings);
 
 /// Returns why a command must not use the database at `url` instead of the one in its settings

@@ -151,11 +151,14 @@ class SettingsFile(unittest.TestCase):
 
     def test_a_malformed_database_line_gets_a_warning(self):
         env = {"DATABASE_URL": self.database.url()}
-        for start_of_line in ("export DATABASE_URL=", "DATABASE_URL: "):
+        for start_of_line in ("export DATABASE_URL=", "DATABASE_URL: ", "DATABSE_URL="):
             self.write("typo.env", f"{start_of_line}postgresql://sb:{PASSWORD}@localhost/other\n")
             self.assertIn("Could not check whether typo.env names the same database", self.command("migrate", file="typo.env", env=env))
-        self.write("partial.env", "LOG_LEVEL=warn\n")
-        self.assertNotIn("warning", self.command("migrate", file="partial.env", env=env))
+
+    def test_commands_name_a_malformed_line(self):
+        self.write("typo.env", self.text + "export LOG_LEVEL=warn\n")
+        for word, code in (("check-config", 2), ("serve", 2), ("migrate", 0)):
+            self.assertIn("Line 6 of typo.env has an invalid variable name", self.command(word, file="typo.env", code=code))
 
     def test_check_config_says_when_it_ignores_the_file(self):
         self.write("typo.env", self.text + "SB_SECOND_FACTOR: required\n")
