@@ -76,7 +76,10 @@ QStringList restoreUrls(QJsonObject &wanted, const QJsonObject &stored)
 {
     QStringList channels;
     QMap<QString, qsizetype> listed;
-    for (const QString &channel : channelsOf(wanted)) {
+    for (QString channel : channelsOf(wanted)) {
+        // Few people can type “…”, and three dots would otherwise overwrite the real URL.
+        if (channel.endsWith("/..."_L1))
+            channel = channel.chopped(3) + u'…';
         if (isShortened(channel))
             ++listed[channel];
         else

@@ -101,7 +101,7 @@ private Q_SLOTS:
 
     void otherChangesKeepTheStoredUrls()
     {
-        const QByteArrayList channels{m_short, m_second, m_third};
+        const QByteArrayList channels{"'slack:https://127.0.0.1/...'", m_second, m_third};
         const QByteArray age = "max_age_seconds: 90d, ";
         const QByteArray approvers = "min_approvers: 2, ";
         const QByteArray file = workflowWith(channels, approvers) + watchWith(channels, age);
