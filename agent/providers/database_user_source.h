@@ -45,16 +45,19 @@ public:
                                                       const std::stop_token &stop) = 0;
 };
 
-/// Revokes a user that the server has not recorded, even if the job was stopped.
-inline void discardUser(DatabaseUserSource &source, const CreatedDatabaseUser &user)
+/// Revokes a user that the server has not recorded, even if the job was stopped. Returns whether
+/// that succeeded.
+inline bool discardUser(DatabaseUserSource &source, const CreatedDatabaseUser &user)
 {
-    if (const auto revoked = source.revokeLease(user.leaseId, {}); !revoked)
+    const auto revoked = source.revokeLease(user.leaseId, {});
+    if (!revoked)
         process::logLine(
             process::LogLevel::Warning, u"sb.agent.job",
             u"Could not revoke an unused database user. It will expire on its own.",
             [&](auto &json) {
                 json.field(u"username", user.username).field(u"error", revoked.error().message);
             });
+    return revoked.has_value();
 }
 
 } // namespace sb::agent

@@ -361,14 +361,13 @@ Result<CreatedDatabaseUser> VaultDatabase::createUser(const Target &target, cons
         user ? renewLeaseUntil(channel, user->leaseId, own->token, earlierEnd, stop)
              : Result<BootClock::time_point>(failure(user));
     if (!leaseEnd) {
-        if (user)
-            discardUser(*this, *user);
+        const bool isLeftBehind = user && !discardUser(*this, *user);
         // This reaches a user whose response was lost. If it fails, the user expires with the
         // token, and nobody has seen its password.
         (void)channel.send({.method = "PUT"_ba, .path = u"/v1/auth/token/revoke-self"_s},
                            own->token, {});
         // Retries could create any number of users that the server never learns about.
-        if (leaseEnd.error().code == ErrorCode::Unavailable)
+        if (isLeftBehind || leaseEnd.error().code == ErrorCode::Unavailable)
             return failure(ErrorCode::InvalidValue, leaseEnd.error().message);
         return failure(leaseEnd);
     }

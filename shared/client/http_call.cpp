@@ -196,8 +196,10 @@ HttpResponse HttpCall::response()
 ApiError HttpCall::failure() const
 {
     const QString place = placeOfReply(*m_reply);
-    if (auto refused = certificateErrorOf(*m_reply))
+    if (auto refused = certificateErrorOf(*m_reply)) {
+        refused->isUnsent = !m_isSent;
         return std::move(*refused);
+    }
     if (m_isTooLong)
         return ApiError::malformed(
             u"The response from %1 exceeds %2 bytes."_s.arg(place).arg(m_maxResponseSize), 0);
@@ -209,7 +211,8 @@ ApiError HttpCall::failure() const
         u"%1 %2: %3"_s.arg(QString::fromLatin1(m_method), place, fault + adviceFor(*m_reply)));
     // Qt may have sent the request on an earlier connection.
     error.isUnsent = !m_isSent && (m_reply->error() == QNetworkReply::ConnectionRefusedError ||
-                                   m_reply->error() == QNetworkReply::HostNotFoundError);
+                                   m_reply->error() == QNetworkReply::HostNotFoundError ||
+                                   m_reply->error() == QNetworkReply::SslHandshakeFailedError);
     return error;
 }
 

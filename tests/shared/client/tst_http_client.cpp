@@ -387,6 +387,8 @@ private Q_SLOTS:
             HttpClient client(settings);
             return exchange(client, requestTo(server)).error().error.message;
         };
+        HttpClient distrustful({.caCertificates = *theirRoots});
+        QVERIFY(exchange(distrustful, requestTo(server)).error().isUnsent);
         const QString stranger =
             errorWith({.caCertificates = *theirRoots, .tlsServerName = u"server.test"_s});
         QVERIFY2(stranger.contains(u"A_CA"_s) && !stranger.contains(u"A_NAME"_s),
@@ -430,12 +432,14 @@ private Q_SLOTS:
                 HttpClient client({});
                 return exchange(client,
                                 {.method = method, .url = QUrl(url), .timeout = test::deadlineTime})
-                    .error()
-                    .error.message;
+                    .error();
             };
-            const QString toPlain = errorFor(u"https://127.0.0.1:%1"_s.arg(plain.serverPort()));
-            QVERIFY2(toPlain.contains(u"Try http://"_s), qPrintable(toPlain));
-            const QString toSealed = errorFor(u"http://127.0.0.1:%1"_s.arg(sealed.url().port()));
+            const ApiError toPlain = errorFor(u"https://127.0.0.1:%1"_s.arg(plain.serverPort()));
+            QVERIFY2(toPlain.error.message.contains(u"Try http://"_s),
+                     qPrintable(toPlain.error.message));
+            QVERIFY(toPlain.isUnsent);
+            const QString toSealed =
+                errorFor(u"http://127.0.0.1:%1"_s.arg(sealed.url().port())).error.message;
             QVERIFY2(toSealed.contains(u"Try https://"_s), qPrintable(toSealed));
             QVERIFY2(!toSealed.contains(u"Unknown"_s), qPrintable(toSealed));
         }
