@@ -366,7 +366,8 @@ void stores::noteDiscovery(Transaction &tx, const QUuid &id, bool hasSucceeded, 
 UnremovedUsers stores::unremovedUsers(Transaction &tx, const QUuid &id)
 {
     static const QString listUsers = uR"(
-        SELECT jsonb_agg(username ORDER BY username) AS names, sb_us(max(ends_at) FILTER (WHERE ends_at > now())) AS last_end
+        SELECT jsonb_agg(username ORDER BY username) FILTER (WHERE removed_at IS NULL) AS names,
+               sb_us(max(ends_at) FILTER (WHERE ends_at > now())) AS last_end
         FROM database_users WHERE store_id = ? AND (removed_at IS NULL OR awaits_revocation))"_s;
 
     const Row row = tx.queryRow(listUsers, {id}).value();

@@ -77,7 +77,7 @@ struct DueStore
 struct UnremovedUsers
 {
     QStringList names = {};
-    /// When the last of them expires. Unset if all have.
+    /// When the last lease expires, including those of users confirmed by hand. Unset if all have.
     std::optional<core::Timestamp> lastEnd = {};
 };
 

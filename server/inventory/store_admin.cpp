@@ -336,6 +336,12 @@ Result<bool> StoreAdmin::forget(const domain::CallContext &call, const QUuid &id
             return failure(free);
         // Forgetting the store ends the attempts to remove them, and the alert.
         const storage::UnremovedUsers users = storage::stores::unremovedUsers(tx, id);
+        if (users.lastEnd && users.names.isEmpty())
+            return failure(
+                ErrorCode::Conflict,
+                u"Vault may still know the leases of database users whose removal was "
+                "confirmed by hand. Start an agent that can revoke them, or wait until "
+                "they expire at %1."_s.arg(QString::fromLatin1(core::toTextTs(*users.lastEnd))));
         if (users.lastEnd)
             return failure(ErrorCode::Conflict,
                            u"%1 Start an agent that can remove them, or wait until they expire at "

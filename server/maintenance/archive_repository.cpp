@@ -27,11 +27,10 @@ struct ArchiveSql
     QString isFree = u"true"_s;
 };
 
-/// The database user `d` may still work, or has a lease that an agent found and must still revoke.
+/// The database user `d` may still work, or has a lease that an agent must still revoke.
 /// Nobody can use an expired user whose password was never revealed.
 const QString blocksArchiving = uR"(
-    CASE WHEN d.removed_at IS NOT NULL THEN d.awaits_revocation AND d.found_by_claim IS NOT NULL
-                                            AND NOT (SELECT s.is_forgotten FROM stores s WHERE s.id = d.store_id)
+    CASE WHEN d.removed_at IS NOT NULL THEN d.awaits_revocation AND NOT (SELECT s.is_forgotten FROM stores s WHERE s.id = d.store_id)
          WHEN d.is_expired_unconfirmed THEN (
              SELECT true FROM secret_wraps p JOIN sync_jobs c ON c.request_id = p.request_id AND c.claim_id = d.claim_id
              WHERE p.request_id = d.request_id AND p.key_name = 'password' AND p.consumed_by_user IS NOT NULL LIMIT 1)

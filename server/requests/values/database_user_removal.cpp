@@ -28,7 +28,7 @@ api::Job removalJobFor(const storage::UserToRemove &user)
                                                         .leaseId = user.leaseId,
                                                         .issuer = user.issuer}),
                  .correlationId = user.accessId};
-    // Further attempts must not fill the request's timeline, or keep it from being archived.
+    // Further attempts must not fill the request's timeline.
     if (user.isConfirmed)
         job.correlationId = job.id;
     if (!user.storeName.isEmpty()) {

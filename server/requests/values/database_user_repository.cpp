@@ -208,8 +208,11 @@ void database_users::markExpired(Transaction &tx, const QUuid &id)
 
 void database_users::markLeaseLost(Transaction &tx, const QUuid &id, const QString &error)
 {
-    static const QString mark =
-        u"UPDATE database_users SET is_lease_lost = true, failed_removals = failed_removals + 1, removal_error = ? WHERE id = ?"_s;
+    // Without `retry_at`, a 0.9 server would try again during an upgrade, and could count the user
+    // as removed.
+    static const QString mark = uR"(
+        UPDATE database_users SET is_lease_lost = true, failed_removals = failed_removals + 1, removal_error = ?, retry_at = 'infinity'
+        WHERE id = ?)"_s;
 
     tx.execute(mark, {error, id});
 }

@@ -51,7 +51,7 @@ QString unremovedUserText(const DatabaseUser &user, const QString &name)
 {
     const QString end = timePlaceholder(user.endsAt);
     if (user.isExpiredUnconfirmed)
-        return u"The lease of %1 expired on %2, but its removal wasn't confirmed. Vault normally drops the user at that time."_s
+        return u"The lease of %1 expired on %2, but its removal wasn't confirmed. Vault normally drops a user when its lease expires."_s
             .arg(name, end);
     const QString risk =
         user.isPastEnd

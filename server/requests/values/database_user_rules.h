@@ -21,7 +21,7 @@ struct DatabaseUser : api::DatabaseUser
     bool isStoreForgotten = false;
     /// A person has confirmed the removal, but Vault may still know the lease.
     bool awaitsRevocation = false;
-    /// Goes with `confirmedBy`.
+    /// The display name of the person in `confirmedBy`.
     QString confirmerName = {};
     /// Why the last attempt to remove the user failed or is waiting.
     QString removalError = {};

@@ -19,6 +19,8 @@ namespace {
 
 /// The last migration of version 0.3.0, which is the first with removals, undos and named times.
 constexpr int thirdRelease = 71;
+/// The last migration of version 0.9.0, which is the first with temporary database users.
+constexpr int ninthRelease = 130;
 
 const QUuid agentId(u"0a000000-0000-4000-8000-0000000000a1"_s);
 const QUuid approverId(u"0a000000-0000-4000-8000-000000000002"_s);
@@ -55,6 +57,20 @@ const QByteArray lastVotes = R"(
                                                 'generate', nullif(to_jsonb(r) -> 'generated_values', '{}'))),
            id, id, E'vault\x1f\x1f\x1f' || effective_ref
     FROM access_requests r;)";
+
+/// Each user is named after its state.
+const QByteArray databaseUsers = R"(
+    INSERT INTO stores (provider_type, name) VALUES ('vault-db', 'shop-db');
+    UPDATE access_requests SET status = 'approved', job_id = gen_random_uuid(), decided_at = now() WHERE effective_ref = 'plain';
+    INSERT INTO sync_jobs (id, job_type, scope_provider, payload, request_id, correlation_id, status, agent_id, claim_id, claimed_at, claim_expires_at)
+    SELECT job_id, 'read', 'vault-db', '{}', id, id, 'claimed', '0a000000-0000-4000-8000-0000000000a1', id, now(), now() + interval '1 hour'
+    FROM access_requests WHERE effective_ref = 'plain';
+    INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, lease_id, issuer, ends_at, failed_removals, is_lease_lost, removed_at)
+    SELECT r.id, r.id, CASE state WHEN 'active' THEN r.id ELSE gen_random_uuid() END, s.id, state, state, '',
+           now() + CASE state WHEN 'active' THEN 1 ELSE -2 END * interval '1 day', (state = 'lost')::int, state = 'lost',
+           CASE state WHEN 'removed' THEN now() END
+    FROM access_requests r, stores s, unnest('{active,lost,removed}'::text[]) AS state
+    WHERE r.effective_ref = 'plain' AND s.provider_type = 'vault-db';)";
 
 /// Claims all jobs that an agent with these abilities gets, and returns the names of their secrets.
 /// The claims are rolled back.
@@ -138,6 +154,28 @@ private Q_SLOTS:
                                        ', ' ORDER BY r.effective_ref)
                      FROM sync_jobs j JOIN access_requests r ON r.id = j.request_id)"),
             uR"(later waits, mixed ["K"] generates, plain, removal ["K"], undo {"version_after": "4", "version_before": "3"})"_s);
+    }
+
+    void databaseUsersKeepTheirStateAndALostLeaseAlertsAgain()
+    {
+        const QString url = PostgresFixture::ownerUrl(PostgresFixture::instance().freshDatabase());
+        test::runSql(url, "SET client_min_messages = warning; DROP SCHEMA public CASCADE; "
+                          "CREATE SCHEMA public");
+        const storage::Database database({.url = url});
+        const std::vector<storage::Migration> all = storage::embeddedMigrations();
+        storage::Migrator(database, {all.begin(), all.begin() + thirdRelease}).apply();
+        test::runSql(url, changes);
+        storage::Migrator(database, {all.begin(), all.begin() + ninthRelease}).apply();
+        test::runSql(url, databaseUsers);
+        QCOMPARE(test::sqlValue(url, "SELECT count(*) FROM database_users_to_remove"), u"0"_s);
+
+        storage::Migrator(database, all).apply();
+        QCOMPARE(test::sqlValue(url, "SELECT string_agg(username || ' ' || is_overdue, ', ') FROM "
+                                     "database_users_to_remove"),
+                 u"lost true"_s);
+        QCOMPARE(test::sqlValue(url, "SELECT string_agg(username, ', ') FROM database_users WHERE "
+                                     "removed_at IS NOT NULL"),
+                 u"removed"_s);
     }
 };
 
