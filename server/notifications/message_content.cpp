@@ -141,12 +141,14 @@ private:
         if (isOne())
             return verbOf(m_first) + u' ' + secrets() + durationOf(m_first);
         QStringList verbs;
-        for (const NotifiedRequest &request : m_notification.requests)
-            verbs.append(request.isPatch()                   ? domain::nounOfPatch(request)
-                         : api::createsDatabaseUser(request) ? u"get database users for"_s
-                                                             : u"read"_s);
+        for (const NotifiedRequest &request : m_notification.requests) {
+            if (!api::createsDatabaseUser(request))
+                verbs.append(request.isPatch() ? domain::nounOfPatch(request) : u"read"_s);
+        }
         verbs.sort();
         verbs.removeDuplicates();
+        if (std::ranges::any_of(m_notification.requests, api::createsDatabaseUser))
+            verbs.append(u"get database users for"_s);
         return core::alternatives(verbs) + u' ' + secrets();
     }
 
@@ -211,11 +213,17 @@ private:
                 .headline = u"%1 %2 %3"_s.arg(owner(), requestsText(), isOne() ? one : many),
                 .next = next};
         };
-        const auto values = [&](const QString &state, const QString &stateOfUser) {
+        const auto values = [&](const QString &state, const QString &stateOfUser,
+                                const QString &stateOfUsers) {
             if (isOne() && api::createsDatabaseUser(m_first))
                 return MessageContent{.headline = u"%1 temporary database user %2: %3"_s.arg(
                                           owner(), stateOfUser, secrets()),
                                       .next = u"%1 can reveal its name and password once."_s.arg(
+                                          isForRequester() ? u"You"_s : requester())};
+            if (std::ranges::all_of(m_notification.requests, api::createsDatabaseUser))
+                return MessageContent{.headline = u"%1 temporary database users %2: %3"_s.arg(
+                                          owner(), stateOfUsers, secrets()),
+                                      .next = u"%1 can reveal each name and password once."_s.arg(
                                           isForRequester() ? u"You"_s : requester())};
             return MessageContent{.headline = u"%1 values %2: %3"_s.arg(owner(), state, secrets()),
                                   .next = u"%1 can reveal each value once."_s.arg(
@@ -230,7 +238,7 @@ private:
                          u"See the reason in Secret Broker."_s);
         case Executed:
             return allAre(&NotifiedRequest::isReadyToReveal)
-                       ? values(u"are ready"_s, u"is ready"_s)
+                       ? values(u"are ready"_s, u"is ready"_s, u"are ready"_s)
                        : ended(u"is complete"_s, u"are complete"_s, {});
         case Failed:
             return ended(u"failed"_s, u"failed"_s, u"See Secret Broker for details."_s);
@@ -238,7 +246,8 @@ private:
             return ended(u"was withdrawn"_s, u"were withdrawn"_s,
                          u"A decision is no longer needed."_s);
         case Expiring:
-            return values(u"will be deleted soon"_s, u"will be removed soon"_s);
+            return values(u"will be deleted soon"_s, u"will be removed soon"_s,
+                          u"will be removed soon"_s);
         case Commented:
             return {.headline = u"%1 commented on %2 %3"_s.arg(
                         actor(), isForRequester() ? u"your"_s : u"the"_s, requestsText()),

@@ -200,7 +200,7 @@ QString undoneText(const api::AccessRequest &request)
            (name.isEmpty() ? QString() : u" by "_s + withDoubledBraces(name)) + u'.';
 }
 
-/// The text is empty, or begins with a space.
+/// Returns a sentence to append about revealing the user, or nothing if that's no longer possible.
 QString revealOfUserText(const api::AccessRequest &request, SentenceReader reader)
 {
     if (!request.valuesExpireAt)

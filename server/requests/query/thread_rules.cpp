@@ -107,7 +107,7 @@ ThreadLine rolloutLine(const AuditEvent &event)
     return {.text = u"The rollout of %1 could not be confirmed."_s.arg(application)};
 }
 
-/// The events of the database users tell what such a job has done.
+/// Removal jobs get no line, because the database user's own events describe the result.
 bool isAboutRemovalJob(const AuditEvent &event, const AccessRequest &request)
 {
     return api::createsDatabaseUser(request) &&
@@ -245,28 +245,26 @@ QHash<QString, QString> peopleOf(const AccessRequest &request,
     return people;
 }
 
-/// An access can have a hundred database users. Of many similar events, only the last keeps its
-/// sentence.
+/// An access can have a hundred database users. Of each routine event, the first few keep their
+/// sentences, and the last one counts the rest. Failures and confirmations are never folded.
 void foldDatabaseUserLines(std::vector<api::TimelineEvent> &thread)
 {
-    constexpr std::size_t mostListed = 3;
-    QHash<QStringList, std::vector<api::TimelineEvent *>> similar;
-    for (api::TimelineEvent &event : thread) {
-        if (!event.text.isEmpty() &&
-            (event.type.startsWith("database_user."_L1) || event.type == "request.reveal_again"_L1))
-            similar[{event.type, event.actor, event.status, event.quote}].push_back(&event);
-    }
-    for (const std::vector<api::TimelineEvent *> &events : std::as_const(similar)) {
-        if (events.size() <= mostListed)
-            continue;
-        for (api::TimelineEvent *earlier : std::span(events).first(events.size() - 1)) {
-            earlier->text.clear();
-            earlier->quote.clear();
+    constexpr std::size_t maxListed = 10;
+    for (const auto &[type, summary] :
+         {std::pair("request.reveal_again"_L1, u"%1 more database users were requested."_s),
+          {"database_user.create"_L1, u"Created %1 more database users."_s},
+          {"database_user.remove"_L1, u"Removed %1 more database users."_s}}) {
+        std::vector<api::TimelineEvent *> similar;
+        for (api::TimelineEvent &event : thread) {
+            if (event.type == type && event.status == "success"_L1)
+                similar.push_back(&event);
         }
-        api::TimelineEvent &last = *events.back();
-        last.text = last.text.chopped(1) + (last.type == "request.reveal_again"_L1
-                                                ? u" (%1 times)."_s.arg(events.size())
-                                                : u" and %1 others."_s.arg(events.size() - 1));
+        // A count would take as much room as a single event.
+        if (similar.size() <= maxListed + 1)
+            continue;
+        for (api::TimelineEvent *event : std::span(similar).subspan(maxListed))
+            event->text.clear();
+        similar.back()->text = summary.arg(similar.size() - maxListed);
     }
 }
 

@@ -342,9 +342,24 @@ private Q_SLOTS:
                  u"97 more users: 97 active."_s);
         QVERIFY(!shop.firstUser(id).value(u"is_folded").toBool());
         const QString thread = shop.thread(id);
-        QVERIFY2(thread.contains(u"Created database user “last” and 99 others.") &&
-                     thread.count(u'\n') < 10,
+        QVERIFY2(thread.contains(u"Created database user “dora”.") &&
+                     thread.contains(u"Created 90 more database users.") &&
+                     thread.count(u'\n') < 30,
                  qPrintable(thread));
+    }
+
+    void theTimelineNamesEveryFailureAndConfirmation()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.addUsers(id, 11);
+        shop.act(id, u"end-access"_s);
+        for (int user = 0; user < 12; ++user)
+            shop.agent.fail(shop.findLease(), u"locked"_s);
+        QCOMPARE(shop.confirm(id).status, 200);
+        const QString thread = shop.thread(id);
+        QCOMPARE(thread.count(u"Could not confirm the removal of database user"), 12);
+        QCOMPARE(thread.count(u"confirmed the removal of database user"), 12);
     }
 
     void aUserThatNobodyRevealedIsRemoved_data()
@@ -472,6 +487,8 @@ private Q_SLOTS:
         const QString id = shop.withRunningAccess();
         shop.act(id, u"end-access"_s);
         shop.agent.complete(shop.agent.claim(u"revoke"_s));
+        // This is all that keeps a 0.9 server from trying again.
+        QCOMPARE(shop.count("database_users WHERE retry_at > now() + interval '1 year'"), 1);
         shop.sql("UPDATE database_users SET ends_at = now() - interval '25 hours'");
         QCOMPARE(shop.sweep(), 0);
         QCOMPARE(shop.states(id), notRemoved);
@@ -535,6 +552,42 @@ private Q_SLOTS:
             2);
         QVERIFY(!shop.archivable().empty());
         QVERIFY2(!shop.thread(id).contains(u"could not create"), qPrintable(shop.thread(id)));
+    }
+
+    void aConfirmedUserIsKeptUntilItsLeaseIsLookedUp()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.act(id, u"end-access"_s);
+        shop.agent.fail(shop.agent.claim(u"revoke"_s), u"Could not look up the lease."_s);
+        QCOMPARE(shop.confirm(id).status, 200);
+        QVERIFY(shop.archivable().empty());
+
+        const QString path = u"/stores/"_s + shop.store().value(u"id").toString();
+        shop.sql("DELETE FROM store_agents");
+        const Reply refused = shop.send("DELETE", path, {});
+        QCOMPARE(refused.status, 409);
+        QVERIFY2(refused.body.contains("may still know the leases"), refused.body.constData());
+        shop.passEnd();
+        QCOMPARE(shop.send("DELETE", path, {}).status, 204);
+        QCOMPARE(
+            shop.count("audit_events WHERE metadata -> 'unremoved_database_users' IS NOT NULL"), 0);
+        QCOMPARE(shop.archivable().size(), 1U);
+    }
+
+    void aStoreManagerMustBeAbleToSeeTheRequest()
+    {
+        Shop shop;
+        const QString id = shop.withRunningAccess();
+        shop.act(id, u"end-access"_s);
+        shop.agent.complete(shop.agent.claim(u"revoke"_s));
+        shop.sql(R"(INSERT INTO roles (name, permissions)
+                    VALUES ('stores', '["agent.mint"]'), ('dba', '["agent.mint", "request.read_all"]'))");
+        for (const QString &role : {u"stores"_s, u"dba"_s})
+            shop.addUser(role, {role});
+        QCOMPARE(shop.confirm(id, {}, u"stores"_s).status, 404);
+        QCOMPARE(eachOf(shop.read(u"/requests?search=dora"_s, u"dba"_s), u"id"_s), QStringList{id});
+        QCOMPARE(shop.confirm(id, {}, u"dba"_s).status, 200);
     }
 
     void textsDescribeADatabaseUser()

@@ -131,6 +131,13 @@ private Q_SLOTS:
         request.status = api::RequestStatus::Executed;
         request.valuesExpireAt = notification.at;
         QVERIFY(notify::subjectOf(notification).contains(u"temporary database user is ready"_s));
+
+        notification.requests.push_back(notification.requests.front());
+        notification.requests.back().effectiveRef = u"shop-write"_s;
+        QVERIFY(notify::subjectOf(notification).contains(u"temporary database users are ready"_s));
+        notification.event = NotificationEvent::Submitted;
+        notification.requests.back().targetProviderType = u"vault"_s;
+        QVERIFY(notify::subjectOf(notification).contains(u"read or get database users for"_s));
     }
 
     void aWholeValueIsNamed()
