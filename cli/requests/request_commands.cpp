@@ -319,7 +319,15 @@ int confirmRemoval(Session &session, const Invocation &given)
         stop(u"Use either --username or --all."_s);
     const QUuid id = namedRequestId(session, given);
     if (usernames.isEmpty() && !confirmsAll) {
-        usernames = api::usersToConfirm(session.orStop(fetchRequest(session, id)));
+        const api::AccessRequest request = session.orStop(fetchRequest(session, id));
+        usernames = api::usersToConfirm(request);
+        // An empty list means all users, including any that qualify a moment later.
+        if (usernames.isEmpty() &&
+            std::ranges::count_if(request.databaseUsers, [](const api::DatabaseUser &user) {
+                return !user.removedAt;
+            }) > 1)
+            stop(
+                u"This request has several database users. Use --username for each one that is gone, or --all."_s);
         if (usernames.size() > 1)
             stop(terminalSafe(
                 u"This request has %1 users to confirm: %2. Use --username for each one that is gone, or --all."_s
@@ -346,7 +354,8 @@ Command confirmRemovalCommand()
                         {u"--all"_s, {}, u"Confirm every user whose removal has been tried"_s}},
             .help = u"Confirm that a temporary database user is gone\n\nUse this if Vault can't "
                     u"confirm the removal. It doesn't drop the user, "
-                    u"so check the database first. You need the permission agent.mint, and an "
+                    u"so check the database first. You need the permission agent.mint, and "
+                    u"request.read_all unless you can already see the request. An "
                     u"agent must have tried to remove the user. "
                     u"If Vault still knows the lease, the server keeps trying to revoke it."_s,
             .examples = {u"sbctl request confirm-removal d68d11b5 --reason \"Dropped by hand\""_s},

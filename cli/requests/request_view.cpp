@@ -277,7 +277,8 @@ QString titleWithin(const AccessRequest &unverified, int cells)
         return u"%1: %2 %3"_s.arg(listedId(request.id),
                                   request.deletesSecret ? u"DELETE"_s : u"restore"_s, name);
     if (api::createsDatabaseUser(request))
-        return u"%1: get a temporary database user in %2"_s.arg(listedId(request.id), name);
+        return u"%1: get a temporary database user with the role %2"_s.arg(listedId(request.id),
+                                                                           name);
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change to"_s : u"change"_s;
     return u"%1: %2 %3 in %4"_s.arg(

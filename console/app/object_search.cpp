@@ -25,6 +25,8 @@ namespace {
 constexpr int maxOfOneKind = 8;
 /// Older servers cannot search requests. The page Requests finds older ones.
 constexpr int newestRequests = 500;
+/// Ordinary words can look like a database user's name, and must not search the whole history.
+constexpr int maxSearchPages = 3;
 constexpr std::chrono::milliseconds searchPause(150);
 
 struct NamedKind
@@ -76,7 +78,7 @@ ObjectSearch::ObjectSearch(Session &session, MainWindow &window, CommandPalette 
     connect(&palette, &CommandPalette::wordsChanged, this, &ObjectSearch::follow);
     connect(&m_typing, &QTimer::timeout, this, [this] {
         if (mayBeDatabaseUser(m_palette.words()))
-            fetchRequestsOfDatabaseUser();
+            fetchRequestsOfDatabaseUser({}, maxSearchPages);
         if (m_window.pageInfo(u"secrets"_s))
             fetchSecrets();
     });
@@ -89,6 +91,7 @@ void ObjectSearch::follow()
         fetchLists();
     m_databaseUserCall.cancel();
     m_requestsOfDatabaseUser.clear();
+    m_skippedOlderRequests = false;
     if (m_window.pageInfo(u"secrets"_s) || mayBeDatabaseUser(m_palette.words()))
         m_typing.start();
     offer();
@@ -128,25 +131,30 @@ void ObjectSearch::fetchSecrets()
         });
 }
 
-void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor)
+void ObjectSearch::fetchRequestsOfDatabaseUser(const QString &cursor, int pagesLeft)
 {
     client::RequestFilter filter{.type = u"read"_s};
     filter.search = m_palette.words();
     m_session.requests().list(
         filter, {.limit = maxOfOneKind, .cursor = cursor}, m_databaseUserCall,
-        [this](auto response) {
-            // The server searches a limited number of requests per page.
-            if (response && response->items.empty() && !response->nextCursor.isEmpty())
-                return fetchRequestsOfDatabaseUser(response->nextCursor);
-            if (response)
-                m_requestsOfDatabaseUser = std::move(response->items);
-            else if (response.error().kind != client::ApiError::Kind::Cancelled)
-                m_problem = problemText(response.error());
+        [this, pagesLeft](auto response) {
+            if (!response) {
+                if (response.error().kind != client::ApiError::Kind::Cancelled)
+                    m_problem = problemText(response.error());
+                return offer();
+            }
+            m_requestsOfDatabaseUser = std::move(response->items);
             // The newest requests already cover other matches.
             std::erase_if(m_requestsOfDatabaseUser, [this](const api::AccessRequest &request) {
                 return !api::createsDatabaseUser(request) ||
                        hasAllWords(requestResultTitle(request), m_palette.words());
             });
+            // The server searches a limited number of requests per page.
+            const bool mayBeOlder =
+                m_requestsOfDatabaseUser.empty() && !response->nextCursor.isEmpty();
+            if (mayBeOlder && pagesLeft > 1)
+                return fetchRequestsOfDatabaseUser(response->nextCursor, pagesLeft - 1);
+            m_skippedOlderRequests = mayBeOlder;
             offer();
         });
 }
@@ -233,7 +241,11 @@ void ObjectSearch::offer()
         collectLinked(found);
     const bool isSearching = m_typing.isActive() || m_secretCall.isRunning() ||
                              m_requestCall.isRunning() || m_databaseUserCall.isRunning();
-    m_palette.setObjects(std::move(found), isSearching ? tr("Searching…") : m_problem);
+    const QString whenEmpty =
+        m_problem.isEmpty() && m_skippedOlderRequests
+            ? tr("No results. To search older requests, use sbctl request list --search.")
+            : m_problem;
+    m_palette.setObjects(std::move(found), isSearching ? tr("Searching…") : whenEmpty);
 }
 
 } // namespace sb::console

@@ -22,7 +22,7 @@ private:
     void fetchLists();
     void fetchSecrets();
     /// Lists don't have the names of database users, so only the server can find their requests.
-    void fetchRequestsOfDatabaseUser(const QString &cursor = {});
+    void fetchRequestsOfDatabaseUser(const QString &cursor, int pagesLeft);
     void offer();
     /// Adds the request or secret of a pasted link or ID.
     void collectLinked(std::vector<PaletteCommand> &found) const;
@@ -46,6 +46,8 @@ private:
     std::vector<api::AccessRequest> m_requestsOfDatabaseUser;
     QString m_problem;
     bool m_hasLists = false;
+    /// The search for a database user stopped before it reached the oldest request.
+    bool m_skippedOlderRequests = false;
 };
 
 } // namespace sb::console

@@ -1,5 +1,6 @@
 #include "console/requests/decide/confirm_removal_dialog.h"
 
+#include "console/parts/action.h"
 #include "console/requests/decide/vote_parts.h"
 #include "console/style/text_style.h"
 #include "shared/api/access_text.h"
@@ -19,14 +20,28 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
     constexpr int maxVisibleUsers = 6;
     setObjectName(u"confirmRemovalDialog"_s);
     m_users->setObjectName(u"users"_s);
-    for (const QString &name : api::usersToConfirm(request)) {
+    const QStringList names = api::usersToConfirm(request);
+    for (const QString &name : names) {
         auto *item = new QListWidgetItem(oneLine(name), m_users);
         item->setData(Qt::UserRole, name);
-        item->setCheckState(Qt::Checked);
+        // A confirmation can't be undone, so each of several users must be chosen.
+        item->setCheckState(names.size() == 1 ? Qt::Checked : Qt::Unchecked);
     }
     m_users->setFixedHeight(
         m_users->sizeHintForRow(0) * std::min(m_users->count(), maxVisibleUsers) + spacing::two);
     addField(u"/usernames"_s, tr("Database &users that are gone"), m_users);
+    if (names.size() > 1) {
+        const auto selectAll = [this] {
+            for (int row = 0; row < m_users->count(); ++row)
+                m_users->item(row)->setCheckState(Qt::Checked);
+        };
+        auto *link = new ActionButton(this);
+        link->setAction({.name = u"selectAll"_s,
+                         .text = tr("Select all %1").arg(names.size()),
+                         .run = selectAll},
+                        {});
+        addBesideLabel(*m_users, {link});
+    }
     m_reason->setObjectName(u"reason"_s);
     m_reason->setTabChangesFocus(true);
     m_reason->setFixedHeight(fontMetrics().height() * 3 + spacing::two);
@@ -37,7 +52,10 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
               tr("This doesn't drop any user, so check the database first. The selected users will "
                  "count as removed, "
                  "and the request and audit trail will name you. This can't be undone."));
-    m_reason->setFocus();
+    if (names.size() > 1)
+        m_users->setFocus();
+    else
+        m_reason->setFocus();
 }
 
 void ConfirmRemovalDialog::send()

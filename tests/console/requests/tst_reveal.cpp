@@ -299,9 +299,11 @@ private Q_SLOTS:
 
         ConsoleFixture::click(ConsoleFixture::child<QPushButton>(page, u"confirmRemoval"_s));
         auto *dialog = fixture.dialog<console::ConfirmRemovalDialog>();
-        ConsoleFixture::child<QListWidget>(dialog, u"users"_s)
-            ->item(1)
-            ->setCheckState(Qt::Unchecked);
+        auto *users = ConsoleFixture::child<QListWidget>(dialog, u"users"_s);
+        for (int row = 0; row < users->count(); ++row)
+            QCOMPARE(users->item(row)->checkState(), Qt::Unchecked);
+        ConsoleFixture::click(ConsoleFixture::child<QAbstractButton>(dialog, u"selectAll"_s));
+        users->item(1)->setCheckState(Qt::Unchecked);
         ConsoleFixture::child<QPlainTextEdit>(dialog, u"reason"_s)
             ->setPlainText(u"Dropped by hand"_s);
         savePicture(*dialog, u"console-confirm-removal"_s);
@@ -312,6 +314,20 @@ private Q_SLOTS:
                 "SELECT string_agg(username, ',') FROM database_users WHERE confirmed_by IS NULL"),
             u"dora-copy-1"_s);
         savePicture(*page->window(), u"console-confirmed-users"_s);
+    }
+
+    void theSearchForADatabaseUserStopsAfterAFewPages()
+    {
+        ConsoleFixture fixture;
+        // These match on the server only, and fill more pages than the search reads.
+        for (int request = 0; request < 25; ++request)
+            fixture.broker.submitRead(R"(["ORDINARY_KEY_NAME"])");
+        fixture.signIn(u"admin"_s);
+        test::triggerMenu(fixture.window(), u"&Search…"_s);
+        auto *palette = fixture.dialog<console::CommandPalette>();
+        test::typeInto(palette, u"words"_s, u"ORDINARY_KEY_NAME"_s);
+        QTRY_COMPARE(ConsoleFixture::child<QLabel>(palette, u"nothing"_s)->text(),
+                     u"No results. To search older requests, use sbctl request list --search."_s);
     }
 
     void theRequestSaysHowLongItsValuesWait()
