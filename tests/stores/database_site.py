@@ -8,12 +8,12 @@ import tempfile
 from pathlib import Path
 
 from broker import Broker
-from harness import BIN, DEADLINE_SECONDS, PASSWORD, SOURCE, free_port, home, kill, psql, run, sbctl, wait_for
+from harness import BIN, DEADLINE_SECONDS, PASSWORD, PATIENT_SERVER, SOURCE, free_port, home, kill, psql, run, sbctl, wait_for
 from postgres import Postgres
 from tap import Tap
 
 PAGE = Path(SOURCE, "docs/database-users.md").read_text(encoding="utf-8")
-PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST, MYSQL_SETUP, MYSQL_REQUEST, CONFIRM = re.findall(r"(?ms)^```sh\n(.*?)^```", PAGE)
+PREPARE, ENGINE, RIGHTS, AGENT, PROTECT, REQUEST, MYSQL_SETUP, MYSQL_REQUEST, CLOSE_CONNECTIONS, CONFIRM = re.findall(r"(?ms)^```sh\n(.*?)^```", PAGE)
 SETTINGS = {"SB_RATE_LIMIT": "0", "SB_WORKER_JOBS_RECOVERY_INTERVAL": "1s"}
 
 
@@ -81,6 +81,10 @@ class DatabaseSite:
     def start_agent(cls):
         cls.agent, _ = cls.broker.start_agent("agent", [], cls.agent_settings())
 
+    def restart_server(self, settings):
+        self.broker.server.stop()
+        self.broker.start_server(PATIENT_SERVER | settings)
+
     def tearDown(self):
         # The next test's request must not become a repeat reveal.
         psql(self.broker.server.database_url, "UPDATE request_accesses SET ends_at = now() WHERE ends_at > now()")
@@ -127,7 +131,8 @@ class DatabaseSite:
         self.assertFalse(user and self.database.accepts(user))
 
     def expect_failed_removal(self, request, user):
-        wait_for(lambda: user["username"] in self.call("admin", "GET /stores")[0].get("database_user_note", ""), "the failure is reported", pause=0.2)
+        self.wait_until(request, lambda shown: shown["database_users"][0]["state"] == "removed"
+                        or user["username"] in self.call("admin", "GET /stores")[0].get("database_user_note", ""))
         self.assertEqual(self.shown(request)["database_users"][0]["state"], "not_removed")
 
     def expect_unconfirmed(self, request, text):

@@ -81,9 +81,9 @@ class Postgres:
         return session
 
     def keep_reading(self, user):
-        """Returns a psql process that reads a table until that fails."""
+        """Returns a psql process that reads a table until its connection is closed, even if the user is dropped."""
         script = Path(self.directory, "watch.sql")
-        script.write_text("SELECT id FROM orders \\watch 0.2\n", encoding="utf-8")
+        script.write_text("SET ROLE shop_read;\nSELECT id FROM orders \\watch 0.2\n", encoding="utf-8")
         session = start([*self.psql(), "-f", str(script)], self.login(user), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         wait_for(lambda: self.sql(f"SELECT pid FROM pg_stat_activity WHERE usename = '{user['username']}' AND query LIKE '%orders%'"),
                  "the user is connected")

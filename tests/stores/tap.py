@@ -29,10 +29,10 @@ class Tap(socketserver.ThreadingTCPServer):
         self.trap = (pattern, action, done)
         return done
 
-    def refuse(self, pattern, status, error="refused by the test"):
-        """Responds like Vault to the next request for a path that matches, without passing it on. Returns an Event that is set afterwards."""
+    def refuse(self, pattern, status, error="refused by the test", times=1):
+        """Responds like Vault to the next requests for a path that matches, without passing them on. Returns an Event that is set afterwards."""
         body, done = json.dumps({"errors": [error]}), threading.Event()
-        self.refusal = (pattern, f"HTTP/1.1 {status} Refused\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode(), done)
+        self.refusal = (pattern, f"HTTP/1.1 {status} Refused\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode(), done, times)
         return done
 
     def close_after(self, pattern):
@@ -54,7 +54,7 @@ class Tap(socketserver.ThreadingTCPServer):
                     path = line[1].decode()
                     self.paths.append(path)
                     if (refusal := self.refusal) and re.search(refusal[0], path):
-                        self.refusal = None
+                        self.refusal = (*refusal[:3], refusal[3] - 1) if refusal[3] > 1 else None
                         refusal[2].set()
                         request.sendall(refusal[1])
                         continue

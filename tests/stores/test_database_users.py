@@ -13,7 +13,7 @@ from pathlib import Path
 
 import conda
 import database_vault
-from database_site import MYSQL_REQUEST, MYSQL_SETUP, PROTECT, REQUEST, RIGHTS, SETTINGS, DatabaseSite
+from database_site import CLOSE_CONNECTIONS, MYSQL_REQUEST, MYSQL_SETUP, PROTECT, REQUEST, RIGHTS, SETTINGS, DatabaseSite
 from harness import BIN, BUILD, DEADLINE_SECONDS, PATIENT_SERVER, kill, psql, run, sbctl, start, wait_for
 from mariadb import MariaDb
 from openbao import OpenBao, program
@@ -170,7 +170,8 @@ class DatabaseUsers(DatabaseSite):
         self.assertIn(request, sbctl("request", "list", "--search", names[0], env=admin).stdout)
 
         confirm = ["request", "confirm-removal", request, "--reason", "Checked"]
-        self.assertIn("still active", sbctl(*confirm, env=admin, code=6).stderr)
+        self.assertIn("several database users", sbctl(*confirm, env=admin, code=2).stderr)
+        self.assertIn("still active", sbctl(*confirm, "--all", env=admin, code=6).stderr)
         for lease in psql(self.broker.server.database_url, f"SELECT lease_id FROM database_users WHERE access_id = '{request}'").split():
             self.vault.call("PUT", f"sys/leases/revoke/{lease}", {"sync": True})
         self.end(request)
@@ -203,6 +204,19 @@ class DatabaseUsers(DatabaseSite):
             self.to_vault.refuse("^/v1/database/creds/", status)
             failed = self.wait_until(self.approved(), lambda shown: shown["status"] == "failed")
             self.assertIn("agent's log", failed["failure_reason"])
+
+    def test_a_failed_renewal_waits_only_if_its_user_was_dropped(self):
+        before = self.creations()
+        self.to_vault.refuse("/leases/renew/", 429)
+        request = self.approved()
+        user = self.reveal(request)
+        self.assertEqual((self.creations(), self.in_database(request)), (before + 2, [user["username"]]))
+        self.end(request)
+        self.expect_removed(request, user)
+
+        self.to_vault.refuse("/leases/(renew|revoke)/", 429, times=2)
+        ended = self.wait_until(self.approved(), lambda shown: shown["status"] != "approved")
+        self.assertEqual((ended["status"], self.creations()), ("failed", before + 3))
 
     def test_the_agent_has_narrow_rights(self):
         token = Path(self.directory, "vault-token").read_text(encoding="utf-8")
@@ -284,6 +298,12 @@ class DatabaseUsers(DatabaseSite):
         self.database.sql("DROP TABLE drafts")
         wait_for(lambda: not self.in_database(request), "Vault or an agent revokes the lease", pause=0.5)
         self.assertIsNone(session.poll())
+        # Vault retries an expired lease too. If it's first, only a person can confirm the removal.
+        shown = self.wait_until(request, lambda shown: re.search("was removed|no longer knows its lease", shown["database_users"][0]["text"]))
+        if shown["database_users"][0]["state"] == "not_removed":
+            self.assertIn(user["username"], self.doctor())
+            self.confirm(request)
+        self.expect_removed(request, user)
 
     def test_users_end_on_time_after_crashes_and_with_everything_stopped(self):
         vault, server = self.to_vault, self.to_server
@@ -338,7 +358,7 @@ class InFakeVault(DatabaseUsers, unittest.TestCase):
         return database_vault.DatabaseVault(cls.database), client
 
 
-class InAnyDatabase(DatabaseSite):
+class AnyDatabaseTests(DatabaseSite):
     """The tests for PostgreSQL and MariaDB that need a real Vault."""
 
     def test_a_user_is_removed_when_its_time_is_up(self):
@@ -353,11 +373,9 @@ class InAnyDatabase(DatabaseSite):
     def test_a_user_that_was_dropped_by_hand_is_removed(self):
         request = self.approved()
         user = self.reveal(request)
-        session = self.database.keep_reading(user)
         self.database.drop_user(user["username"])
         self.end(request)
         self.expect_removed(request, user)
-        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
 
     def test_after_a_restored_snapshot_a_person_must_confirm_the_removal(self):
         self.shell("bao operator raft snapshot save snapshot")
@@ -410,13 +428,32 @@ class InAnyDatabase(DatabaseSite):
         self.expect_removed(request, user)
 
 
-class WithRealVault(DatabaseUsers, InAnyDatabase):
+class WithRealVault(DatabaseUsers, AnyDatabaseTests):
     """Adds the tests for PostgreSQL that need a real Vault."""
 
     BEFORE_REVOKING = "GRANT openbao TO CURRENT_USER;"
     BROKEN_GRANT = ("ROLE openbao;", 'ROLE openbao; GRANT SELECT ON missing TO "{{name}}";')
 
+    def test_a_dropped_user_is_not_removed_while_its_connection_is_open(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.addCleanup(kill, session)
+        self.database.drop_user(user["username"])
+        self.end(request)
+        self.expect_failed_removal(request, user)
+        self.assertIn("a dropped role still has connections", self.agent_log())
+        self.assertIsNone(session.poll())
+        self.database.sql("GRANT pg_signal_backend TO dba")
+        self.addCleanup(self.database.sql, "REVOKE pg_signal_backend FROM dba")
+        self.shell(CLOSE_CONNECTIONS)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+        self.expect_removed(request, user)
+
     def test_a_hundred_users_are_removed_before_their_leases_expire(self):
+        # The time allowed for removals must be enough with the default interval of the sweeper.
+        self.restart_server({"SB_RATE_LIMIT": "0"})
+        self.addCleanup(self.restart_server, SETTINGS)
         request = self.approved(seconds=180)
         self.reveal(request)
         for _ in range(99):
@@ -460,7 +497,7 @@ class InOpenBao(WithOpenBao, WithRealVault, unittest.TestCase):
     pass
 
 
-class InOpenBaoWithMariaDb(WithOpenBao, InAnyDatabase, unittest.TestCase):
+class InOpenBaoWithMariaDb(WithOpenBao, AnyDatabaseTests, unittest.TestCase):
     SETUP = MYSQL_SETUP
     BEFORE_REVOKING = ""
     BROKEN_GRANT = ("ON shop.*", "ON missing.*")
@@ -477,6 +514,41 @@ class InOpenBaoWithMariaDb(WithOpenBao, InAnyDatabase, unittest.TestCase):
         self.assertIn(request, sbctl("request", "list", "--search", name, env=self.environment("admin")).stdout)
         self.end(request)
         self.expect_removed(request)
+
+    def test_removing_a_dropped_user_closes_its_connection(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.database.drop_user(user["username"])
+        self.assertTrue(self.database.sleepers(user["username"]))
+        self.end(request)
+        self.expect_removed(request, user)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+    def test_a_removal_fails_if_the_procedure_cannot_see_connections(self):
+        request = self.approved()
+        user = self.reveal(request)
+        session = self.database.keep_reading(user)
+        self.database.sql("REVOKE PROCESS ON *.* FROM dba")
+        try:
+            self.end(request)
+            self.expect_failed_removal(request, user)
+            self.assertRegex(self.agent_log(), "sys/leases/revoke/.*PROCESS")
+        finally:
+            self.database.sql("GRANT PROCESS ON *.* TO dba")
+        self.expect_removed(request, user)
+        self.assertNotEqual(session.wait(DEADLINE_SECONDS), 0)
+
+    def test_a_removal_fails_if_the_statements_name_different_hosts(self):
+        creation = re.search(r'creation_statements=".*?"', self.SETUP)[0]
+        self.add_role("shop-local", mistake=(creation, re.sub("'{{name}}'(@'%')?", "'{{name}}'@'127.%'", creation)))
+        request = self.approved("shop-local")
+        user = self.reveal(request)
+        self.end(request)
+        self.expect_failed_removal(request, user)
+        self.assertRegex(self.agent_log(), "sys/leases/revoke/.*still exists")
+        self.database.run_as_owner(f"DROP USER '{user['username']}'@'127.%'")
+        self.expect_removed(request, user)
 
     def test_a_locked_table_does_not_delay_a_removal(self):
         request = self.approved()
