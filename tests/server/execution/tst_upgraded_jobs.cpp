@@ -62,8 +62,8 @@ const QByteArray lastVotes = R"(
 const QByteArray databaseUsers = R"(
     INSERT INTO stores (provider_type, name) VALUES ('vault-db', 'shop-db');
     UPDATE access_requests SET status = 'approved', job_id = gen_random_uuid(), decided_at = now() WHERE effective_ref = 'plain';
-    INSERT INTO sync_jobs (id, job_type, scope_provider, payload, request_id, correlation_id, status, agent_id, claim_id, claimed_at, claim_expires_at)
-    SELECT job_id, 'read', 'vault-db', '{}', id, id, 'claimed', '0a000000-0000-4000-8000-0000000000a1', id, now(), now() + interval '1 hour'
+    INSERT INTO sync_jobs (id, job_type, scope_provider, payload, request_id, correlation_id, status, claim_id, claimed_at, claim_expires_at)
+    SELECT job_id, 'read', 'vault-db', '{}', id, id, 'claimed', id, now(), now() + interval '1 hour'
     FROM access_requests WHERE effective_ref = 'plain';
     INSERT INTO database_users (request_id, access_id, claim_id, store_id, username, lease_id, issuer, ends_at, failed_removals, is_lease_lost, removed_at)
     SELECT r.id, r.id, CASE state WHEN 'active' THEN r.id ELSE gen_random_uuid() END, s.id, state, state, '',
