@@ -49,7 +49,7 @@ bool waitForSectionText(QWidget *page, const QString &text, const QString &secti
 /// Runs the agent with the copied configuration, but with its files in `machine`.
 void startCopiedAgent(QProcess &agent, const QTemporaryDir &machine, const QByteArray &vaultToken)
 {
-    QFile token(machine.filePath(u"vault-token"_s));
+    QFile token(machine.filePath(u"agent-vault-token"_s));
     if (!token.open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner) ||
         token.write(vaultToken) < 0)
         qFatal("the token is not written");
