@@ -13,7 +13,7 @@ from pages import Pages, largest_row
 from places import compact
 from sweep import Sweep, run_sweep
 from tokens import tokens_in
-from watchdog import MAX_HEAP, MIB, Runaway, Watchdog
+from watchdog import MAX_HEAP, MAX_SECONDS, MIB, Runaway, Watchdog
 
 # In bytes. Each is four times the previous one, and one of them fills most of 64 KiB, 1 MiB and 4 MiB, the usual body limits.
 SIZES = [44 * 4**step for step in range(10)]
@@ -219,6 +219,9 @@ class Trial:
         if size < USUAL or cost.memory <= self.valid.memory:
             return
         needed = size * MAX_HEAP // (cost.memory - self.valid.memory)
+        # The watchdog would stop the call before it filled the memory.
+        if cost.seconds * needed / size > MAX_SECONDS / 2:
+            return
         largest = min(self.sweep.options.max_size, self.document.limit - SMALL_REQUEST)
         size = min(needed + needed // 10, largest)
         if needed <= largest and len(compact(self.value_at(growth, size))) < self.document.limit:
