@@ -116,28 +116,34 @@ QByteArray reportTable(std::vector<TableColumn> columns, const std::vector<QStri
         .toUtf8();
 }
 
+/// Scripts rely on the cells in a pipe, so only a terminal gets the clearer wording.
+template <typename Row>
+void rewordForTerminal(const Row &row, const QStringList &members, QStringList &cells)
+{
+    if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
+        cells[members.indexOf("secret"_L1)] = row.shownName();
+        if (row.deletesSecret || row.restoresSecret)
+            cells[members.indexOf("type"_L1)] = row.deletesSecret ? u"delete"_s : u"restore"_s;
+        if (row.status == "cancelled"_L1)
+            cells[members.indexOf("status"_L1)] = u"withdrawn"_s;
+    } else if constexpr (std::is_same_v<Row, api::AccessReportRow>) {
+        if (row.isEmergencyRole)
+            cells[members.indexOf("role"_L1)] += u" (emergency)"_s;
+    }
+}
+
 /// The titles of `columns` are members.
 template <typename Row>
 QByteArray pageAsTable(const std::vector<Row> &rows, const std::vector<TableColumn> &columns)
 {
     const QStringList members = reportMembers<Row>();
-    const auto width = terminalWidth();
+    const bool isTerminal = terminalWidth().has_value();
     std::vector<QStringList> lines;
     lines.reserve(rows.size());
     for (const Row &row : rows) {
         QStringList cells = reportCells(row);
-        if constexpr (std::is_same_v<Row, api::RequestReportRow>) {
-            if (width)
-                cells[members.indexOf("secret"_L1)] = row.shownName();
-            if (width && (row.deletesSecret || row.restoresSecret))
-                cells[members.indexOf("type"_L1)] = row.deletesSecret ? u"delete"_s : u"restore"_s;
-            if (width && row.status == "cancelled"_L1)
-                cells[members.indexOf("status"_L1)] = u"withdrawn"_s;
-        }
-        if constexpr (std::is_same_v<Row, api::AccessReportRow>) {
-            if (width && row.isEmergencyRole)
-                cells[members.indexOf("role"_L1)] += u" (emergency)"_s;
-        }
+        if (isTerminal)
+            rewordForTerminal(row, members, cells);
         QStringList &line = lines.emplace_back();
         for (const TableColumn &column : columns)
             line.append(cells.at(members.indexOf(column.title)).simplified());

@@ -50,8 +50,8 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
                    {hintAbove(*m_reason, tr("Kept in the audit trail. Don't include secrets."))});
     addEffect(Tone::Warning,
               tr("This doesn't drop any user, so check the database first. The selected users will "
-                 "count as removed, "
-                 "and the request and audit trail will name you. This can't be undone."));
+                 "count as removed, and the request and audit trail will name you. This can't be "
+                 "undone."));
     if (names.size() > 1)
         m_users->setFocus();
     else

@@ -24,6 +24,7 @@
 #include "console/policies/policy_simulator.h"
 #include "console/policies/rule_list.h"
 #include "console/requests/decide/comment_dialog.h"
+#include "console/requests/decide/confirm_removal_dialog.h"
 #include "console/requests/decide/decide_batch_dialog.h"
 #include "console/requests/decide/decide_request_dialog.h"
 #include "console/requests/decide/emergency_dialog.h"
@@ -85,6 +86,10 @@ void addOfPeople(std::vector<std::unique_ptr<QDialog>> &dialogs, ConsoleFixture 
         add<console::DecideBatchDialog>(dialogs, session, std::vector{request}, decision,
                                         console::always(u"shop"_s));
     add<console::CommentDialog>(dialogs, session, request);
+    api::AccessRequest withUsers = request;
+    for (const QString &name : {u"dora-96ce97ed-x4k2m9qa"_s, u"dora-96ce97ed-p7c3n5rw"_s})
+        withUsers.databaseUsers.push_back({.username = name, .mayConfirmRemoval = true});
+    add<console::ConfirmRemovalDialog>(dialogs, session, withUsers);
     add<console::UndoDialog>(dialogs, session, request, console::UndoDialog::Start::FromChange);
     add<console::EmergencyDialog>(dialogs, session, request);
     add<console::ValueLinkDialog>(dialogs, session, request.id, QStringList{u"API_KEY"_s});

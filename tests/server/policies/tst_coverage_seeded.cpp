@@ -449,8 +449,8 @@ void TestCoverageSeeded::easierRequestsAreReportedAsWeaker()
                 QVERIFY2(!(needsFewer || isWider) ||
                              (effect[u"is_weaker"].toBool() && probe.isWeakerIn(effect)),
                          failureText.constData());
-                widerEmergencies += isWider ? 1 : 0;
-                weakerLaterStores += needsFewer && probe.store == "later"_L1 ? 1 : 0;
+                widerEmergencies += static_cast<int>(isWider);
+                weakerLaterStores += static_cast<int>(needsFewer && probe.store == "later"_L1);
             }
             before = after;
         }
