@@ -263,7 +263,12 @@ Command formFor(const Command &command, const QStringList &arguments)
     // A misspelled type before a path gets the error about types, not one about a missing secret.
     const bool isType = types.contains(first) ||
                         (arguments.value(1).contains(u'/') && !nearestWord(first, types).isEmpty());
-    return command.acceptsName && !isType ? namedForm(command) : command;
+    if (!command.acceptsName || isType)
+        return command;
+    // If the command takes no keys, a plain word before a second argument can only be a type.
+    Command named = namedForm(command);
+    const bool isUnknownType = !named.repeatsLast && arguments.size() > 1 && !first.contains(u'/');
+    return isUnknownType ? command : named;
 }
 
 SplitWords withCurrentCommand(SplitWords parts)

@@ -48,7 +48,7 @@ private Q_SLOTS:
     {
         addRule("allow_self_approval: true, emergency_role: admin", "crm/prod/");
         VERIFY_MATCH(outputOf(u"coverage"_s),
-                     u"  Approvers can approve their own requests. In an emergency, anyone with "
+                     u" Approvers can approve their own requests. In an emergency, anyone with "
                      u"the role “admin” can approve requests.\n"_s);
         addRule("allow_self_approval: true", "crm/prod/, type: read");
         VERIFY_MATCH(outputOf(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
