@@ -256,13 +256,21 @@ QString unknownCommand(const QStringList &plain)
     return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, suggestion);
 }
 
+bool resemblesStoreType(const QString &word)
+{
+    return !nearestWord(word, api::providerTypeNames()).isEmpty() ||
+           std::ranges::any_of(api::providerTypes, [&](const api::ProviderType &type) {
+               return type.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(word);
+           });
+}
+
 Command formFor(const Command &command, const QStringList &arguments)
 {
     const QStringList &types = api::providerTypeNames();
     const QString first = arguments.value(0);
     // A misspelled type before a path gets the error about types, not one about a missing secret.
-    const bool isType = types.contains(first) ||
-                        (arguments.value(1).contains(u'/') && !nearestWord(first, types).isEmpty());
+    const bool isType =
+        types.contains(first) || (arguments.value(1).contains(u'/') && resemblesStoreType(first));
     if (!command.acceptsName || isType)
         return command;
     // If the command takes no keys, a plain word before a second argument can only be a type.
