@@ -6,6 +6,8 @@
 #include "shared/api/provider_types.h"
 #include "shared/core/wording.h"
 
+#include <algorithm>
+
 namespace sb::cli {
 
 using namespace Qt::StringLiterals;
@@ -227,6 +229,14 @@ Result<QStringList> takeProgram(const Command *command, SplitWords &parts)
     return wrong(u"Specify the command to run after --.\nUsage: "_s + usageOf(*command));
 }
 
+bool resemblesStoreType(const QString &word)
+{
+    return !nearestWord(word, api::providerTypeNames()).isEmpty() ||
+           std::ranges::any_of(api::providerTypes, [&](const api::ProviderType &type) {
+               return type.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(word);
+           });
+}
+
 } // namespace
 
 QString unknownCommand(const QStringList &plain)
@@ -254,14 +264,6 @@ QString unknownCommand(const QStringList &plain)
         suggestion += second.isEmpty() ? QString() : u' ' + second;
     }
     return u"Unknown command “%1”. Did you mean “sbctl %2”?"_s.arg(typed, suggestion);
-}
-
-bool resemblesStoreType(const QString &word)
-{
-    return !nearestWord(word, api::providerTypeNames()).isEmpty() ||
-           std::ranges::any_of(api::providerTypes, [&](const api::ProviderType &type) {
-               return type.mistakenNames.split(u' ', Qt::SkipEmptyParts).contains(word);
-           });
 }
 
 Command formFor(const Command &command, const QStringList &arguments)

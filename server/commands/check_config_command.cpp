@@ -54,9 +54,6 @@ int runCheckConfig(const CommandLine &line)
               u"is set."_s.arg(line.envFile));
     if (*service || settings.isNamed())
         warnOfIneffectiveLines(settings);
-    // systemd skips such lines, but `serve --env-file` refuses them.
-    if (*service && settings.isNamed() && !invalidNames(settings.content().value()).empty())
-        return exit_codes::usage;
     const auto config = readConfigurationToServe();
     if (const int refused = exitCodeBeforeServing(config); refused != exit_codes::done)
         return refused;

@@ -157,7 +157,7 @@ class SettingsFile(unittest.TestCase):
 
     def test_commands_name_a_malformed_line(self):
         self.write("typo.env", self.text + "export LOG_LEVEL=warn\n")
-        for word, code in (("check-config", 2), ("serve", 2), ("migrate", 0)):
+        for word, code in (("check-config", 0), ("serve", 2), ("migrate", 0)):
             self.assertIn("Line 6 of typo.env has an invalid variable name", self.command(word, file="typo.env", code=code))
 
     def test_check_config_says_when_it_ignores_the_file(self):
