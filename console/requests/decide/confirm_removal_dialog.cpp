@@ -20,6 +20,7 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
     constexpr int maxVisibleUsers = 6;
     setObjectName(u"confirmRemovalDialog"_s);
     m_users->setObjectName(u"users"_s);
+    m_users->setToolTip(tr("Select only the users that no longer exist in the database"));
     const QStringList names = api::usersToConfirm(request);
     for (const QString &name : names) {
         auto *item = new QListWidgetItem(oneLine(name), m_users);
@@ -38,7 +39,8 @@ ConfirmRemovalDialog::ConfirmRemovalDialog(Session &session, const api::AccessRe
         auto *link = new ActionButton(this);
         link->setAction({.name = u"selectAll"_s,
                          .text = tr("Select all %1").arg(names.size()),
-                         .run = selectAll},
+                         .run = selectAll,
+                         .what = tr("Mark every user in this list as gone")},
                         {});
         addBesideLabel(*m_users, {link});
     }

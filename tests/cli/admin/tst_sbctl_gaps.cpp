@@ -53,7 +53,8 @@ private Q_SLOTS:
         addRule("allow_self_approval: true", "crm/prod/, type: read");
         VERIFY_MATCH(outputOf(u"coverage"_s), u"own. Approvers can approve their own reads.\n"_s);
         addRule("allow_self_approval: true, min_approvers: 0", "crm/prod/");
-        VERIFY_MATCH(outputOf(u"coverage"_s), u"no approval *\n"_s);
+        VERIFY_MATCH(outputOf(u"coverage"_s),
+                     u"no approval +This appears to be production[^.]*\\.\n"_s);
     }
 
     void theCoverageNamesTimedAccess()
