@@ -3,6 +3,7 @@
 #include "server/maintenance/recovery.h"
 #include "server/platform/sweepers/sweeper.h"
 #include "tests/server/execution/database_user_fixture.h"
+#include "tests/support/broker/broker_fixture.h"
 #include "tests/support/json_text.h"
 
 #include <QTest>
