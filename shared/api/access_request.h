@@ -8,7 +8,9 @@
 #include "shared/api/key_changes.h"
 #include "shared/api/location.h"
 #include "shared/api/quorum.h"
+#include "shared/api/request_set.h"
 #include "shared/api/request_summary.h"
+#include "shared/api/value_findings.h"
 
 #include <algorithm>
 
@@ -264,10 +266,23 @@ struct AccessRequest
     std::optional<QUuid> correctedById = {};
     /// Only for callers who may see the corrected request. Not set in lists.
     std::optional<Correction> correction = {};
+    /// The first request of a set is submitted with `setSize`, and the others with `setId`. Every
+    /// stored member has both.
+    std::optional<QUuid> setId = {};
+    std::optional<std::int64_t> setSize = {};
+    /// The state of the whole set.
+    std::optional<RequestSet> set = {};
+    /// True if this pending member has all its approvals, and only waits for the rest of its set.
+    std::optional<bool> waitsForSet = {};
     int commentCount = 0;
     /// For a pending request: the newest comment by somebody other than the requester or the
     /// caller. Comments on approvals don't count. Lists only have it along with `summary`.
     std::optional<Comment> colleagueComment = {};
+    /// Like `colleagueComment`, but with the newest comment of each colleague, oldest first.
+    std::vector<Comment> colleagueComments = {};
+    /// Only in responses to GET, and only for callers who may approve the request. Lists only have
+    /// it along with `summary`. If it's unset, the values may not have been checked.
+    std::optional<ValueChecks> valueChecks = {};
     /// For a read: for how long after the first reveal the requester may look again.
     std::optional<std::int64_t> accessSeconds = {};
     /// For a repeat reveal: the request whose access it uses.
@@ -400,6 +415,8 @@ struct AccessRequest
                            [](const AskedValue &value) { return !value.enteredAt; });
     }
 
+    [[nodiscard]] bool hasValueProblem() const { return valueChecks && valueChecks->hasProblem(); }
+
     [[nodiscard]] bool isProduction() const
     {
         return environmentType && *environmentType == EnvironmentType::Prod;
@@ -472,8 +489,14 @@ struct AccessRequest
             field("corrects_id", &R::correctsId).readableIfSet().creatable(),
             field("corrected_by_id", &R::correctedById).readableIfSet(),
             field("correction", &R::correction).readableIfSet().computed(),
+            field("set_id", &R::setId).readableIfSet().creatable(),
+            field("set_size", &R::setSize).creatable(),
+            field("set", &R::set).readableIfSet().computed(),
+            field("waits_for_set", &R::waitsForSet).readableIfSet().computed(),
             field("comment_count", &R::commentCount).readableIfSet(),
             field("colleague_comment", &R::colleagueComment).readableIfSet().computed(),
+            field("colleague_comments", &R::colleagueComments).readableIfSet().computed(),
+            field("value_checks", &R::valueChecks).readableIfSet().computed(),
             field("access_seconds", &R::accessSeconds).readableIfSet().creatable(),
             field("access_request_id", &R::accessRequestId).readableIfSet(),
             field("access_ends_at", &R::accessEndsAt).readableIfSet().computed(),

@@ -2,6 +2,7 @@
 
 #include "shared/api/access_text.h"
 #include "shared/api/store_rules.h"
+#include "shared/model/request_warning.h"
 
 #include <algorithm>
 
@@ -30,12 +31,22 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
     return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
 }
 
+bool hasSeriousWarning(const AccessRequest &request)
+{
+    return !std::ranges::all_of(request.warnings, model::isQueueWarning);
+}
+
 } // namespace
 
 QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
 {
     if (!request.isPending() || !request.mayDecide)
         return u"This request is not waiting for your vote."_s;
+    if (first.setId || request.setId) {
+        return first.setId == request.setId
+                   ? QString()
+                   : u"Requests in a set can only be reviewed with the rest of that set."_s;
+    }
     if (request.isSigned())
         return u"Requests for locked secrets must be reviewed individually."_s;
     if (request.deletesSecret)
@@ -58,9 +69,13 @@ QString whyNotTogether(const AccessRequest &first, const AccessRequest &request)
 QString whyNotProposed(const AccessRequest &first, const AccessRequest &request)
 {
     QString reason = whyNotTogether(first, request);
-    if (reason.isEmpty() && request.colleagueComment)
-        reason = u"Requests with a colleague's comment must be reviewed individually."_s;
-    return reason;
+    if (!reason.isEmpty() || request.setId)
+        return reason;
+    if (request.colleagueComment)
+        return u"Requests with a colleague's comment must be reviewed individually."_s;
+    if (request.hasValueProblem())
+        return u"Requests with a problem value must be reviewed individually."_s;
+    return {};
 }
 
 std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
@@ -87,6 +102,35 @@ std::vector<AccessRequest> alikeRequests(const AccessRequest &chosen,
     for (const AccessRequest *request : found)
         alike.push_back(*request);
     return alike;
+}
+
+bool needsAttention(const AccessRequest &member)
+{
+    return member.colleagueComment || member.hasValueProblem() || hasSeriousWarning(member);
+}
+
+bool startsUnselected(const AccessRequest &member)
+{
+    const bool mayBeProduction = member.isProduction() || !member.environmentType;
+    return member.colleagueComment || member.hasValueProblem() ||
+           (mayBeProduction && hasSeriousWarning(member));
+}
+
+std::vector<AccessRequest> inConfirmationOrder(std::vector<AccessRequest> members)
+{
+    std::ranges::stable_sort(members, {}, [](const AccessRequest &member) {
+        return std::pair(!needsAttention(member), member.createdAt);
+    });
+    return members;
+}
+
+QString otherApproversText(const RequestSet &set, int decidable)
+{
+    const int others = set.needsApproval - decidable;
+    if (others <= 0)
+        return {};
+    return others == 1 ? u"1 more needs another approver."_s
+                       : u"%1 more need other approvers."_s.arg(others);
 }
 
 QString totalText(const std::vector<AccessRequest> &requests)

@@ -7,16 +7,17 @@
 namespace sb::api {
 
 /// `Present` is for reads. `Absent`: the secret lacks a key that is read or removed, or that it
-/// cannot take because it is one value.
-enum class KeyState { Replaced, New, Removed, Present, Absent };
+/// cannot take because it is one value. `Restored`: an undo sets the key to its earlier value.
+enum class KeyState { Replaced, New, Removed, Present, Absent, Restored };
 
-constexpr EnumNames<KeyState, 5> enumNames(KeyState)
+constexpr EnumNames<KeyState, 6> enumNames(KeyState)
 {
     return {{{KeyState::Replaced, u"replaced"},
              {KeyState::New, u"new"},
              {KeyState::Removed, u"removed"},
              {KeyState::Present, u"present"},
-             {KeyState::Absent, u"absent"}}};
+             {KeyState::Absent, u"absent"},
+             {KeyState::Restored, u"restored"}}};
 }
 
 struct KeyChange

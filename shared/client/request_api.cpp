@@ -29,6 +29,7 @@ Query queryOf(const RequestFilter &filter)
                     {names::withReviews, filter.withReviews ? u"true"_s : QString()},
                     {names::toReview, filter.toReview ? u"true"_s : QString()},
                     {names::secretId, filter.secretId},
+                    {names::setId, filter.setId},
                     {names::open, filter.isOpen ? u"true"_s : QString()},
                     {names::decidedByMe, filter.decidedByMe ? u"true"_s : QString()},
                     {names::mayUseEmergency, filter.mayUseEmergency ? u"true"_s : QString()},
@@ -40,6 +41,15 @@ Query queryOf(const RequestFilter &filter)
 
 constexpr QStringView seenApprovalsMember = u"approve_count";
 constexpr QStringView seenWarningsMember = u"seen_warnings";
+constexpr QStringView seenCommentsMember = u"seen_comments";
+
+template <typename Vote> void writeSeen(JsonWriter &json, const Vote &vote)
+{
+    if (vote.seenWarnings)
+        json.field(seenWarningsMember, *vote.seenWarnings);
+    if (vote.seenComments)
+        json.field(seenCommentsMember, *vote.seenComments);
+}
 
 bool pointsAtMember(const ApiError &error, QStringView member)
 {
@@ -198,6 +208,10 @@ ApiCall undoCall(const QUuid &id, const UndoDraft &draft, const KeyText &key)
         json.field(u"corrects_id", *draft.correctsId);
     if (draft.overwriteNewer.has_value())
         json.field(u"overwrite_newer", *draft.overwriteNewer);
+    if (draft.setId)
+        json.field(u"set_id", *draft.setId);
+    if (draft.setSize)
+        json.field(u"set_size", *draft.setSize);
     return creation(contract::pathOf(routes::requestUndo, id), key, json.endObject().take());
 }
 
@@ -249,6 +263,20 @@ bool isUnseenWarning(const ApiError &error)
 {
     return error.error.code == core::ErrorCode::PreconditionFailed &&
            pointsAtMember(error, seenWarningsMember);
+}
+
+bool isUnseenComment(const ApiError &error)
+{
+    return error.error.code == core::ErrorCode::PreconditionFailed &&
+           pointsAtMember(error, seenCommentsMember);
+}
+
+QStringList colleagueCommentIds(const api::AccessRequest &request)
+{
+    QStringList ids;
+    for (const api::Comment &comment : request.colleagueComments)
+        ids.append(core::toText(comment.id));
+    return ids;
 }
 
 RequestApi::RequestApi(const BrokerClient &broker)
@@ -348,8 +376,7 @@ void RequestApi::approve(const QUuid &id, const ApprovalVote &vote, const KeyTex
         json.field(seenApprovalsMember, *vote.seenApprovals);
     if (vote.deletesSecret)
         json.field(u"deletes_secret", true);
-    if (vote.seenWarnings)
-        json.field(seenWarningsMember, *vote.seenWarnings);
+    writeSeen(json, vote);
     json.endObject();
     auto take = [this, id, vote, key, context,
                  callback = std::move(callback)](ApiResult<api::AccessRequest> response) {
@@ -374,8 +401,15 @@ void RequestApi::approveInEmergency(const QUuid &id, const EmergencyVote &vote, 
 {
     JsonWriter json;
     json.beginObject().field(u"reason", vote.reason).fieldIfPresent(u"signature", vote.signature);
-    if (vote.seenWarnings)
-        json.field(seenWarningsMember, *vote.seenWarnings);
+    writeSeen(json, vote);
+    if (!vote.setMembers.empty()) {
+        json.key(u"set_members").beginArray();
+        for (const EmergencyMember &member : vote.setMembers) {
+            writeSeen(json.beginObject().field(u"id", member.id), member);
+            json.endObject();
+        }
+        json.endArray();
+    }
     json.endObject();
     auto take = [this, id, vote, key, context,
                  callback = std::move(callback)](ApiResult<api::AccessRequest> response) {

@@ -29,6 +29,8 @@ struct RequestFilter
     /// Only emergencies whose review is open.
     bool toReview = false;
     QString secretId = {};
+    /// Only the members of this set, without the requests that corrections have replaced.
+    QString setId = {};
     /// Only pending and approved requests, and accesses that run.
     bool isOpen = false;
     /// Only requests on which the caller has voted.
@@ -56,18 +58,38 @@ struct ApprovalVote
     /// The `warnings` of the request that the voter saw. If it has a new one, the server casts no
     /// vote and responds with PreconditionFailed. Servers before 0.9.0 don't check this.
     std::optional<QStringList> seenWarnings = {};
+    /// The IDs of the `colleagueComments` that the voter saw. If there's a new one, the server
+    /// casts no vote and responds with PreconditionFailed.
+    std::optional<QStringList> seenComments = {};
+};
+
+/// A member of a set that an emergency approval covers.
+struct EmergencyMember
+{
+    QUuid id = {};
+    /// These two are the same as in ApprovalVote.
+    std::optional<QStringList> seenWarnings = {};
+    std::optional<QStringList> seenComments = {};
 };
 
 struct EmergencyVote
 {
     QString reason = {};
-    /// The next two are the same as in ApprovalVote.
+    /// The next three are the same as in ApprovalVote.
     QString signature = {};
     std::optional<QStringList> seenWarnings = {};
+    std::optional<QStringList> seenComments = {};
+    /// For a set of changes: every member that still needs approvals.
+    std::vector<EmergencyMember> setMembers = {};
 };
 
 /// Whether the server rejected a vote because of a warning that `seenWarnings` lacks.
 [[nodiscard]] bool isUnseenWarning(const ApiError &error);
+/// Whether the server rejected a vote because of a comment that `seenComments` lacks.
+[[nodiscard]] bool isUnseenComment(const ApiError &error);
+
+/// Returns the IDs of the request's `colleagueComments`, for `seenComments`.
+[[nodiscard]] QStringList colleagueCommentIds(const api::AccessRequest &request);
 
 /// A request for a locked secret (shared/lock/new_order.h).
 struct SignedDraft
@@ -87,6 +109,9 @@ struct UndoDraft
     std::optional<QUuid> correctsId = {};
     /// That of the preview whose warnings the requester has accepted.
     std::optional<bool> overwriteNewer = {};
+    /// As in AccessRequest.
+    std::optional<QUuid> setId = {};
+    std::optional<std::int64_t> setSize = {};
 };
 
 struct NewLink

@@ -103,6 +103,8 @@ const std::vector<Feature> &newerFeatures()
         {"0.8.0", "listing requests that are waiting for their requester", {"awaits_me"}},
         {"0.9.0", "erasing a user's name", {userEraseName}},
         {"0.10.0", "confirming the removal of a database user", {requestConfirmRemoval}},
+        {"0.10.0", "sets of requests", {"/set_id", "/set_size", "/set_members", "set_id"}},
+        {"0.10.0", "checking for new comments before a vote", {"/seen_comments"}},
     };
     return features;
 }

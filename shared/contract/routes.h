@@ -249,6 +249,7 @@ inline const QString resource = QStringLiteral("resource");
 inline const QString roleId = QStringLiteral("role_id");
 inline const QString search = QStringLiteral("search");
 inline const QString secretId = QStringLiteral("secret_id");
+inline const QString setId = QStringLiteral("set_id");
 inline const QString secretName = QStringLiteral("secret_name");
 inline const QString since = QStringLiteral("since");
 inline const QString sort = QStringLiteral("sort");

@@ -91,6 +91,8 @@ inline constexpr auto knownWarnings = std::to_array<KnownWarning>({
      u"This request replaces the whole secret. None of its existing keys will be kept."},
     {u"access_not_allowed", u"danger",
      u"The requested duration is longer than the workflow allows."},
+    {u"creates_json", u"warning",
+     u"This creates a JSON object. For a plain value, use the key “value”."},
     {u"unseen_secret", u"danger",
      u"No agent has reported this secret. Unless it is new, check the name."},
     {u"similar_key", u"danger", u"A new key looks similar to an existing one. Check the spelling."},

@@ -1,0 +1,92 @@
+// A set: requests for several secrets that are decided together. docs/reference/sets.md has the
+// rules.
+#pragma once
+
+#include "shared/api/value_kinds.h"
+
+namespace sb::api {
+
+inline constexpr int minSetSize = 2;
+inline constexpr int maxSetSize = 50;
+
+/// How many members of a set have each status, including members that the caller can't see.
+/// Requests that a correction has replaced aren't counted.
+struct SetCounts
+{
+    int pending = 0;
+    int approved = 0;
+    int executed = 0;
+    int failed = 0;
+    int rejected = 0;
+    int cancelled = 0;
+    int expired = 0;
+    /// Members that ended without a result, so their values may have been written. They aren't
+    /// counted under their status.
+    int unknown = 0;
+
+    bool operator==(const SetCounts &) const = default;
+
+    [[nodiscard]] int open() const { return pending + approved; }
+
+    [[nodiscard]] int total() const
+    {
+        return open() + executed + failed + rejected + cancelled + expired + unknown;
+    }
+
+    static constexpr auto fields()
+    {
+        using C = SetCounts;
+        return FieldList{field("pending", &C::pending).readable(),
+                         field("approved", &C::approved).readable(),
+                         field("executed", &C::executed).readable(),
+                         field("failed", &C::failed).readable(),
+                         field("rejected", &C::rejected).readable(),
+                         field("cancelled", &C::cancelled).readable(),
+                         field("expired", &C::expired).readable(),
+                         field("unknown", &C::unknown).readable()};
+    }
+};
+
+struct RequestSet
+{
+    static constexpr QLatin1StringView schemaName{"RequestSet"};
+
+    /// The ID of the first request, even after that request has been corrected.
+    QUuid id = {};
+    int size = 0;
+    SetCounts counts = {};
+    /// How many pending members still need approvals of their own.
+    int needsApproval = 0;
+    /// True if any member has been corrected.
+    bool isCorrected = false;
+    /// What the set does, such as `change 12 secrets`. None of the texts names a secret.
+    QString action = {};
+    /// The state of the whole set, such as `11 of 12 secrets were written.` It may contain times,
+    /// see `withLocalTimes`.
+    QString progressText = {};
+    /// For the confirmation of a pending set, such as `Nothing is written until all 12 are
+    /// approved.` It may contain times.
+    QString approvalEffect = {};
+
+    bool operator==(const RequestSet &) const = default;
+
+    /// True once every member has been submitted. Until then, the server refuses votes.
+    [[nodiscard]] bool isFull() const { return counts.total() == size; }
+
+    [[nodiscard]] bool hasSucceeded() const { return counts.executed == size; }
+
+    static constexpr auto fields()
+    {
+        using S = RequestSet;
+        return FieldList{field("id", &S::id).readable(),
+                         field("size", &S::size).readable(),
+                         field("counts", &S::counts).readable(),
+                         field("needs_approval", &S::needsApproval).readable(),
+                         field("is_corrected", &S::isCorrected).readable(),
+                         field("action", &S::action).readable(),
+                         field("progress_text", &S::progressText).readable(),
+                         field("approval_effect", &S::approvalEffect).readableIfSet()};
+    }
+};
+
+} // namespace sb::api
