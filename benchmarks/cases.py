@@ -6,6 +6,7 @@ import http.client
 import itertools
 import json
 import os
+import re
 import tempfile
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -273,7 +274,8 @@ def lint_with_gaps(company: LargeCompany, total: int) -> Round:
     # Each team watches one environment.
     psql(company.server.owner, "UPDATE discoveries SET finished_at = now() - interval '3 days'")
     call = encode("GET", "/api/v1/policies/lint", company.staff["admin"].headers)
-    if (gaps := json.dumps(send(company.port, call)).count("Monitoring is incomplete for")) != len(company.teams):
+    # The baseline words this finding differently.
+    if (gaps := len(re.findall("Monitoring is incomplete for|The watch of", json.dumps(send(company.port, call))))) != len(company.teams):
         raise SystemExit(f"The lint has {gaps} gaps instead of {len(company.teams)}.")
     return rounds_in_series(itertools.repeat(call))
 
