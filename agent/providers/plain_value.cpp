@@ -2,6 +2,7 @@
 
 #include "shared/api/store_rules.h"
 #include "shared/codec/file_text.h"
+#include "shared/codec/json_fault.h"
 #include "shared/codec/object_members.h"
 #include "shared/core/base64_text.h"
 
@@ -16,22 +17,10 @@ using core::SecretBytes;
 
 namespace {
 
-/// A leading brace is not enough: GUIDs, `{SSHA}` hashes, `{{templates}}` and some passwords have
-/// one too. So two of three further signs are required.
-bool looksLikeJsonObject(QByteArrayView text)
-{
-    text = text.trimmed();
-    if (text.size() < 2 || text[0] != '{' || text[1] == '{')
-        return false;
-    const bool opensLikeJson = QByteArrayView("\"' \t\r\n").contains(text[1]);
-    const bool hasColon = text.contains(':');
-    return text.endsWith('}') ? opensLikeJson || hasColon : opensLikeJson && hasColon;
-}
-
 QString jsonErrorOf(const SecretBytes &bytes, QString parserMessage)
 {
     const auto text = codec::fileTextFrom(viewOf(bytes));
-    if (!looksLikeJsonObject(viewOf(text ? text->utf8 : bytes)))
+    if (!codec::looksLikeJsonObject(viewOf(text ? text->utf8 : bytes)))
         return {};
     if (text && (text->form.hasMark || text->form.encoding != codec::TextForm::Encoding::Utf8))
         return u"it must be UTF-8 without a byte order mark"_s;

@@ -23,4 +23,14 @@ QString validateJson(std::string_view utf8)
            QLatin1StringView(rapidjson::GetParseError_En(parsed.Code()));
 }
 
+bool looksLikeJsonObject(QByteArrayView text)
+{
+    text = text.trimmed();
+    if (text.size() < 2 || text[0] != '{' || text[1] == '{')
+        return false;
+    const bool opensLikeJson = QByteArrayView("\"' \t\r\n").contains(text[1]);
+    const bool hasColon = text.contains(':');
+    return text.endsWith('}') ? opensLikeJson || hasColon : opensLikeJson && hasColon;
+}
+
 } // namespace sb::codec

@@ -3,11 +3,17 @@
 
 #include <string_view>
 
+#include <QByteArrayView>
 #include <QString>
 
 namespace sb::codec {
 
 /// Returns the first error as `line 3, column 5: …`, or an empty text. Never quotes the file.
 [[nodiscard]] QString validateJson(std::string_view utf8);
+
+/// Guesses whether the text is intended as a JSON object, even if it doesn't parse. A leading brace
+/// is not enough: GUIDs, `{SSHA}` hashes, `{{templates}}` and some passwords have one too. So two
+/// of three further signs are required.
+[[nodiscard]] bool looksLikeJsonObject(QByteArrayView text);
 
 } // namespace sb::codec

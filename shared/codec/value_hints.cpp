@@ -40,7 +40,8 @@ bool isPlaceholder(std::string_view text)
             }));
 }
 
-/// Looks for Unicode control and format characters other than tabs and line breaks.
+} // namespace
+
 bool hasInvisibleCharacters(std::string_view utf8)
 {
     QString text = textFromUtf8(utf8);
@@ -57,8 +58,6 @@ bool hasInvisibleCharacters(std::string_view utf8)
     core::wipe(text);
     return found;
 }
-
-} // namespace
 
 bool isPlainText(std::string_view bytes)
 {

@@ -10,6 +10,9 @@ namespace sb::codec {
 /// Returns a short remark for each finding. Never quotes the value.
 [[nodiscard]] QStringList valueHints(const core::SecretBytes &value);
 
+/// Looks for Unicode control and format characters other than tabs and line breaks.
+[[nodiscard]] bool hasInvisibleCharacters(std::string_view utf8);
+
 /// Valid UTF-8 without U+0000.
 [[nodiscard]] bool isPlainText(std::string_view bytes);
 

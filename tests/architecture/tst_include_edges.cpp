@@ -17,6 +17,7 @@ const QMap<QString, QStringList> sharedEdges{
     {u"model"_s, {u"core"_s, u"codec"_s}},
     {u"codec"_s, {u"core"_s, u"model"_s}},
     {u"api"_s, {u"core"_s, u"model"_s, u"codec"_s}},
+    {u"checks"_s, {u"core"_s, u"codec"_s, u"api"_s}},
     {u"contract"_s, {u"core"_s}},
     {u"crypto"_s, {u"core"_s}},
     {u"qr"_s, {}},

@@ -41,6 +41,9 @@ list(TRANSFORM codec REPLACE "(.+)\\.cpp" "shared/codec/\\1")
 sb_add_fuzz_target(json
     PARSERS ${codec} agent/providers/bundle agent/providers/json_layout
     LIBS sb_api sb_crypto PkgConfig::sodium)
+sb_add_fuzz_target(values
+    PARSERS ${codec} shared/checks/*
+    LIBS sb_api OpenSSL::Crypto PkgConfig::sodium)
 sb_add_fuzz_target(scim
     PARSERS server/identity/scim/scim_group server/identity/scim/scim_text server/identity/scim/scim_user
         server/platform/common/email_rules server/platform/common/name_rules server/platform/common/visible_text

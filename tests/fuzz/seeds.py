@@ -78,9 +78,16 @@ def locks():
             order + b"set: A\ngenerate: 16 abcdefghijklmnop B\nremove: C\n", order + b"read: A\n", order + b"undo: " + 64 * b"a" + b"\n"]
 
 
-def certificates():
+def certificate(*extensions):
     name, day = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "test")]), datetime.datetime(2027, 1, 2)
-    der = x509.CertificateBuilder(name, name, ED_KEY.public_key(), 1, day, day).sign(ED_KEY, None).public_bytes(serialization.Encoding.DER)
+    builder = x509.CertificateBuilder(name, name, ED_KEY.public_key(), 1, day, day)
+    for extension in extensions:
+        builder = builder.add_extension(extension, critical=True)
+    return builder.sign(ED_KEY, None).public_bytes(serialization.Encoding.DER)
+
+
+def certificates():
+    der = certificate()
     return [b"c|" + der, b"cProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC," + 32 * b"0" + b"\n\n|" + der]
 
 
@@ -126,5 +133,13 @@ def scim_seeds():
                      "emails": [{"value": "a@b.org", "type": "work", "primary": True}]})]
 
 
+def value_seeds():
+    block = b"-----BEGIN CERTIFICATE-----\n" + base64.encodebytes(certificate()) + b"-----END CERTIFICATE-----\n"
+    texts = [b"changeme\n", b"your-api-key", b'"quoted" ', "\ufeffa\u200b\r\nb".encode(), "text".encode("utf-16"), b"ssh-ed25519 AAAA a\n",
+             compact({"key": block.decode()}), b'{"a": [1, 2', block, block.replace(b"\n", b" "), block.replace(b"\n", b"\\n")]
+    return [b"c" + certificate(), b"c" + certificate(x509.BasicConstraints(True, 1)), *(b"v" + text for text in texts)]
+
+
 # Each group gets a run of its own. libFuzzer sees no branch of a system's library, and would neglect the formats that only those parse.
-SEEDS = {"signed": [tokens, security_keys, locks, other_formats], "http": [http_seeds], "json": [json_seeds], "scim": [scim_seeds]}
+SEEDS = {"signed": [tokens, security_keys, locks, other_formats], "http": [http_seeds], "json": [json_seeds], "scim": [scim_seeds],
+         "values": [value_seeds]}

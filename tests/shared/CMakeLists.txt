@@ -1,4 +1,5 @@
 add_subdirectory(api)
+add_subdirectory(checks)
 add_subdirectory(client)
 add_subdirectory(codec)
 add_subdirectory(contract)

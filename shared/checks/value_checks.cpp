@@ -1,0 +1,168 @@
+#include "shared/checks/value_checks.h"
+
+#include "shared/checks/pem_blocks.h"
+#include "shared/codec/json_fault.h"
+#include "shared/codec/value_hints.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include <QRegularExpression>
+#include <QtEndian>
+
+namespace sb::checks {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::string_view byteOrderMark = "\xef\xbb\xbf";
+constexpr std::string_view lineBreaks = "\r\n";
+
+/// The layout of a stored result.
+constexpr std::size_t notBeforeOffset = 4;
+constexpr std::size_t notAfterOffset = 12;
+constexpr std::size_t resultBytes = 20;
+
+bool contains(std::string_view text, std::string_view part)
+{
+    return text.find(part) != std::string_view::npos;
+}
+
+QByteArrayView bytesOf(std::string_view text)
+{
+    return {text.data(), static_cast<qsizetype>(text.size())};
+}
+
+std::string_view trimmed(std::string_view text, std::string_view characters)
+{
+    const std::size_t first = text.find_first_not_of(characters);
+    if (first == std::string_view::npos)
+        return {};
+    return text.substr(first, text.find_last_not_of(characters) - first + 1);
+}
+
+/// A random key can start with a byte order mark by chance, so at least half of the characters must
+/// also be Latin-1, which has a zero byte in UTF-16.
+bool isUtf16(std::string_view bytes)
+{
+    return (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) &&
+           bytes.size() % 2 == 0 && std::ranges::count(bytes, '\0') * 4 >= std::ssize(bytes) - 2;
+}
+
+bool isPlaceholder(std::string_view text)
+{
+    constexpr std::size_t maxLength = 64;
+    static const QRegularExpression placeholder(
+        QRegularExpression::anchoredPattern(
+            uR"((change|replace|fix)[-_ ]?me|to[-_ ]?do|tbd|placeholder|example|dummy|x{3,}|<[\w .-]+>|)"
+            uR"(your[-_ ]([a-z]+[-_ ])*(key|token|secret|password|value|id|here))"_s),
+        QRegularExpression::CaseInsensitiveOption);
+    if (text.size() > maxLength)
+        return false;
+    QString copy = QString::fromLatin1(bytesOf(text));
+    // The match must be gone before the wipe, because it shares the string.
+    const bool matches = placeholder.match(copy).hasMatch();
+    core::wipe(copy);
+    return matches;
+}
+
+bool isJsonDocument(std::string_view text)
+{
+    const std::string_view content = trimmed(text, " \t\r\n");
+    return (content.starts_with('{') || content.starts_with('[')) &&
+           codec::validateJson(text).isEmpty();
+}
+
+/// A random password can start like an object, so text without a closing brace also needs a quoted
+/// member name.
+bool isIntendedAsJson(std::string_view text)
+{
+    return codec::looksLikeJsonObject(bytesOf(text)) &&
+           (trimmed(text, " \t\r\n").ends_with('}') || contains(text, "\":") ||
+            contains(text, "\" :") || contains(text, "':"));
+}
+
+/// ssh-keygen ends these one-line files with a line break.
+bool isSshPublicKey(std::string_view line)
+{
+    return (line.starts_with("ssh-") || line.starts_with("ecdsa-sha2-") ||
+            line.starts_with("sk-")) &&
+           contains(line, " AAAA");
+}
+
+/// Runs the checks that don't apply to valid JSON, where white space has no meaning and line breaks
+/// in strings must be escaped.
+void inspectLayout(std::string_view text, CheckResult &result)
+{
+    const std::string_view content = trimmed(text, lineBreaks);
+    // Files with several lines usually end with a line break, and private SSH keys must.
+    const bool isOneLine = content.find_first_of(lineBreaks) == std::string_view::npos;
+    if (isOneLine && !isSshPublicKey(content)) {
+        result.set(Trait::TrailingLineBreak, text.ends_with('\n') || text.ends_with('\r'));
+        result.set(Trait::LeadingLineBreak, !content.empty() && content.data() != text.data());
+    }
+    result.set(Trait::OuterSpace, codec::hasBlankEdge(isOneLine ? content : text));
+    const std::string_view quoted = isOneLine ? content : text;
+    result.set(Trait::Quotes, quoted.size() > 1 &&
+                                  (quoted.front() == '"' || quoted.front() == '\'') &&
+                                  quoted.back() == quoted.front());
+    result.set(Trait::MalformedJson, isIntendedAsJson(text));
+    inspectPemLines(bytesOf(text), result);
+    inspectCertificate(bytesOf(text), result);
+}
+
+void inspectText(std::string_view text, CheckResult &result)
+{
+    if (text.starts_with(byteOrderMark)) {
+        result.set(Trait::ByteOrderMark);
+        text.remove_prefix(byteOrderMark.size());
+    }
+    result.set(Trait::InvisibleCharacters, codec::hasInvisibleCharacters(text));
+    result.set(Trait::WindowsLineEndings, contains(trimmed(text, lineBreaks), "\r\n"));
+    result.set(Trait::Placeholder, isPlaceholder(trimmed(text, " \t\r\n")));
+    if (!isJsonDocument(text))
+        inspectLayout(text, result);
+}
+
+} // namespace
+
+CheckResult inspect(const core::SecretBytes &value)
+{
+    CheckResult result;
+    if (value.isEmpty())
+        result.set(Trait::Empty);
+    else if (isUtf16(value.view()))
+        result.set(Trait::Utf16);
+    else if (!codec::isPlainText(value.view()))
+        result.set(Trait::Binary);
+    else
+        inspectText(value.view(), result);
+    return result;
+}
+
+std::vector<api::ValueFinding> checkValue(const QString &keyName, const core::SecretBytes &value,
+                                          core::Timestamp now)
+{
+    return findingsOf(keyName, inspect(value), now);
+}
+
+core::SecretBytes toBytes(const CheckResult &result)
+{
+    core::SecretBytes bytes(resultBytes);
+    qToBigEndian<quint32>(result.traits, bytes.data());
+    qToBigEndian<qint64>(result.notBefore.micros, bytes.data() + notBeforeOffset);
+    qToBigEndian<qint64>(result.notAfter.micros, bytes.data() + notAfterOffset);
+    return bytes;
+}
+
+std::optional<CheckResult> resultFrom(const core::SecretBytes &bytes)
+{
+    if (bytes.size() != resultBytes)
+        return std::nullopt;
+    return CheckResult{.traits = qFromBigEndian<quint32>(bytes.data()),
+                       .notBefore = {qFromBigEndian<qint64>(bytes.data() + notBeforeOffset)},
+                       .notAfter = {qFromBigEndian<qint64>(bytes.data() + notAfterOffset)}};
+}
+
+} // namespace sb::checks

@@ -1,0 +1,1 @@
+sb_add_test(tst_value_checks LIBS sb_checks OpenSSL::Crypto)
