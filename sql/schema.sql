@@ -155,6 +155,9 @@ CREATE TABLE access_requests (
     target_version text,
     target_version_created_at timestamp with time zone,
     has_weaker_rule boolean DEFAULT false NOT NULL,
+    set_id uuid,
+    set_size bigint,
+    is_released boolean DEFAULT false NOT NULL,
     CONSTRAINT access_requests_generated_values_check CHECK ((jsonb_typeof(generated_values) = 'object'::text)),
     CONSTRAINT access_requests_status_check CHECK ((status = ANY (ARRAY['pending'::text, 'approved'::text, 'rejected'::text, 'cancelled'::text, 'executed'::text, 'failed'::text, 'expired'::text]))),
     CONSTRAINT access_requests_target_keys_check CHECK ((jsonb_typeof(target_keys) = 'array'::text)),
@@ -460,6 +463,23 @@ BEGIN
     RETURN NEW;
 END $$;
 
+-- Decides whether a pending request has all that its own rule needs. Every value that the request has asked for must be entered.
+-- And the request must be an emergency, or have enough approvals that count now. With one group, the function simply counts these
+-- approvals, which gives the same result as sb_shortfall.
+-- Last changed in 0132_sets.sql.
+CREATE FUNCTION sb_has_approvals(request access_requests) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+        IF sb_lacks_values(request) THEN
+            RETURN false;
+        ELSIF request.is_emergency THEN
+            RETURN true;
+        ELSIF request.further_groups <> '[]' THEN
+            RETURN (sb_shortfall(request, sb_approvals(request))).missing = 0;
+        END IF;
+        RETURN cardinality(array_remove(sb_approvals(request), 0)) >= request.min_approvers;
+    END $$;
+
 -- Whether a value of the request is not UTF-8 text. Values that were replaced do not count. NULL if the request has no values.
 -- Last changed in 0116_fewer_scans.sql.
 CREATE FUNCTION sb_has_binary_value(request uuid) RETURNS boolean
@@ -480,22 +500,12 @@ CREATE FUNCTION sb_is_being_written(wanted uuid) RETURNS boolean
                                   AND (j.status = 'claimed' OR j.handed_out) OFFSET 0));
 END $$;
 
--- Decides whether a pending request has all that its approval needs. Every value that the request has asked for must be entered.
--- And the request must be an emergency, or have enough approvals that count now. With one group, the function simply counts these
--- approvals, which gives the same result as sb_shortfall.
--- Last changed in 0082_whole_jobs.sql.
+-- Decides whether a pending request can be approved on its own (sb_has_approvals). A member of a set of changes never can, so a server
+-- that doesn't know about sets can't approve one. See sb_is_set_approved.
+-- Last changed in 0132_sets.sql.
 CREATE FUNCTION sb_is_complete(request access_requests) RETURNS boolean
-    LANGUAGE plpgsql STABLE
-    AS $$ BEGIN
-        IF sb_lacks_values(request) THEN
-            RETURN false;
-        ELSIF request.is_emergency THEN
-            RETURN true;
-        ELSIF request.further_groups <> '[]' THEN
-            RETURN (sb_shortfall(request, sb_approvals(request))).missing = 0;
-        END IF;
-        RETURN cardinality(array_remove(sb_approvals(request), 0)) >= request.min_approvers;
-    END $$;
+    LANGUAGE sql STABLE
+    AS $$ SELECT (request.set_id IS NULL OR request.type = 'read') AND sb_has_approvals(request) $$;
 
 -- Whether the role is the emergency role of a workflow or of a pending request.
 -- Last changed in 0067_absence_and_emergencies.sql.
@@ -578,6 +588,31 @@ CREATE FUNCTION sb_is_reviewer_role(wanted uuid) RETURNS boolean
                        WHERE e.reviewed_at IS NULL
                          AND (r.approver_role_id = wanted OR r.further_groups @> jsonb_build_array(jsonb_build_object('role_id', wanted))));
     END $$;
+
+-- Decides whether a set of changes can be released now. The set must be full, and its requester enabled. Every member must be pending,
+-- not overdue, and have its own approvals (sb_has_approvals).
+-- Last changed in 0132_sets.sql.
+CREATE FUNCTION sb_is_set_approved(wanted uuid) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    -- Counting all votes is cheap. The voters are only checked once every member has enough votes.
+    IF (SELECT count(*) = max(m.set_size) FROM sb_set_members(wanted) m
+        WHERE m.status = 'pending' AND m.expires_at > clock_timestamp()
+          AND (m.is_emergency OR m.min_approvers <= (SELECT count(*) FROM approvals a WHERE a.request_id = m.id AND a.decision = 'approve')))
+        IS NOT TRUE THEN
+        RETURN false;
+    END IF;
+    RETURN (SELECT bool_and((SELECT u.enabled FROM users u WHERE u.id = m.requester_id) AND sb_has_approvals(m))
+            FROM access_requests m WHERE m.set_id = wanted AND m.status = 'pending');
+END $$;
+
+-- Whether all requests of the member's set have been submitted.
+-- Last changed in 0132_sets.sql.
+CREATE FUNCTION sb_is_set_full(member access_requests) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN member.set_size = (SELECT count(*) FROM access_requests m WHERE m.set_id = member.set_id AND m.corrects_id IS NULL);
+END $$;
 
 -- Whether one of the SSH signatures contains one of the public keys. `keys` is a line of a lock file, or a list of such lines.
 -- Does not verify a signature: the server has done that before storing the signature.
@@ -862,6 +897,14 @@ CREATE FUNCTION sb_may_vote(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE sql STABLE
     AS $$ SELECT sb_voter_groups(request, voter) <> 0 $$;
 
+-- Whether a pending member of a set belongs in inboxes. It doesn't until the set is full, or while it only waits for other members.
+-- Last changed in 0132_sets.sql.
+CREATE FUNCTION sb_member_needs_votes(member access_requests) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$ BEGIN
+    RETURN sb_is_set_full(member) AND (member.type = 'read' OR NOT sb_has_approvals(member));
+END $$;
+
 -- The form in which unique indexes compare names, so that names which look alike count as one name. Removes invisible characters, turns
 -- each kind of blank into a space, composes accents (NFC), and trims spaces at both ends.
 -- Last changed in 0030_names_that_look_alike.sql.
@@ -900,14 +943,16 @@ END $$;
 -- Trigger that queues the messages about a new request or a new status, in the same transaction, so that no service can forget them.
 -- Each channel of the request gets a message. `email:approvers` gets only the submission, for up to 50 people of each group.
 -- `email:requester` gets all but the submission. No submission is announced if the request needs no votes or still lacks a value.
--- Last changed in 0080_shut_out_older_servers.sql.
+-- Of the members of a set, only a correction in a full set is announced here.
+-- Last changed in 0132_sets.sql.
 CREATE FUNCTION sb_notify_of_request() RETURNS trigger
     LANGUAGE plpgsql
     AS $$ DECLARE
         happened text := CASE WHEN TG_OP = 'INSERT' THEN 'submitted' ELSE NEW.status END;
     BEGIN
-        -- Approvers are asked only if they can vote. The server asks them when it takes the last missing value.
-        IF happened = 'submitted' AND (NEW.min_approvers = 0 OR sb_lacks_values(NEW)) THEN
+        -- Approvers are asked only if they can vote. The server asks them when it takes the last missing value, or the last member of a set.
+        IF happened = 'submitted' AND (NEW.min_approvers = 0 OR sb_lacks_values(NEW)
+                                       OR NEW.set_id IS NOT NULL AND (NEW.corrects_id IS NULL OR NOT sb_is_set_full(NEW))) THEN
             RETURN NULL;
         END IF;
         INSERT INTO notification_outbox (request_id, event, channel)
@@ -1368,6 +1413,17 @@ CREATE FUNCTION sb_serves_unknown_store(agent agents, provider text, wanted text
                SELECT FROM agents o WHERE wanted = ANY (o.scope_clusters) AND (provider = ANY (o.scope_providers)) IS NOT FALSE));
 END $$;
 
+-- The current members of a set, without the requests that corrections have replaced. A server that doesn't know about sets puts a
+-- correction outside the set. The corrected request then remains a member, and counts as withdrawn.
+-- Last changed in 0132_sets.sql.
+CREATE FUNCTION sb_set_members(wanted uuid) RETURNS SETOF access_requests
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT * FROM access_requests m
+    WHERE m.set_id = wanted
+      AND (m.corrected_by_id IS NULL OR (SELECT n.set_id FROM access_requests n WHERE n.id = m.corrected_by_id) IS NULL)
+$$;
+
 -- How far the approvals are from the quorum. `voters` has the groups of each voter, as sb_approvals returns them. A voter who is in
 -- several groups counts for only one group. Returns:
 -- - missing: how many more approvals the request needs. 0 means that the quorum is reached.
@@ -1521,13 +1577,13 @@ END $$;
 -- Trigger that gives a new message its turn: 10 seconds after the last unsent message of the same requester and channel, but not before
 -- now. Messages leave in the order of their turns, so many requests of one person do not delay the messages of other people.
 -- A turn only sets the order: no message waits for that time.
--- Last changed in 0116_fewer_scans.sql.
+-- Last changed in 0132_sets.sql.
 CREATE FUNCTION sb_take_turn() RETURNS trigger
     LANGUAGE plpgsql
     SET search_path TO '$user', 'public'
     SET enable_seqscan TO 'off'
     AS $$ BEGIN
-        SELECT requester_id INTO NEW.requester_id FROM access_requests WHERE id = NEW.request_id;
+        SELECT requester_id, set_id INTO NEW.requester_id, NEW.set_id FROM access_requests WHERE id = NEW.request_id;
         SELECT greatest(now(), max(o.turn_at) + interval '10 seconds') INTO NEW.turn_at
         FROM notification_outbox o
         WHERE o.requester_id = NEW.requester_id AND o.channel = NEW.channel AND o.finished_at IS NULL;
@@ -1654,8 +1710,9 @@ CREATE FUNCTION sb_voter_groups(request access_requests, voter uuid) RETURNS int
 $$;
 
 -- Whether the request waits for this voter. The request must be pending and not expired, and the voter may vote but has not voted yet.
--- With several groups, the voter must also belong to a group that still lacks an approval (sb_shortfall).
--- Last changed in 0067_absence_and_emergencies.sql.
+-- With several groups, the voter must also belong to a group that still lacks an approval (sb_shortfall). A member of a set must need
+-- votes (sb_member_needs_votes).
+-- Last changed in 0132_sets.sql.
 CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolean
     LANGUAGE plpgsql STABLE
     AS $$ DECLARE
@@ -1666,8 +1723,8 @@ CREATE FUNCTION sb_waits_for(request access_requests, voter uuid) RETURNS boolea
             RETURN false;
         END IF;
         flags := sb_voter_groups(request, voter);
-        RETURN flags <> 0 AND (coalesce(request.further_groups, '[]') = '[]'
-                               OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
+        RETURN flags <> 0 AND (request.set_id IS NULL OR sb_member_needs_votes(request))
+           AND (coalesce(request.further_groups, '[]') = '[]' OR flags & (sb_shortfall(request, sb_approvals(request))).flags <> 0);
     END $$;
 
 -- Decides whether a read that has become due at `due` waits for a change of its secret. Looks at the first unfinished change that has
@@ -2179,7 +2236,8 @@ END) STORED NOT NULL,
     turn_at timestamp with time zone DEFAULT '-infinity'::timestamp with time zone NOT NULL,
     actor_id uuid,
     report jsonb,
-    burst uuid[] DEFAULT '{}'::uuid[] NOT NULL
+    burst uuid[] DEFAULT '{}'::uuid[] NOT NULL,
+    set_id uuid
 );
 
 CREATE TABLE open_asks (
@@ -2993,6 +3051,8 @@ CREATE INDEX access_requests_by_requester ON access_requests USING btree (reques
 CREATE INDEX access_requests_by_requester_and_status ON access_requests USING btree (requester_id, status, created_at DESC, id DESC);
 
 CREATE INDEX access_requests_by_secret ON access_requests USING btree (secret_id, created_at);
+
+CREATE INDEX access_requests_by_set ON access_requests USING btree (set_id) WHERE (set_id IS NOT NULL);
 
 CREATE INDEX access_requests_by_status ON access_requests USING btree (status, created_at DESC, id DESC);
 

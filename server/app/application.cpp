@@ -393,6 +393,7 @@ void Application::Parts::startSweepers()
     const ServiceSet &set = *m_services;
     sweepers::Sweepers all;
     addRequestSweepers(all, set.expiry, set.decision, times.requestsExpired, times.wrapsExpired);
+    addSetSweeper(all, m_unitOfWork, times.requestsExpired);
     addApproverReminders(all, m_outbox, times.requestsExpired);
     addWatchMessages(all, m_outbox, times.secretsStale, times.requestsExpired);
     addGrantSweepers(all, set.grantAdmin, times.requestsExpired);

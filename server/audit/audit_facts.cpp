@@ -57,6 +57,7 @@ QString labelOfMember(const QString &member)
         {u"request_ttl_seconds"_s, u"Requests expire after"_s},
         {u"require_justification"_s, u"Reason required"_s},
         {u"reveal_ttl_seconds"_s, u"Reveal within"_s},
+        {u"set_id"_s, u"Set ID"_s},
         {u"scim_can_enable"_s, u"SCIM can enable the user"_s},
         {u"seconds"_s, u"Blocked for"_s},
         {u"secret_ref"_s, u"Secret"_s},

@@ -135,6 +135,7 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"request.remind", u"reminded|remind the approvers about {request}"},
     {u"request.reveal_again", u"used|use timed access to {secret}"},
     {u"request.review", u"reviewed|review the emergency approval of {request}"},
+    {u"request.set_submitted", u"submitted|submit the rest of the set with {request}"},
     {u"request.submit", u"created|create a request", u"status=denied"},
     {u"request.submit", u"requested|request to delete {secret}", u"deed=delete"},
     {u"request.submit", u"requested|request to restore {secret}", u"deed=restore"},

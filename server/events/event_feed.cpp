@@ -40,6 +40,7 @@ EventBatch readEvents(Transaction &tx, EventPosition after, int limit)
             request != requests.end()) {
             event.audience = domain::audienceOf(*request);
             event.effectiveRef = request->effectiveRef;
+            event.setId = request->setId;
             event.secretId = request->secretId;
         }
         batch.upTo = std::max(batch.upTo, event.position);

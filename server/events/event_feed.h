@@ -22,6 +22,7 @@ struct FeedEvent : domain::ChangeEvent
     std::optional<domain::RequestAudience> audience = {};
     /// Of that request, too.
     QString effectiveRef = {};
+    std::optional<QUuid> setId = {};
 };
 
 using SharedEvent = std::shared_ptr<const FeedEvent>;

@@ -37,6 +37,8 @@ QByteArray dataOf(const services::FeedEvent &event, const std::optional<QUuid> &
     if (event.audience)
         json.field(u"requester_id", event.audience->requesterId)
             .field(u"effective_ref", event.effectiveRef);
+    if (event.setId)
+        json.field(u"set_id", *event.setId);
     if (secretId)
         json.field(u"secret_id", *secretId);
     json.field(u"data", event.audit.metadata).endObject();

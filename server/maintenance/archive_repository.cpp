@@ -37,7 +37,7 @@ const QString blocksArchiving = uR"(
          ELSE true END)"_s;
 
 /// No EXISTS here and below: PostgreSQL may answer that by reading a whole table, for every page.
-QString isOldRequest(const QString &row)
+QString isOldByItself(const QString &row)
 {
     return uR"(%1.status NOT IN ('pending', 'approved') AND %1.created_at < %2 AND coalesce(%1.finished_at, %1.updated_at) < %2
         AND %1.id <> ALL (ARRAY(SELECT undo.undoes_id FROM access_requests undo WHERE undo.status IN ('pending', 'approved') AND undo.undoes_id IS NOT NULL))
@@ -53,6 +53,13 @@ QString isOldRequest(const QString &row)
             true))"_s.arg(row, archiveDate, blocksArchiving);
 }
 
+/// A set is archived as a whole, because its result is counted from its members.
+QString isOldRequest(const QString &row)
+{
+    return uR"(%2 AND (%1.set_id IS NULL OR (SELECT bool_and(%3) FROM access_requests member WHERE member.set_id = %1.set_id)))"_s
+        .arg(row, isOldByItself(row), isOldByItself(u"member"_s));
+}
+
 /// A mark is an agent's own text about a write, and could tell something about the value.
 QString jobRecord(const QString &row)
 {
@@ -63,12 +70,12 @@ ArchiveSql sqlOfRequests()
 {
     // The columns of wraps are named one by one, so that no later one with a secret gets in.
     // A request that uses no column of version 0.6.0 must equal its line in a file of 0.5.0. The
-    // same goes for database users and 0.9.0.
+    // same goes for database users, sets and 0.9.0.
     const QString record = uR"((to_jsonb(x) - 'notification_channels' - CASE
             WHEN x.deletes_secret OR x.restores_secret OR x.has_weaker_rule
               OR x.target_version <> '' OR x.target_version_created_at IS NOT NULL THEN ARRAY[]::text[]
             ELSE ARRAY['deletes_secret', 'restores_secret', 'has_weaker_rule', 'target_version', 'target_version_created_at']
-            END) || jsonb_build_object(
+            END - CASE WHEN x.set_id IS NULL THEN ARRAY['set_id', 'set_size', 'is_released'] ELSE ARRAY[]::text[] END) || jsonb_build_object(
         'approvals', ARRAY(SELECT to_jsonb(a) FROM approvals a WHERE a.request_id = x.id ORDER BY a.created_at, a.id),
         'comments', ARRAY(SELECT to_jsonb(c) FROM request_comments c WHERE c.request_id = x.id ORDER BY c.created_at, c.id),
         'access', (SELECT to_jsonb(a) FROM request_accesses a WHERE a.request_id = x.id),

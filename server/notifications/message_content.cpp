@@ -4,6 +4,7 @@
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/sets/set_sentences.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/alike_requests.h"
@@ -52,6 +53,13 @@ QString environmentOf(const NotifiedRequest &request)
     return domain::environmentText(request, request.projectName);
 }
 
+QString outcomeOfWrite(const NotifiedRequest &request)
+{
+    if (request.status == api::RequestStatus::Executed)
+        return u"Written"_s;
+    return request.outcome == domain::unknownOutcome ? u"Outcome unknown"_s : u"Failed"_s;
+}
+
 /// A request can have a hundred keys.
 QString keysText(const QStringList &keys)
 {
@@ -78,7 +86,9 @@ public:
             std::ranges::any_of(m_notification.requests, &NotifiedRequest::isProduction);
         if (content.isProduction)
             content.headline.prepend(u"[Production] "_s);
-        content.facts = withValues(isOne() ? factsOfOne() : factsOfMany());
+        content.facts = isOne() ? factsOfOne() : factsOfMany();
+        content.facts.insert(content.facts.begin(), {u"Set"_s, stateOfSet()});
+        content.facts = withValues(std::move(content.facts));
         if (hasWarningsOnTop() && !isForSupplier(m_notification))
             content.warnings = warningsOf(m_first);
         return content;
@@ -194,20 +204,57 @@ private:
 
     [[nodiscard]] MessageContent emergency() const
     {
-        const bool isOpen = m_first.isToReview();
+        const bool isOpen =
+            std::ranges::any_of(m_notification.requests, &NotifiedRequest::isToReview);
+        const QString review =
+            isOne() ? u"The request did not have all required approvals, so an approver must "
+                      u"review it."_s
+                    : u"The requests did not have all required approvals, so an approver must "
+                      u"review each of them."_s;
         const QString whose = m_notification.actorId == m_first.requesterId
                                   ? u"their own"_s
                                   : QString(requester() + u"’s"_s);
         return {.headline = u"%1%2 used emergency approval for %3 %4"_s.arg(
                     isOpen ? u"Review needed: "_s : QString(), actor(), whose, requestsText()),
-                .next = isOpen ? u"The request did not have all required approvals, so an approver "
-                                 u"must review it."_s
-                               : u"An approver has already reviewed it."_s};
+                .next = isOpen ? review
+                               : u"An approver has already reviewed %1."_s.arg(
+                                     isOne() ? u"it"_s : u"them"_s)};
+    }
+
+    /// Returns what the reader should know about the set of changes that the message is about.
+    [[nodiscard]] QString stateOfSet() const
+    {
+        if (!m_first.set || !m_first.isPatch() ||
+            domain::reportsWritesOfSet(m_notification.event, m_first) ||
+            !allAre([&](const NotifiedRequest &request) { return request.setId == m_first.setId; }))
+            return {};
+        const api::RequestSet &set = *m_first.set;
+        if (set.counts.pending > 0)
+            return domain::holdText(set);
+        // That text may contain a time, which the message has among its other facts.
+        return set.counts.approved == set.size ? QString() : set.progressText;
+    }
+
+    [[nodiscard]] MessageContent writesOfSet() const
+    {
+        const api::RequestSet &set = *m_first.set;
+        const QString environment = environmentOf(m_first);
+        QStringList next{domain::unsuccessfulText(set.counts)};
+        if (set.counts.open() > 0)
+            next.append(u"The other writes continue."_s);
+        if (!set.hasSucceeded())
+            next.append(u"Nothing was rolled back. See Secret Broker for details."_s);
+        return {.headline = u"%1 changes%2: %3"_s.arg(
+                    owner(), environment.isEmpty() ? QString() : u" in "_s + m_quote(environment),
+                    domain::writtenText(set)),
+                .next = next.join(u' ').trimmed()};
     }
 
     [[nodiscard]] MessageContent report() const
     {
         using enum NotificationEvent;
+        if (domain::reportsWritesOfSet(m_notification.event, m_first))
+            return writesOfSet();
         const auto ended = [&](const QString &one, const QString &many, const QString &next) {
             return MessageContent{
                 .headline = u"%1 %2 %3"_s.arg(owner(), requestsText(), isOne() ? one : many),
@@ -276,7 +323,8 @@ private:
         for (const QString &code : std::as_const(codes))
             warnings.push_back({domain::warningTextFor(request, code, shortage),
                                 model::warningLevel(code) == "danger"_L1});
-        const bool hasEnded = m_notification.event == NotificationEvent::Failed ||
+        const bool hasEnded = domain::reportsWritesOfSet(m_notification.event, request) ||
+                              m_notification.event == NotificationEvent::Failed ||
                               m_notification.event == NotificationEvent::Expired;
         if (hasEnded && request.outcome == domain::unknownOutcome)
             warnings.push_back({domain::unknownOutcomeText(request), true});
@@ -323,6 +371,8 @@ private:
     [[nodiscard]] std::vector<Line> factsOfOne() const
     {
         std::vector<Line> lines;
+        if (domain::reportsWritesOfSet(m_notification.event, m_first))
+            lines.push_back({outcomeOfWrite(m_first), m_quote(m_first.shownName())});
         if (!isForSupplier(m_notification))
             addUnusual(m_first, lines);
         if (m_notification.event == NotificationEvent::Commented)
@@ -356,6 +406,8 @@ private:
     [[nodiscard]] Line entryOf(const NotifiedRequest &request) const
     {
         QString verb = verbOf(request);
+        if (domain::reportsWritesOfSet(m_notification.event, request))
+            verb = outcomeOfWrite(request);
         verb[0] = verb[0].toUpper();
         QStringList parts{m_quote(request.shownName()) + durationOf(request),
                           m_quote(environmentOf(request))};
@@ -378,6 +430,9 @@ private:
         std::ranges::stable_partition(listed, [&](const NotifiedRequest &request) {
             return !domain::summaryOf(request, m_notification.at).isRoutine ||
                    request.isProduction();
+        });
+        std::ranges::stable_partition(listed, [](const NotifiedRequest &request) {
+            return request.status == api::RequestStatus::Failed;
         });
         listed.resize(std::min<std::size_t>(listed.size(), m_isMail ? 20 : 10));
         for (const NotifiedRequest &request : listed) {

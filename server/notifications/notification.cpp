@@ -21,6 +21,12 @@ bool asksForDecision(NotificationEvent event)
     return event == Submitted || event == Waiting || event == Reminded || event == EmergencyCalled;
 }
 
+bool reportsWritesOfSet(NotificationEvent event, const api::AccessRequest &request)
+{
+    return request.set && request.isPatch() &&
+           (event == NotificationEvent::Executed || event == NotificationEvent::Failed);
+}
+
 QStringList keysAskedOf(const Notification &notification, const NotifiedRequest &request)
 {
     QStringList keys;
@@ -35,10 +41,16 @@ bool isOutdated(const Notification &notification, const NotifiedRequest &request
 {
     if (notification.channel.startsWith(u"webhook:"))
         return false;
-    const bool waits = request.isPending() && !request.isOverdue;
+    // A failure is reported right away.
+    if (reportsWritesOfSet(notification.event, request))
+        return request.status == RequestStatus::Executed && notification.isFollowedUp;
+    const bool waits =
+        request.isPending() && !request.isOverdue && !request.waitsForSet.value_or(false);
     switch (notification.event) {
     case NotificationEvent::Approved:
-        return request.status != RequestStatus::Approved;
+        return request.status != RequestStatus::Approved ||
+               (request.set && request.isPatch() &&
+                request.set->counts.approved < request.set->size);
     case NotificationEvent::Executed:
         return !request.isPatch() && !request.valuesExpireAt &&
                notification.goesTo(request.requesterEmail);

@@ -46,6 +46,9 @@ struct Notification
     std::vector<NotifiedRequest> requests = {};
     /// Number of further requests that wait for the person.
     qsizetype moreCount = 0;
+    /// For a message about the writes of a set: a later message to this channel will have its
+    /// result.
+    bool isFollowedUp = false;
     /// Whoever has caused the message, such as the author of a comment.
     QString actorName = {};
     QString actorEmail = {};
@@ -66,6 +69,8 @@ struct Notification
 inline constexpr int maxRequestsPerMessage = 100;
 
 [[nodiscard]] bool asksForDecision(NotificationEvent event);
+/// Returns whether the message reports which secrets of a set of changes were written.
+[[nodiscard]] bool reportsWritesOfSet(NotificationEvent event, const api::AccessRequest &request);
 /// Returns the keys whose values the receiver of a mail has still to enter.
 QStringList keysAskedOf(const Notification &notification, const NotifiedRequest &request);
 /// Returns whether the message would ask a person for something that is no longer needed, or is

@@ -7,6 +7,8 @@
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/set_repository.h"
+#include "server/requests/sets/set_state.h"
 
 #include <QRandomGenerator>
 
@@ -29,6 +31,30 @@ struct LastOpened
     QHash<QUuid, storage::OpenedRequest> requests = {};
 };
 
+void openRequests(Transaction &tx, const QList<QUuid> &ids, bool withQuorum, LastOpened &last)
+{
+    if (ids == last.ids && withQuorum == last.withQuorum)
+        return;
+    last = {.ids = ids,
+            .withQuorum = withQuorum,
+            .requests = storage::requests::openMany(tx, {ids.begin(), ids.end()}, withQuorum)};
+    std::vector<api::AccessRequest *> requests;
+    for (storage::OpenedRequest &opened : last.requests)
+        requests.push_back(&opened.request);
+    addSetStates(tx, requests);
+}
+
+/// The members of a set can have different workflows, and so different channels.
+bool isFollowedUp(Transaction &tx, const domain::Notification &message,
+                  const QHash<QUuid, storage::OpenedRequest> &opened)
+{
+    if (opened.isEmpty())
+        return false;
+    const api::AccessRequest &any = opened.begin()->request;
+    return domain::reportsWritesOfSet(message.event, any) && any.set->counts.open() > 0 &&
+           storage::sets::willReportTo(tx, any.set->id, message.channel);
+}
+
 void addRequests(Transaction &tx, domain::Notification &message, LastOpened &last)
 {
     if (message.event == domain::NotificationEvent::Waiting) {
@@ -42,11 +68,9 @@ void addRequests(Transaction &tx, domain::Notification &message, LastOpened &las
     const bool warns = domain::asksForDecision(message.event) ||
                        message.event == domain::NotificationEvent::Approved ||
                        message.event == domain::NotificationEvent::Emergency;
-    if (ids != last.ids || warns != last.withQuorum)
-        last = {.ids = ids,
-                .withQuorum = warns,
-                .requests = storage::requests::openMany(tx, {ids.begin(), ids.end()}, warns)};
+    openRequests(tx, ids, warns, last);
     auto found = last.requests;
+    message.isFollowedUp = isFollowedUp(tx, message, found);
     const auto voted = message.event == domain::NotificationEvent::Rejected
                            ? storage::requests::findWithVotes(tx, {ids.begin(), ids.end()})
                            : QHash<QUuid, domain::AccessRequest>();

@@ -17,7 +17,8 @@ namespace {
 /// requester.
 const QString joinsBursts = uR"(
     (o.attempts = 0 AND NOT starts_with(o.channel, 'webhook:')
-     AND o.event IN ('submitted', 'approved', 'rejected', 'executed', 'failed', 'expired', 'cancelled', 'expiring', 'reminded')))"_s;
+     AND (o.event IN ('submitted', 'approved', 'rejected', 'executed', 'failed', 'expired', 'cancelled', 'expiring', 'reminded')
+          OR o.event = 'emergency' AND o.set_id IS NOT NULL)))"_s;
 
 domain::Notification notificationFrom(const Row &row)
 {
@@ -49,7 +50,8 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
     // message of a later version waits for a server that knows it.
     //
     // The first message of a burst waits until its requester pauses, but at most a minute. It then
-    // takes the others in, in the statement that claims it. So no crash loses or repeats one.
+    // takes the others in, in the statement that claims it. So no crash loses or repeats one. A
+    // burst is about one set or none. The writes and failures of a set share a message.
     static const QString claim = uR"(
         WITH RECURSIVE waiting (receiver) AS (
             (SELECT receiver FROM notification_outbox WHERE finished_at IS NULL ORDER BY receiver LIMIT 1)
@@ -73,13 +75,17 @@ std::vector<domain::Notification> deliveries::claimDue(Transaction &tx, const QU
                 ORDER BY l.channel, l.attempts, l.turn_at) d
             ORDER BY d.attempts, d.turn_at LIMIT ?),
         free AS (
-            SELECT o.id, o.requester_id, o.channel, o.event, %1 AS leads FROM notification_outbox o
+            SELECT o.id, o.requester_id, o.channel, o.event, o.set_id, o.actor_id, %1 AS leads FROM notification_outbox o
             WHERE o.id IN (SELECT id FROM due) AND o.finished_at IS NULL AND o.due_at <= now()
             FOR UPDATE SKIP LOCKED),
         followers AS (
             SELECT free.id AS first_id, other.* FROM free CROSS JOIN LATERAL (
                 SELECT o.id, o.request_id, o.turn_at FROM notification_outbox o
-                WHERE free.leads AND o.requester_id = free.requester_id AND o.channel = free.channel AND o.event = free.event
+                WHERE free.leads AND o.requester_id = free.requester_id AND o.channel = free.channel
+                  AND o.set_id IS NOT DISTINCT FROM free.set_id AND o.actor_id IS NOT DISTINCT FROM free.actor_id
+                  AND (o.event = free.event
+                       OR o.set_id IS NOT NULL AND ARRAY[o.event, free.event] <@ '{executed,failed}'
+                          AND (SELECT r.type = 'patch' FROM access_requests r WHERE r.id = o.request_id))
                   AND o.id <> free.id AND o.finished_at IS NULL AND o.attempts = 0
                 ORDER BY o.turn_at LIMIT %2
                 FOR UPDATE SKIP LOCKED) AS other),

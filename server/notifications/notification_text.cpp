@@ -49,9 +49,17 @@ QString firstLineOf(const MessageContent &content)
     return QString(content.headline + u". "_s + content.next).trimmed();
 }
 
-/// Returns the query of the page that has all requests of a burst as one set, or an empty text if
+bool isAboutOneSet(const Notification &notification)
+{
+    const std::optional<QUuid> &setId = notification.requests.at(0).setId;
+    return setId && std::ranges::all_of(notification.requests, [&](const auto &request) {
+               return request.setId == setId;
+           });
+}
+
+/// Returns the query of the page that has all requests of a burst as one batch, or an empty text if
 /// they must be decided one by one.
-QString queryOfSet(const Notification &notification)
+QString queryOfBatch(const Notification &notification)
 {
     const domain::NotifiedRequest &first = notification.requests.at(0);
     const auto isAlike = [&](api::AccessRequest request) {
@@ -78,8 +86,11 @@ Line linkOf(const Notification &notification, const OwnAddresses &own)
     // The start page of a requester is the list of secrets, or what waits for their own vote.
     const bool areOwn = !domain::asksForDecision(notification.event) &&
                         notification.goesTo(notification.requests.at(0).requesterEmail);
+    // Each member's page shows the whole set. The reader may not be allowed to see the first one.
+    if (isAboutOneSet(notification))
+        return {u"Open set"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
     if (notification.requests.size() > 1) {
-        const QString query = areOwn ? u"?view=mine"_s : queryOfSet(notification);
+        const QString query = areOwn ? u"?view=mine"_s : queryOfBatch(notification);
         return {u"Open requests"_s, start.isEmpty() ? start : QString(start + query)};
     }
     return {u"Open request"_s, api::requestUrl(own.pages, notification.requests.at(0).id)};
@@ -101,6 +112,8 @@ Line commandOf(const Notification &notification, const OwnAddresses &own)
         return command(u"Enter"_s, u"value enter "_s + id);
     if (notification.event == NotificationEvent::Answered)
         return command(u"Read"_s, u"request comments "_s + id);
+    if (isAboutOneSet(notification))
+        return command(u"Show"_s, u"request show "_s + id);
     if (notification.requests.size() > 1)
         return command(u"List"_s, domain::asksForDecision(notification.event)
                                       ? u"request list --inbox"_s
@@ -189,6 +202,8 @@ QByteArray webhookBodyOf(const Notification &notification, const OwnAddresses &o
         json.field(u"not_before", *request.notBefore, TimeFormat::Tn);
     if (request.correctsId)
         json.field(u"corrects_id", *request.correctsId);
+    if (request.setId)
+        json.field(u"set_id", *request.setId).field(u"set_size", request.setSize.value());
     if (request.undoesId)
         json.field(u"undoes_id", *request.undoesId);
     if (request.emergency && notification.event != NotificationEvent::Submitted)

@@ -1,5 +1,5 @@
 // What people are told about groups of approvers. The database decides whether a request is
-// complete (sb_is_complete).
+// complete (sb_has_approvals).
 #pragma once
 
 #include "shared/api/access_request.h"

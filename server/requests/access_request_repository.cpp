@@ -11,6 +11,7 @@
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_search.h"
 #include "server/requests/quorum_column.h"
+#include "server/requests/sets/set_repository.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
 #include <algorithm>
@@ -65,6 +66,9 @@ const QString selectRequest = u"SELECT "_s + columnsWithStore + fromRequests;
 /// SQL condition for the requests `r` of the parameter %1. The subquery hides their number from
 /// PostgreSQL, which would otherwise plan the statement anew for each short list.
 const QString isAmongIds = u"r.id = ANY ((SELECT %1::uuid[])::uuid[])"_s;
+
+/// SQL condition: the request `r` isn't in a set of changes, which is locked as a whole.
+const QString isLockedAlone = u"(r.set_id IS NULL OR r.type = 'read')"_s;
 
 template <typename Request> Request requestFrom(const Row &row)
 {
@@ -354,6 +358,26 @@ QHash<QUuid, OpenedRequest> requests::openMany(Transaction &tx, const QSet<QUuid
     return found;
 }
 
+QHash<QUuid, OpenedRequest> requests::openWithVotes(Transaction &tx, const QSet<QUuid> &ids)
+{
+    static const QString openRequests =
+        openManyStatement({quorumColumn, u"r.key_results"_s, votesColumn, voteGroupsColumn,
+                           secret_names::column(u"r.store_id"_s)});
+
+    QHash<QUuid, OpenedRequest> found;
+    const auto rows = tx.query(openRequests, {{"ids", arrayOf(ids)}});
+    const RequestNames names(rows);
+    for (const Row &row : rows) {
+        domain::AccessRequest &request =
+            (found[row.uuid("id"_L1)] = openedFrom(tx, row, RequestExtras::ForMany)).request;
+        names.addTo(request);
+        addQuorum(row, request);
+        readColumn(row, "key_results"_L1, request.keyChanges);
+        addGroupedVotes(row, request);
+    }
+    return found;
+}
+
 QHash<QUuid, OpenedRequest> requests::openListed(Transaction &tx,
                                                  std::span<const api::AccessRequest> listed)
 {
@@ -410,17 +434,23 @@ bool requests::lock(Transaction &tx, const QUuid &id)
 {
     // An agent that posts a value holds the lock of the job and inserts a row that refers to the
     // request. A stronger lock here would block it, while this transaction waits for the job.
-    static const QString lockRequest = uR"(
-        SELECT FROM access_requests WHERE id = ? FOR NO KEY UPDATE)"_s;
+    static const QString pattern =
+        u"SELECT FROM access_requests r WHERE r.id = ? AND %1 FOR NO KEY UPDATE"_s;
+    static const QString lockSingle = pattern.arg(isLockedAlone);
+    static const QString lockMember = pattern.arg(u"true"_s);
 
-    return tx.queryRow(lockRequest, {id}).has_value();
+    return tx.queryRow(lockSingle, {id}) ||
+           (sets::lockSetOf(tx, id) && tx.queryRow(lockMember, {id}));
 }
 
 std::optional<domain::AccessRequest> requests::findForUpdate(Transaction &tx, const QUuid &id)
 {
-    static const QString lockRequest = selectRequest + u"WHERE r.id = ? FOR NO KEY UPDATE OF r"_s;
+    static const QString lockSingle =
+        selectRequest + u"WHERE r.id = ? AND %1 FOR NO KEY UPDATE OF r"_s.arg(isLockedAlone);
 
-    return requestWithStoreFrom(tx.queryRow(lockRequest, {id}));
+    if (const auto row = tx.queryRow(lockSingle, {id}))
+        return requestWithStoreFrom(*row);
+    return lock(tx, id) ? find(tx, id) : std::nullopt;
 }
 
 std::vector<QUuid> requests::lockOpenOf(Transaction &tx, const QUuid &requesterId)
@@ -471,18 +501,14 @@ QSet<QUuid> requests::visibleAmong(Transaction &tx, const QSet<QUuid> &ids,
                                    const RequestViewer &viewer)
 {
     static const QString listVisible = u"SELECT r.id FROM access_requests r WHERE "_s +
-                                       isAmongIds.arg(u"?"_s) + u" AND ("_s + maySeeCondition + uR"(
-        OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
-                    SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = :viewer::uuid))
-                THEN sb_may_use_emergency(r, :viewer::uuid) END))"_s;
+                                       isAmongIds.arg(u"?"_s) + u" AND "_s +
+                                       maySeeWithEmergencyCondition;
 
     QSet<QUuid> visible;
-    for (const Row &row : tx.query(listVisible, {arrayOf(ids),
-                                                 viewer.readAll,
-                                                 viewer.userId,
-                                                 jsonText(viewer.approveScopes),
-                                                 viewer.canUseEmergency,
-                                                 {"viewer", viewer.userId}}))
+    for (const Row &row :
+         tx.query(listVisible,
+                  {arrayOf(ids), viewer.readAll, viewer.userId, jsonText(viewer.approveScopes),
+                   viewer.canUseEmergency, viewer.userId, viewer.userId}))
         visible.insert(row.uuid("id"_L1));
     return visible;
 }

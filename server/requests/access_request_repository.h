@@ -43,6 +43,13 @@ inline const QString maySeeCondition = QStringLiteral(uR"(
         SELECT FROM jsonb_array_elements(?::jsonb) AS held (scope)
         WHERE sb_scope_covers(held.scope, r))))");
 
+/// Like `maySeeCondition`, but also true for a request that the viewer sees through its emergency
+/// role. Further parameters: `canUseEmergency`, then `userId` twice.
+inline const QString maySeeWithEmergencyCondition = u'(' + maySeeCondition + QStringLiteral(uR"(
+    OR CASE WHEN ?::boolean AND r.emergency_role_id IS NOT NULL AND (r.status = 'pending' OR EXISTS (
+                SELECT FROM emergencies e WHERE e.request_id = r.id AND e.user_id = ?::uuid))
+            THEN sb_may_use_emergency(r, ?::uuid) END))");
+
 struct RequestFilter
 {
     std::optional<core::UuidRange> ids = {};
@@ -65,6 +72,8 @@ struct RequestFilter
     bool toReview = false;
     /// Also matches requests whose secret is provisional and could turn out to be this one.
     std::optional<QUuid> secretId = {};
+    /// Only the current members of this set.
+    std::optional<QUuid> setId = {};
     /// Only pending and approved requests, and those that started a timed access that is still
     /// active.
     bool isOpen = false;
@@ -119,6 +128,7 @@ namespace requests {
 // These don't fill in the request's approval count.
 
 [[nodiscard]] std::optional<domain::AccessRequest> find(Transaction &tx, const QUuid &id);
+/// Takes the same locks as `lock`.
 [[nodiscard]] std::optional<domain::AccessRequest> findForUpdate(Transaction &tx, const QUuid &id);
 
 [[nodiscard]] QHash<QUuid, domain::AccessRequest> findMany(Transaction &tx, const QSet<QUuid> &ids);
@@ -134,12 +144,15 @@ namespace requests {
 /// Like `open` for several requests, but without votes or key timestamps.
 [[nodiscard]] QHash<QUuid, OpenedRequest> openMany(Transaction &tx, const QSet<QUuid> &ids,
                                                    bool withQuorum);
+/// Like `openMany`, but with votes and the results for each key.
+[[nodiscard]] QHash<QUuid, OpenedRequest> openWithVotes(Transaction &tx, const QSet<QUuid> &ids);
 /// Like `openMany`, for the pending and approved requests in a list. Reuses the quorum and names
 /// they already have.
 [[nodiscard]] QHash<QUuid, OpenedRequest> openListed(Transaction &tx,
                                                      std::span<const api::AccessRequest> listed);
 
-/// Returns false if the row does not exist.
+/// Locks the request, along with the rest of its set of changes. Returns false if the row does not
+/// exist.
 [[nodiscard]] bool lock(Transaction &tx, const QUuid &id);
 /// Locks a user's requests that are still in progress: pending and approved ones, and reads
 /// whose values are still stored. Returns their ids.

@@ -4,6 +4,7 @@
 #include "server/requests/access_request_repository.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
+#include "server/requests/sets/set_stop.h"
 #include "server/requests/values/secret_wrap_repository.h"
 
 namespace sb::services {
@@ -42,8 +43,9 @@ Result<bool> RequestExpiry::expire(const domain::CallContext &system, const QUui
         metadata = withDeleteFlag(metadata, *request);
         if (request->lacksValues())
             metadata.insert(u"waited_for"_s, api::missingSuppliers(request->askedValues));
-        return MaybeAudited<bool>{
-            .value = true, .events = {requestEvent(u"request.expire"_s, requestId, metadata)}};
+        auto events = stopRestOfSet(tx, *request, domain::RequestStatus::Expired);
+        events.insert(events.begin(), requestEvent(u"request.expire"_s, requestId, metadata));
+        return MaybeAudited<bool>{.value = true, .events = std::move(events)};
     });
 }
 

@@ -37,7 +37,9 @@ Result<QJsonObject> RequestStop::end(Transaction &tx, const AccessRequest &reque
         return failure(inTime);
     const storage::TransitionFields fields{
         .rejectReason = to == RequestStatus::Rejected ? std::optional(reason) : std::nullopt,
-        .failureReason = to == RequestStatus::Failed ? std::optional(reason) : std::nullopt};
+        .failureReason = to == RequestStatus::Failed || to == RequestStatus::Expired
+                             ? std::optional(reason)
+                             : std::nullopt};
     if (!storage::requests::transition(tx, request.id, request.status, to, fields))
         return failure(core::ErrorCode::NotPending,
                        u"Someone else just changed this request. Review it again."_s);

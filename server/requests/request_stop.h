@@ -26,6 +26,7 @@ public:
 
     /// Ends the request, which the caller must have locked. Sets its status to `to`, ends its job
     /// and shreds its values. An agent that has claimed the job gets an error on its next call.
+    /// Leaves the rest of its set to stopRestOfSet().
     ///
     /// Returns the metadata for the audit event, or the error of `checkInTime`. The locks on job
     /// and values prevent races with claim, fetch, complete and reveal.

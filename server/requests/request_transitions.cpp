@@ -95,8 +95,9 @@ bool requests::approveAtQuorum(Transaction &tx, const domain::RequestJob &job,
             UPDATE access_requests r
             SET status = 'approved', job_id = :job, decided_at = now(),
                 expires_at = greatest(now(), r.not_before) + :seconds::bigint * interval '1 second'
-            WHERE r.id = :request AND r.status = 'pending' AND r.expires_at > clock_timestamp()
-              AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r)
+            WHERE r.id = :request AND r.status = 'pending'
+              AND (r.is_released OR r.expires_at > clock_timestamp()
+                                    AND (SELECT u.enabled FROM users u WHERE u.id = r.requester_id) AND sb_is_complete(r))
             RETURNING r.store_id, r.secret_id, r.type, r.restores_secret, r.created_at, r.expires_at, greatest(now(), r.not_before) AS due_at
         ), kept AS (
             UPDATE secret_wraps w SET expires_at = approved.expires_at
@@ -138,6 +139,10 @@ std::vector<QUuid> requests::listAtQuorum(Transaction &tx, int limit)
           AND CASE WHEN r.min_approvers <= (SELECT count(*) FROM approvals a
                                             WHERE a.request_id = r.id AND a.decision = 'approve')
                    THEN sb_is_complete(r) END
+        UNION ALL
+        SELECT (array_agg(r.id))[1] FROM access_requests r
+        WHERE r.status = 'pending' AND r.set_id IS NOT NULL AND r.type = 'patch'
+        GROUP BY r.set_id HAVING CASE WHEN count(*) = max(r.set_size) THEN sb_is_set_approved(r.set_id) END
         LIMIT ?)"_s;
 
     std::vector<QUuid> ids;

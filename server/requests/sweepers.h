@@ -13,6 +13,10 @@ void addRequestSweepers(Sweepers &sweepers, const services::RequestExpiry &expir
                         std::chrono::milliseconds requestInterval,
                         std::chrono::milliseconds wrapInterval);
 
+/// Stops the rest of a set of changes if an older server has ended one of its members.
+void addSetSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
+                   std::chrono::milliseconds requestInterval);
+
 /// Runs at the same interval as the store sweeper.
 void addPlacementSweeper(Sweepers &sweepers, const services::UnitOfWork &unitOfWork,
                          std::optional<std::chrono::milliseconds> discoverInterval);

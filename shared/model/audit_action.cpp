@@ -91,6 +91,7 @@ constexpr AuditAction namedActions[] = {
     {u"request.remind", u"Remind approvers"},
     {u"request.reveal_again", u"Reveal again"},
     {u"request.review", u"Close review"},
+    {u"request.set_submitted", u"Submit rest of set"},
     {u"request.submit", u"Create request"},
     {u"request.transition", u"Change request status"},
     {u"role.create", u"Create role"},

@@ -58,6 +58,32 @@ def texts_and_corrections(stage):
 
 
 @repeated
+def sets(stage):
+    scene = Scene(stage)
+    team, developer = scene.team, scene.developer.headers
+    changes = [{**team.target(secret), "justification": "Release.", "key_values": {KEYS[0]: "value"}} for secret in team.secrets["dev"][:3]]
+
+    def submit_set():
+        first = stage.api("POST requests", changes[0] | {"set_size": len(changes)}, developer)["id"]
+        return [first] + [stage.api("POST requests", change | {"set_id": first}, developer)["id"] for change in changes[1:]]
+
+    def approve(ids):
+        for member in ids:
+            stage.call(None, approval(scene.approver, member))
+
+    ids = submit_set()
+    stage.api(f"POST requests/{ids[0]}/redact", {"part": "justification"})
+    ids[1] = stage.api("POST requests", changes[1] | {"corrects_id": ids[1]}, developer)["id"]
+    approve(ids[:1])
+    for query in ("may_decide=true", "set_id=" + ids[0]):
+        stage.api(f"GET requests?{query}&with_summary=true", who=scene.approver.headers)
+    approve(ids[1:])
+    stage.api(f"POST requests/{ids[0]}/cancel", {}, developer)
+    approve(submit_set())
+    stage.finish_jobs(team.agent)
+
+
+@repeated
 def links_and_declines(stage):
     scene = Scene(stage)
     colleague = scene.team.on_call

@@ -1,6 +1,6 @@
 // Checks whether a caller may vote, and explains why not (invariant S1). The database is
-// authoritative: the SQL function sb_voter_groups decides who may vote, and sb_is_complete whether
-// there are enough votes.
+// authoritative: the SQL function sb_voter_groups decides who may vote, and sb_has_approvals
+// whether there are enough votes.
 #pragma once
 
 #include "server/platform/common/caller.h"

@@ -96,7 +96,8 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
     static const QString given =
         u"WITH given (request, comment_id, remark) AS (VALUES (?::uuid, ?::uuid, ?::text)) "_s;
     // The request has a copy of the reason of a rejecting vote. Repeat reveals may have copies of
-    // its justification and ticket. An order has one too, and its job has the order.
+    // its justification and ticket. An order has one too, and its job has the order. The members
+    // of a set usually share their justification, and the reason of an emergency.
     static const std::map<domain::TextPart, QString> statements{
         {Justification, uR"(,
             copies AS (
@@ -105,6 +106,10 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
                     ticket = CASE WHEN look.ticket = f.ticket THEN '' ELSE look.ticket END
                 FROM given, access_requests f
                 WHERE f.id = request AND f.access_seconds IS NOT NULL AND look.id IN (SELECT sb_looks(request)) AND look.id <> request),
+            members AS (
+                UPDATE access_requests m SET justification = remark, ticket = ''
+                FROM given, access_requests f
+                WHERE f.id = request AND m.set_id = f.set_id AND m.id <> request AND m.justification = f.justification),
             job AS (
                 UPDATE sync_jobs j SET payload = j.payload || jsonb_build_object('order', '%1'::text)
                 FROM given, access_requests r WHERE r.id = request AND r.order_text <> '' AND j.id = r.job_id)
@@ -125,7 +130,12 @@ std::optional<QUuid> comments::overwrite(Transaction &tx, const QUuid &requestId
             vote AS (UPDATE approvals SET comment = remark FROM given WHERE request_id = request AND decision = 'reject' RETURNING approver_id)
             UPDATE access_requests SET reject_reason = remark FROM given WHERE id = request AND status = 'rejected'
             RETURNING (SELECT approver_id FROM vote LIMIT 1) AS author)"_s},
-        {Emergency, uR"(
+        {Emergency, uR"(,
+            members AS (
+                UPDATE emergencies other SET reason = remark
+                FROM given, emergencies e, access_requests f, access_requests m
+                WHERE e.request_id = request AND f.id = request AND m.set_id = f.set_id AND m.id <> request
+                  AND other.request_id = m.id AND other.user_id = e.user_id AND other.reason = e.reason)
             UPDATE emergencies SET reason = remark FROM given WHERE request_id = request RETURNING user_id AS author)"_s},
         {Review, uR"(
             UPDATE emergencies SET review_comment = remark FROM given WHERE request_id = request AND reviewed_at IS NOT NULL

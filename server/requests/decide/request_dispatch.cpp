@@ -1,26 +1,23 @@
 #include "server/requests/decide/request_dispatch.h"
 
 #include "server/locks/lock_rules.h"
+#include "server/requests/access_request_repository.h"
 #include "server/requests/decide/request_to_decide.h"
 #include "server/requests/expiry.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_transitions.h"
+#include "server/requests/sets/set_repository.h"
 #include "shared/core/clock.h"
 
 namespace sb::services {
 
 using namespace Qt::StringLiterals;
 
-std::optional<AuditEvent>
-RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
-                                  const domain::AccessRequest &request) const
-{
-    return dispatchAtQuorum(tx, request, storage::requests::readJobInputs(tx, request.id));
-}
+namespace {
 
-std::optional<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
-                                                            const domain::AccessRequest &request,
-                                                            const domain::JobInputs &inputs) const
+std::optional<AuditEvent> approveAndEnqueue(storage::Transaction &tx,
+                                            const domain::AccessRequest &request,
+                                            const domain::JobInputs &inputs)
 {
     const domain::RequestJob job = domain::jobFor(request, inputs, QUuid::createUuid());
     const qint64 ttl = domain::secondsWithinOrder(
@@ -32,6 +29,47 @@ std::optional<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction
                       .metadata =
                           withDeleteFlag({{u"job_type"_s, domain::toName(request.type)}}, request),
                       .correlationId = request.id};
+}
+
+std::vector<AuditEvent> releaseSetOf(storage::Transaction &tx, const domain::AccessRequest &request)
+{
+    const std::vector<QUuid> ids = storage::sets::release(tx, request.setId.value());
+    const auto members = storage::requests::findMany(tx, {ids.begin(), ids.end()});
+    std::vector<AuditEvent> events;
+    for (const QUuid &id : ids) {
+        if (id != request.id) {
+            events.push_back(
+                requestEvent(u"request.transition"_s, id,
+                             {{u"target"_s, domain::toName(domain::RequestStatus::Approved)},
+                              {u"set_id"_s, core::toText(*request.setId)}}));
+            // The caller may have had no say in this member.
+            events.back().actor = u"system"_s;
+        }
+        // This can't fail for a released member. If it did, the exception would roll them all back.
+        events.push_back(
+            approveAndEnqueue(tx, members.value(id), storage::requests::readJobInputs(tx, id))
+                .value());
+    }
+    return events;
+}
+
+} // namespace
+
+std::vector<AuditEvent>
+RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
+                                  const domain::AccessRequest &request) const
+{
+    return dispatchAtQuorum(tx, request, storage::requests::readJobInputs(tx, request.id));
+}
+
+std::vector<AuditEvent> RequestDispatch::dispatchAtQuorum(storage::Transaction &tx,
+                                                          const domain::AccessRequest &request,
+                                                          const domain::JobInputs &inputs) const
+{
+    if (domain::isInSetOfChanges(request))
+        return releaseSetOf(tx, request);
+    const auto enqueued = approveAndEnqueue(tx, request, inputs);
+    return enqueued ? std::vector{*enqueued} : std::vector<AuditEvent>();
 }
 
 } // namespace sb::services

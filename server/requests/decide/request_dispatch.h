@@ -6,7 +6,7 @@
 #include "server/requests/access_request.h"
 #include "server/requests/decide/request_job.h"
 
-#include <optional>
+#include <vector>
 
 namespace sb::services {
 
@@ -15,13 +15,14 @@ class RequestDispatch
 public:
     /// Runs the guarded UPDATE on the request, which the caller must have locked or just inserted.
     /// Returns the job's audit event. If the quorum has not been reached, changes nothing and
-    /// returns nullopt.
-    [[nodiscard]] std::optional<AuditEvent>
+    /// returns no events. A set of changes is approved as a whole or not at all, and the events
+    /// of its other members are returned too.
+    [[nodiscard]] std::vector<AuditEvent>
     dispatchAtQuorum(storage::Transaction &tx, const domain::AccessRequest &request) const;
     /// Overload for callers that have already read the inputs while holding the lock.
-    [[nodiscard]] std::optional<AuditEvent> dispatchAtQuorum(storage::Transaction &tx,
-                                                             const domain::AccessRequest &request,
-                                                             const domain::JobInputs &inputs) const;
+    [[nodiscard]] std::vector<AuditEvent> dispatchAtQuorum(storage::Transaction &tx,
+                                                           const domain::AccessRequest &request,
+                                                           const domain::JobInputs &inputs) const;
 };
 
 } // namespace sb::services

@@ -2,12 +2,14 @@
 
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/reauthentication_rules.h"
+#include "server/requests/decide/approval_rules.h"
 #include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/vote_signature.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/sets/set_emergency.h"
 
 namespace sb::services {
 
@@ -26,6 +28,37 @@ core::Error rightsHaveChanged()
             .message = u"You can no longer do this because your permissions have changed."_s};
 }
 
+const QString emergencyAction = u"request.emergency"_s;
+
+core::Failure refusedEmergency(core::Error why, const QUuid &id)
+{
+    return auditedRefusal(std::move(why), emergencyAction, requestResource(id), id);
+}
+
+core::Error notApprovable(const AccessRequest &request)
+{
+    return {.code = ErrorCode::NotPending,
+            .message = request.setId && request.isPatch()
+                           ? u"A request in this set has just expired, ended or lost an approval. "
+                             u"Review the set again."_s
+                           : u"This request has expired."_s};
+}
+
+int approvalsOf(Transaction &tx, const QUuid &id)
+{
+    const AccessRequest request = storage::requests::open(tx, id).value().request;
+    return request.quorum ? request.approveCount : domain::countApprovals(*request.approvals);
+}
+
+/// The audit trail leaves the server and cannot be changed, so it gets no free text.
+AuditEvent emergencyEvent(const AccessRequest &request, int approvals)
+{
+    return decisionEvent(emergencyAction, request,
+                         {{u"role"_s, request.snapshot.emergencyRoleName},
+                          {u"approves"_s, approvals},
+                          {u"required"_s, request.requiredApprovals}});
+}
+
 } // namespace
 
 Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
@@ -39,56 +72,78 @@ Result<storage::OpenedRequest> RequestEmergency::lockVisible(Transaction &tx,
     return std::move(*opened);
 }
 
-Result<AccessRequest>
-RequestEmergency::approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
-                          const QString &signature,
-                          const std::optional<QStringList> &seenWarnings) const
+Result<std::vector<AccessRequest>>
+RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
+                              const storage::OpenedRequest &opened,
+                              const std::vector<SeenMember> &setMembers) const
 {
-    static const QString action = u"request.emergency"_s;
+    const AccessRequest &request = opened.request;
+    if (const auto may = domain::checkMayUseEmergency(call.actor, request); !may)
+        return refusedEmergency(may.error(), request.id);
+    if (!opened.isRequesterEnabled)
+        return refusedEmergency(
+            {.code = ErrorCode::WrongState,
+             .message = u"The requester's account is disabled. Create your own request instead."_s},
+            request.id);
+    QList<QUuid> shownIds;
+    for (const SeenMember &member : setMembers)
+        shownIds.append(member.id);
+    auto covered = requestsInEmergency(tx, call.actor, request, shownIds);
+    if (!covered)
+        return refusedEmergency(covered.error(), request.id);
+    for (const AccessRequest &one : *covered) {
+        if (const auto fresh =
+                domain::checkFreshLogin(call, domain::emergencyLoginSeconds(one.snapshot));
+            !fresh)
+            return failure(fresh);
+    }
+    for (const SeenMember &member : setMembers) {
+        if (const auto seen = m_query.checkSeenWarnings(tx, call, member.id, member.warnings);
+            !seen)
+            return failure(seen);
+    }
+    return covered;
+}
+
+Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call, const QUuid &id,
+                                                const QString &reason, const QString &signature,
+                                                const std::optional<QStringList> &seenWarnings,
+                                                const std::vector<SeenMember> &setMembers) const
+{
     if (const auto readable = domain::checkJustification(reason, true, u"/reason"_s); !readable)
         return failure(readable);
-    const auto refuse = [&](core::Error why) {
-        return auditedRefusal(std::move(why), action, requestResource(id), id);
-    };
     return m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<AccessRequest>> {
         auto opened = lockVisible(tx, call, id);
         if (!opened)
             return failure(opened);
         AccessRequest &request = opened->request;
-        if (const auto may = domain::checkMayUseEmergency(call.actor, request); !may)
-            return refuse(may.error());
-        if (!opened->isRequesterEnabled)
-            return refuse(
-                {.code = ErrorCode::WrongState,
-                 .message =
-                     u"The requester's account is disabled. Create your own request instead."_s});
-        if (const auto fresh =
-                domain::checkFreshLogin(call, domain::emergencyLoginSeconds(request.snapshot));
-            !fresh)
-            return failure(fresh);
+        const auto covered = findCovered(tx, call, *opened, setMembers);
+        if (!covered)
+            return failure(covered);
         if (const auto seen = m_query.checkSeenWarnings(tx, call, id, seenWarnings); !seen)
             return failure(seen);
         if (const auto added =
                 addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);
             !added)
-            return refuse(added.error());
-        if (!storage::emergencies::insert(tx, id, call.actor.id, reason))
-            return refuse(rightsHaveChanged());
+            return refusedEmergency(added.error(), id);
+        const auto record = [&](const AccessRequest &one) {
+            return storage::emergencies::insert(tx, one.id, call.actor.id, reason);
+        };
+        if (!std::ranges::all_of(*covered, record))
+            return refusedEmergency(rightsHaveChanged(), id);
         const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request);
-        if (!enqueued)
-            return refuse(
-                {.code = ErrorCode::NotPending, .message = u"This request has expired."_s});
-        storage::emergencies::notify(tx, id);
+        if (enqueued.empty())
+            return refusedEmergency(notApprovable(request), id);
         auto details = m_query.details(tx, call, id);
         if (!details)
             return failure(details);
-        // The audit trail leaves the server and cannot be changed, so it gets no free text.
-        std::vector<AuditEvent> events{
-            decisionEvent(action, request,
-                          {{u"role"_s, request.snapshot.emergencyRoleName},
-                           {u"approves"_s, details->approveCount},
-                           {u"required"_s, request.requiredApprovals}}),
-            *enqueued};
+        std::vector<AuditEvent> events;
+        for (const AccessRequest &one : *covered) {
+            storage::emergencies::notify(tx, one.id);
+            events.push_back(emergencyEvent(one, one.id == id ? details->approveCount
+                                                              : approvalsOf(tx, one.id)));
+        }
+        events.insert(events.end(), enqueued.begin(), enqueued.end());
         return Audited<AccessRequest>(std::move(*details), std::move(events));
     });
 }

@@ -7,6 +7,13 @@
 
 namespace sb::services {
 
+/// A member of a set of changes that the emergency approver was shown.
+struct SeenMember
+{
+    QUuid id = {};
+    std::optional<QStringList> warnings = {};
+};
+
 class RequestEmergency
 {
 public:
@@ -17,11 +24,12 @@ public:
     /// Approves the request immediately, queues its job, opens its review and notifies all eligible
     /// voters. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState,
     /// FreshLoginRequired, PreconditionFailed for a warning that `seenWarnings` lacks, or an error
-    /// from addVoteSignature().
+    /// from addVoteSignature(). For a set of changes, does this for all of `setMembers`, and can
+    /// also return the errors of requestsInEmergency().
     [[nodiscard]] core::Result<domain::AccessRequest>
     approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
-            const QString &signature = {},
-            const std::optional<QStringList> &seenWarnings = {}) const;
+            const QString &signature = {}, const std::optional<QStringList> &seenWarnings = {},
+            const std::vector<SeenMember> &setMembers = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
     /// if the workflow requires a fresh login.
     [[nodiscard]] core::Result<domain::AccessRequest>
@@ -30,6 +38,11 @@ public:
 private:
     [[nodiscard]] core::Result<storage::OpenedRequest>
     lockVisible(storage::Transaction &tx, const domain::CallContext &call, const QUuid &id) const;
+    /// Returns the requests that the approval covers, after checking that the caller may give it.
+    [[nodiscard]] core::Result<std::vector<domain::AccessRequest>>
+    findCovered(storage::Transaction &tx, const domain::CallContext &call,
+                const storage::OpenedRequest &opened,
+                const std::vector<SeenMember> &setMembers) const;
 
     const UnitOfWork &m_unitOfWork;
     const RequestQuery &m_query;

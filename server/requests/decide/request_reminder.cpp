@@ -5,6 +5,7 @@
 #include "server/requests/outbox.h"
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
+#include "server/requests/sets/set_state.h"
 
 namespace sb::services {
 
@@ -38,10 +39,11 @@ Result<AccessRequest> remindOfRequest(const UnitOfWork &unitOfWork, const Reques
                                : u"request.call_emergency"_s;
     return unitOfWork.write(call, [&](storage::Transaction &tx) -> Result<Audited<AccessRequest>> {
         // Of two calls at once, the second waits here, and then sees the messages of the first.
-        const auto opened =
+        auto opened =
             storage::requests::lock(tx, id) ? storage::requests::open(tx, id) : std::nullopt;
         if (!opened || !domain::maySee(call.actor, opened->request))
             return notVisible(u"request");
+        (void)addSetState(tx, opened->request);
         const domain::ReminderFacts facts = query.reminderFacts(tx, opened->request);
         auto may = checkIsWaitingRequester(call.actor, *opened);
         if (may)

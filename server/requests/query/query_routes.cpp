@@ -35,6 +35,7 @@ storage::RequestFilter requestFilterFrom(const Request &request)
             .withReviews = orRefuse(flagQuery(request, names::withReviews)),
             .toReview = orRefuse(flagQuery(request, names::toReview)),
             .secretId = orRefuse(uuidQuery(request, names::secretId)),
+            .setId = orRefuse(uuidQuery(request, names::setId)),
             .isOpen = orRefuse(flagQuery(request, names::open)),
             .decidedByMe = orRefuse(flagQuery(request, names::decidedByMe)),
             .awaitsMe = orRefuse(flagQuery(request, names::awaitsMe)),
@@ -56,7 +57,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
               names::mayDecide, names::runningAccess, names::withReviews, names::toReview,
               names::secretId,  names::open,          names::decidedByMe, names::mayUseEmergency,
               names::awaitsMe,  names::search,        names::withSummary, names::limit,
-              names::cursor}},
+              names::cursor,    names::setId}},
         [&](const Request &request) {
             const auto filter = requestFilterFrom(request);
             const bool withSummary = orRefuse(flagQuery(request, names::withSummary));

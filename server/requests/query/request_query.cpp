@@ -17,6 +17,8 @@
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_state.h"
 #include "server/requests/request_visibility.h"
+#include "server/requests/sets/set_rules.h"
+#include "server/requests/sets/set_state.h"
 #include "server/requests/submit/undo_permission.h"
 #include "server/requests/values/asked_value_rules.h"
 #include "server/requests/values/database_user_repository.h"
@@ -55,7 +57,8 @@ bool mayDecide(const domain::Caller &caller, const storage::OpenedRequest &opene
         return vote.approverId == caller.id;
     });
     const auto &signers = opened.warnings.signers;
-    return !opened.isOverdue && !hasVoted && domain::checkMayVote(caller, opened.request) &&
+    return !opened.isOverdue && !hasVoted && domain::needsVotes(opened.request) &&
+           domain::checkMayVote(caller, opened.request) &&
            (!signers || signers->approve.contains(caller.id));
 }
 
@@ -138,6 +141,7 @@ void addSummaries(Transaction &tx, const domain::Caller &caller,
         if (more != opened.end()) {
             RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
             more->request.colleagueComment = request.colleagueComment;
+            more->request.waitsForSet = request.waitsForSet;
         }
         request.databaseAccessText = domain::databaseAccessText(request);
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
@@ -274,8 +278,14 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
     return m_unitOfWork.read([&](Transaction &tx) -> Result<domain::Page<api::AccessRequest>> {
         auto found = storage::requests::list(tx, viewerOf(call.actor),
                                              withSecretNamesRead(tx, filter), page, withSummary);
+        std::vector<api::AccessRequest *> items;
+        for (api::AccessRequest &request : found.items)
+            items.push_back(&request);
+        const auto sets = addSetStates(tx, items);
         if (withSummary)
             addSummaries(tx, call.actor, found.items);
+        if (withSummary && filter.setId && !found.items.empty())
+            addMemberDetails(tx, call.actor, sets.value(*filter.setId), found.items);
         for (api::AccessRequest &request : found.items) {
             markGroups(call.actor, request);
             domain::hideUndo(call.actor, request);
@@ -291,7 +301,10 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
     addColleagueComment(tx, call.actor, opened->request);
+    const auto set = addSetState(tx, opened->request);
     AccessRequest request = complete(std::move(*opened), call.actor);
+    if (set)
+        domain::adjustActions(request, *set, call.actor);
     // During the submission, the audit event that lists the kept keys is not written yet.
     if (extras != storage::RequestExtras::ForRequester)
         addCorrection(tx, call.actor, request);
@@ -391,7 +404,7 @@ void RequestQuery::addActions(const domain::Caller &caller, storage::OpenedReque
     if (request.emergency)
         request.mayReview = domain::checkMayReview(caller, request).has_value();
     const auto &signers = opened.warnings.signers;
-    if (request.snapshot.emergencyRoleId && !opened.isOverdue &&
+    if (request.snapshot.emergencyRoleId && !opened.isOverdue && domain::needsVotes(request) &&
         domain::checkMayUseEmergency(caller, request) &&
         (!signers || signers->emergency.contains(caller.id)))
         request.mayUseEmergency = true;

@@ -107,7 +107,7 @@ std::vector<Reach> reachesOf(const RequestViewer &viewer, RequestFilter filter)
                     [](const QJsonValue &scope) { return scope.toObject().isEmpty(); });
     if (coversAll || ((viewer.readAll || filter.awaitsMe) && !filter.mayDecide))
         return {{.filter = filter}};
-    if (filter.decidedByMe)
+    if (filter.decidedByMe || filter.setId)
         return {{.filter = filter, .checksEachRow = true}};
 
     std::vector<Reach> reaches;
@@ -213,7 +213,8 @@ const QString awaitsRequester = uR"(r.id = ANY (ARRAY(
 const QString viewerMayUseEmergency = uR"(
     CASE WHEN r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) THEN EXISTS (
         SELECT FROM held_roles g WHERE g.user_id = ? AND g.role_id = r.emergency_role_id AND sb_scope_covers(g.scope, r))
-        AND (r.order_agent_id IS NULL OR sb_may_use_emergency(r, ?)) END)"_s;
+        AND (r.order_agent_id IS NULL OR sb_may_use_emergency(r, ?))
+        AND (r.set_id IS NULL OR sb_member_needs_votes(r)) END)"_s;
 
 /// Returns the conditions for the requests that a search looks at.
 Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
@@ -234,6 +235,7 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
         all.add(u"r.effective_ref ~>=~ ? AND r.effective_ref ~<~ ?"_s, {*reach.refPrefix, end});
     }
     all.addIfSet(u"r.secret_id = ?"_s, filter.secretId);
+    all.addIfSet(u"r.id = ANY (ARRAY(SELECT id FROM sb_set_members(?)))"_s, filter.setId);
     if (filter.awaitsMe)
         all.add(awaitsRequester, {viewer.userId, viewer.userId});
     if (filter.isOpen)
@@ -247,7 +249,11 @@ Conditions candidatesOf(const RequestViewer &viewer, const Reach &reach)
         all.add(u"r.is_emergency AND sb_may_review(r, ?)"_s, {viewer.userId});
     if (filter.mayUseEmergency)
         all.add(viewerMayUseEmergency, {viewer.userId, viewer.userId});
-    if (reach.checksEachRow)
+    if (reach.checksEachRow && filter.setId)
+        all.add(maySeeWithEmergencyCondition,
+                {viewer.readAll, viewer.userId, jsonText(viewer.approveScopes),
+                 viewer.canUseEmergency, viewer.userId, viewer.userId});
+    else if (reach.checksEachRow)
         all.add(maySeeCondition, {viewer.readAll, viewer.userId, jsonText(viewer.approveScopes)});
     return all;
 }

@@ -12,7 +12,8 @@ namespace sb::storage {
 /// then the viewer's id twice.
 inline const QString mayDecideCondition = QStringLiteral(uR"(
     (?::boolean AND r.status = 'pending' AND r.expires_at > now() AND NOT sb_lacks_values(r) AND sb_may_vote(r, ?::uuid)
-     AND NOT EXISTS (SELECT FROM approvals v WHERE v.request_id = r.id AND v.approver_id = ?::uuid)))");
+     AND NOT EXISTS (SELECT FROM approvals v WHERE v.request_id = r.id AND v.approver_id = ?::uuid)
+     AND (r.set_id IS NULL OR sb_member_needs_votes(r))))");
 
 /// Returns the requests of the page, newest first.
 domain::Page<QUuid> searchRequests(Transaction &tx, const RequestViewer &viewer,

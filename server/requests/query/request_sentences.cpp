@@ -4,6 +4,7 @@
 #include "server/requests/query/key_change_rules.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/sets/set_sentences.h"
 #include "server/requests/values/database_user_rules.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
@@ -143,8 +144,15 @@ QString pendingText(const api::AccessRequest &request, SentenceReader reader)
     if (request.lacksValues())
         return u"Waiting for a value from %1."_s.arg(
             withDoubledBraces(api::missingSuppliers(request.askedValues)));
+    if (request.set && !request.set->isFull())
+        return request.set->progressText;
     QString text = missingApprovalsText(request);
-    if (request.mayDecide || request.mayUseEmergency.value_or(false))
+    if (request.waitsForSet.value_or(false))
+        text = request.requiredApprovals == 0 ? u"This request needs no approval."_s
+                                              : u"This request has all its approvals."_s;
+    if (request.set && request.isPatch())
+        text += u" It's part of a set. "_s + holdText(*request.set);
+    else if (request.mayDecide || request.mayUseEmergency.value_or(false))
         text += u" After that, "_s + workText(request, reader, WorkTime::Future) + u'.';
     if (const auto time = api::waitsUntil(request, reader.now))
         text += u" Nothing will be written before "_s + timePlaceholder(*time) + u'.';
@@ -291,7 +299,14 @@ QString progressText(const api::AccessRequest &request, SentenceReader reader)
 
 QString finalApprovalEffect(const api::AccessRequest &request, SentenceReader reader)
 {
-    const QString effect = u"If you approve, "_s + workText(request, reader, WorkTime::Future);
+    QString effect = u"If you approve, "_s + workText(request, reader, WorkTime::Future);
+    if (request.set && request.isPatch()) {
+        if (request.set->needsApproval > 1 || request.set->counts.pending < request.set->size)
+            return u"If you approve, this request will wait for the rest of its set. "_s +
+                   holdText(*request.set);
+        effect = u"If you approve, the writes for the set's %1 secrets will start"_s.arg(
+            request.set->size);
+    }
     if (request.warnings.contains("requester_disabled"_L1))
         return effect + u", but not until the requester's account is re-enabled."_s;
     if (request.warnings.contains("no_agent_for_store"_L1))
@@ -314,9 +329,12 @@ QString approvalEffect(const api::AccessRequest &request, SentenceReader reader)
     const int remaining = request.requiredApprovals - number;
     if (remaining <= 0)
         return finalApprovalEffect(request, reader);
-    return u"%1 needed after yours (%2 of %3). Nothing will be %4 until then."_s.arg(
+    return u"%1 needed after yours (%2 of %3). %4"_s.arg(
         remaining == 1 ? u"One more approval is"_s : u"%1 more approvals are"_s.arg(remaining),
-        QString::number(number), QString::number(request.requiredApprovals), participleOf(request));
+        QString::number(number), QString::number(request.requiredApprovals),
+        request.set && request.isPatch()
+            ? u"This request is part of a set. "_s + holdText(*request.set)
+            : u"Nothing will be %1 until then."_s.arg(participleOf(request)));
 }
 
 /// Returns what the path is without a habit of typing, or an empty text if it has none.

@@ -101,6 +101,7 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
     }
     add(api::waitsUntil(request, now).has_value(), u"later"_s, infoLevel, u"later"_s);
     add(request.lacksValues(), u"waiting for a value"_s, infoLevel);
+    add(request.waitsForSet.value_or(false), u"waiting for its set"_s, infoLevel);
     for (const ShortWarning &one : shortWarnings) {
         if (request.warnings.contains(one.code))
             add(true, one.text.toString(), model::warningLevel(one.code.toString()));

@@ -3,6 +3,7 @@
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
+#include "server/requests/sets/stored_set.h"
 #include "shared/api/access_text.h"
 #include "shared/api/change_text.h"
 #include "shared/core/person_text.h"
@@ -91,7 +92,11 @@ ThreadLine resultLine(const AuditEvent &event, const AccessRequest &request)
 ThreadLine transitionLine(const AuditEvent &event, const AccessRequest &request)
 {
     if (textIn(event, "target"_L1) == "approved"_L1)
-        return {.text = u"The request received all required approvals."_s};
+        return {.text = isInSetOfChanges(request)
+                            ? u"Every request in the set was approved."_s
+                            : u"The request received all required approvals."_s};
+    if (event.metadata.contains("set_id"_L1))
+        return {.text = u"The request was stopped because %1."_s.arg(textIn(event, "cause"_L1))};
     if (event.metadata.contains("cause"_L1))
         return {.text = u"The request was stopped."_s, .quote = request.rejectReason};
     return {};
@@ -151,6 +156,7 @@ ThreadLine actionLineOf(const AuditEvent &event, const AccessRequest &request)
          {.text = u"gave emergency approval without a vote"_s, .quote = emergency.reason}},
         {u"request.review"_s,
          {.text = u"reviewed the emergency approval"_s, .quote = emergency.reviewComment}},
+        {u"request.set_submitted"_s, {.text = u"submitted the rest of the set"_s}},
         {u"request.remind"_s, {.text = u"reminded the approvers"_s}},
         {u"request.call_emergency"_s, {.text = u"alerted the emergency approvers"_s}},
         {u"request.redact"_s, {.text = u"removed some text"_s}},

@@ -9,6 +9,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_stop.h"
+#include "server/requests/sets/set_stop.h"
 #include "server/requests/submit/placement_repository.h"
 #include "server/requests/submit/secret_place.h"
 #include "shared/core/uuid_text.h"
@@ -142,34 +143,36 @@ AuditEvent placeAt(Transaction &tx, AccessRequest request, const ScopeTarget &pl
                         {{u"store_id"_s, core::toText(place.storeId.value())}});
 }
 
-/// Returns nullopt if the request or the stores have changed since the request was listed, or if
+/// Returns no events if the request or the stores have changed since the request was listed, or if
 /// the request can no longer be stopped.
-std::optional<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
+std::vector<AuditEvent> placeOrFail(Transaction &tx, const QUuid &id)
 {
     // A rename or merge would not see the place that the request gets here.
     storage::store_links::holdNames(tx);
     const auto request = storage::requests::findForUpdate(tx, id);
     if (!request || request->storeId ||
         (!request->isPending() && request->status != RequestStatus::Approved))
-        return std::nullopt;
+        return {};
     const auto job = storage::jobs::findLiveByRequestForUpdate(tx, request->id);
     if (job && job->status == api::JobStatus::Claimed)
-        return std::nullopt;
+        return {};
     const auto storeOfSecret = storage::placements::findStoreOfSecret(tx, *request);
     const auto context = storage::findSecretContext(tx, domain::placeOf(*request).location,
                                                     storeOfSecret, request->projectId);
     if (!context.resolvedStore && (request->clusterName || context.stores.empty()))
-        return std::nullopt;
+        return {};
     const auto place = latePlaceOf(tx, *request, context, storeOfSecret.has_value());
     if (place)
-        return placeAt(tx, *request, *place);
+        return {placeAt(tx, *request, *place)};
     auto metadata =
         RequestStop().end(tx, *request, RequestStatus::Failed, core::textOf(place.error()));
     if (!metadata)
-        return std::nullopt;
+        return {};
     metadata->insert(u"target"_s, domain::toName(RequestStatus::Failed));
     metadata->insert(u"cause"_s, u"store known"_s);
-    return requestEvent(u"request.transition"_s, request->id, *metadata);
+    auto events = stopRestOfSet(tx, *request, RequestStatus::Failed);
+    events.insert(events.begin(), requestEvent(u"request.transition"_s, request->id, *metadata));
+    return events;
 }
 
 } // namespace
@@ -181,11 +184,10 @@ int placeWaitingRequests(const UnitOfWork &unitOfWork, const domain::CallContext
     int changed = 0;
     for (const QUuid &id : waiting) {
         const auto done = unitOfWork.write(call, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
-            auto event = placeOrFail(tx, id);
-            if (!event)
-                return MaybeAudited<int>{};
-            event->actor = u"system"_s;
-            return MaybeAudited<int>{.value = 1, .events = {std::move(*event)}};
+            auto events = placeOrFail(tx, id);
+            for (AuditEvent &event : events)
+                event.actor = u"system"_s;
+            return MaybeAudited<int>{.value = events.empty() ? 0 : 1, .events = std::move(events)};
         });
         changed += done.value_or(0);
     }

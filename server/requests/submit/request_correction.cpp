@@ -7,6 +7,7 @@
 #include "server/requests/request_audit.h"
 #include "server/requests/request_permissions.h"
 #include "server/requests/request_transitions.h"
+#include "server/requests/sets/set_membership.h"
 #include "server/requests/submit/request_submission.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/core/wording.h"
@@ -118,7 +119,7 @@ Result<std::vector<SubmittedValue>> RequestCorrection::openKept(const domain::Ca
 
 Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::CallContext &call,
                                                const Submission &submission,
-                                               const AccessRequest &correction) const
+                                               AccessRequest &correction) const
 {
     const QUuid id = submission.correctsId.value();
     if (!storage::requests::lock(tx, id))
@@ -126,6 +127,8 @@ Result<AuditEvent> RequestCorrection::withdraw(Transaction &tx, const domain::Ca
     const auto corrected = findCorrectable(tx, call, id);
     if (!corrected)
         return failure(corrected);
+    if (const auto inherited = inheritSet(tx, *corrected, correction); !inherited)
+        return failure(inherited);
     QJsonArray keptKeys;
     for (const SubmittedValue &value : submission.values) {
         if (!value.isKept || waitsForKey(*corrected, value.keyName))

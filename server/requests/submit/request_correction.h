@@ -28,11 +28,12 @@ public:
 
     /// Withdraws the corrected request in the transaction that then stores `correction`. Locks the
     /// corrected request, and checks again that the caller may correct it. Refuses kept values if
-    /// `correction` is for another secret.
+    /// `correction` is for another secret. In a set, `correction` takes the corrected request's
+    /// place.
     [[nodiscard]] core::Result<AuditEvent> withdraw(storage::Transaction &tx,
                                                     const domain::CallContext &call,
                                                     const Submission &submission,
-                                                    const domain::AccessRequest &correction) const;
+                                                    domain::AccessRequest &correction) const;
 
 private:
     [[nodiscard]] core::Result<domain::AccessRequest>

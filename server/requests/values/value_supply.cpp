@@ -212,10 +212,12 @@ std::vector<AuditEvent> ValueSupply::store(Transaction &tx, const domain::CallCo
         wrapCreated(wrap, ttl)};
     if (request.lacksValues())
         return events;
-    if (!domain::approvesItself(request.snapshot))
+    if (!domain::approvesItself(request.snapshot)) {
         storage::open_asks::notifyApprovers(tx, request.id);
-    else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request))
-        events.insert(events.end(), {approvedWithoutVotes(request), *enqueued});
+    } else if (const auto enqueued = m_dispatch.dispatchAtQuorum(tx, request); !enqueued.empty()) {
+        events.push_back(approvedWithoutVotes(request));
+        events.insert(events.end(), enqueued.begin(), enqueued.end());
+    }
     return events;
 }
 

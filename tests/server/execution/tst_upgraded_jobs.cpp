@@ -94,7 +94,7 @@ void approveAll(const storage::Database &database)
                                                 .requestId = request.id,
                                                 .approverId = approverId,
                                                 .decision = domain::Decision::Approve}));
-        QVERIFY(services::RequestDispatch().dispatchAtQuorum(tx, request));
+        QVERIFY(!services::RequestDispatch().dispatchAtQuorum(tx, request).empty());
     }
     tx.commit();
 }

@@ -330,7 +330,7 @@ void TestRequestStop::anApprovalOnItsWayIsSeenByDisabling()
         const auto isNew = storage::approvals::insert(
             vote, {.id = QUuid::createUuid(), .requestId = request, .approverId = fixture.abe});
         QVERIFY(isNew);
-        QVERIFY(services::RequestDispatch().dispatchAtQuorum(vote, locked.value()));
+        QVERIFY(!services::RequestDispatch().dispatchAtQuorum(vote, locked.value()).empty());
         disableBehind(fixture, vote, stopped);
     }
     QCOMPARE(stopped.stopped, 1);

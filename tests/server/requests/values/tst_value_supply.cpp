@@ -101,7 +101,7 @@ private Q_SLOTS:
         QCOMPARE(m_fixture->decision.approveComplete(JobFixture::asSystem(), 10), 0);
         storage::Transaction tx(m_fixture->db.database.connection());
         const auto request = storage::requests::findForUpdate(tx, id).value();
-        QVERIFY(!services::RequestDispatch().dispatchAtQuorum(tx, request));
+        QVERIFY(services::RequestDispatch().dispatchAtQuorum(tx, request).empty());
     }
 
     void aVoteThatRacesWithTheLastValueQueuesAllValuesOrNothing()

@@ -1,0 +1,55 @@
+#include "server/requests/sets/set_emergency.h"
+
+#include "server/requests/access_request_repository.h"
+#include "server/requests/decide/emergency_rules.h"
+#include "server/requests/sets/set_membership.h"
+#include "server/requests/sets/set_repository.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::ErrorCode;
+using core::failure;
+using domain::AccessRequest;
+
+core::Result<std::vector<AccessRequest>> requestsInEmergency(storage::Transaction &tx,
+                                                             const domain::Caller &caller,
+                                                             const AccessRequest &request,
+                                                             const QList<QUuid> &shownIds)
+{
+    const QString pointer = u"/set_members"_s;
+    if (const auto full = checkSetIsFull(tx, request); !full)
+        return failure(full);
+    if (!domain::isInSetOfChanges(request)) {
+        if (!shownIds.isEmpty())
+            return failure(ErrorCode::InvalidValue, u"is only allowed for a set of changes"_s,
+                           pointer);
+        return std::vector{request};
+    }
+    if (shownIds.isEmpty())
+        return failure(ErrorCode::WrongState,
+                       u"This request is part of a set, which needs one emergency approval for all "
+                       u"its requests. Use the browser, or client version 0.10.0 or later."_s);
+    QList<QUuid> neededIds;
+    for (const domain::SetMember &member : storage::sets::get(tx, *request.setId).members) {
+        if (member.needsApproval())
+            neededIds.append(member.id);
+    }
+    auto found = storage::requests::findMany(tx, {neededIds.begin(), neededIds.end()});
+    std::vector<AccessRequest> covered;
+    for (const QUuid &id : std::as_const(neededIds)) {
+        // The caller may not be allowed to see this member, so the error says nothing about it.
+        if (!domain::checkMayUseEmergency(caller, covered.emplace_back(found.take(id))))
+            return failure(ErrorCode::NotEligible,
+                           u"Emergency approval must cover every request in this set that still "
+                           u"needs approval, but you cannot give it for all of them."_s);
+    }
+    if (!neededIds.contains(request.id) || !std::ranges::is_permutation(neededIds, shownIds))
+        return failure(ErrorCode::PreconditionFailed,
+                       u"The requests that still need approval have changed. Review the set "
+                       u"again."_s,
+                       pointer);
+    return covered;
+}
+
+} // namespace sb::services

@@ -1,0 +1,172 @@
+#include "server/requests/sets/set_repository.h"
+
+#include "server/platform/database/id_array.h"
+
+namespace sb::storage {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+std::vector<QUuid> memberIdsFrom(const std::vector<Row> &rows)
+{
+    std::vector<QUuid> ids;
+    ids.reserve(rows.size());
+    for (const Row &row : rows)
+        ids.push_back(row.uuid("id"_L1));
+    return ids;
+}
+
+/// SQL call that locks the set with the ID %1. Row locks alone wouldn't cover a new member.
+const QString takeTurnOnSet =
+    u"pg_advisory_xact_lock(hashtextextended('secret-broker: set ' || %1, 0))"_s;
+
+void lockOpenChanges(Transaction &tx, const QUuid &setId)
+{
+    // In the order of their IDs, like a store merge or the disabling of a user.
+    static const QString lockMembers = uR"(
+        SELECT count(*) FROM (
+            SELECT FROM access_requests WHERE set_id = ? AND (type = 'patch' AND status IN ('pending', 'approved')) IS TRUE
+            ORDER BY id FOR NO KEY UPDATE) AS locked)"_s;
+
+    (void)tx.query(lockMembers, {setId});
+}
+
+} // namespace
+
+void sets::lock(Transaction &tx, const QUuid &setId)
+{
+    static const QString lockSet = u"SELECT 1 FROM "_s + takeTurnOnSet.arg(u"?::uuid"_s);
+
+    (void)tx.query(lockSet, {setId});
+    lockOpenChanges(tx, setId);
+}
+
+bool sets::lockSetOf(Transaction &tx, const QUuid &memberId)
+{
+    static const QString lockSet =
+        u"SELECT set_id, %1::text FROM access_requests WHERE id = ? AND set_id IS NOT NULL"_s.arg(
+            takeTurnOnSet.arg(u"set_id"_s));
+
+    const auto row = tx.queryRow(lockSet, {memberId});
+    if (row)
+        lockOpenChanges(tx, row->uuid("set_id"_L1));
+    return row.has_value();
+}
+
+void sets::lockJobsAndValues(Transaction &tx, const QUuid &setId)
+{
+    static const QString lockRows = uR"(
+        SELECT count(*) FROM (
+            SELECT FROM %1 WHERE request_id = ANY (ARRAY(SELECT id FROM access_requests WHERE set_id = ? AND job_id IS NOT NULL))
+            ORDER BY id FOR NO KEY UPDATE) AS locked)"_s;
+    static const QString lockJobs = lockRows.arg(u"sync_jobs"_s);
+    static const QString lockValues = lockRows.arg(u"secret_wraps"_s);
+
+    (void)tx.query(lockJobs, {setId});
+    (void)tx.query(lockValues, {setId});
+}
+
+QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid> &setIds)
+{
+    // The first CASE spares most members the check of their voters.
+    static const QString listMembers = uR"(
+        SELECT m.set_id, m.set_size, m.type, m.not_before, m.id, m.status, m.corrects_id IS NOT NULL AS is_correction,
+               m.undoes_id IS NOT NULL AS is_undo, m.outcome = 'unknown' AS is_unknown,
+               (SELECT u.enabled FROM users u WHERE u.id = m.requester_id) AS is_requester_enabled,
+               CASE WHEN m.status = 'pending' AND m.min_approvers <= (
+                        SELECT count(*) FROM approvals a WHERE a.request_id = m.id AND a.decision = 'approve')
+                    THEN sb_has_approvals(m) END AS has_approvals,
+               CASE WHEN m.type <> 'patch' THEN false
+                    WHEN m.status = 'executed' OR m.outcome = 'unknown' THEN true
+                    WHEN m.status IN ('approved', 'failed') THEN (sb_value_traces(m.id) -> 'used')::boolean END AS is_fetched
+        FROM unnest((SELECT ?::uuid[])) AS wanted (id) CROSS JOIN LATERAL sb_set_members(wanted.id) AS m
+        ORDER BY m.created_at, m.id)"_s;
+
+    QHash<QUuid, domain::StoredSet> found;
+    if (setIds.isEmpty())
+        return found;
+    for (const Row &row : tx.query(listMembers, {arrayOf(setIds)})) {
+        const QUuid id = row.uuid("set_id"_L1);
+        domain::StoredSet &set = found[id];
+        set.id = id;
+        set.size = static_cast<int>(row.integer("set_size"_L1));
+        set.isOfChanges = row.text("type"_L1) == "patch"_L1;
+        set.notBefore = row.optionalTime("not_before"_L1);
+        set.isRequesterEnabled = row.flag("is_requester_enabled"_L1);
+        set.isCorrected = set.isCorrected || row.flag("is_correction"_L1);
+        set.members.push_back(
+            {.id = row.uuid("id"_L1),
+             .status = api::fromName<api::RequestStatus>(row.text("status"_L1)).value(),
+             .isUndo = row.flag("is_undo"_L1),
+             .hasApprovals = row.flag("has_approvals"_L1),
+             .isFetched = row.flag("is_fetched"_L1),
+             .isOutcomeUnknown = row.flag("is_unknown"_L1)});
+    }
+    return found;
+}
+
+domain::StoredSet sets::get(Transaction &tx, const QUuid &setId)
+{
+    return findMany(tx, {setId}).take(setId);
+}
+
+int sets::countMembers(Transaction &tx, const QUuid &setId)
+{
+    static const QString count = u"SELECT count(*) AS how_many FROM sb_set_members(?)"_s;
+
+    return static_cast<int>(tx.queryRow(count, {setId}).value().integer("how_many"_L1));
+}
+
+std::optional<QUuid> sets::findMemberFor(Transaction &tx, const QUuid &setId, const QUuid &secretId)
+{
+    static const QString findMember = uR"(
+        SELECT id FROM sb_set_members(?) WHERE (secret_id = ANY ((SELECT sb_same_secrets(?))::uuid[])) IS TRUE)"_s;
+
+    const auto row = tx.queryRow(findMember, {setId, secretId});
+    return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
+}
+
+bool sets::willReportTo(Transaction &tx, const QUuid &setId, const QString &channel)
+{
+    static const QString findReporter = uR"(
+        SELECT FROM access_requests m
+        WHERE m.set_id = ? AND CASE WHEN m.status IN ('pending', 'approved') THEN
+            jsonb_exists(m.notification_channels, :channel) OR jsonb_exists(m.notification_channels, 'email:requester')
+                AND :channel = (SELECT 'email:' || u.email FROM users u WHERE u.id = m.requester_id) END)"_s;
+
+    return tx.queryRow(findReporter, {setId, {"channel", channel}}).has_value();
+}
+
+std::vector<QUuid> sets::release(Transaction &tx, const QUuid &setId)
+{
+    // One statement decides for all members, so they're all judged by the same votes and grants.
+    static const QString releaseMembers = uR"(
+        WITH released AS (
+            UPDATE access_requests SET is_released = true
+            WHERE set_id = :set AND (status = 'pending') IS TRUE AND (SELECT sb_is_set_approved(:set))
+            RETURNING id, created_at)
+        SELECT id FROM released ORDER BY created_at, id)"_s;
+
+    return memberIdsFrom(tx.query(releaseMembers, {{"set", setId}}));
+}
+
+std::vector<QUuid> sets::listPartlyEnded(Transaction &tx, int limit)
+{
+    // Once a set is released, a member can fail or expire without affecting the others.
+    static const QString listEnded = uR"(
+        SELECT ended.id
+        FROM (SELECT DISTINCT r.set_id, r.status FROM access_requests r
+              WHERE r.status IN ('pending', 'approved')
+                AND CASE WHEN r.set_id IS NOT NULL AND r.type = 'patch'
+                         THEN r.status = 'pending' OR NOT (sb_value_traces(r.id) -> 'used')::boolean END) AS stoppable
+        CROSS JOIN LATERAL (
+            SELECT m.id FROM sb_set_members(stoppable.set_id) m
+            WHERE m.status IN ('rejected', 'cancelled') OR stoppable.status = 'pending' AND m.status <> 'pending'
+            LIMIT 1) AS ended
+        LIMIT ?)"_s;
+
+    return memberIdsFrom(tx.query(listEnded, {limit}));
+}
+
+} // namespace sb::storage

@@ -1,0 +1,22 @@
+// The state of a set as clients and notifications show it. No text names a secret, because the
+// reader may not be allowed to see every member. The secrets are written one by one, so no text may
+// suggest otherwise.
+#pragma once
+
+#include "server/requests/sets/stored_set.h"
+
+namespace sb::domain {
+
+[[nodiscard]] api::RequestSet describeSet(const StoredSet &set, core::Timestamp now);
+
+/// Sets `set` and `waitsForSet`. `described` must come from `set`.
+void addSet(api::AccessRequest &member, const StoredSet &set, const api::RequestSet &described);
+
+/// Returns e.g. `Nothing is written until both are approved.`
+[[nodiscard]] QString holdText(const api::RequestSet &set);
+/// Returns e.g. `11 of 12 secrets were written`, without a full stop.
+[[nodiscard]] QString writtenText(const api::RequestSet &set);
+/// Returns e.g. `1 failed. 2 were rejected.`, or nothing if no member has ended that way.
+[[nodiscard]] QString unsuccessfulText(const api::SetCounts &counts);
+
+} // namespace sb::domain

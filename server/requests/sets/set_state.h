@@ -1,0 +1,21 @@
+// Adds the state of their sets to requests. Requests without a set cost no statement.
+#pragma once
+
+#include "server/platform/database/transaction.h"
+#include "server/requests/sets/stored_set.h"
+
+#include <vector>
+
+#include <QHash>
+
+namespace sb::services {
+
+/// Sets `set` and `waitsForSet` of each member among `requests`. Returns the sets by their IDs.
+QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
+                                             const std::vector<api::AccessRequest *> &requests);
+
+/// Like addSetStates(), for one request.
+[[nodiscard]] std::optional<domain::StoredSet> addSetState(storage::Transaction &tx,
+                                                           api::AccessRequest &request);
+
+} // namespace sb::services

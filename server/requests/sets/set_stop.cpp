@@ -1,0 +1,98 @@
+#include "server/requests/sets/set_stop.h"
+
+#include "server/requests/access_request_repository.h"
+#include "server/requests/request_audit.h"
+#include "server/requests/request_stop.h"
+#include "server/requests/sets/set_repository.h"
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+using core::Result;
+using domain::AccessRequest;
+using domain::RequestStatus;
+using domain::SetMember;
+using storage::Transaction;
+
+namespace {
+
+/// Returns the set in a state that agents can't change until the transaction ends.
+domain::StoredSet frozenSetOf(Transaction &tx, const AccessRequest &member)
+{
+    storage::sets::lockJobsAndValues(tx, member.setId.value());
+    return storage::sets::get(tx, member.setId.value());
+}
+
+QString endingOfMember(RequestStatus status)
+{
+    if (status == RequestStatus::Rejected)
+        return u"was rejected"_s;
+    return status == RequestStatus::Cancelled ? u"was withdrawn"_s : domain::toName(status);
+}
+
+} // namespace
+
+Result<AccessRequest> requestToStop(Transaction &tx, const AccessRequest &request, RequestStatus to)
+{
+    if (!domain::isInSetOfChanges(request) || request.isPending() || request.correctedById)
+        return request;
+    const domain::StoredSet set = frozenSetOf(tx, request);
+    const auto first = std::ranges::find_if(set.members, &SetMember::canBeStopped);
+    if (first == set.members.end())
+        return request;
+    if (to == RequestStatus::Cancelled && set.isFetched())
+        return core::failure(core::ErrorCode::NotPending,
+                             u"Too late: an agent has already fetched a value from this set and "
+                             u"may have written it. An approver can still reject the rest."_s);
+    if (std::ranges::find(set.members, request.id, &SetMember::id)->canBeStopped())
+        return request;
+    return storage::requests::find(tx, first->id).value();
+}
+
+std::vector<AuditEvent> stopRestOfSet(Transaction &tx, const AccessRequest &ended, RequestStatus to)
+{
+    std::vector<AuditEvent> events;
+    if (!domain::isInSetOfChanges(ended))
+        return events;
+    const domain::StoredSet set = frozenSetOf(tx, ended);
+    if (set.isFetched() && (to == RequestStatus::Expired || to == RequestStatus::Failed))
+        return events;
+    // A rejection's own reason isn't copied, because a redaction wouldn't find the copies.
+    const QString cause = u"request in the set "_s + endingOfMember(to);
+    for (const SetMember &member : set.members) {
+        if (!member.canBeStopped())
+            continue;
+        QJsonObject metadata = RequestStop()
+                                   .end(tx, storage::requests::find(tx, member.id).value(), to,
+                                        u"Another %1."_s.arg(cause))
+                                   .value();
+        metadata.insert(u"target"_s, domain::toName(to));
+        metadata.insert(u"cause"_s, QString(u"another "_s + cause));
+        metadata.insert(u"set_id"_s, core::toText(set.id));
+        metadata.insert(u"ended_request_id"_s, core::toText(ended.id));
+        events.push_back(requestEvent(u"request.transition"_s, member.id, metadata));
+    }
+    return events;
+}
+
+int stopPartlyEndedSets(const UnitOfWork &unitOfWork, const domain::CallContext &system, int limit)
+{
+    const auto endedIds = unitOfWork.readOnce(
+        [&](Transaction &tx) { return storage::sets::listPartlyEnded(tx, limit); });
+    int stopped = 0;
+    for (const QUuid &id : endedIds) {
+        const auto done =
+            unitOfWork.write(system, [&](Transaction &tx) -> Result<MaybeAudited<int>> {
+                const auto ended = storage::requests::findForUpdate(tx, id);
+                if (!ended)
+                    return MaybeAudited<int>{};
+                auto events = stopRestOfSet(tx, *ended, ended->status);
+                return MaybeAudited<int>{.value = events.empty() ? 0 : 1,
+                                         .events = std::move(events)};
+            });
+        stopped += done.value_or(0);
+    }
+    return stopped;
+}
+
+} // namespace sb::services

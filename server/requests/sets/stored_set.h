@@ -1,0 +1,58 @@
+// A set and the state of its members. docs/reference/sets.md has the rules.
+#pragma once
+
+#include "server/requests/access_request.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace sb::domain {
+
+/// True for a member of a set of changes, which is approved and stopped along with the others.
+[[nodiscard]] inline bool isInSetOfChanges(const api::AccessRequest &request)
+{
+    return request.setId && request.isPatch();
+}
+
+struct SetMember
+{
+    QUuid id = {};
+    RequestStatus status = RequestStatus::Pending;
+    bool isUndo = false;
+    /// It's pending, and has all that its own rule needs.
+    bool hasApprovals = false;
+    /// For a change: an agent has fetched one of its values, or has started to write.
+    bool isFetched = false;
+    bool isOutcomeUnknown = false;
+
+    [[nodiscard]] bool isPending() const { return status == RequestStatus::Pending; }
+
+    [[nodiscard]] bool needsApproval() const { return isPending() && !hasApprovals; }
+
+    /// For a change.
+    [[nodiscard]] bool canBeStopped() const
+    {
+        return isPending() || (status == RequestStatus::Approved && !isFetched);
+    }
+};
+
+struct StoredSet
+{
+    QUuid id = {};
+    int size = 0;
+    bool isOfChanges = false;
+    bool isCorrected = false;
+    bool isRequesterEnabled = false;
+    std::optional<core::Timestamp> notBefore = {};
+    /// Oldest first, without the requests that corrections have replaced.
+    std::vector<SetMember> members = {};
+
+    [[nodiscard]] bool isFull() const { return std::ssize(members) == size; }
+
+    [[nodiscard]] bool isFetched() const
+    {
+        return std::ranges::any_of(members, &SetMember::isFetched);
+    }
+};
+
+} // namespace sb::domain

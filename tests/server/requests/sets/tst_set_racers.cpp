@@ -1,0 +1,167 @@
+// Calls about one set that reach two servers at the same time. No member of a set of changes has a
+// job unless all do, and no set stays pending once all its members are approved.
+#include "tests/server/requests/sets/set_broker.h"
+#include "tests/support/deadline.h"
+
+#include <atomic>
+#include <barrier>
+#include <thread>
+
+#include <QTest>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using namespace sb::test::set_broker;
+using test::Reply;
+
+namespace {
+
+constexpr int rounds = 6;
+
+struct RacingCall
+{
+    QString path = {};
+    QString who = {};
+    QJsonObject body = {};
+};
+
+RacingCall voteOn(const QString &id, const QString &who = approver)
+{
+    return {.path = u"/requests/%1/approve"_s.arg(id), .who = who};
+}
+
+} // namespace
+
+class TestSetRacers : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<SetBroker> m_broker;
+    std::unique_ptr<app::Application> m_other;
+
+    /// Sends the calls to the two servers in turn, all at once. Returns their statuses.
+    QList<int> race(const std::vector<RacingCall> &calls)
+    {
+        std::vector<int> statuses(calls.size());
+        std::atomic<std::size_t> finished = 0;
+        std::barrier start(std::ssize(calls));
+        std::vector<std::jthread> threads;
+        for (std::size_t at = 0; at < calls.size(); ++at) {
+            const QUrl url((at % 2 == 0 ? m_broker->application : m_other)->url());
+            const test::Call call{.method = "POST",
+                                  .path = u"/api/v1"_s + calls[at].path,
+                                  .body = test::jsonText(calls[at].body),
+                                  .headers = test::bearer(m_broker->tokenOf(calls[at].who))};
+            threads.emplace_back([&, at, url, call] {
+                test::HttpCaller caller(url);
+                start.arrive_and_wait();
+                statuses[at] = caller.send(call).status;
+                ++finished;
+            });
+        }
+        // The servers accept connections in this thread.
+        if (!test::waitUntil([&] { return finished == calls.size(); }))
+            qFatal("a call hangs");
+        return {statuses.begin(), statuses.end()};
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_broker = std::make_unique<SetBroker>();
+        m_other = m_broker->startAnother();
+    }
+
+    void cleanupTestCase()
+    {
+        m_other.reset();
+        m_broker.reset();
+    }
+
+    void init() { m_broker->forgetRequests(); }
+
+    void cleanup()
+    {
+        QCOMPARE(m_broker->count(
+                     "(SELECT FROM access_requests WHERE corrected_by_id IS NULL GROUP BY set_id "
+                     "HAVING count(job_id) NOT IN (0, max(set_size)) OR count(DISTINCT status) > "
+                     "1) AS split"),
+                 0);
+        QCOMPARE(m_broker->count("access_requests WHERE sb_is_set_approved(set_id)"), 0);
+    }
+
+    void lastVotesDoNotMissEachOther()
+    {
+        for (int round = 1; round <= rounds; ++round) {
+            const QStringList ids = m_broker->submitSet(threeSecrets);
+            QCOMPARE(race({voteOn(ids[0]), voteOn(ids[1], colleague), voteOn(ids[2], u"admin"_s)}),
+                     QList<int>(3, 200));
+            QCOMPARE(m_broker->jobCount(), 3 * round);
+        }
+    }
+
+    void rejectionOrWithdrawalBeatsTheLastVote()
+    {
+        for (int round = 0; round < rounds; ++round) {
+            const QStringList ids = m_broker->submitSet(threeSecrets);
+            m_broker->approve(ids[0]);
+            m_broker->approve(ids[1]);
+            const QList<int> statuses =
+                race({voteOn(ids[2]),
+                      {u"/requests/%1/reject"_s.arg(ids[0]), colleague, {{u"reason"_s, u"no"_s}}},
+                      {u"/requests/%1/cancel"_s.arg(ids[1]), developer}});
+            QVERIFY(statuses[0] == 200 || statuses[0] == 409);
+            QCOMPARE(QSet({statuses[1], statuses[2]}), QSet({200, 409}));
+        }
+        QCOMPARE(m_broker->count("access_requests WHERE status IN ('pending', 'approved')"), 0);
+        QCOMPARE(m_broker->count("sync_jobs WHERE request_id IS NOT NULL AND status <> 'expired'"),
+                 0);
+    }
+
+    void correctionEitherHoldsTheSetOrIsTooLate()
+    {
+        for (int round = 0; round < rounds; ++round) {
+            const QStringList ids = m_broker->submitSet(twoSecrets);
+            m_broker->approve(ids[0]);
+            const QList<int> statuses = race(
+                {{u"/requests"_s, developer, changeOf(twoSecrets[0], {{u"corrects_id"_s, ids[0]}})},
+                 voteOn(ids[1])});
+            QCOMPARE(statuses[1], 200);
+            QVERIFY(statuses[0] == 201 || statuses[0] == 409);
+            QCOMPARE(m_broker->statuses(ids),
+                     statuses[0] == 201 ? u"cancelled pending"_s : u"approved approved"_s);
+        }
+    }
+
+    void rejectionEndsAConcurrentCorrection()
+    {
+        for (int round = 0; round < rounds; ++round) {
+            const QStringList ids = m_broker->submitSet(twoSecrets);
+            const QList<int> statuses = race(
+                {{u"/requests"_s, developer, changeOf(twoSecrets[0], {{u"corrects_id"_s, ids[0]}})},
+                 {u"/requests/%1/reject"_s.arg(ids[1]), approver, {{u"reason"_s, u"no"_s}}}});
+            QCOMPARE(statuses[1], 200);
+        }
+        QCOMPARE(m_broker->count("access_requests WHERE status = 'pending'"), 0);
+    }
+
+    void setNeverGetsTooManyMembers()
+    {
+        for (int round = 1; round <= rounds; ++round) {
+            const QString id = m_broker->submitId(changeOf(u"free/first"_s, ofSize(3)));
+            std::vector<RacingCall> joins;
+            for (const QString &ref : {u"free/a"_s, u"free/a"_s, u"free/b"_s, u"free/c"_s})
+                joins.push_back({u"/requests"_s, developer, changeOf(ref, inSet(id))});
+            QCOMPARE(race(joins).count(201), 2);
+            QCOMPARE(m_broker->jobCount(), 3 * round);
+        }
+        QCOMPARE(m_broker->count("(SELECT FROM access_requests GROUP BY set_id, secret_id HAVING "
+                                 "count(*) > 1) AS twins"),
+                 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSetRacers)
+#include "tst_set_racers.moc"
