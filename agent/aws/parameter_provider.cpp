@@ -8,6 +8,7 @@
 #include "shared/api/name_prefix.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/json_writer.h"
+#include "shared/core/timestamp_text.h"
 #include "shared/core/wording.h"
 
 #include <limits>
@@ -74,22 +75,76 @@ core::Failure parameterVersionGone(const QString &version)
                    u"versions, and deleting a parameter removes them all."_s.arg(version));
 }
 
-QString parameterLabelNote(const QStringList &labels, const QString &version)
+QStringList parameterLabelsIn(const JsonNode &entry)
 {
-    if (labels.isEmpty())
+    QStringList labels;
+    for (const JsonNode &label : elementsIn(entry, u"Labels")) {
+        if (label.isString())
+            labels.append(core::quoted(label.toText()));
+    }
+    return labels;
+}
+
+/// Starts with the newest version. Names only a few, because a long note is cut off.
+QString parameterLabelNote(const std::map<qint64, QStringList> &labels)
+{
+    constexpr qsizetype maxVersions = 3;
+    if (labels.empty())
         return {};
-    return u"Applications that request %1 will still receive version %2. Move the label in AWS."_s
-        .arg(core::alternatives(labels), version);
+    QStringList notes;
+    for (auto each = labels.rbegin(); each != labels.rend() && notes.size() < maxVersions; ++each)
+        notes.append(u"Applications that request %1 will still receive version %2."_s.arg(
+            core::alternatives(each->second), QString::number(each->first)));
+    if (std::ssize(labels) > maxVersions)
+        notes.append(u"Older versions have labels too."_s);
+    return notes.join(u' ') + u" To give them the new value, move the label in AWS."_s;
+}
+
+QString parameterExpiryNote(const JsonNode &entry)
+{
+    for (const JsonNode &policy : elementsIn(entry, u"Policies")) {
+        if (textIn(policy, u"PolicyType") != "Expiration"_L1)
+            continue;
+        const auto text = JsonDocument::parseObject(textIn(policy, u"PolicyText").toUtf8());
+        const auto end = core::timestampFromText(
+            text ? textIn(objectIn(text->root(), u"Attributes"), u"Timestamp") : QString());
+        return u"AWS will delete this parameter and all its versions %1. To keep it, change its "
+               u"expiration policy in AWS."_s.arg(
+                   end ? u"at %1"_s.arg(QLatin1StringView(core::toTextTs(*end)))
+                       : u"when it expires"_s);
+    }
+    return {};
+}
+
+QString newParameterNote(const QString &kmsKey)
+{
+    if (kmsKey.isEmpty())
+        return u"It's encrypted with the account's default KMS key, “alias/aws/ssm”."_s;
+    return u"It's encrypted with the KMS key “%1”."_s.arg(kmsKey);
+}
+
+core::Failure parameterTooLarge(bool exists)
+{
+    if (!exists)
+        return failure(ErrorCode::InvalidValue,
+                       u"A new parameter can hold at most 4,096 bytes, because the agent uses the "
+                       u"standard tier. Create an advanced parameter in AWS, then request the "
+                       u"change again."_s);
+    return failure(
+        ErrorCode::InvalidValue,
+        u"The parameter would exceed the standard tier's limit of 4,096 bytes. The agent never "
+        u"upgrades parameters, because the advanced tier incurs charges and the upgrade can't "
+        u"be undone. Upgrade the parameter in AWS, then request the change again."_s);
 }
 
 /// Describes the write that created version `number`, after the agent had read version `read`.
-Settled parameterWriteOf(const QString &read, qint64 number, const QString &labelNote)
+Settled parameterWriteOf(const QString &read, qint64 number, const QString &historyNote)
 {
     Settled written = numberedWriteOf(read, number);
     QStringList notes{written.race.note};
     if (written.race.replaced)
         notes.append(u"Check whether that write also changed the KMS key or description."_s);
-    notes.append(labelNote);
+    notes.append(historyNote);
     written.race.note = notes.join(u' ').trimmed();
     return written;
 }
@@ -202,6 +257,8 @@ Result<StoredSecret> ParameterProvider::readNewest(const Target &target,
     if (secret && isStale(target.secretRef, secret->version.toLongLong()))
         return failure(ErrorCode::Unavailable,
                        u"Parameter Store isn't returning the newly written version yet."_s);
+    if (secret && !secret->exists)
+        secret->remark = newParameterNote(m_kmsKey);
     return secret;
 }
 
@@ -241,6 +298,7 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
                                    const std::stop_token &stop)
 {
     Attributes latest;
+    std::map<qint64, QStringList> labels;
     QString next;
     do {
         JsonWriter json;
@@ -250,21 +308,21 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
         if (!page)
             return page.error().code == ErrorCode::NotFound ? changedMeanwhile() : failure(page);
         for (const JsonNode &entry : elementsIn(page->root(), u"Parameters")) {
-            if (parameterVersionIn(entry) <= latest.version ||
-                parameterVersionIn(entry) > maxVersion)
+            const qint64 version = parameterVersionIn(entry);
+            if (version > maxVersion)
+                continue;
+            labels[version] = parameterLabelsIn(entry);
+            if (version <= latest.version)
                 continue;
             const QString type = textIn(entry, u"Type");
-            latest = {.version = parameterVersionIn(entry),
+            latest = {.version = version,
                       .name = rootedNameIn(entry) == name ? textIn(entry, u"Name") : name,
                       .isSecure = type != "String"_L1 && type != "StringList"_L1,
                       .kmsKey = textIn(entry, u"KeyId"),
                       .isAdvanced = textIn(entry, u"Tier") == "Advanced"_L1,
                       .description = textIn(entry, u"Description"),
-                      .allowedPattern = textIn(entry, u"AllowedPattern")};
-            for (const JsonNode &label : elementsIn(entry, u"Labels")) {
-                if (label.isString())
-                    latest.labels.append(core::quoted(label.toText()));
-            }
+                      .allowedPattern = textIn(entry, u"AllowedPattern"),
+                      .expiryNote = parameterExpiryNote(entry)};
         }
         next = textIn(page->root(), u"NextToken");
     } while (!next.isEmpty());
@@ -272,11 +330,18 @@ ParameterProvider::latestInHistory(const QString &name, qint64 maxVersion,
     if (latest.isSecure && latest.kmsKey.isEmpty())
         return failure(ErrorCode::Unavailable,
                        u"Parameter Store didn't report which KMS key the parameter uses."_s);
+    std::erase_if(labels, [](const auto &each) { return each.second.isEmpty(); });
+    latest.labels = std::move(labels);
     return latest;
 }
 
-QString ParameterProvider::lookUpLabelNote(const QString &name, const QString &read,
-                                           const std::stop_token &stop)
+QString ParameterProvider::historyNoteOf(const Attributes &kept)
+{
+    return QString(kept.expiryNote + u' ' + parameterLabelNote(kept.labels)).trimmed();
+}
+
+QString ParameterProvider::lookUpHistoryNote(const QString &name, const QString &read,
+                                             const std::stop_token &stop)
 {
     if (read.isEmpty())
         return {};
@@ -284,9 +349,9 @@ QString ParameterProvider::lookUpLabelNote(const QString &name, const QString &r
         random(), stop, [&] { return latestInHistory(name, read.toLongLong(), stop); });
     // The write has succeeded, so the job doesn't fail if the history is unavailable.
     if (!attributes)
-        return u"The agent couldn't check whether version %1 has labels. If it does, move them in "
-               "AWS."_s.arg(read);
-    return parameterLabelNote(attributes->labels, read);
+        return u"The agent couldn't check whether the parameter has labels or an expiration "
+               u"policy. Check them in AWS."_s;
+    return historyNoteOf(*attributes);
 }
 
 Result<ParameterProvider::Attributes>
@@ -337,11 +402,7 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
     if (!kept)
         return notWritten(failure(kept));
     if (!kept->isAdvanced && bytes.size() > standardTierBytes)
-        return notWritten(failure(
-            ErrorCode::InvalidValue,
-            u"The parameter would exceed the standard tier's limit of 4,096 bytes. The agent never "
-            u"upgrades parameters, because the advanced tier incurs charges and the upgrade can't "
-            u"be undone. Upgrade the parameter in AWS, then request the change again."_s));
+        return notWritten(parameterTooLarge(before.exists));
     if (!maySend(target))
         return notWritten(claimEnded());
     // No stop token: after an abort, the next claim could look for the write before it arrives.
@@ -353,8 +414,7 @@ WriteStep<Settled> ParameterProvider::addVersion(const Target &target, const Sto
     if (number < 1)
         return maybeWritten(awsInvalidResponse());
     rememberWrite(target.secretRef, number);
-    Settled written =
-        parameterWriteOf(before.version, number, parameterLabelNote(kept->labels, before.version));
+    Settled written = parameterWriteOf(before.version, number, historyNoteOf(*kept));
     // The write has succeeded, so the job doesn't fail if its time is unavailable.
     if (const auto created = creationTimeOf(target.secretRef, written.version, stop))
         written.times.createdAt = *created;
@@ -379,7 +439,7 @@ Result<Settled> ParameterProvider::settle(const Target &target, const QString &v
         if (found == Holds::Yes) {
             rememberWrite(target.secretRef, newest);
             return parameterWriteOf(version, number,
-                                    lookUpLabelNote(target.secretRef, version, stop));
+                                    lookUpHistoryNote(target.secretRef, version, stop));
         }
         isCertain = isCertain && found == Holds::No;
     }

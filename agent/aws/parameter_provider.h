@@ -42,7 +42,10 @@ private:
         bool isAdvanced = false;
         QString description = {};
         QString allowedPattern = {};
-        QStringList labels = {};
+        /// The quoted labels of each version that has any. They stay on that version.
+        std::map<qint64, QStringList> labels = {};
+        /// Empty unless the parameter has an expiration policy.
+        QString expiryNote = {};
     };
 
     struct RecentWrite
@@ -77,9 +80,11 @@ private:
     /// Ignores versions after `maxVersion`.
     [[nodiscard]] core::Result<Attributes> latestInHistory(const QString &name, qint64 maxVersion,
                                                            const std::stop_token &stop);
-    /// Returns a note if version `read` has labels, or if that can't be checked.
-    [[nodiscard]] QString lookUpLabelNote(const QString &name, const QString &read,
-                                          const std::stop_token &stop);
+    /// Returns the notes about labels and expiry as of version `read`, or says that they can't be
+    /// checked.
+    [[nodiscard]] QString lookUpHistoryNote(const QString &name, const QString &read,
+                                            const std::stop_token &stop);
+    [[nodiscard]] static QString historyNoteOf(const Attributes &kept);
     [[nodiscard]] static QByteArray putBody(const Attributes &kept, const core::SecretBytes &value);
     void rememberWrite(const QString &name, qint64 version);
     /// True if this agent has just written a later version than the one that a read returned.

@@ -63,8 +63,7 @@ QStringList notesOfStore(const PatchJob &run, const StoredSecret &secret)
             notes.append(run.work.provider->noteOnValue(secret, value.key, value.bytes));
     }
     // Last, because it may end with a command.
-    if (secret.exists || secret.isOnlyName)
-        notes.append(secret.remark);
+    notes.append(secret.remark);
     notes.removeAll(QString());
     return notes;
 }

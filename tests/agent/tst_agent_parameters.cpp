@@ -175,7 +175,9 @@ private Q_SLOTS:
     void aNewParameterIsAStandardSecureString()
     {
         m_fixture->variables[u"SB_AWS_PARAMS_KMS_KEY"_s] = u"alias/new"_s;
-        QCOMPARE(outcomeOf(patch(u"/shop/new"_s, "x", u"K"_s)), u"succeeded >1"_s);
+        const JobEnd end = patch(u"/shop/new"_s, "x", u"K"_s);
+        QCOMPARE(outcomeOf(end), u"succeeded >1"_s);
+        QVERIFY2(end.note.endsWith(u"with the KMS key “alias/new”."_s), qPrintable(end.note));
         const QJsonObject created = m_aws->versions(u"/shop/new"_s).back();
         QCOMPARE(created[u"Value"].toString(), uR"({"K":"x"})"_s);
         QCOMPARE(created[u"Type"].toString(), u"SecureString"_s);
@@ -185,16 +187,24 @@ private Q_SLOTS:
         QCOMPARE(attributesOf(m_db).value(u"KeyId").toString(), u"alias/aws/ssm"_s);
     }
 
+    void theNoteOfANewParameterNamesTheDefaultKey()
+    {
+        const QString note = patch(u"/shop/new"_s, "x").note;
+        QVERIFY2(note.endsWith(u"default KMS key, “alias/aws/ssm”."_s), qPrintable(note));
+        QCOMPARE(patch(u"/shop/new"_s, "y").note, QString());
+    }
+
     void otherSpellingsNeverReachAws()
     {
-        for (const QString &name : {u"/shop/db:1"_s, u"/shop/db:live"_s, u" /shop/db"_s,
-                                    u"/shop/db "_s, u"shop/db"_s, u"/shop//db"_s, u"/shop/db/"_s,
-                                    u"arn:aws:ssm:eu-central-1:111122223333:parameter/shop/db"_s}) {
+        for (const QString &name :
+             {u"/shop/db:1"_s, u"/shop/db:live"_s, u" /shop/db"_s, u"/shop/db "_s, u"shop/db"_s,
+              u"/shop//db"_s, u"arn:aws:ssm:eu-central-1:111122223333:parameter/shop/db"_s}) {
             QVERIFY2(read(name).contains(u"“/shop/db”"_s), qPrintable(name));
             QVERIFY2(patch(name, "new").error.contains(u"“/shop/db”"_s), qPrintable(name));
         }
-        for (const QString &name : {u"/aws/reference/secretsmanager/db"_s, u"/AWS/reference/x"_s,
-                                    u"aws/reference/secretsmanager/db"_s, u"/dev/../shop/db"_s})
+        for (const QString &name :
+             {u"/aws/reference/secretsmanager/db"_s, u"/AWS/reference/x"_s,
+              u"aws/reference/secretsmanager/db"_s, u"/dev/../shop/db"_s, u"/shop/db/"_s})
             QVERIFY2(read(name).endsWith("are reserved."_L1), qPrintable(name));
         QVERIFY(m_aws->calls("GetParameter").empty());
         QCOMPARE(writes(), 0);
@@ -204,7 +214,9 @@ private Q_SLOTS:
     {
         for (const QByteArray &value : {""_ba, "a{{b}}"_ba, "\xff"_ba, QByteArray(4097, 'x')})
             QVERIFY(patch(m_db, value).wroteNothing);
-        QVERIFY(patch(u"/shop/new"_s, QByteArray(4097, 'x')).error.contains("advanced"_L1));
+        QVERIFY(patch(m_db, QByteArray(4097, 'x')).error.contains("Upgrade the parameter"_L1));
+        QVERIFY(patch(u"/shop/new"_s, QByteArray(4097, 'x'))
+                    .error.contains("Create an advanced parameter"_L1));
         m_aws->put(u"/shop/image"_s, "ami-1", {{u"DataType"_s, u"aws:ec2:image"_s}});
         QVERIFY(patch(u"/shop/image"_s, "ami-2").error.contains("aws:ec2:image"_L1));
         QCOMPARE(read(u"/shop/image"_s), u"ami-1"_s);
@@ -366,6 +378,48 @@ private Q_SLOTS:
         before("PutParameter", [fault = faultOfRow()] { return fault; });
         const QString note = patch(m_db, "new").note;
         QVERIFY2(note.contains(u"“live”"_s) && note.contains("version 2"_L1), qPrintable(note));
+    }
+
+    void labelsOnOlderVersionsAreNoted_data() { addResponseRows(); }
+
+    void labelsOnOlderVersionsAreNoted()
+    {
+        m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"live"_s, u"eu"_s}}});
+        // The labels are on different pages of the history.
+        for (int version = 3; version < 60; ++version)
+            m_aws->put(m_db, "old");
+        m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{u"canary"_s}}});
+        m_aws->put(m_db, "old");
+        before("PutParameter", [fault = faultOfRow()] { return fault; });
+        QCOMPARE(patch(m_db, "new").note,
+                 u"Applications that request “canary” will still receive version 60. Applications "
+                 u"that request “live” or “eu” will still receive version 2. To give them the new "
+                 u"value, move the label in AWS."_s);
+        for (const QString &label : {u"a"_s, u"b"_s})
+            m_aws->put(m_db, "old", {{u"Labels"_s, QJsonArray{label}}});
+        const QString note = patch(m_db, "new").note;
+        QVERIFY2(note.contains("version 60. Older versions have labels too."_L1), qPrintable(note));
+    }
+
+    void anExpirationPolicyIsNoted_data() { addResponseRows(); }
+
+    void anExpirationPolicyIsNoted()
+    {
+        const auto setPolicy = [&](const QString &type, const QString &text) {
+            const QJsonObject policy{{u"PolicyType"_s, type}, {u"PolicyText"_s, text}};
+            m_aws->put(m_db, "old",
+                       {{u"Tier"_s, u"Advanced"_s}, {u"Policies"_s, QJsonArray{policy}}});
+            before("PutParameter", [fault = faultOfRow()] { return fault; });
+        };
+        const QString start = u"AWS will delete this parameter and all its versions "_s;
+        setPolicy(u"Expiration"_s, uR"({"Attributes":{"Timestamp":"2040-05-01T10:00:00.000Z"}})"_s);
+        QVERIFY(patch(m_db, "new").note.startsWith(start + u"at 2040-05-01T10:00:00Z."_s));
+        setPolicy(u"Expiration"_s, u"unreadable"_s);
+        QVERIFY(patch(m_db, "new").note.startsWith(start + u"when it expires."_s));
+        // Only the latest version's policies apply.
+        setPolicy(u"NoChangeNotification"_s, uR"({"Attributes":{"After":"20","Unit":"Days"}})"_s);
+        const JobEnd end = patch(m_db, "new");
+        QCOMPARE(end.status + end.note, u"succeeded"_s);
     }
 
     void aFoundWriteSucceedsWithoutTheHistory()
