@@ -35,6 +35,8 @@ class Promises:
     """A store has `arguments` for the script, a `credential`, one secret, and patterns for the calls that read or write a value."""
 
     calls_of_a_write = 1
+    # Matches the secret that the trial creates.
+    content = "PASSWORD"
     # Variables that must reach the agent.
     inherited = {}
 
@@ -143,7 +145,7 @@ class Promises:
         self.assertEqual(len(self.calls(self.writes)), self.calls_of_a_write, self.calls())
         self.assertEqual([call for call in self.calls(self.reads) if "/db" in call], [])
         self.assertEqual(trial.files() + [process for process in running if fact_of(process, "cmdline")], [])
-        self.assertIn("PASSWORD", self.stored(trial.secret, see))
+        self.assertRegex(self.stored(trial.secret, see), self.content)
 
     def test_the_suggested_commands_work(self):
         trial = self.start("--yes", *self.arguments)
@@ -421,6 +423,7 @@ class InAwsParams(Promises, unittest.TestCase):
     # The agent's probe is a GetParameter, too, so only the body shows whether a call reads a value.
     reads, writes = '"WithDecryption":true|GetParameters', r"\.(Put|Delete)"
     credential = "the-secret-access-key"
+    content = r"\A[A-Za-z0-9]+\Z"
 
     def prepare(self):
         self.aws = AwsParameters(f"{BUILD}/tests", self.directory)
@@ -434,6 +437,15 @@ class InAwsParams(Promises, unittest.TestCase):
 
     def stored(self, secret, _):
         return self.aws.value(secret)
+
+    def test_a_larger_store_prints_no_cursor(self):
+        for name in ("/a", "/b"):
+            self.aws.put(name, "old")
+        trial = self.start("--yes", *self.arguments)
+        trial.await_request()
+        trial.sbctl("ben", "approve", trial.request)
+        trial.wait_for_output(r"(?s)--key value .*Ctrl\+C")
+        self.assertNotIn("--cursor", trial.output)
 
     def test_the_other_name_points_to_this_one(self):
         trial = self.start("aws-ssm")
