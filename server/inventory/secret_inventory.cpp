@@ -8,6 +8,7 @@
 #include "server/projects/environment_repository.h"
 #include "server/projects/project_rules.h"
 #include "server/projects/secret_name_repository.h"
+#include "shared/api/provider_types.h"
 #include "shared/core/clock.h"
 #include "shared/model/permission.h"
 
@@ -98,6 +99,17 @@ storage::SecretViewer secretViewerOf(const domain::Caller &identity)
         }
     }
     return viewer;
+}
+
+bool isVisibleFolder(Transaction &tx, const domain::Caller &identity,
+                     const domain::ScopeTarget &place)
+{
+    if (!place.storeId || !api::factsOf(place.location.providerType).hasFolders ||
+        !identity.holdsSomewhere(model::permissions::secretList))
+        return false;
+    const auto first = storage::secrets::findFirstBelow(tx, *place.storeId, place.location);
+    return first &&
+           storage::secrets::find(tx, withTodaysNames(tx, secretViewerOf(identity)), *first);
 }
 
 Result<storage::SecretPage> SecretInventory::list(const domain::CallContext &call,

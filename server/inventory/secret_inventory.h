@@ -2,6 +2,7 @@
 #pragma once
 
 #include "server/inventory/secret_repository.h"
+#include "server/platform/common/scope_match.h"
 #include "server/platform/transactions/unit_of_work.h"
 
 #include <vector>
@@ -10,6 +11,11 @@ namespace sb::services {
 
 /// Returns which secrets the identity may list, limited by its token.
 [[nodiscard]] storage::SecretViewer secretViewerOf(const domain::Caller &identity);
+
+/// Returns whether the place's name is also a folder. That requires the first secret in the folder
+/// to be one that the identity may list, so hidden folders stay hidden.
+[[nodiscard]] bool isVisibleFolder(storage::Transaction &tx, const domain::Caller &identity,
+                                   const domain::ScopeTarget &place);
 
 class SecretInventory
 {

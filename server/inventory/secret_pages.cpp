@@ -37,6 +37,9 @@ QString ruleAgainstName(const api::Location &where)
     // Agents of others may list stores of types that no request can have.
     if (!api::findProviderType(where.providerType))
         return {};
+    // AWS Secrets Manager allows such a name, but a request would mean the folder.
+    if (where.effectiveRef.trimmed().endsWith(u'/'))
+        return u"The name must not end with a slash."_s;
     const auto named =
         domain::locationOf({.providerType = where.providerType, .secretRef = where.effectiveRef});
     return named ? api::validateStoreName(where.providerType, where.effectiveRef)

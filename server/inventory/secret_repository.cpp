@@ -458,6 +458,22 @@ std::optional<ListedSecret> secrets::find(Transaction &tx, const SecretViewer &v
                : std::nullopt;
 }
 
+std::optional<QUuid> secrets::findFirstBelow(Transaction &tx, const QUuid &storeId,
+                                             const api::Location &location)
+{
+    // `0` is the character after the slash.
+    static const QString findFirst = uR"(
+        SELECT id FROM secrets
+        WHERE secret_ref ~>=~ (:ref::text || '/') AND secret_ref ~<~ (:ref::text || '0')
+          AND store_id = :store AND kv_mount IS NOT DISTINCT FROM :mount::text AND status = 'present' AND missing_at IS NULL
+        ORDER BY secret_ref USING ~<~ LIMIT 1)"_s;
+
+    const auto row = tx.queryRow(
+        findFirst,
+        {{"ref", location.effectiveRef}, {"store", storeId}, {"mount", location.kvMount}});
+    return row ? std::optional(row->uuid("id"_L1)) : std::nullopt;
+}
+
 void secrets::addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets,
                               const QStringList &words)
 {

@@ -109,6 +109,9 @@ namespace secrets {
 /// Returns nullopt if the secret does not exist or the viewer may not see it.
 [[nodiscard]] std::optional<ListedSecret> find(Transaction &tx, const SecretViewer &viewer,
                                                const QUuid &id);
+/// Returns the first present secret whose path starts with the location's path and a slash.
+[[nodiscard]] std::optional<QUuid> findFirstBelow(Transaction &tx, const QUuid &storeId,
+                                                  const api::Location &location);
 /// Sets up to five keys of each secret that contain one of the words.
 void addMatchingKeys(Transaction &tx, std::vector<ListedSecret> &secrets, const QStringList &words);
 /// Also holds for a row that is not listed.

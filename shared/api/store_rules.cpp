@@ -57,7 +57,8 @@ QString intendedName(QStringView providerType, const QString &name)
 {
     static const QRegularExpression arnHead(uR"(\Aarn:(?:[^:]*:){4}parameter/)"_s);
     const ProviderType &type = factsOf(providerType);
-    if (type.leadingSlash != LeadingSlash::Required)
+    // Without its final slash, a folder's name would be a parameter outside that folder.
+    if (type.leadingSlash != LeadingSlash::Required || name.trimmed().endsWith(u'/'))
         return {};
     // A version or label follows a colon.
     const QString path = name.trimmed().remove(arnHead).section(u':', 0, 0);

@@ -68,6 +68,8 @@ QString validateName(const QString &providerType, const QString &secretRef)
 /// and access rules could match only one of them.
 QString validateSpelling(const QString &providerType, const QString &secretRef)
 {
+    if (api::factsOf(providerType).hasFolders && secretRef.trimmed().endsWith(u'/'))
+        return u"%1 is a folder. Name a secret in it."_s.arg(core::quoted(secretRef));
     if (const QString intended = api::intendedName(providerType, secretRef); !intended.isEmpty())
         return u"must be written as "_s + core::quoted(intended);
     if (api::factsOf(providerType).hasArns && secretRef.startsWith(u"arn:"_s, Qt::CaseInsensitive))

@@ -146,7 +146,8 @@ QString absenceText(const api::AccessRequest &request, const SecretFacts &facts)
 
 QString oneValueText(const api::AccessRequest &request)
 {
-    return request.isPatch() && !targetsOnlyValue(request)
+    // A form that has just been opened previews a change without keys.
+    return request.isPatch() && !request.targetKeys.isEmpty() && !targetsOnlyValue(request)
                ? u"This change will fail because the secret holds a single value. Only the key "
                  u"“value” can be set. "_s
                : u"The secret holds a single value under the key “value”. "_s;

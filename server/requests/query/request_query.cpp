@@ -10,6 +10,7 @@
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/voter_repository.h"
 #include "server/requests/query/correction_rules.h"
+#include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/request_event_repository.h"
 #include "server/requests/query/request_sentences.h"
@@ -310,6 +311,7 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
         addCorrection(tx, call.actor, request);
     request.mayUndo = offersUndo(tx, call.actor, request);
     markHiddenUndone(tx, call.actor, request);
+    addFolderNote(tx, call.actor, request);
     markPausedAccess(tx, request);
     addDatabaseUsers(tx, call.actor, request);
     return request;

@@ -2,6 +2,7 @@
 
 #include "server/platform/common/sentence_text.h"
 #include "server/requests/query/key_change_rules.h"
+#include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/patch_outcome.h"
 #include "server/requests/query/summary_rules.h"
 #include "server/requests/sets/set_sentences.h"
@@ -461,6 +462,8 @@ void addSecretWarnings(api::AccessRequest &request, const SecretFacts &facts,
         addWarning(request, u"deleted_secret"_s);
     if (facts.isUnseen && !facts.isDeleted)
         warnOfUnseenSecret(request);
+    if ((facts.isUnseen || (changes && facts.isAbsent)) && wouldCreateJson(request))
+        addWarning(request, u"creates_json"_s);
     if (facts.isChangedOutside)
         addWarning(request, u"changed_outside"_s);
 }

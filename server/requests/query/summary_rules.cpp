@@ -38,6 +38,7 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"binary_for_text", .text = u"binary value"},
     {.code = u"replaces_whole_secret", .text = u"all keys"},
     {.code = u"unseen_secret", .text = u"unknown secret"},
+    {.code = u"creates_json", .text = u"new JSON object"},
     {.code = u"changed_outside", .text = u"changed outside"},
     {.code = u"changed_since", .text = u"changed since"},
     {.code = u"undo_may_fail", .text = u"changed since"},

@@ -10,6 +10,7 @@
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/key_rules.h"
 #include "server/requests/query/key_change_rules.h"
+#include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_sentences.h"
 #include "server/requests/query/request_warnings_repository.h"
 #include "server/requests/request_permissions.h"
@@ -206,6 +207,9 @@ Result<api::RequestPreview> previewRequest(const UnitOfWork &unitOfWork,
                                       {.isUnseen = storage::secret_pages::isUnseen(
                                            tx, found->place.storeId, found->place.location)});
         }
+        addNewSecretWarnings(tx, call.actor,
+                             {.draft = draft, .place = found->place, .wasSeen = found->wasSeen},
+                             preview.value);
         warnOfRefusal(u"cannot_delete"_s, refusalOfDelete(tx, *found, draft), preview.value);
         warnOfRefusal(u"invalid_target"_s, refusalOfPath(tx, call.actor, *found, draft),
                       preview.value);

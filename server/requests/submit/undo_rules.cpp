@@ -59,7 +59,10 @@ QString whyNoUndo(const AccessRequest &request)
                u"Request a change back to the previous values instead."_s;
     if (request.versionBefore.isEmpty() && api::isOfWholeSecret(request))
         return u"This request created the secret, so there is no previous value. Request a change "
-               u"to a different value, or delete the secret."_s;
+               u"to a different value, or delete the secret%1."_s.arg(
+                   api::factsOf(request.targetProviderType).canDelete
+                       ? QString()
+                       : u" directly in the store"_s);
     if (request.versionBefore == request.versionAfter)
         return u"This request did not change anything, so there is nothing to undo."_s;
     return {};
