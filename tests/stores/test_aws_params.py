@@ -63,6 +63,20 @@ class BesideParameterStore(unittest.TestCase):
         attributes = self.attributes("/shop/token")
         self.assertEqual((attributes["Type"], attributes["Tier"]), ("SecureString", "Standard"))
 
+    def test_a_script_can_create_a_json_object(self):
+        self.broker.sbctl("admin", "job", "discover", "aws-params", "--store", "day", "--wait")
+        request = json.loads(self.broker.sbctl("developer", "change", "/shop/login", "--value-stdin", "USER", "--reason", "a test", given="dora"))
+        self.assertIn("creates_json", request["warnings"])
+        self.broker.sbctl("approver", "approve", request["id"])
+        self.assertIn("“alias/aws/ssm”", self.executed(request["id"])["note"])
+        self.assertEqual(self.aws.value("/shop/login"), '{"USER":"dora"}')
+
+    def test_a_label_on_an_older_version_is_noted(self):
+        self.aws.put("/shop/old", "first")
+        self.aws.must("LabelParameterVersion", Name="/shop/old", Labels=["live"])
+        self.aws.put("/shop/old", "second")
+        self.assertIn("“live” will still receive version 1.", self.executed(self.broker.patch("/shop/old", "value", "third"))["note"])
+
     def test_a_parameter_without_a_slash_is_listed_with_one(self):
         self.aws.put("flat", "old")
         self.broker.sbctl("admin", "job", "discover", "aws-params", "--store", "day", "--wait")
