@@ -102,7 +102,9 @@ private:
         const auto isShown = [this](const QString &line) {
             return m_rules.shownEffect.contains(line);
         };
-        if (std::ranges::all_of(effect.displayLines(), isShown))
+        // A summary line can cover several folders, of which this step may change only some.
+        if (std::ranges::all_of(effect.displayLines(), isShown) ||
+            std::ranges::all_of(effect.lines, isShown))
             return;
         printError(
             effect.isMixed

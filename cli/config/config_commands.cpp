@@ -412,6 +412,7 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
     if (listsSteps)
         print({});
     std::set<std::size_t> applied;
+    const api::Effect reviewed = proposal.review.effect.value_or(api::Effect());
     const ApplyRules rules{.skips = [&](std::size_t at) { return proposal.isDenied(at); },
                            .finished =
                                [&](std::size_t at) {
@@ -420,8 +421,7 @@ int carryOut(Session &session, Proposal &proposal, bool isTogether, bool failIfW
                                        print(terminalSafe(linesOf(proposal.steps[at]).first()));
                                },
                            .showsWarnings = proposal.review.checkedSteps < proposal.steps.size(),
-                           .shownEffect =
-                               proposal.review.effect.value_or(api::Effect()).displayLines(),
+                           .shownEffect = reviewed.displayLines() + reviewed.lines,
                            .failIfWeaker = failIfWeaker};
     const int code = isTogether ? applyTogether(session, proposal.state, proposal.steps, rules)
                                 : applySteps(session, proposal.state, proposal.steps, rules);

@@ -172,6 +172,26 @@ private Q_SLOTS:
         QVERIFY(domain::effectOf(before, after, {}, domain::Caller()).isRealLoss());
     }
 
+    void foldersWithTheSameSummaryShareOneLine()
+    {
+        RuleSet before = rulesOfShop();
+        before.policies.push_back({.id = QUuid::createUuid(),
+                                   .name = u"crm"_s,
+                                   .selector = {{u"cluster_name"_s, u"eu"_s},
+                                                {u"provider_type"_s, u"file"_s},
+                                                {u"secret_ref_prefix"_s, u"crm/"_s}},
+                                   .workflowId = before.workflows.front().id});
+        RuleSet after = before;
+        addApprovalAndEmergencyRole(after.workflows.front());
+        const api::Effect effect = effectInShop(before, after);
+        const QString line =
+            u"Rules change for 3 secrets in 2 folders (shop/prod/ and crm/). Stricter: 3 approvals "
+            "instead of 2. Also allows: emergency approvals by “on-call”."_s;
+        QCOMPARE(effect.summaryLines, QStringList{line});
+        QCOMPARE(effect.rows.at(1).displayLine(), line);
+        QCOMPARE(effect.lines, (QStringList{effect.rows.at(0).text, effect.rows.at(1).text}));
+    }
+
     void aRealLossInAnotherFolderComesFirst()
     {
         RuleSet before = rulesOfShop();
