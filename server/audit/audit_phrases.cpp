@@ -115,6 +115,8 @@ constexpr AuditPhrase phrasesOfActions[] = {
     {u"report.known_values", u"listed|list the keys known to {user:user_id}"},
     {u"report.known_values", u"listed|list the keys known to disabled users"},
     {u"report.requests", u"exported|export the request report"},
+    {u"request.approve", u"allowed|allow {request} under timed access that was already approved",
+     u"by=system&access_request_id"},
     {u"request.approve", u"approved|approve {request} without a vote", u"by=system"},
     {u"request.approve", u"approved|approve {request}"},
     {u"request.call_emergency", u"requested|request emergency approval for {request}"},

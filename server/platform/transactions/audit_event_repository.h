@@ -38,7 +38,8 @@ struct AuditFilter
 /// SQL condition for AuditFilter::withoutJobSteps, bound as `:without_steps`.
 inline const QString isNoJobStep = QStringLiteral(uR"(
     NOT (:without_steps::boolean AND status = 'success'
-         AND (action IN ('job.enqueue', 'job.claim', 'job.renew', 'job.write', 'job.complete', 'wrap.create')
+         AND (action IN ('job.enqueue', 'job.claim', 'job.renew', 'job.write', 'job.complete', 'wrap.create', 'dek.issue', 'secret.inspect')
+              OR action = 'request.transition' AND metadata @> '{"target": "executed"}'
               OR action = 'wrap.retrieve' AND starts_with(actor, 'agent:'))))");
 
 /// SQL condition for AuditFilter::secretId, bound as `:secret`.

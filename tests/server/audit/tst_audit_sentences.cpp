@@ -181,6 +181,9 @@ private Q_SLOTS:
             "ADA tried to approve a change to eu:shop/db.");
         row("system request.approve request:REQUEST", "",
             "The server approved a change to eu:shop/db without a vote.");
+        row("system request.approve request:REQUEST", R"({"access_request_id":"REQUEST"})",
+            "The server allowed a change to eu:shop/db under timed access that was already "
+            "approved.");
         row("user:ADA request.comment request:GONE", "", "ADA commented on a request.");
         row("user:ADA wrap.retrieve wrap:GONE", R"({"key_name":"K"})",
             "ADA revealed K in a secret.");

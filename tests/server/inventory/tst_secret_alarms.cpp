@@ -320,12 +320,21 @@ private Q_SLOTS:
                 .status,
             200);
         const QString events = u"/audit-events?correlation_id="_s + id;
-        QVERIFY(eachOf(m_fixture->read(events), u"action"_s).contains(u"job.claim"_s));
+        const QStringList all = eachOf(m_fixture->read(events), u"action"_s);
+        QVERIFY(all.contains(u"job.claim"_s) && all.contains(u"request.transition"_s));
         const QStringList actions =
             eachOf(m_fixture->read(events + u"&without_job_steps=true"_s), u"action"_s);
         QCOMPARE(actions.filter(u"job."_s) + actions.filter(u"wrap."_s),
                  QStringList{u"wrap.retrieve"_s});
         QVERIFY(actions.contains(u"request.approve"_s));
+        QVERIFY(!actions.contains(u"request.transition"_s));
+        const auto hidesAll = [&](const QString &action) {
+            const QString path = u"/audit-events?action="_s + action;
+            return !m_fixture->read(path).toArray().isEmpty() &&
+                   m_fixture->read(path + u"&without_job_steps=true"_s).toArray().isEmpty();
+        };
+        QVERIFY(hidesAll(u"dek.issue"_s));
+        QVERIFY(hidesAll(u"secret.inspect"_s));
     }
 };
 
