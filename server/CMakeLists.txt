@@ -22,7 +22,7 @@ qt_add_resources(description openapi/description.qrc OPTIONS ${SB_RCC_OPTIONS})
 sb_add_library(sb_description_files SOURCES ${description} PUBLIC Qt6::Core)
 
 # Each subject is one library, and may use those before it. tests/architecture/tst_include_edges.cpp has the exact order.
-set(below sb_api sb_codec sb_contract sb_core sb_crypto sb_lock sb_model sb_outbound sb_process Qt6::HttpServer Qt6::Network Qt6::Sql)
+set(below sb_api sb_checks sb_codec sb_contract sb_core sb_crypto sb_lock sb_model sb_outbound sb_process Qt6::HttpServer Qt6::Network Qt6::Sql)
 macro(sb_add_subject name)
     sb_add_library(sb_server_${name} FOLDERS ${name} PUBLIC ${below} ${ARGN})
     set(below sb_server_${name})

@@ -225,6 +225,15 @@ BEGIN
                          AND starts_with(n.failure_reason, 'The undo would overwrite newer values')));
 END $$;
 
+-- Deletes the result of the value checks together with the value, whichever statement or server version deletes the value.
+-- Last changed in 0133_value_checks.sql.
+CREATE FUNCTION sb_clear_check_result() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$ BEGIN
+    NEW.check_result := NULL;
+    RETURN NEW;
+END $$;
+
 CREATE TABLE database_users (
     id uuid DEFAULT gen_random_uuid() NOT NULL,
     request_id uuid NOT NULL,
@@ -2426,6 +2435,7 @@ CREATE TABLE secret_wraps (
     reveal_mark bytea,
     reminder_queued_at timestamp with time zone,
     is_binary boolean DEFAULT false NOT NULL,
+    check_result bytea,
     CONSTRAINT secret_wraps_algorithm_check CHECK ((algorithm = 'AES-256-GCM'::text)),
     CONSTRAINT secret_wraps_byte_length_check CHECK ((byte_length >= 0)),
     CONSTRAINT secret_wraps_check CHECK (((encrypted_value IS NULL) = (shredded_at IS NOT NULL))),
@@ -3365,6 +3375,8 @@ CREATE TRIGGER roles_touch BEFORE UPDATE ON roles FOR EACH ROW EXECUTE FUNCTION 
 CREATE TRIGGER scim_groups_touch BEFORE UPDATE ON scim_groups FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
 
 CREATE TRIGGER scim_users_touch BEFORE UPDATE ON scim_users FOR EACH ROW EXECUTE FUNCTION sb_touch_updated_at();
+
+CREATE TRIGGER secret_wraps_clear_check_result BEFORE UPDATE ON secret_wraps FOR EACH ROW WHEN (((new.encrypted_value IS NULL) AND (new.check_result IS NOT NULL))) EXECUTE FUNCTION sb_clear_check_result();
 
 CREATE TRIGGER secret_wraps_within_access BEFORE INSERT OR UPDATE OF expires_at, consumed_by_user ON secret_wraps FOR EACH ROW EXECUTE FUNCTION sb_keep_value_within_access();
 

@@ -195,7 +195,10 @@ struct ServiceSet
     services::SecretInventory secretInventory{unitOfWork};
     services::SecretPages secretPages{unitOfWork};
 
-    services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty()};
+    services::ValueChecker valueChecker =
+        config.checksValues ? services::ValueChecker(fingerprints) : services::ValueChecker();
+    services::RequestQuery requestQuery{unitOfWork, !config.notifications.mail.url.isEmpty(),
+                                        valueChecker};
     services::OverviewQuery overviewQuery{unitOfWork, clock};
     services::RequestSubmission submission;
     services::RequestUndo undo{unitOfWork, submission};

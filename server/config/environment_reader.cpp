@@ -298,6 +298,7 @@ void readWork(SettingSource &settings, ServerConfig &config)
     config.wrapMasterKey = masterKey(settings, u"SB_WRAP_MASTER_KEY"_s);
     config.hasMasterKeyFile = settings.text(u"SB_WRAP_MASTER_KEY_FILE"_s).has_value();
     config.wrapMasterKeyPrevious = masterKey(settings, u"SB_WRAP_MASTER_KEY_PREVIOUS"_s);
+    config.checksValues = settings.flag(u"SB_VALUE_CHECKS"_s, config.checksValues);
     config.jobLease = settings.duration(u"SB_JOB_LEASE"_s, config.jobLease, 1s, 15min);
     config.jobMaxAttempts =
         settings.number(u"SB_JOB_MAX_ATTEMPTS"_s, config.jobMaxAttempts, 1, 100);

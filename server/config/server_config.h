@@ -188,6 +188,8 @@ struct ServerConfig
     /// Rate limit for each identity. 0: no limit.
     int requestsPerMinute = 6'000;
     bool allowUserIdParameter = false;
+    /// Whether the server checks new values for common mistakes.
+    bool checksValues = true;
 
     ProviderLoginSettings providerLogin = {};
 

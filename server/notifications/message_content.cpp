@@ -38,7 +38,7 @@ QString verbOf(const NotifiedRequest &request)
     const bool isPlain = !request.targetKeys.isEmpty() && request.removedKeys.isEmpty() &&
                          !request.undoesId && !api::isWholeValue(request.targetProviderConfig);
     if (!isPlain)
-        return domain::actionText(request) + u" in"_s;
+        return domain::actionBeforeName(request);
     return request.isPatch() ? u"change"_s : u"read"_s;
 }
 

@@ -162,6 +162,7 @@ Submission submissionFrom(const http::Request &request, domain::RequestType type
         if (type == domain::RequestType::Patch) {
             readValues(reader, submission);
             api::readValue(reader, u"deletes_secret"_s, submission.deletesSecret);
+            api::readValue(reader, u"check_values"_s, submission.refusesProblems);
         } else {
             api::readValue(reader, u"target_keys"_s, submission.targetKeys);
         }

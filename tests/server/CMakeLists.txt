@@ -1,4 +1,4 @@
-sb_add_library(sb_test_server TEST FOLDERS . SOURCES ../architecture/source_tree.cpp PUBLIC sb_test_broker sb_agent PkgConfig::libpq PkgConfig::sodium)
+sb_add_library(sb_test_server TEST FOLDERS . SOURCES ../architecture/source_tree.cpp PUBLIC sb_test_broker sb_agent OpenSSL::Crypto PkgConfig::libpq PkgConfig::sodium)
 set(server LIBS sb_test_server)
 
 foreach(test commands/tst_restore gitops/tst_gitops_rollout identity/login/tst_auth_routes notifications/tst_notifications)

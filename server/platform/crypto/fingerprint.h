@@ -26,6 +26,8 @@ enum class FingerprintUse {
     RefreshTokenKey = 10,
     /// Key that encrypts the link in the mail to one address.
     InvitationLinkKey = 11,
+    /// Key that encrypts the result of the value checks for one value.
+    CheckResultKey = 12,
 };
 
 /// Returns 32 bytes. The same bytes have a different fingerprint for each use.

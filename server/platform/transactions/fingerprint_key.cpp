@@ -135,6 +135,17 @@ Result<SecretBytes> FingerprintKey::openInvitationLink(const QString &email,
     return openedUnder(keyFor(crypto::FingerprintUse::InvitationLinkKey, email.toUtf8()), sealed);
 }
 
+QByteArray FingerprintKey::sealCheckResult(const QUuid &wrapId, const SecretBytes &result) const
+{
+    return sealedUnder(keyFor(crypto::FingerprintUse::CheckResultKey, wrapId.toRfc4122()), result);
+}
+
+Result<SecretBytes> FingerprintKey::openCheckResult(const QUuid &wrapId,
+                                                    const QByteArray &sealed) const
+{
+    return openedUnder(keyFor(crypto::FingerprintUse::CheckResultKey, wrapId.toRfc4122()), sealed);
+}
+
 Result<SecretBytes> FingerprintKey::unwrap(crypto::Kms &kms, const WrappedKey &stored)
 {
     auto dataKey = kms.decryptDataKey(stored.wrapped, stored.kmsKeyId);

@@ -109,6 +109,14 @@ public:
     [[nodiscard]] core::Result<core::SecretBytes>
     openInvitationLink(const QString &email, const QByteArray &sealed) const;
 
+    /// Encrypts what the value checks found in a value. The result is bound to `wrapId`, so it
+    /// can't be moved to another value. Like invitation links, it needs no `kms rewrap`.
+    [[nodiscard]] QByteArray sealCheckResult(const QUuid &wrapId,
+                                             const core::SecretBytes &result) const;
+    /// Returns InvalidValue if the sealed result has been tampered with.
+    [[nodiscard]] core::Result<core::SecretBytes> openCheckResult(const QUuid &wrapId,
+                                                                  const QByteArray &sealed) const;
+
     /// Decrypts the stored key. Returns the KMS's error if it was wrapped with a different KMS key.
     [[nodiscard]] static core::Result<core::SecretBytes> unwrap(crypto::Kms &kms,
                                                                 const storage::WrappedKey &stored);

@@ -74,11 +74,11 @@ comments::newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, con
             UNION ALL
             SELECT wanted_id, (SELECT r.corrects_id FROM access_requests r WHERE r.id = chain.id), depth + 1
             FROM chain WHERE id IS NOT NULL)
-        SELECT chain.wanted_id, newest.* FROM chain CROSS JOIN LATERAL (%1
+        SELECT chain.wanted_id, newest.* FROM chain CROSS JOIN LATERAL (SELECT DISTINCT ON (author_id) * FROM (%1
             WHERE c.request_id = chain.id AND c.author_id <> ?
-              AND c.author_id <> (SELECT r.requester_id FROM access_requests r WHERE r.id = chain.id)
-            ORDER BY c.created_at DESC, c.id DESC LIMIT 1) AS newest
-        ORDER BY chain.depth)"_s.arg(selectComments());
+              AND c.author_id <> (SELECT r.requester_id FROM access_requests r WHERE r.id = chain.id)) AS others
+            ORDER BY author_id, created_at DESC, id DESC) AS newest
+        ORDER BY chain.depth, newest.created_at DESC, newest.id DESC)"_s.arg(selectComments());
 
     QHash<QUuid, std::vector<api::Comment>> found;
     if (requestIds.isEmpty())

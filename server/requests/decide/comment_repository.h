@@ -20,8 +20,9 @@ namespace comments {
 [[nodiscard]] int countOf(Transaction &tx, const QUuid &requestId, const QUuid &authorId);
 /// Oldest first.
 [[nodiscard]] std::vector<api::Comment> listByRequest(Transaction &tx, const QUuid &requestId);
-/// Returns, by request ID, the newest comment by somebody other than the requester or the viewer:
-/// first the one on the request itself, then one for each request in its chain of corrections.
+/// Returns, by request ID, the newest comment of each person other than the requester or the
+/// viewer: first those on the request itself, then those on each request in its chain of
+/// corrections, newest first.
 [[nodiscard]] QHash<QUuid, std::vector<api::Comment>>
 newestByColleagues(Transaction &tx, const QSet<QUuid> &requestIds, const QUuid &viewerId);
 /// Overwrites one of the request's texts. For TextPart::Comment, `commentId` identifies a comment

@@ -3,6 +3,7 @@
 #include "server/platform/common/not_found.h"
 #include "server/platform/common/reauthentication_rules.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/colleague_comments.h"
 #include "server/requests/decide/emergency_repository.h"
 #include "server/requests/decide/emergency_rules.h"
 #include "server/requests/decide/vote_signature.h"
@@ -101,6 +102,9 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
         if (const auto seen = m_query.checkSeenWarnings(tx, call, member.id, member.warnings);
             !seen)
             return failure(seen);
+        const AccessRequest &locked = *std::ranges::find(*covered, member.id, &AccessRequest::id);
+        if (const auto seen = checkSeenComments(tx, call.actor, locked, member.comments); !seen)
+            return failure(seen);
     }
     return covered;
 }
@@ -108,6 +112,7 @@ RequestEmergency::findCovered(Transaction &tx, const domain::CallContext &call,
 Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call, const QUuid &id,
                                                 const QString &reason, const QString &signature,
                                                 const std::optional<QStringList> &seenWarnings,
+                                                const std::optional<QStringList> &seenComments,
                                                 const std::vector<SeenMember> &setMembers) const
 {
     if (const auto readable = domain::checkJustification(reason, true, u"/reason"_s); !readable)
@@ -121,6 +126,8 @@ Result<AccessRequest> RequestEmergency::approve(const domain::CallContext &call,
         if (!covered)
             return failure(covered);
         if (const auto seen = m_query.checkSeenWarnings(tx, call, id, seenWarnings); !seen)
+            return failure(seen);
+        if (const auto seen = checkSeenComments(tx, call.actor, request, seenComments); !seen)
             return failure(seen);
         if (const auto added =
                 addVoteSignature(tx, call.actor, request, signature, lock::Role::Emergency);

@@ -12,6 +12,7 @@ struct SeenMember
 {
     QUuid id = {};
     std::optional<QStringList> warnings = {};
+    std::optional<QStringList> comments = {};
 };
 
 class RequestEmergency
@@ -23,12 +24,13 @@ public:
 
     /// Approves the request immediately, queues its job, opens its review and notifies all eligible
     /// voters. Returns InvalidValue, NotFound, NotPending, NotEligible, WrongState,
-    /// FreshLoginRequired, PreconditionFailed for a warning that `seenWarnings` lacks, or an error
+    /// FreshLoginRequired, PreconditionFailed for an unseen warning or comment, or an error
     /// from addVoteSignature(). For a set of changes, does this for all of `setMembers`, and can
     /// also return the errors of requestsInEmergency().
     [[nodiscard]] core::Result<domain::AccessRequest>
     approve(const domain::CallContext &call, const QUuid &id, const QString &reason,
             const QString &signature = {}, const std::optional<QStringList> &seenWarnings = {},
+            const std::optional<QStringList> &seenComments = {},
             const std::vector<SeenMember> &setMembers = {}) const;
     /// Returns InvalidValue, NotFound, WrongState, SelfApproval, NotEligible, or FreshLoginRequired
     /// if the workflow requires a fresh login.

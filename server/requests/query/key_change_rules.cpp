@@ -12,6 +12,7 @@
 
 #include <algorithm>
 
+#include <QJsonArray>
 #include <QSet>
 
 namespace sb::domain {
@@ -303,6 +304,28 @@ std::optional<KeyChanges> expectedChanges(const api::AccessRequest &request,
         : facts.isOneValue ? oneValueText(request)
                            : otherKeysText(request, changes.otherKeyCount, false),
         *facts.knownAt, now);
+    return changes;
+}
+
+std::optional<KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request)
+{
+    const QJsonValue earlierKeys = request.undone.value("earlier_keys"_L1);
+    if (!earlierKeys.isArray())
+        return std::nullopt;
+    const QJsonArray restored = earlierKeys.toArray();
+    KeyChanges changes;
+    for (const QString &key : request.targetKeys)
+        changes.keys.push_back(
+            {.keyName = key,
+             .state = restored.contains(key) ? KeyState::Restored : KeyState::Removed});
+    const QString version = request.undone.value("version_before"_L1).toString();
+    if (restored.isEmpty())
+        changes.summaryText = u"The secret itself is kept."_s;
+    else if (api::factsOf(request.targetProviderType).hasReadableVersions)
+        changes.summaryText =
+            u"Restored from version %1. No one sees the values."_s.arg(withDoubledBraces(version));
+    else
+        changes.summaryText = u"No one sees the values."_s;
     return changes;
 }
 

@@ -40,6 +40,9 @@ bool targetsOnlyValue(const api::AccessRequest &request);
 std::optional<api::KeyChanges> expectedChanges(const api::AccessRequest &request,
                                                const SecretFacts &facts, KeyVisibility visibility,
                                                core::Timestamp now);
+/// Returns which keys an open undo would restore and which it would remove. Returns nullopt for
+/// other requests, and if the agent didn't report what the undone change did.
+std::optional<api::KeyChanges> expectedChangesOfUndo(const api::AccessRequest &request);
 /// Returns the codes of the warnings about these keys.
 QStringList keyWarnings(const api::KeyChanges &changes);
 

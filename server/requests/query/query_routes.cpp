@@ -73,7 +73,7 @@ void addRequestQueryRoutes(Routes &routes, const services::RequestQuery &query,
     routes.get(paths::request, [&](const Request &request) {
         // Older servers ignore a preference, but would refuse a query parameter.
         const bool withApprovers = preferenceOf(request, "approvers").has_value();
-        auto found = orRefuse(query.get(request.call, idOf(request), withApprovers));
+        auto found = orRefuse(query.getWithValueChecks(request.call, idOf(request), withApprovers));
         found.url = api::requestUrl(pagesUrl, found.id);
         return respondWith(found);
     });

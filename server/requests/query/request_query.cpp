@@ -5,6 +5,7 @@
 #include "server/policies/policy_voters.h"
 #include "server/projects/secret_name_repository.h"
 #include "server/requests/decide/approval_rules.h"
+#include "server/requests/decide/colleague_comments.h"
 #include "server/requests/decide/comment_repository.h"
 #include "server/requests/decide/comment_rules.h"
 #include "server/requests/decide/emergency_rules.h"
@@ -31,6 +32,7 @@
 #include "shared/model/permission.h"
 
 #include <algorithm>
+#include <array>
 
 namespace sb::services {
 
@@ -91,72 +93,29 @@ QString codeOfMissingAbility(const api::AccessRequest &request)
     return request.undoesId ? u"no_undoing_agent"_s : u"no_removing_agent"_s;
 }
 
-bool mayHaveColleagueComment(const api::AccessRequest &request)
-{
-    return request.isPending() && (request.commentCount > 0 || request.correctsId);
-}
-
-/// Correcting a request must not shed an objection. So a request without a colleague's comment gets
-/// the one from the latest request that it replaces and that the caller may see.
-QHash<QUuid, api::Comment> colleagueCommentsOf(Transaction &tx, const domain::Caller &caller,
-                                               const QSet<QUuid> &requestIds)
-{
-    const auto candidates = storage::comments::newestByColleagues(tx, requestIds, caller.id);
-    QSet<QUuid> correctedIds;
-    for (const auto &[id, comments] : candidates.asKeyValueRange()) {
-        for (const api::Comment &comment : comments) {
-            if (comment.requestId != id)
-                correctedIds.insert(comment.requestId);
-        }
-    }
-    const auto corrected = storage::requests::findMany(tx, correctedIds);
-    QHash<QUuid, api::Comment> found;
-    for (const auto &[id, comments] : candidates.asKeyValueRange()) {
-        for (const api::Comment &comment : comments) {
-            const auto earlier = corrected.find(comment.requestId);
-            if (comment.requestId == id ||
-                (earlier != corrected.end() && domain::maySee(caller, *earlier))) {
-                found.insert(id, comment);
-                break;
-            }
-        }
-    }
-    return found;
-}
-
-void addSummaries(Transaction &tx, const domain::Caller &caller,
+void addSummaries(Transaction &tx, const domain::Caller &caller, const ValueChecker &checker,
                   std::vector<api::AccessRequest> &requests)
 {
     auto opened = storage::requests::openListed(tx, requests);
-    QSet<QUuid> commented;
-    for (const api::AccessRequest &request : requests) {
-        if (mayHaveColleagueComment(request))
-            commented.insert(request.id);
-    }
-    const auto comments = colleagueCommentsOf(tx, caller, commented);
+    addColleagueComments(tx, caller, requests);
     const core::Timestamp now = core::SystemClock().now();
+    std::vector<const AccessRequest *> open;
+    for (const storage::OpenedRequest &one : std::as_const(opened))
+        open.push_back(&one.request);
+    const auto valueChecks = checker.resultsFor(tx, caller, open, now);
     for (api::AccessRequest &request : requests) {
-        if (comments.contains(request.id))
-            request.colleagueComment = comments.value(request.id);
+        if (valueChecks.contains(request.id))
+            request.valueChecks = valueChecks.value(request.id);
         const auto more = opened.find(request.id);
         if (more != opened.end()) {
             RequestQuery::addWarnings(*more, domain::keyVisibilityOf(caller, more->request));
             more->request.colleagueComment = request.colleagueComment;
             more->request.waitsForSet = request.waitsForSet;
+            more->request.valueChecks = request.valueChecks;
         }
         request.databaseAccessText = domain::databaseAccessText(request);
         request.summary = domain::summaryOf(more == opened.end() ? request : more->request, now);
     }
-}
-
-/// The comment is loaded here and not with the warnings, which notifications also use.
-void addColleagueComment(Transaction &tx, const domain::Caller &caller, AccessRequest &request)
-{
-    if (!mayHaveColleagueComment(request))
-        return;
-    const auto comments = colleagueCommentsOf(tx, caller, {request.id});
-    if (comments.contains(request.id))
-        request.colleagueComment = comments.value(request.id);
 }
 
 /// Even the list of changes reveals parts of the corrected request, so it needs access to that.
@@ -235,8 +194,8 @@ void markPausedAccess(Transaction &tx, AccessRequest &request)
 
 } // namespace
 
-Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
-                                             bool withApprovers) const
+Result<AccessRequest> RequestQuery::get(const domain::CallContext &call, const QUuid &id,
+                                        bool withApprovers) const
 {
     const auto extras = call.actor.holdsSomewhere(model::permissions::secretApprove)
                             ? storage::RequestExtras::ForVoter
@@ -268,6 +227,24 @@ Result<api::AccessRequest> RequestQuery::get(const domain::CallContext &call, co
                 .people = storage::voters::eligible(tx, id, domain::maxApproversNamed),
                 .roleName = request->snapshot.approverRoleName};
         });
+    return request;
+}
+
+Result<api::AccessRequest> RequestQuery::getWithValueChecks(const domain::CallContext &call,
+                                                            const QUuid &id,
+                                                            bool withApprovers) const
+{
+    auto request = get(call, id, withApprovers);
+    if (!request)
+        return failure(request);
+    const core::Timestamp now = core::SystemClock().now();
+    const auto results = m_unitOfWork.readOnce([&](Transaction &tx) {
+        return m_checker.resultsFor(tx, call.actor, std::array{&std::as_const(*request)}, now);
+    });
+    if (results.contains(id)) {
+        request->valueChecks = results.value(id);
+        request->summary = domain::summaryOf(*request, now);
+    }
     return api::AccessRequest(std::move(*request));
 }
 
@@ -284,7 +261,7 @@ Result<domain::Page<api::AccessRequest>> RequestQuery::list(const domain::CallCo
             items.push_back(&request);
         const auto sets = addSetStates(tx, items);
         if (withSummary)
-            addSummaries(tx, call.actor, found.items);
+            addSummaries(tx, call.actor, m_checker, found.items);
         if (withSummary && filter.setId && !found.items.empty())
             addMemberDetails(tx, call.actor, sets.value(*filter.setId), found.items);
         for (api::AccessRequest &request : found.items) {
@@ -301,7 +278,8 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     auto opened = storage::requests::open(tx, id, extras);
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
-    addColleagueComment(tx, call.actor, opened->request);
+    // The comments are loaded here and not with the warnings, which notifications also use.
+    addColleagueComments(tx, call.actor, {static_cast<api::AccessRequest *>(&opened->request), 1});
     const auto set = addSetState(tx, opened->request);
     AccessRequest request = complete(std::move(*opened), call.actor);
     if (set)
@@ -463,6 +441,8 @@ void RequestQuery::addWarnings(storage::OpenedRequest &opened, domain::KeyVisibi
     warn(api::isWholeValue(request.targetProviderConfig) && request.mayDecide,
          u"replaces_whole_secret"_s);
     domain::addSecretWarnings(request, found.secret, request.keyChanges);
+    if (!request.keyChanges)
+        request.keyChanges = domain::expectedChangesOfUndo(request);
     warn(found.hasBinaryValue && domain::isKnownAsText(found.secret, visibility),
          u"binary_for_text"_s);
     warn(request.isPending() && found.isAskedTwice, u"asked_twice"_s);

@@ -67,6 +67,14 @@ constexpr auto shortWarnings = std::to_array<ShortWarning>({
     {.code = u"earlier_change_waits", .text = u"queued"},
 });
 
+/// Whether the request reads a whole secret in a store whose secrets are usually a single value,
+/// such as a parameter.
+bool readsSingleValue(const api::AccessRequest &request)
+{
+    return !request.isPatch() && request.targetKeys.isEmpty() &&
+           api::factsOf(request.targetProviderType).hasValueKey;
+}
+
 std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Timestamp now)
 {
     std::vector<api::RequestTag> tags;
@@ -75,19 +83,21 @@ std::vector<api::RequestTag> tagsOf(const api::AccessRequest &request, core::Tim
         if (holds && std::ranges::find(tags, text, &api::RequestTag::text) == tags.end())
             tags.push_back({.text = text, .level = level, .code = code});
     };
-    add(request.isUrgent, u"urgent"_s, warningLevel);
     add(request.isToReview(), u"emergency to review"_s, dangerLevel);
+    add(request.isUrgent, u"urgent"_s, warningLevel);
     add(!request.outcome.isEmpty() && request.outcome == unknownOutcome, u"outcome unknown"_s,
         dangerLevel);
     add(!request.rolloutFailure.isEmpty(), u"rollout failed"_s, dangerLevel, u"rollout_failed"_s);
     add(request.colleagueComment.has_value(), u"comment"_s, warningLevel, u"comment"_s);
+    add(request.hasValueProblem(), u"value problem"_s, warningLevel, u"value_problem"_s);
     add(request.emergency && !request.isToReview(), u"emergency"_s, infoLevel);
     add(request.deletesOrRestores(), nounOfPatch(request), warningLevel);
     add(hasDeletedOtherVersion(request), u"different version"_s, dangerLevel);
     add(request.undoesId && !request.restoresSecret, u"undo"_s, warningLevel);
     add(request.undo.has_value(), u"undone"_s, infoLevel);
     add(!request.removedKeys.isEmpty(), u"removal"_s, warningLevel);
-    add((request.targetKeys.isEmpty() && !request.deletesOrRestores()) ||
+    add((request.targetKeys.isEmpty() && !request.deletesOrRestores() &&
+         !readsSingleValue(request)) ||
             api::isWholeValue(request.targetProviderConfig),
         u"all keys"_s, warningLevel);
     if (request.accessSeconds)
@@ -130,7 +140,7 @@ QString requestedAction(const api::AccessRequest &request)
     if (createsDatabaseUser(request))
         return u"a temporary database user with the role "_s + request.shownName();
     if (!request.deletesOrRestores())
-        return u"to "_s + actionText(request) + u" in "_s + request.shownName();
+        return u"to "_s + actionBeforeName(request) + u' ' + request.shownName();
     const bool showsVersion = api::factsOf(request.targetProviderType).hasReadableVersions;
     // Released consoles find the secret's name by the words `with all`.
     return u"to %1 %2 with all its keys%3"_s.arg(
@@ -154,6 +164,8 @@ QString actionText(const api::AccessRequest &request)
     const auto keys = [](qsizetype number) { return countText(number, u"key"_s); };
     if (createsDatabaseUser(request))
         return u"get a temporary database user"_s;
+    if (readsSingleValue(request))
+        return u"read the value"_s;
     if (!request.isPatch())
         return count == 0 ? u"read all keys"_s : u"read "_s + keys(count);
     if (request.deletesOrRestores())
@@ -167,6 +179,11 @@ QString actionText(const api::AccessRequest &request)
     return removed == count
                ? u"remove "_s + keys(count)
                : u"change %1 and remove %2"_s.arg(keys(count - removed), keys(removed));
+}
+
+QString actionBeforeName(const api::AccessRequest &request)
+{
+    return actionText(request) + (readsSingleValue(request) ? u" of"_s : u" in"_s);
 }
 
 QString nounOfPatch(const api::AccessRequest &request)
@@ -199,6 +216,10 @@ api::RequestSummary summaryOf(const api::AccessRequest &request, core::Timestamp
         summary.tags.insert(
             summary.tags.begin(),
             {.text = u"Production"_s, .level = warningLevel, .code = u"production"_s});
+    // Clients that run out of room hide the last tags.
+    std::ranges::stable_sort(summary.tags, {}, [](const api::RequestTag &tag) {
+        return tag.level == dangerLevel ? 0 : tag.level == warningLevel ? 1 : 2;
+    });
     return summary;
 }
 

@@ -112,7 +112,9 @@ Result<std::vector<SubmittedValue>> RequestCorrection::openKept(const domain::Ca
              .kmsKeyId = wrap.kmsKeyId});
         if (!value)
             return failure(value);
-        values.push_back({.keyName = wrap.keyName, .value = std::move(*value)});
+        values.push_back({.keyName = wrap.keyName,
+                          .value = std::move(*value),
+                          .checkResult = m_checker.resultOf(wrap)});
     }
     return values;
 }

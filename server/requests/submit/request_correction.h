@@ -5,6 +5,7 @@
 #include "server/platform/transactions/unit_of_work.h"
 #include "server/requests/request_stop.h"
 #include "server/requests/values/secret_wrap.h"
+#include "server/requests/values/value_checker.h"
 
 #include <vector>
 
@@ -16,8 +17,8 @@ struct SubmittedValue;
 class RequestCorrection
 {
 public:
-    RequestCorrection(const UnitOfWork &unitOfWork, crypto::Kms &kms)
-        : m_unitOfWork(unitOfWork), m_kms(kms)
+    RequestCorrection(const UnitOfWork &unitOfWork, crypto::Kms &kms, ValueChecker checker)
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_checker(checker)
     {}
 
     /// Decrypts the values that the submission keeps. Call this before the transaction, so that no
@@ -46,6 +47,7 @@ private:
 
     const UnitOfWork &m_unitOfWork;
     crypto::Kms &m_kms;
+    ValueChecker m_checker;
     RequestStop m_stop;
 };
 

@@ -73,7 +73,9 @@ Result<Submission> RequestUndo::submissionFor(const domain::CallContext &call, c
         undo.overwriteNewer = wanted.overwriteNewer;
         undo.undoesId = id;
         undo.restoresSecret = undone->deletesSecret;
-        undo.undone = domain::undoneOf(*undone);
+        // Only this query also returns what the change did to each key.
+        undo.undone =
+            domain::undoneOf(storage::requests::findWithVotes(tx, {id}).value(id, *undone));
         undo.targetProviderType = undone->targetProviderType;
         undo.targetProviderConfig = undone->targetProviderConfig;
         undo.targetSecretRef = undone->targetSecretRef;

@@ -2,6 +2,7 @@
 
 #include "server/platform/crypto/storage_envelope.h"
 #include "server/requests/request_audit.h"
+#include "server/requests/submit/request_submission.h"
 #include "server/requests/values/secret_wrap_repository.h"
 #include "shared/api/store_rules.h"
 #include "shared/codec/value_hints.h"
@@ -28,6 +29,18 @@ core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &reques
                               .byteLength = static_cast<int>(value.size()),
                               .isBinary = keyName == api::keyOfPlainSecret &&
                                           !codec::isPlainText(value.view())};
+}
+
+core::Result<void> refuseProblemValues(const ValueChecker &checker, const Submission &submission)
+{
+    if (!submission.refusesProblems)
+        return {};
+    std::vector<SentValue> sent;
+    for (const SubmittedValue &value : submission.values) {
+        if (value.hasValue())
+            sent.push_back({.value = value.value, .pointer = value.pointer});
+    }
+    return checker.refuseProblems(sent);
 }
 
 bool hasRoomFor(storage::Transaction &tx, const QUuid &requesterId, qint64 bytes)

@@ -10,6 +10,9 @@
 
 namespace sb::services {
 
+struct Submission;
+class ValueChecker;
+
 /// The Retry-After value to send when `hasRoomFor` returns false.
 inline constexpr int secondsUntilRoom = 60;
 
@@ -17,6 +20,11 @@ inline constexpr int secondsUntilRoom = 60;
 [[nodiscard]] core::Result<domain::SecretWrap> sealValue(crypto::Kms &kms, const QUuid &requestId,
                                                          const QString &keyName,
                                                          const core::SecretBytes &value);
+
+/// With `refusesProblems`, returns PreconditionFailed for values that look like mistakes. Kept
+/// values are left out, because the caller may not know them.
+[[nodiscard]] core::Result<void> refuseProblemValues(const ValueChecker &checker,
+                                                     const Submission &submission);
 
 /// Limits each requester to 64 MiB of stored values, so that nobody can fill the database. New
 /// values totaling 64 KiB or less are always accepted.

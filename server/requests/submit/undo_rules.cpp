@@ -12,6 +12,8 @@
 #include "shared/core/uuid_text.h"
 #include "shared/model/permission.h"
 
+#include <QJsonArray>
+
 namespace sb::domain {
 
 using namespace Qt::StringLiterals;
@@ -107,12 +109,21 @@ core::Result<void> checkMayUndo(const AccessRequest &request, const Caller &acto
 
 QJsonObject undoneOf(const AccessRequest &request)
 {
-    return {{u"version_before"_s,
-             request.deletesSecret ? deletedVersionOf(request) : request.versionBefore},
-            {u"version_after"_s, request.versionAfter},
-            {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
-            {u"executed_at"_s,
-             QString::fromLatin1(core::toTextTn(request.finishedAt.value_or(request.updatedAt)))}};
+    QJsonObject undone{{u"version_before"_s,
+                        request.deletesSecret ? deletedVersionOf(request) : request.versionBefore},
+                       {u"version_after"_s, request.versionAfter},
+                       {u"requested_at"_s, QString::fromLatin1(core::toTextTn(request.createdAt))},
+                       {u"executed_at"_s, QString::fromLatin1(core::toTextTn(
+                                              request.finishedAt.value_or(request.updatedAt)))}};
+    if (!request.keyChanges || request.deletesOrRestores())
+        return undone;
+    QJsonArray restored;
+    for (const api::KeyChange &change : request.keyChanges->keys) {
+        if (change.state == api::KeyState::Replaced || change.state == api::KeyState::Removed)
+            restored.append(change.keyName);
+    }
+    undone.insert(u"earlier_keys"_s, restored);
+    return undone;
 }
 
 bool mayOverwriteNewer(const AccessRequest &undo, NewerValues newer)

@@ -25,6 +25,8 @@ struct SecretWrap
     int byteLength = 0;
     /// The value is not text. Set only for the key `value` of a new wrap.
     bool isBinary = false;
+    /// The encrypted result of the value checks. Empty if the value wasn't checked.
+    QByteArray checkResult = {};
     core::Timestamp expiresAt = {};
     /// According to the database's clock when the row was read.
     bool expired = false;

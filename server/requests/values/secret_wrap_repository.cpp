@@ -1,5 +1,6 @@
 #include "server/requests/values/secret_wrap_repository.h"
 
+#include "server/platform/database/id_array.h"
 #include "server/platform/database/row_inserts.h"
 
 namespace sb::storage {
@@ -14,8 +15,9 @@ const QString wrapMetadata = uR"(
     w.consumed_by_claim, w.consumed_by_user, w.reveal_mark, sb_us(w.shredded_at) AS shredded_at,
     sb_us(w.superseded_at) AS superseded_at, sb_us(w.created_at) AS created_at)"_s;
 
-const QString selectWrap = u"SELECT w.encrypted_value, w.nonce, w.data_key_ciphertext, "_s +
-                           wrapMetadata + u" FROM secret_wraps w "_s;
+const QString selectWrap =
+    u"SELECT w.encrypted_value, w.nonce, w.data_key_ciphertext, w.check_result, "_s + wrapMetadata +
+    u" FROM secret_wraps w "_s;
 
 domain::SecretWrap metadataFrom(const Row &row)
 {
@@ -44,6 +46,7 @@ domain::SecretWrap wrapFrom(const Row &row)
     wrap.encryptedValue = row.bytes("encrypted_value"_L1);
     wrap.nonce = row.bytes("nonce"_L1);
     wrap.dataKeyCiphertext = row.bytes("data_key_ciphertext"_L1);
+    wrap.checkResult = row.bytes("check_result"_L1);
     return wrap;
 }
 
@@ -54,8 +57,9 @@ std::optional<domain::SecretWrap> maybeWrap(const std::optional<Row> &row)
 
 const RowInserts insertWraps(u"INSERT INTO secret_wraps (id, request_id, key_name, "
                              u"encrypted_value, nonce, data_key_ciphertext, kms_key_id, "
-                             "byte_length, is_binary, expires_at) VALUES "_s,
-                             u"(?, ?, ?, ?, ?, ?, ?, ?, ?, "_s + endOfLifetime + u')');
+                             "byte_length, is_binary, check_result, expires_at) VALUES "_s,
+                             u"(?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?::bytea, ''), "_s +
+                                 endOfLifetime + u')');
 
 std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const Lifetime &lifetime)
 {
@@ -64,7 +68,7 @@ std::vector<SqlValue> valuesOf(std::span<const domain::SecretWrap> wraps, const 
         values.insert(values.end(),
                       {wrap.id, wrap.requestId, wrap.keyName, wrap.encryptedValue, wrap.nonce,
                        wrap.dataKeyCiphertext, wrap.kmsKeyId, wrap.byteLength, wrap.isBinary,
-                       lifetime.start, lifetime.seconds});
+                       wrap.checkResult, lifetime.start, lifetime.seconds});
     return values;
 }
 
@@ -131,6 +135,22 @@ std::vector<domain::SecretWrap> wraps::listByRequest(Transaction &tx, const QUui
     std::vector<domain::SecretWrap> wraps;
     for (const Row &row : tx.query(listWraps, {requestId}))
         wraps.push_back(metadataFrom(row));
+    return wraps;
+}
+
+std::vector<domain::SecretWrap> wraps::listCheckResults(Transaction &tx,
+                                                        const QList<QUuid> &requestIds)
+{
+    static const QString listResults = uR"(
+        SELECT id, request_id, key_name, check_result FROM secret_wraps
+        WHERE request_id = ANY (?::uuid[]) AND check_result IS NOT NULL)"_s;
+
+    std::vector<domain::SecretWrap> wraps;
+    for (const Row &row : tx.query(listResults, {arrayOf(requestIds)}))
+        wraps.push_back({.id = row.uuid("id"_L1),
+                         .requestId = row.uuid("request_id"_L1),
+                         .keyName = row.text("key_name"_L1),
+                         .checkResult = row.bytes("check_result"_L1)});
     return wraps;
 }
 

@@ -58,6 +58,10 @@ std::vector<Row> insertWith(Transaction &tx, std::span<const domain::SecretWrap>
 /// Lists wraps in order of creation, without superseded ones. Leaves out the ciphertext.
 [[nodiscard]] std::vector<domain::SecretWrap> listByRequest(Transaction &tx,
                                                             const QUuid &requestId);
+/// Lists the wraps of these requests that have a result of the value checks. Sets only their IDs,
+/// key name and result.
+[[nodiscard]] std::vector<domain::SecretWrap> listCheckResults(Transaction &tx,
+                                                               const QList<QUuid> &requestIds);
 
 /// Marks a key's wrap as superseded by a later post for that key, and shreds it. Returns whether
 /// there was such a wrap.

@@ -56,7 +56,7 @@ Result<std::vector<api::WantedValue>> ValueSupply::listWanted(const domain::Call
 }
 
 Result<void> ValueSupply::enter(const domain::CallContext &call, const QUuid &requestId,
-                                const QString &keyName, const core::SecretBytes &value) const
+                                const QString &keyName, const SuppliedValue &supplied) const
 {
     if (auto carried = domain::checkActsAsRequester(call.actor); !carried)
         return carried;
@@ -67,7 +67,7 @@ Result<void> ValueSupply::enter(const domain::CallContext &call, const QUuid &re
             return notAsked();
         return {};
     });
-    return asked ? accept(call, {.requestId = requestId, .keyName = keyName}, value) : asked;
+    return asked ? accept(call, {.requestId = requestId, .keyName = keyName}, supplied) : asked;
 }
 
 Result<CreatedLink> ValueSupply::createLink(const domain::CallContext &call, const QUuid &requestId,
@@ -140,7 +140,7 @@ Result<api::WantedValue> ValueSupply::openLink(const domain::CallContext &call,
 
 Result<void> ValueSupply::enterByLink(const domain::CallContext &call,
                                       const core::SecretBytes &token,
-                                      const core::SecretBytes &value) const
+                                      const SuppliedValue &supplied) const
 {
     const QByteArray hash = crypto::sha256(token.span());
     const auto wanted = findLink(call, hash);
@@ -148,20 +148,29 @@ Result<void> ValueSupply::enterByLink(const domain::CallContext &call,
         return failure(wanted);
     return accept(call,
                   {.requestId = wanted->requestId, .keyName = wanted->keyName, .linkHash = hash},
-                  value);
+                  supplied);
 }
 
 Result<void> ValueSupply::accept(const domain::CallContext &call, const Offer &offer,
-                                 const core::SecretBytes &value) const
+                                 const SuppliedValue &supplied) const
 {
     // Encrypt before the transaction starts, so that a slow KMS does not hold locks.
-    const auto wrap = sealValue(m_kms, offer.requestId, offer.keyName, value);
+    const core::SecretBytes &value = supplied.value;
+    auto wrap = sealValue(m_kms, offer.requestId, offer.keyName, value);
     if (!wrap)
         return failure(wrap);
+    m_checker.addResult(*wrap, value);
+    const SentValue sent{.value = value, .pointer = supplied.pointer};
+    const auto clean =
+        supplied.refusesProblems ? m_checker.refuseProblems({&sent, 1}) : Result<void>();
     const auto stored = m_unitOfWork.write(call, [&](Transaction &tx) -> Result<Audited<bool>> {
         auto request = claim(tx, call, offer, value);
         if (!request)
             return failure(request);
+        // This comes last, so that nobody confirms a value that is then refused for another reason.
+        // The rollback restores the link.
+        if (!clean)
+            return failure(clean);
         return Audited<bool>(true, store(tx, call, std::move(*request), *wrap));
     });
     if (!stored)

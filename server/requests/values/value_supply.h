@@ -6,6 +6,7 @@
 #include "server/requests/decide/request_dispatch.h"
 #include "server/requests/values/request_asks.h"
 #include "server/requests/values/secret_wrap.h"
+#include "server/requests/values/value_checker.h"
 #include "shared/crypto/random_source.h"
 
 namespace sb::services {
@@ -16,6 +17,15 @@ struct CreatedLink
     core::SecretBytes url = {};
 };
 
+struct SuppliedValue
+{
+    core::SecretBytes value = {};
+    /// The JSON pointer to the value in the body.
+    QString pointer = {};
+    /// Refuse the value if the value checks find a problem in it.
+    bool refusesProblems = false;
+};
+
 class ValueSupply
 {
 public:
@@ -23,17 +33,18 @@ public:
     static constexpr int linkCallsPerMinute = 30;
 
     ValueSupply(const UnitOfWork &unitOfWork, crypto::Kms &kms, crypto::RandomSource &random,
-                AskCapabilities means)
-        : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_means(std::move(means))
+                AskCapabilities means, ValueChecker checker = {})
+        : m_unitOfWork(unitOfWork), m_kms(kms), m_random(random), m_means(std::move(means)),
+          m_checker(checker)
     {}
 
     [[nodiscard]] core::Result<std::vector<api::WantedValue>>
     listWanted(const domain::CallContext &call) const;
     /// Returns NotFound unless the request is waiting for the caller to enter this key. Can also
-    /// return InvalidValue, RateLimited or Unavailable.
+    /// return InvalidValue, PreconditionFailed, RateLimited or Unavailable.
     [[nodiscard]] core::Result<void> enter(const domain::CallContext &call, const QUuid &requestId,
                                            const QString &keyName,
-                                           const core::SecretBytes &value) const;
+                                           const SuppliedValue &supplied) const;
 
     /// For the requester. Replaces an earlier link for the key. Returns NotFound, Forbidden,
     /// InvalidValue or WrongState.
@@ -46,7 +57,7 @@ public:
     /// Returns the errors of `openLink` and `enter`. The link is consumed only on success.
     [[nodiscard]] core::Result<void> enterByLink(const domain::CallContext &call,
                                                  const core::SecretBytes &token,
-                                                 const core::SecretBytes &value) const;
+                                                 const SuppliedValue &supplied) const;
 
 private:
     /// A key of a request, and who is supplying its value.
@@ -61,7 +72,7 @@ private:
     [[nodiscard]] core::Result<api::WantedValue> findLink(const domain::CallContext &call,
                                                           const QByteArray &linkHash) const;
     [[nodiscard]] core::Result<void> accept(const domain::CallContext &call, const Offer &offer,
-                                            const core::SecretBytes &value) const;
+                                            const SuppliedValue &supplied) const;
     /// Returns the request if it is waiting for this offer and can accept the value.
     [[nodiscard]] core::Result<domain::AccessRequest> claim(storage::Transaction &tx,
                                                             const domain::CallContext &call,
@@ -76,6 +87,7 @@ private:
     crypto::Kms &m_kms;
     crypto::RandomSource &m_random;
     AskCapabilities m_means;
+    ValueChecker m_checker;
     mutable TokenBuckets m_linkCalls{linkCallsPerMinute};
     RequestDispatch m_dispatch;
 };

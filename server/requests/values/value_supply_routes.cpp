@@ -18,15 +18,18 @@ core::SecretBytes linkTokenFrom(ObjectReader &reader)
 }
 
 /// Reads the last members of a body, and ends the call if any member is invalid.
-core::SecretBytes enteredValueFrom(ObjectReader &reader)
+services::SuppliedValue enteredValueFrom(ObjectReader &reader)
 {
     auto text = reader.secret(u"value");
     auto bytes = reader.base64(u"value_b64");
+    const bool refusesProblems = reader.boolean(u"check_values").value_or(false);
     orRefuse(reader.finish());
     if (text.has_value() == bytes.has_value())
         http::refuse(core::ErrorCode::InvalidValue, u"Send either “value” or “value_b64”."_s,
                      u"/value"_s);
-    return std::move(text ? text.value() : bytes.value());
+    return {.value = std::move(text ? text.value() : bytes.value()),
+            .pointer = text ? u"/value"_s : u"/value_b64"_s,
+            .refusesProblems = refusesProblems};
 }
 
 } // namespace

@@ -51,7 +51,8 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/me", "", 1},
         {"/api/v1/auth/second-factor", "", 2},
         {"/api/v1/permissions", "", 1},
-        {"/api/v1/requests/{id}", "request", 2},
+        // An approver's results of the value checks take one more for a pending change.
+        {"/api/v1/requests/{id}", "request", 3},
         {"/api/v1/roles/{id}", "role", 6},
         {"/api/v1/workflows/{id}", "workflow", 2},
         {"/api/v1/policies/{id}", "policy", 2},
@@ -80,7 +81,7 @@ const std::vector<CountedRead> &countedReads()
         {"/api/v1/users/{id}/roles", "user", 6},
         {"/api/v1/projects/{id}/environments", "project", 2},
         {"/api/v1/requests", "", 7},
-        {"/api/v1/requests?with_summary=true", "", 8},
+        {"/api/v1/requests?with_summary=true", "", 9},
         {"/api/v1/auth/methods", "", 0},
         {"/api/v1/group-roles", "", 4},
         {"/api/v1/scim-tokens", "", 4},

@@ -153,6 +153,7 @@ private Q_SLOTS:
         e.insert(u"SB_SMTP_USERNAME"_s, u"broker"_s);
         e.insert(u"SB_SMTP_PASSWORD"_s, u"mail password"_s);
         e.insert(u"SB_SMTP_REQUIRE_TLS"_s, u"no"_s);
+        e.insert(u"SB_VALUE_CHECKS"_s, u"false"_s);
         e.insert(u"SB_WORKER_NOTIFICATIONS_INTERVAL"_s, u"6s"_s);
         e.insert(u"SB_NOTIFICATIONS_MAX_AGE"_s, u"1h"_s);
         const QTemporaryDir dir;
@@ -181,6 +182,7 @@ private Q_SLOTS:
         QCOMPARE(config.loginFailureLimit, 50);
         QCOMPARE(config.requestsPerMinute, 0);
         QVERIFY(config.allowUserIdParameter);
+        QVERIFY(!config.checksValues);
         QCOMPARE(config.jobLease, 2s);
         QCOMPARE(config.jobMaxAttempts, 5);
         QCOMPARE(config.sweeps.wrapsExpired, 1s);

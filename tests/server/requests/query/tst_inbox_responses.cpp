@@ -1,4 +1,5 @@
 // What the server tells an inbox: summaries, threads, filters and previews.
+#include "server/requests/query/summary_rules.h"
 #include "tests/support/broker/event_reader.h"
 #include "tests/support/broker/secret_fixture.h"
 #include "tests/support/services/own_cluster.h"
@@ -121,11 +122,11 @@ private Q_SLOTS:
         // Other lists do not pay for the warnings.
         QVERIFY(!m_fixture->read(u"/requests"_s, m_approver)[0].toObject().contains(u"summary"));
         QCOMPARE(summary(patch(u"FRESH"_s)), asks("change 1 key", "[new key] 2 routine"));
-        QCOMPARE(summary(patch(u"DB_PASWORD"_s)), asks("change 1 key", "[new key|similar key] 2"));
+        QCOMPARE(summary(patch(u"DB_PASWORD"_s)), asks("change 1 key", "[similar key|new key] 2"));
         QCOMPARE(summary(submit(SecretFixture::readOf(u"shop/db"_s, {}))),
                  asks("read all keys", "[all keys] 3"));
         QCOMPARE(summary(patch(u"DB_URL"_s, SecretFixture::removing(u"DB_PASSWORD"_s))),
-                 asks("change 1 key and remove 1 key", "[removal|competing request] 2"));
+                 asks("change 1 key and remove 1 key", "[competing request|removal] 2"));
         QCOMPARE(step(plain, u"cancel"_s, m_developer).status, 200);
         QCOMPARE(summary(plain), u"developer requested to change 1 key in shop/db. [] 0 routine"_s);
         m_fixture->sql("UPDATE agents SET status = 'stale'");
@@ -139,11 +140,57 @@ private Q_SLOTS:
         const QString id = patch(u"DB_PASWORD"_s, SecretFixture::removing(u"DB_URL"_s));
         const QJsonValue request = m_fixture->request(id);
         QCOMPARE(eachOf(request[u"summary"][u"tags"], u"level"_s),
-                 (QStringList{u"warning"_s, u"info"_s, u"danger"_s}));
+                 (QStringList{u"danger"_s, u"warning"_s, u"info"_s}));
         QCOMPARE(test::textsOf(request[u"warnings"]),
                  (QStringList{u"removes_keys"_s, u"similar_key"_s}));
         QCOMPARE(test::textsOf(request[u"warning_levels"]),
                  (QStringList{u"warning"_s, u"danger"_s}));
+    }
+
+    void unreviewedEmergencyIsTheFirstTag()
+    {
+        api::AccessRequest request;
+        request.status = api::RequestStatus::Executed;
+        request.environmentType = api::EnvironmentType::Prod;
+        request.emergency.emplace();
+        const auto tags = domain::summaryOf(request, {}).tags;
+        QCOMPARE(tags.at(0).text, u"emergency to review"_s);
+        QCOMPARE(tags.at(1).code, u"production"_s);
+    }
+
+    void readOfAParameterAsksForItsValue()
+    {
+        api::AccessRequest request;
+        request.type = api::RequestType::Read;
+        request.requesterName = request.requesterEmail = u"ada"_s;
+        request.targetProviderType = u"aws-params"_s;
+        request.secretName = u"/shop/KEY"_s;
+        const api::RequestSummary summary = domain::summaryOf(request, {});
+        QCOMPARE(summary.action, u"read the value"_s);
+        QCOMPARE(summary.sentence, u"ada wants to read the value of /shop/KEY."_s);
+        QVERIFY(summary.tags.empty());
+    }
+
+    void undoSaysWhichKeysItRestoresAndRemoves()
+    {
+        const QString change =
+            m_fixture->change(*m_agent,
+                              SecretFixture::patchOf(u"shop/db"_s, {u"DB_URL"_s, u"FRESH"_s},
+                                                     SecretFixture::removing(u"DB_PASSWORD"_s)),
+                              test::secretWith(1, {u"DB_URL"_s, u"DB_PASSWORD"_s}),
+                              test::secretWith(2, {u"DB_URL"_s, u"FRESH"_s}));
+        const QString undo = m_fixture
+                                 ->send("POST", u"/requests/%1/undo"_s.arg(change),
+                                        {{u"justification"_s, u"broken"_s}}, m_developer)
+                                 .object()[u"id"]
+                                 .toString();
+        const QJsonValue changes = m_fixture->request(undo).value(u"key_changes");
+        QCOMPARE(eachOf(changes[u"keys"], u"key_name"_s),
+                 (QStringList{u"DB_PASSWORD"_s, u"DB_URL"_s, u"FRESH"_s}));
+        QCOMPARE(eachOf(changes[u"keys"], u"state"_s),
+                 (QStringList{u"restored"_s, u"restored"_s, u"removed"_s}));
+        QCOMPARE(changes[u"summary_text"].toString(),
+                 u"Restored from version 1. No one sees the values."_s);
     }
 
     void aCompetingRequestIsReportedBeforeSendingAndNamedToWhoMaySeeIt()

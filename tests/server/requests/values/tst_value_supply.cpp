@@ -46,7 +46,8 @@ private:
 
     QString enter(const QUuid &id)
     {
-        return codeOf(m_supply->enter(m_fixture->as(m_fixture->admin), id, u"K"_s, bytes("v")));
+        return codeOf(
+            m_supply->enter(m_fixture->as(m_fixture->admin), id, u"K"_s, {.value = bytes("v")}));
     }
 
     void disableDora()
@@ -251,7 +252,7 @@ private Q_SLOTS:
         const auto token = bytes(QByteArrayView(made.value().url.view()).last(43).toByteArray());
         m_fixture->revokeGrants(m_fixture->dora);
         QCOMPARE(enter(id), u"not_found"_s);
-        QCOMPARE(codeOf(m_supply->enterByLink({}, token, bytes("v"))), u"not_found"_s);
+        QCOMPARE(codeOf(m_supply->enterByLink({}, token, {.value = bytes("v")})), u"not_found"_s);
         m_fixture->grant(m_fixture->dora, u"developer"_s);
         QVERIFY(m_supply->openLink({}, token));
         disableDora();
@@ -329,9 +330,9 @@ private Q_SLOTS:
         test::race(*m_fixture, [&](int racer, int round) {
             if (round >= std::ssize(tokens))
                 return;
-            const QString code =
-                codeOf(m_supply->enterByLink({.peerAddress = u"192.0.2.%1"_s.arg(racer)},
-                                             tokens[static_cast<std::size_t>(round)], bytes("v")));
+            const QString code = codeOf(m_supply->enterByLink(
+                {.peerAddress = u"192.0.2.%1"_s.arg(racer)},
+                tokens[static_cast<std::size_t>(round)], {.value = bytes("v")}));
             winners += code == "none"_L1 ? 1 : 0;
             losers += code == "not_found"_L1 ? 1 : 0;
         });

@@ -1,0 +1,83 @@
+#include "server/requests/decide/colleague_comments.h"
+
+#include "server/requests/access_request_repository.h"
+#include "server/requests/decide/comment_repository.h"
+#include "server/requests/request_permissions.h"
+
+#include <algorithm>
+
+namespace sb::services {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using CommentsByRequest = QHash<QUuid, std::vector<api::Comment>>;
+
+/// Returns the IDs of the corrected requests that have one of the comments and that the caller may
+/// see.
+QSet<QUuid> visibleCorrectedIds(storage::Transaction &tx, const domain::Caller &caller,
+                                const CommentsByRequest &candidates)
+{
+    QSet<QUuid> correctedIds;
+    for (const auto &[id, comments] : candidates.asKeyValueRange()) {
+        for (const api::Comment &comment : comments) {
+            if (comment.requestId != id)
+                correctedIds.insert(comment.requestId);
+        }
+    }
+    QSet<QUuid> visible;
+    for (const domain::AccessRequest &corrected : storage::requests::findMany(tx, correctedIds)) {
+        if (domain::maySee(caller, corrected))
+            visible.insert(corrected.id);
+    }
+    return visible;
+}
+
+} // namespace
+
+void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
+                          std::span<api::AccessRequest> requests)
+{
+    QSet<QUuid> ids;
+    for (const api::AccessRequest &request : requests) {
+        if (request.isPending() && (request.commentCount > 0 || request.correctsId))
+            ids.insert(request.id);
+    }
+    const CommentsByRequest candidates = storage::comments::newestByColleagues(tx, ids, caller.id);
+    const QSet<QUuid> visible = visibleCorrectedIds(tx, caller, candidates);
+    for (api::AccessRequest &request : requests) {
+        QSet<QUuid> authors;
+        std::vector<api::Comment> latest;
+        for (const api::Comment &comment : candidates.value(request.id)) {
+            if (authors.contains(comment.authorId) ||
+                (comment.requestId != request.id && !visible.contains(comment.requestId)))
+                continue;
+            authors.insert(comment.authorId);
+            latest.push_back(comment);
+        }
+        if (!latest.empty())
+            request.colleagueComment = latest.front();
+        request.colleagueComments.assign(latest.rbegin(), latest.rend());
+    }
+}
+
+core::Result<void> checkSeenComments(storage::Transaction &tx, const domain::Caller &caller,
+                                     api::AccessRequest request,
+                                     const std::optional<QStringList> &seen)
+{
+    if (!seen)
+        return {};
+    addColleagueComments(tx, caller, {&request, 1});
+    QSet<QUuid> seenIds;
+    for (const QString &id : *seen)
+        seenIds.insert(QUuid::fromString(id));
+    const auto isSeen = [&](const api::Comment &comment) { return seenIds.contains(comment.id); };
+    if (std::ranges::all_of(request.colleagueComments, isSeen))
+        return {};
+    return core::failure(core::ErrorCode::PreconditionFailed,
+                         u"This request has a new comment. Review it before you approve."_s,
+                         u"/seen_comments"_s);
+}
+
+} // namespace sb::services

@@ -1,0 +1,27 @@
+// The comments that an approver must see before voting: the latest one from each colleague.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/platform/database/transaction.h"
+#include "shared/api/access_request.h"
+#include "shared/core/result.h"
+
+#include <span>
+
+namespace sb::services {
+
+/// Sets `colleagueComments` and `colleagueComment` of each pending request. Correcting a request
+/// must not shed an objection, so this includes comments on the requests that it replaces, if the
+/// caller may see them.
+void addColleagueComments(storage::Transaction &tx, const domain::Caller &caller,
+                          std::span<api::AccessRequest> requests);
+
+/// Returns PreconditionFailed if `seen` lacks the ID of a colleague's latest comment. Does nothing
+/// without `seen`. Lock the request before reading it: a new comment takes the same lock, so it
+/// either counts here or comes after the vote.
+[[nodiscard]] core::Result<void> checkSeenComments(storage::Transaction &tx,
+                                                   const domain::Caller &caller,
+                                                   api::AccessRequest request,
+                                                   const std::optional<QStringList> &seen);
+
+} // namespace sb::services

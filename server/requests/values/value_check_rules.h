@@ -1,0 +1,24 @@
+// Who may see the results of the value checks, and how they're presented.
+#pragma once
+
+#include "server/platform/common/caller.h"
+#include "server/requests/access_request.h"
+#include "shared/checks/value_checks.h"
+
+#include <QHash>
+
+namespace sb::domain {
+
+/// True if the caller may approve this pending change, normally or in an emergency. Always false
+/// for the requester and for colleagues who supply a value: someone with their stolen login must
+/// learn nothing about a value that is already stored.
+[[nodiscard]] bool maySeeValueChecks(const Caller &caller, const AccessRequest &request,
+                                     core::Timestamp now);
+
+/// Describes the results, given by key name. The summary counts the values without a result, so
+/// that they don't appear to have passed.
+[[nodiscard]] api::ValueChecks valueChecksOf(const api::AccessRequest &request,
+                                             const QHash<QString, checks::CheckResult> &results,
+                                             core::Timestamp now);
+
+} // namespace sb::domain

@@ -1,0 +1,235 @@
+// Approvals that name the comments that their approver saw, with the cases that all clients share.
+#include "server/requests/access_request_repository.h"
+#include "server/requests/decide/comment_repository.h"
+#include "tests/server/requests/sets/set_broker.h"
+#include "tests/support/broker/secret_fixture.h"
+
+#include <QFile>
+#include <QJsonDocument>
+#include <QTest>
+#include <QTimer>
+
+using namespace Qt::StringLiterals;
+using namespace sb;
+using test::eachOf;
+using test::Reply;
+using test::SecretFixture;
+
+class TestSeenComments : public QObject
+{
+    Q_OBJECT
+
+private:
+    std::unique_ptr<test::set_broker::SetBroker> m_fixture;
+
+    QString submit(int number, QJsonObject more = {})
+    {
+        return m_fixture
+            ->submit(SecretFixture::patchOf(u"shop/db%1"_s.arg(number), {u"K"_s}, std::move(more)))
+            .value(u"id")
+            .toString();
+    }
+
+    QStringList submitAll(const QString &kind, int count)
+    {
+        if (kind.startsWith("set"_L1))
+            return m_fixture->submitSet(test::set_broker::threeSecrets.first(count));
+        QStringList ids;
+        for (int number = 0; number < count; ++number)
+            ids.append(submit(number));
+        return ids;
+    }
+
+    Reply step(const QString &id, const QString &verb, const QJsonObject &body,
+               const QString &who = u"approver"_s)
+    {
+        return m_fixture->send("POST", u"/requests/%1/%2"_s.arg(id, verb), body, who);
+    }
+
+    void comment(const QString &id, const QString &who, const QString &text)
+    {
+        QCOMPARE(step(id, u"comments"_s, {{u"text"_s, text}}, who).status, 201);
+    }
+
+    void postComments(const QJsonObject &testCase, const QStringList &ids, const QString &when)
+    {
+        for (const QJsonValue one : testCase[u"comments"].toArray()) {
+            const QString by = one[u"by"].toString();
+            if (one[u"when"] == when)
+                comment(ids.at(one[u"on"].toInt()), by == "requester"_L1 ? u"developer"_s : by,
+                        one[u"text"].toString());
+        }
+    }
+
+    /// Returns one member of each comment that the approver is shown.
+    QStringList shown(const QString &id, const QString &member)
+    {
+        return eachOf(m_fixture->request(id).value(u"colleague_comments"), member);
+    }
+
+    QStringList shownTexts(const QStringList &ids)
+    {
+        QStringList texts;
+        for (const QString &id : ids)
+            texts += shown(id, u"text"_s);
+        return texts;
+    }
+
+    QList<QStringList> shownIds(const QStringList &ids)
+    {
+        QList<QStringList> seen;
+        for (const QString &id : ids)
+            seen.append(shown(id, u"id"_s));
+        return seen;
+    }
+
+    static QJsonObject seeing(const QStringList &commentIds, QJsonObject more = {})
+    {
+        more.insert(u"seen_comments"_s, QJsonArray::fromStringList(commentIds));
+        return more;
+    }
+
+    static bool isUnseenComment(const Reply &reply)
+    {
+        return reply.status == 412 && test::set_broker::pointerOf(reply) == "/seen_comments"_L1;
+    }
+
+    QJsonArray approveSetInEmergency(const QStringList &ids, const QList<QStringList> &seen)
+    {
+        QJsonArray members;
+        QJsonArray indexes;
+        for (qsizetype at = 0; at < ids.size(); ++at) {
+            members.append(seeing(seen[at], {{u"id"_s, ids[at]}}));
+            indexes.append(at);
+        }
+        const Reply reply = step(ids.first(), u"emergency"_s,
+                                 {{u"reason"_s, u"outage"_s}, {u"set_members"_s, members}});
+        return isUnseenComment(reply) ? indexes : QJsonArray();
+    }
+
+    /// Returns the indexes of the requests that were refused because of a comment.
+    QJsonArray approveAll(const QString &kind, const QStringList &ids,
+                          const QList<QStringList> &seen)
+    {
+        const QJsonObject reason{{u"reason"_s, u"outage"_s}};
+        if (kind == "set_emergency"_L1 && !ids.isEmpty())
+            return approveSetInEmergency(ids, seen);
+        QJsonArray refused;
+        for (qsizetype at = 0; at < ids.size(); ++at) {
+            const Reply reply = kind == "emergency"_L1
+                                    ? step(ids[at], u"emergency"_s, seeing(seen[at], reason))
+                                    : step(ids[at], u"approve"_s, seeing(seen[at]));
+            if (isUnseenComment(reply))
+                refused.append(at);
+        }
+        return refused;
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        m_fixture = std::make_unique<test::set_broker::SetBroker>();
+        m_fixture->addUser(u"other_colleague"_s, {u"approver"_s});
+        m_fixture->grant(m_fixture->idOf(u"approver"_s), u"oncall"_s, "{}");
+    }
+
+    void cleanupTestCase() { m_fixture.reset(); }
+
+    void init() { m_fixture->forgetRequests(); }
+
+    void nobodyApprovesPastAnUnseenComment_data()
+    {
+        QTest::addColumn<QJsonObject>("testCase");
+        QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
+                   u"/tests/contract/objection_cases.json"_s);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QJsonArray cases = QJsonDocument::fromJson(file.readAll())[u"cases"].toArray();
+        QVERIFY(!cases.isEmpty());
+        for (const QJsonValue one : cases)
+            QTest::newRow(qPrintable(one[u"name"].toString())) << one.toObject();
+    }
+
+    void nobodyApprovesPastAnUnseenComment()
+    {
+        QFETCH(const QJsonObject, testCase);
+        const QString kind = testCase[u"kind"].toString();
+        const QStringList ids = submitAll(kind, testCase[u"requests"].toInt());
+        postComments(testCase, ids, u"before"_s);
+        // Clients leave a request with a comment out of a batch, so the table doesn't list its
+        // text.
+        if (kind != "batch"_L1)
+            QCOMPARE(shownTexts(ids), test::textsOf(testCase[u"shown"]));
+        const QList<QStringList> seen = shownIds(ids);
+        postComments(testCase, ids, u"during"_s);
+        if (testCase[u"action"] == "reject"_L1) {
+            QCOMPARE(step(ids.value(1, ids.first()), u"reject"_s, {{u"reason"_s, u"no"_s}}).status,
+                     200);
+            return;
+        }
+        const QJsonArray refused = approveAll(kind, ids, seen);
+        QCOMPARE(refused, testCase[u"refused"].toArray());
+        QCOMPARE(m_fixture->count("approvals") + m_fixture->count("emergencies"),
+                 ids.size() - refused.size());
+        QStringList left;
+        for (const QJsonValue at : refused)
+            left.append(ids.at(at.toInt()));
+        QCOMPARE(shownTexts(left), test::textsOf(testCase[u"shown_after_refusal"]));
+        QCOMPARE(approveAll(kind, left, shownIds(left)), QJsonArray());
+        QCOMPARE(m_fixture->count("access_requests WHERE status = 'approved'"), ids.size());
+    }
+
+    void approvalWithoutTheMemberIsNotChecked()
+    {
+        const QString id = submit(0);
+        comment(id, u"colleague"_s, u"Do not approve"_s);
+        QCOMPARE(step(id, u"approve"_s, {}).status, 200);
+    }
+
+    void correctionKeepsEachColleaguesLatestComment()
+    {
+        const QString first = submit(0);
+        comment(first, u"colleague"_s, u"Do not approve"_s);
+        comment(first, u"other_colleague"_s, u"Why?"_s);
+        const QString id = submit(0, {{u"corrects_id"_s, first}});
+        comment(id, u"other_colleague"_s, u"Better"_s);
+        QCOMPARE(shown(id, u"text"_s), (QStringList{u"Do not approve"_s, u"Better"_s}));
+        const QJsonValue listed =
+            m_fixture->read(u"/requests?with_summary=true"_s, u"approver"_s)[0];
+        QCOMPARE(eachOf(listed[u"colleague_comments"], u"id"_s), shown(id, u"id"_s));
+        QCOMPARE(listed[u"colleague_comment"][u"text"].toString(), u"Better"_s);
+        QCOMPARE(step(id, u"approve"_s, seeing(shown(id, u"id"_s).mid(1))).status, 412);
+        QCOMPARE(step(id, u"approve"_s, seeing(shown(id, u"id"_s))).status, 200);
+    }
+
+    void commentThatCommitsWhileTheVoteWaitsStopsIt()
+    {
+        const QString id = submit(0);
+        const client::HttpHeaders login = test::bearer(m_fixture->tokenOf(u"approver"_s));
+        storage::Transaction tx(m_fixture->db.database.connection());
+        QVERIFY(storage::requests::findForUpdate(tx, QUuid(id)));
+        (void)storage::comments::insert(tx, {.id = QUuid::createUuid(),
+                                             .requestId = QUuid(id),
+                                             .authorId = m_fixture->idOf(u"colleague"_s),
+                                             .text = u"Do not approve"_s});
+        // The call below runs the event loop while it waits.
+        QTimer poll;
+        connect(&poll, &QTimer::timeout, this, [&] {
+            if (m_fixture->count("pg_locks l JOIN pg_stat_activity a USING (pid) WHERE NOT "
+                                 "l.granted AND a.datname = current_database()") > 0) {
+                poll.stop();
+                tx.commit();
+            }
+        });
+        poll.start(10);
+        const Reply reply = m_fixture->http->send({.method = "POST",
+                                                   .path = u"/api/v1/requests/%1/approve"_s.arg(id),
+                                                   .body = R"({"seen_comments":[]})",
+                                                   .headers = login});
+        QCOMPARE(reply.status, 412);
+        QCOMPARE(m_fixture->count("approvals"), 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSeenComments)
+#include "tst_seen_comments.moc"
