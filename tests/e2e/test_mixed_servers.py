@@ -18,12 +18,23 @@ from released.builds import LAST_RELEASE, console_of, programs_of, unpack_source
 from released_server import NEW, DatabaseTest, built_release
 
 BEFORE_THE_LAST_PAUSE = "0.5.0"
+BEFORE_SETS = "0.9.0"
 SWEEPERS = ("REQUESTS_EXPIRED", "WRAPS_EXPIRED", "JOBS_RECOVERY", "AGENTS_STALE", "SECRETS_STALE", "NOTIFICATIONS", "GITOPS_POLL", "GITOPS_TIMEOUT")
 WITHOUT_DATA = {"/healthz", "/metrics", "/security-key", "/api/v1/openapi.json", "/api/v1/auth/methods", "/api/v1/auth/oidc/result",
                 "/api/v1/auth/second-factor/security-keys/challenge"}
 
 
-class MixedServers(DatabaseTest):
+class ReleasedTest(DatabaseTest):
+    """`sbctl` runs the program in the folder `released`."""
+
+    def sbctl(self, who, words, typed="", succeeds=True):
+        environment = home(f"{self.folder}/{who}", SB_SERVER=f"http://127.0.0.1:{self.port}")
+        done = sbctl(*words.split(), env=environment, programs=self.released, typed=typed, code=None)
+        self.assertEqual(done.returncode == 0, succeeds, f"{words}: {done.stderr}")
+        return done.stdout if succeeds else done.stderr
+
+
+class MixedServers(ReleasedTest):
     def start_release(self, programs):
         self.released = programs
         self.install(self.released)
@@ -174,12 +185,6 @@ class MixedServers(DatabaseTest):
         self.wait_until_executed(request)
         self.assertEqual(self.secret("after"), {"K": "rose"})
 
-    def sbctl(self, who, words, typed="", succeeds=True):
-        environment = home(f"{self.folder}/{who}", SB_SERVER=f"http://127.0.0.1:{self.port}")
-        done = sbctl(*words.split(), env=environment, programs=self.released, typed=typed, code=None)
-        self.assertEqual(done.returncode == 0, succeeds, f"{words}: {done.stderr}")
-        return done.stdout if succeeds else done.stderr
-
     def test_the_old_sbctl_and_agent_neither_approve_nor_run_a_delete(self):
         # The last release that knows no deletes.
         self.start_release(programs_of("0.5.0"))
@@ -281,6 +286,80 @@ class MixedServers(DatabaseTest):
         self.sbctl("admin", "grant add developer@example.org auditor --until 1d")
         self.assertIn("ends_at", self.sbctl("admin", "-o json grant list"))
         self.assertIn('"request_id"', self.sbctl("admin", "audit export"))
+
+
+class SetsWithReleasedPrograms(ReleasedTest):
+    """The last release without sets takes part in one, with its sbctl, its agent and one of its servers."""
+
+    def setUp(self):
+        super().setUp()
+        self.released = built_release() if LAST_RELEASE == BEFORE_SETS else programs_of(BEFORE_SETS)
+        self.install(self.released)
+        self.migrate(NEW)
+        self.new = self.start(NEW)
+        self.log_in("admin", "approver", "developer")
+        for who in ("admin", "approver", "developer"):
+            self.sbctl(who, f"login {who}@example.org --password-stdin", PASSWORD)
+        self.edit_workflow(emergency_role_id=self.sql("SELECT id FROM roles WHERE name = 'approver'"))
+        self.start_agent(self.released, self.create_agent("file"))
+        wait_for(lambda: self.ask(200, "admin", "GET /stores"), "the agent has reported its store")
+        first = self.submit("user", key_values={"K": "new user"}, set_size=3)
+        self.members = [first] + [self.submit(name, key_values={"K": f"new {name}"}, set_id=first) for name in ("password", "host")]
+
+    def check_nothing_is_written(self):
+        # The agent takes jobs in order, so it would have written a member before this request.
+        self.wait_until_executed(self.approve(self.submit("other", key_values={"K": os.urandom(8).hex()})))
+        self.assertEqual([name for name in ("user", "password", "host") if os.path.exists(f"{self.folder}/secrets/{name}.json")], [])
+        self.assertEqual(self.sql("SELECT count(*) FROM sync_jobs j JOIN access_requests r ON r.id = j.request_id WHERE r.set_id IS NOT NULL"), "0")
+
+    def check_all_is_written(self, password="new password"):
+        self.wait_until_executed(*self.members)
+        self.assertEqual([self.secret(name)["K"] for name in ("user", "password", "host")], ["new user", password, "new host"])
+
+    def test_old_votes_count_and_only_the_last_one_starts_the_writes(self):
+        for member in self.members[:2]:
+            self.sbctl("approver", f"request approve {member}")
+        self.assertIn("Nothing is written until", self.sbctl("developer", f"-o json request show {self.members[0]}"))
+        self.check_nothing_is_written()
+        self.sbctl("approver", f"approve {self.members[2]} --yes")
+        self.sbctl("developer", f"request watch {self.members[0]}")
+        self.check_all_is_written()
+
+    def test_an_old_emergency_approval_is_refused(self):
+        for member in self.members:
+            self.assertIn("set", self.sbctl("approver", f"request emergency {member} --reason outage", succeeds=False))
+            self.assertEqual(self.status_of(member), "pending")
+        self.check_nothing_is_written()
+
+    def check_that_it_ends_the_set(self, who, words, status):
+        self.sbctl("approver", f"request approve {self.members[0]}")
+        self.sbctl(who, words)
+        self.assertEqual([self.status_of(member) for member in self.members], [status] * 3)
+        self.check_nothing_is_written()
+
+    def test_an_old_rejection_ends_the_set(self):
+        self.check_that_it_ends_the_set("approver", f"request reject {self.members[1]} --reason no", "rejected")
+
+    def test_an_old_withdrawal_ends_the_set(self):
+        self.check_that_it_ends_the_set("developer", f"request cancel {self.members[1]}", "cancelled")
+
+    def test_an_old_correction_stays_in_the_set_and_needs_its_own_vote(self):
+        for member in self.members[:2]:
+            self.sbctl("approver", f"request approve {member}")
+        self.members[1] = json.loads(self.sbctl("developer", f"-o json request correct {self.members[1]} --value-stdin K", "corrected"))["id"]
+        self.sbctl("approver", f"request approve {self.members[2]}")
+        self.check_nothing_is_written()
+        self.sbctl("approver", f"request approve {self.members[1]}")
+        self.check_all_is_written("corrected")
+
+    def test_an_old_server_never_starts_a_write(self):
+        self.stop(self.new)
+        self.start(self.released, self.new, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="100ms")
+        for member in self.members:
+            self.sbctl("approver", f"request approve {member}")
+        self.check_nothing_is_written()
+        self.start(NEW, SB_WORKER_REQUESTS_EXPIRED_INTERVAL="100ms")
+        self.check_all_is_written()
 
 
 class ReleasedConsole(unittest.TestCase):
