@@ -20,6 +20,7 @@ from processes import RESTING, MeasuredServer
 
 SECRETS = 1000
 CROWD = 8000
+SET_SIZE = 50
 REQUESTS = "/api/v1/requests"
 # What sb-agent says about itself in each heartbeat and claim.
 AGENT = {"stores": [{"provider_type": "vault", "cluster_name": "eu"}], "abilities": ["versions", "generate", "remove", "undo"]}
@@ -62,9 +63,9 @@ class Company:
         agent = send(self.port, post("/api/v1/agents", self.admin, body))
         return "/api/v1/agents/" + agent["id"], {"X-Agent-Secret": agent["agent_secret"]}
 
-    def patch(self, secret: str, suffix: str = "") -> bytes:
+    def patch(self, secret: str, suffix: str = "", **more: Any) -> bytes:
         return post(REQUESTS, self.developer, {
-            "target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
+            **more, "target_provider_type": "vault", "target_secret_ref": secret, "project_id": self.project, "environment": "prod",
             "justification": "benchmark", "key_values": {key + suffix: os.urandom(16).hex() for key in ("USER", "PASSWORD", "TOKEN")}})
 
     def submit(self, count: int) -> list[str]:
@@ -162,6 +163,32 @@ def approve(company: Company, total: int) -> Round:
     send_all(company.port, company.approvals(ids[:SECRETS]))
     company.analyze()
     return rounds_of(company.approvals(ids[SECRETS:]))
+
+
+def approve_in_fifties(company: Company, total: int, as_sets: bool = False) -> Round:
+    """Each counted call is a series of 50 votes on one connection, as a client sends them after one confirmation."""
+    send_all(company.port, company.approvals(company.submit(SECRETS)))
+    ids: list[str] = []
+    for series in range(total):
+        secrets = [f"shop/{(series * SET_SIZE + member) % SECRETS}" for member in range(SET_SIZE)]
+        size: dict[str, Any] = {"set_size": SET_SIZE} if as_sets else {}
+        first = send(company.port, company.patch(secrets[0], f"-{series}", **size))["id"]
+        link = {"set_id": first} if as_sets else {}
+        ids += [first, *(each["id"] for each in send_all(company.port, (company.patch(secret, f"-{series}", **link) for secret in secrets[1:])))]
+    company.analyze()
+    votes = company.approvals(ids)
+
+    def approver(calls: list[bytes]) -> Caller:
+        for number, call in enumerate(calls, 1):
+            status = json.loads((yield call))["status"]
+            if (status == "approved") != (not as_sets or number % SET_SIZE == 0):
+                raise SystemExit(f"Vote {number} left its request {status}.")
+
+    return lambda count: [approver(list(itertools.islice(votes, count * SET_SIZE)))]
+
+
+def approve_sets(company: Company, total: int) -> Round:
+    return approve_in_fifties(company, total, as_sets=True)
 
 
 def claim_and_complete(company: Company, total: int) -> Round:
@@ -392,6 +419,7 @@ CASES: list[Case[Any]] = [
     Case("read", "a pending patch by ID", 0.9, 1500, small, read),
     Case("submit", "submit a patch with 3 values", 0.9, 500, small, submit),
     Case("approve", "approve a patch", 0.9, 400, small, approve),
+    Case("set", f"approve a set of {SET_SIZE} (baseline: {SET_SIZE} single requests)", 0.5, 3, small, approve_sets, approve_in_fifties),
     Case("list", "list of 50 requests", 0.9, 700, small, list_requests),
     Case("summaries", "list of 50 requests with summaries", 0.9, 200, small, list_with_summaries),
     Case("claim", "claim and complete a job", 0.9, 400, small, claim_and_complete),

@@ -30,8 +30,8 @@ class Runs(unittest.TestCase):
         self.assertEqual(re.findall(r".*\*\*(?:empty|not empty|unequal answers)\*\*", output), [])
 
     def test_a_comparison_names_each_case_below_its_floor(self):
-        cases = ["summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant", "large-discovery",
-                 "large-project", "large-apply"]
+        cases = ["set", "summaries", "large-nobody", "large-read", "large-groups", "large-inbox", "large-gaps", "large-grant",
+                 "large-discovery", "large-project", "large-apply"]
         output = self.run_to(r"^Missed: |^Nothing was missed", "measure.py", "--baseline", BIN,
                              "--only", ",".join([*cases, "large-submit", "large-series"]), "--rounds", "1", "--seconds", "0.1", *self.keep)
         rows = re.findall(r"(?m)^\| ([\w-]+) \|.*\*\*([\d.]+)\*\*.*\| ([\d.]+)(?:, missed)? \|$", output)
