@@ -262,7 +262,7 @@ QJsonObject infoObject()
   `X-Remaining-Limit` then contains the `limit` to use for the remaining rows.
 - **Errors** are problem documents (RFC 9457) with a stable code in `error`.
 - **Extensions of OpenAPI:** `x-auth` is the kind of credential that a route needs, and `x-permission` the permission.
-  `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body can have.)"_s}};
+  `x-edge-errors` lists errors that are possible at any path, and `x-ignored` further members that a body or response can have.)"_s}};
 }
 
 } // namespace

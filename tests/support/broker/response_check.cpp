@@ -40,6 +40,11 @@ QJsonValue closed(const QJsonValue &value)
     // A member can have the name `properties`. In a schema, `properties` is an object.
     if (object.value("properties"_L1).isObject() && !object.contains("additionalProperties"_L1))
         object.insert(u"additionalProperties"_s, false);
+    for (const QJsonValue name : object.value("x-ignored"_L1).toArray()) {
+        QJsonObject members = object.value("properties"_L1).toObject();
+        members.insert(name.toString(), QJsonObject());
+        object.insert(u"properties"_s, members);
+    }
     // valijson compiles its expression for this format anew for each value, which takes
     // milliseconds. It compiles a pattern once.
     if (object.value("format"_L1) == "date-time"_L1) {
