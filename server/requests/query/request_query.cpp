@@ -278,20 +278,38 @@ Result<AccessRequest> RequestQuery::details(Transaction &tx, const domain::CallC
     auto opened = storage::requests::open(tx, id, extras);
     if (!opened || !mayRead(tx, call.actor, opened->request))
         return notVisible(u"request");
-    // The comments are loaded here and not with the warnings, which notifications also use.
-    addColleagueComments(tx, call.actor, {static_cast<api::AccessRequest *>(&opened->request), 1});
     const auto set = addSetState(tx, opened->request);
-    AccessRequest request = complete(std::move(*opened), call.actor);
+    return describe(tx, call.actor, std::move(*opened), set ? &*set : nullptr, extras);
+}
+
+Result<AccessRequest> RequestQuery::afterVote(Transaction &tx, const domain::CallContext &call,
+                                              const QUuid &id) const
+{
+    auto opened = storage::requests::open(tx, id);
+    if (!opened || !mayRead(tx, call.actor, opened->request))
+        return notVisible(u"request");
+    const auto set = addSetStateAfterVote(tx, opened->request);
+    return describe(tx, call.actor, std::move(*opened), set ? &*set : nullptr,
+                    storage::RequestExtras::None);
+}
+
+AccessRequest RequestQuery::describe(Transaction &tx, const domain::Caller &caller,
+                                     storage::OpenedRequest opened, const domain::StoredSet *set,
+                                     storage::RequestExtras extras)
+{
+    // The comments are loaded here and not with the warnings, which notifications also use.
+    addColleagueComments(tx, caller, {static_cast<api::AccessRequest *>(&opened.request), 1});
+    AccessRequest request = complete(std::move(opened), caller);
     if (set)
-        domain::adjustActions(request, *set, call.actor);
+        domain::adjustActions(request, *set, caller);
     // During the submission, the audit event that lists the kept keys is not written yet.
     if (extras != storage::RequestExtras::ForRequester)
-        addCorrection(tx, call.actor, request);
-    request.mayUndo = offersUndo(tx, call.actor, request);
-    markHiddenUndone(tx, call.actor, request);
-    addFolderNote(tx, call.actor, request);
+        addCorrection(tx, caller, request);
+    request.mayUndo = offersUndo(tx, caller, request);
+    markHiddenUndone(tx, caller, request);
+    addFolderNote(tx, caller, request);
     markPausedAccess(tx, request);
-    addDatabaseUsers(tx, call.actor, request);
+    addDatabaseUsers(tx, caller, request);
     return request;
 }
 

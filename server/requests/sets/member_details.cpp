@@ -1,4 +1,5 @@
 // The part of RequestQuery that lets clients show and poll a whole set with one call.
+#include "server/requests/query/new_secret_warnings.h"
 #include "server/requests/query/request_query.h"
 #include "server/requests/sets/set_rules.h"
 #include "server/requests/submit/undo_permission.h"
@@ -45,6 +46,7 @@ void RequestQuery::addMemberDetails(storage::Transaction &tx, const domain::Call
         domain::AccessRequest details = complete(std::move(opened), caller);
         domain::adjustActions(details, set, caller);
         details.mayUndo = offersUndo(tx, caller, details);
+        addFolderNote(tx, caller, details);
         copyDetails(details, member);
     }
 }

@@ -67,7 +67,8 @@ void sets::lockJobsAndValues(Transaction &tx, const QUuid &setId)
     (void)tx.query(lockValues, {setId});
 }
 
-QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid> &setIds)
+QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid> &setIds,
+                                               const std::optional<QUuid> &onlyChecked)
 {
     // The first CASE spares most members the check of their voters.
     static const QString listMembers = uR"(
@@ -76,7 +77,7 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
                (SELECT u.enabled FROM users u WHERE u.id = m.requester_id) AS is_requester_enabled,
                CASE WHEN m.status = 'pending' AND m.min_approvers <= (
                         SELECT count(*) FROM approvals a WHERE a.request_id = m.id AND a.decision = 'approve')
-                    THEN sb_has_approvals(m) END AS has_approvals,
+                    THEN CASE WHEN m.id <> ?::uuid AND m.further_groups = '[]' THEN true ELSE sb_has_approvals(m) END END AS has_approvals,
                CASE WHEN m.type <> 'patch' THEN false
                     WHEN m.status = 'executed' OR m.outcome = 'unknown' THEN true
                     WHEN m.status IN ('approved', 'failed') THEN (sb_value_traces(m.id) -> 'used')::boolean END AS is_fetched
@@ -86,7 +87,7 @@ QHash<QUuid, domain::StoredSet> sets::findMany(Transaction &tx, const QSet<QUuid
     QHash<QUuid, domain::StoredSet> found;
     if (setIds.isEmpty())
         return found;
-    for (const Row &row : tx.query(listMembers, {arrayOf(setIds)})) {
+    for (const Row &row : tx.query(listMembers, {onlyChecked, arrayOf(setIds)})) {
         const QUuid id = row.uuid("set_id"_L1);
         domain::StoredSet &set = found[id];
         set.id = id;

@@ -20,7 +20,10 @@ void lock(Transaction &tx, const QUuid &setId);
 /// Keeps agents from fetching any member until the transaction ends. Lock the set first.
 void lockJobsAndValues(Transaction &tx, const QUuid &setId);
 
-[[nodiscard]] QHash<QUuid, domain::StoredSet> findMany(Transaction &tx, const QSet<QUuid> &setIds);
+/// With `onlyChecked`, only that member's voters are checked against their current grants. The
+/// votes on other members are just counted, unless their rule has several groups.
+[[nodiscard]] QHash<QUuid, domain::StoredSet>
+findMany(Transaction &tx, const QSet<QUuid> &setIds, const std::optional<QUuid> &onlyChecked = {});
 /// The set must exist.
 [[nodiscard]] domain::StoredSet get(Transaction &tx, const QUuid &setId);
 [[nodiscard]] int countMembers(Transaction &tx, const QUuid &setId);

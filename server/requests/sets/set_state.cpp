@@ -32,4 +32,17 @@ std::optional<domain::StoredSet> addSetState(storage::Transaction &tx, api::Acce
     return addSetStates(tx, {&request}).take(*request.setId);
 }
 
+std::optional<domain::StoredSet> addSetStateAfterVote(storage::Transaction &tx,
+                                                      api::AccessRequest &request)
+{
+    if (!request.setId)
+        return std::nullopt;
+    auto set = storage::sets::findMany(tx, {*request.setId}, request.id).take(*request.setId);
+    const api::RequestSet described = domain::describeSet(set, core::SystemClock().now());
+    if (described.counts.pending > 0 && described.needsApproval == 0)
+        return addSetState(tx, request);
+    domain::addSet(request, set, described);
+    return set;
+}
+
 } // namespace sb::services

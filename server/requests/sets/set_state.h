@@ -18,4 +18,10 @@ QHash<QUuid, domain::StoredSet> addSetStates(storage::Transaction &tx,
 [[nodiscard]] std::optional<domain::StoredSet> addSetState(storage::Transaction &tx,
                                                            api::AccessRequest &request);
 
+/// Like addSetState(), for the response to a vote. Checking every earlier vote after each new one
+/// would take quadratic time, so a lapsed vote on another member is only noticed here once no
+/// member seems to need approval.
+[[nodiscard]] std::optional<domain::StoredSet> addSetStateAfterVote(storage::Transaction &tx,
+                                                                    api::AccessRequest &request);
+
 } // namespace sb::services

@@ -134,6 +134,17 @@ private Q_SLOTS:
         QCOMPARE(m_broker->jobCount(), 0);
     }
 
+    void lapsedVoteIsCountedWhileOthersAreMissing()
+    {
+        const QStringList ids = m_broker->submitSet(threeSecrets);
+        QCOMPARE(m_broker->vote(ids[0], colleague).status, 200);
+        m_broker->setEnabled(colleague, false);
+        const QJsonObject set = m_broker->setOf(ids[1]);
+        m_broker->setEnabled(colleague, true);
+        QCOMPARE(set.value(u"needs_approval"), 3);
+        QCOMPARE(m_broker->setOf(ids[1]).value(u"needs_approval"), 2);
+    }
+
     void overdueMemberHoldsTheSet()
     {
         const QStringList ids = m_broker->submitSet(twoSecrets);

@@ -1,4 +1,5 @@
 // Starting and joining a set, and correcting or undoing its members.
+#include "server/requests/sets/set_rules.h"
 #include "tests/server/requests/sets/set_broker.h"
 
 #include <QTest>
@@ -70,6 +71,20 @@ private Q_SLOTS:
             QCOMPARE(pointerOf(refused), u"/set_size"_s);
         }
         QCOMPARE(m_broker->count("access_requests"), 0);
+    }
+
+    void specialRequestsCannotBeInASet()
+    {
+        const api::AccessRequest plain{.storeId = QUuid::createUuid()};
+        QVERIFY(domain::checkCanBeInSet(plain));
+        std::vector special(4, plain);
+        special[0].deletesSecret = true;
+        special[1].restoresSecret = true;
+        special[2].order = u"a signed order"_s;
+        special[3].type = api::RequestType::Read;
+        special[3].targetProviderType = u"vault-db"_s;
+        for (const api::AccessRequest &request : special)
+            QVERIFY(!domain::checkCanBeInSet(request));
     }
 
     void checkAcceptsASizeAndStoresNothing()
