@@ -328,13 +328,17 @@ private Q_SLOTS:
                  QStringList{u"wrap.retrieve"_s});
         QVERIFY(actions.contains(u"request.approve"_s));
         QVERIFY(!actions.contains(u"request.transition"_s));
-        const auto hidesAll = [&](const QString &action) {
-            const QString path = u"/audit-events?action="_s + action;
-            return !m_fixture->read(path).toArray().isEmpty() &&
-                   m_fixture->read(path + u"&without_job_steps=true"_s).toArray().isEmpty();
-        };
-        QVERIFY(hidesAll(u"dek.issue"_s));
-        QVERIFY(hidesAll(u"secret.inspect"_s));
+
+        m_fixture->sql(
+            R"(INSERT INTO audit_events (actor, action, resource, status, correlation_id, metadata)
+            SELECT 'system', action, 'step:1', status, gen_random_uuid(), metadata::jsonb
+            FROM (VALUES ('dek.issue', 'success', '{}'), ('secret.inspect', 'success', '{}'), ('secret.inspect', 'denied', '{}'),
+                         ('request.transition', 'success', '{"target": "failed"}')) AS steps (action, status, metadata))");
+        QStringList shown =
+            eachOf(m_fixture->read(u"/audit-events?resource=step:1&without_job_steps=true"_s),
+                   u"action"_s);
+        shown.sort();
+        QCOMPARE(shown, (QStringList{u"request.transition"_s, u"secret.inspect"_s}));
     }
 };
 
