@@ -334,7 +334,7 @@ private Q_SLOTS:
         QCOMPARE(broker.count("secret_wraps WHERE check_result IS NULL"), 1);
     }
 
-    void onlyPossibleApproversCanTellWhetherThereAreResults()
+    void resultsChangeNothingForAnyoneButPossibleApprovers()
     {
         const QString id = submit({{u"A"_s, u"changeme"_s}, {u"K"_s, askedOfCarla}}, {}, u"lead"_s);
         QCOMPARE(enterAsCarla(id, {{u"value"_s, u"x\n"_s}}).status, 204);
