@@ -68,6 +68,29 @@ void printIndented(const QStringList &lines)
         print(u"  "_s + line);
 }
 
+QString keyStateText(const api::KeyChange &key)
+{
+    return key.state == api::KeyState::Present ? QString() : key.state.text();
+}
+
+QStringList keyRemarks(const api::AccessRequest &request, const QString &key)
+{
+    QStringList remarks;
+    if (request.keyChanges) {
+        for (const api::KeyChange &change : request.keyChanges->keys) {
+            if (change.keyName == key && !change.note.isEmpty())
+                remarks.append(change.note);
+        }
+    }
+    if (request.valueChecks) {
+        for (const api::ValueFinding &finding : request.valueChecks->findings) {
+            if (finding.keyName == key)
+                remarks.append(finding.text);
+        }
+    }
+    return remarks;
+}
+
 QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes)
 {
     if (!changes || changes->summaryText.isEmpty())

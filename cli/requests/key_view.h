@@ -29,6 +29,12 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 /// Prints terminal-safe lines below a heading. No key can then pass for another line of the output.
 void printIndented(const QStringList &lines);
 
+/// Returns `replaced`, for example. A key that a read finds, as expected, needs no word.
+[[nodiscard]] QString keyStateText(const api::KeyChange &key);
+/// Returns the server's note about a key, and what the value checks found. The texts aren't
+/// terminal-safe.
+[[nodiscard]] QStringList keyRemarks(const api::AccessRequest &request, const QString &key);
+
 /// Returns a terminal-safe line for each key, and one about the others.
 [[nodiscard]] QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes);
 

@@ -11,13 +11,13 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
 #include "shared/api/access_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/request_warnings.h"
-#include "shared/client/backoff.h"
 #include "shared/contract/routes.h"
 #include "shared/core/timestamp_text.h"
 #include "shared/core/uuid_text.h"
@@ -247,58 +247,9 @@ int timeline(Session &session, const Invocation &given)
                                      until});
 }
 
-/// Prints what `watch` has not told yet about a request that has ended. Returns the exit code.
-int showEnd(Session &session, const api::AccessRequest &request)
-{
-    const bool isDone = request.status == api::RequestStatus::Executed;
-    warnOfValues(request);
-    if (!isForPrograms(session)) {
-        if (!isDone)
-            return exit_codes::refused;
-        printIndented(keyLinesOf(request));
-        if (!request.isPatch())
-            print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
-        return executionOf(request).value_or(OrderExecution()).exitCode;
-    }
-    if (session.form() == OutputForm::Json)
-        (void)session.showObject(request.source, {});
-    if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
-        printError(terminalSafe(why));
-    if (isDone && !request.note.isEmpty())
-        printError(u"Needs attention: "_s + terminalSafe(request.note));
-    return isDone ? showExecution(session, request) : exit_codes::refused;
-}
-
-/// Polls until the request has ended. Once the server has answered, later outages are retried.
-/// Before that, an outage ends the command, because the server's address may be wrong.
 int watch(Session &session, const Invocation &given)
 {
-    const QUuid id = namedRequestId(session, given);
-    crypto::SystemRandom random;
-    client::Backoff backoff(
-        random, {.first = std::chrono::milliseconds(500), .max = std::chrono::seconds(15)});
-    constexpr std::chrono::milliseconds pollInterval(700);
-    QString lastState;
-    for (bool hasResponded = false;;) {
-        const auto request = fetchRequest(session, id);
-        if (!request && (!hasResponded || !request.error().isTransient() ||
-                         !request.error().refusedCertificate.isEmpty()))
-            return session.reportError(request.error());
-        if (!request) {
-            (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
-            continue;
-        }
-        if (!std::exchange(hasResponded, true) && !isForPrograms(session))
-            print(u"Request "_s + requestTitle(*request));
-        backoff.reset();
-        const QString state =
-            terminalWidth() ? stateText(*request) : terminalSafe(request->status.text());
-        if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
-            print(state);
-        if (!request->isPending() && request->status != api::RequestStatus::Approved)
-            return showEnd(session, *request);
-        (void)client::pauseFor(pollInterval, {});
-    }
+    return watchRequest(session, namedRequestId(session, given));
 }
 
 int showEndedAccess(Session &session, const QJsonValue &response, const QString &message)

@@ -1,0 +1,43 @@
+// Fetches and prints a set: requests for several secrets that are decided together.
+#pragma once
+
+#include "cli/core/session.h"
+#include "shared/api/access_request.h"
+
+#include <vector>
+
+namespace sb::cli {
+
+/// A set as the caller sees it.
+struct VisibleSet
+{
+    api::RequestSet state = {};
+    /// The current members that the caller can see, oldest first. There may be none.
+    std::vector<api::AccessRequest> members = {};
+};
+
+/// Fetches the set that `member` belongs to, in one call. `member` must have a `set`, and may have
+/// been corrected.
+[[nodiscard]] client::ApiResult<VisibleSet> fetchSet(const Session &session,
+                                                     const api::AccessRequest &member);
+
+// All of the following texts are terminal-safe.
+
+/// Returns `change 2 secrets in /shop/prod/`. It only names a folder if every member is visible and
+/// in that folder.
+[[nodiscard]] QString setAction(const VisibleSet &set);
+/// Returns `1f0c9a77: change 2 secrets in /shop/prod/`.
+[[nodiscard]] QString setTitle(const VisibleSet &set);
+/// Returns the server's sentence about the whole set.
+[[nodiscard]] QString setStateText(const api::RequestSet &set);
+
+/// Returns what a member does to its secret, such as `replaced` or `USER new, PASSWORD replaced`,
+/// along with the results of the value checks.
+[[nodiscard]] QString memberChangeText(const api::AccessRequest &member);
+/// Returns one aligned line per member, with its secret and memberChangeText().
+[[nodiscard]] QStringList memberLines(const std::vector<api::AccessRequest> &members);
+
+/// Returns a line for each member that failed, has an unknown outcome or needs attention.
+[[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);
+
+} // namespace sb::cli

@@ -1,0 +1,144 @@
+#include "cli/requests/watch/request_watch.h"
+
+#include "cli/core/value_text.h"
+#include "cli/locks/order_view.h"
+#include "cli/locks/own_orders.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/request_view.h"
+#include "cli/requests/sets/set_view.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+#include "shared/client/backoff.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Prints what `watch` hasn't said yet about a request that has ended. Returns the exit code.
+int showEnd(Session &session, const api::AccessRequest &request)
+{
+    const bool isDone = request.status == api::RequestStatus::Executed;
+    warnOfValues(request);
+    if (!isForPrograms(session)) {
+        if (!isDone)
+            return exit_codes::refused;
+        printIndented(keyLinesOf(request));
+        if (!request.isPatch())
+            print(u"Next: sbctl reveal "_s + shortenedId(core::toText(request.id)));
+        return executionOf(request).value_or(OrderExecution()).exitCode;
+    }
+    if (session.form() == OutputForm::Json)
+        (void)session.showObject(request.source, {});
+    if (const QString why = request.failureReason + request.rejectReason; !why.isEmpty())
+        printError(terminalSafe(why));
+    if (isDone && !request.note.isEmpty())
+        printError(u"Needs attention: "_s + terminalSafe(request.note));
+    return isDone ? showExecution(session, request) : exit_codes::refused;
+}
+
+/// The same for the set that `watched` belongs to.
+int showEndOfSet(Session &session, const api::AccessRequest &watched)
+{
+    const VisibleSet set = session.orStop(fetchSet(session, watched));
+    const bool isDone = set.state.hasSucceeded();
+    const bool isForPerson = !isForPrograms(session);
+    if (session.form() == OutputForm::Json) {
+        // A correction takes the place of the watched request.
+        const auto current =
+            std::ranges::find(set.members, watched.effectiveRef, &api::AccessRequest::effectiveRef);
+        const bool isReplaced = watched.correctedById && current != set.members.end();
+        (void)session.showObject(isReplaced ? current->source : watched.source, {});
+    }
+    if (!isForPerson && !isDone)
+        printError(setStateText(set.state));
+    QStringList lines = memberFailureLines(set);
+    for (const api::AccessRequest &member : set.members) {
+        const QString name = terminalSafe(member.shownName());
+        if (member.status == api::RequestStatus::Rejected && !member.rejectReason.isEmpty())
+            lines.append(u"Rejected: %1. %2"_s.arg(name, terminalSafe(member.rejectReason)));
+        if (isForPerson && member.status == api::RequestStatus::Executed && !member.isPatch())
+            lines.append(u"To see %1, run: sbctl reveal %2"_s.arg(
+                name, shortenedId(core::toText(member.id))));
+    }
+    for (const QString &line : std::as_const(lines))
+        (isForPerson ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
+    return isDone ? exit_codes::done : exit_codes::refused;
+}
+
+/// Returns one status for a whole set. It's `executed` only if every member was executed.
+api::RequestStatus statusOfSet(const api::RequestSet &set)
+{
+    using Status = api::RequestStatus;
+    const api::SetCounts &counts = set.counts;
+    for (const auto &[count, status] : {std::pair(counts.pending, Status::Pending),
+                                        {counts.approved, Status::Approved},
+                                        {counts.failed + counts.unknown, Status::Failed},
+                                        {counts.rejected, Status::Rejected},
+                                        {counts.cancelled, Status::Cancelled},
+                                        {counts.expired, Status::Expired}}) {
+        if (count > 0)
+            return status;
+    }
+    return set.hasSucceeded() ? Status::Executed : Status::Failed;
+}
+
+api::OpenEnum<api::RequestStatus> watchedStatus(const api::AccessRequest &request)
+{
+    if (request.set)
+        return statusOfSet(*request.set);
+    return request.status;
+}
+
+QString watchedState(const api::AccessRequest &request)
+{
+    if (!terminalWidth())
+        return terminalSafe(watchedStatus(request).text());
+    return request.set ? setStateText(*request.set) : stateText(request);
+}
+
+QString watchedTitle(const Session &session, const api::AccessRequest &request)
+{
+    return request.set ? u"Set "_s + setTitle(session.orStop(fetchSet(session, request)))
+                       : u"Request "_s + requestTitle(request);
+}
+
+} // namespace
+
+int watchRequest(Session &session, const QUuid &id)
+{
+    crypto::SystemRandom random;
+    client::Backoff backoff(
+        random, {.first = std::chrono::milliseconds(500), .max = std::chrono::seconds(15)});
+    constexpr std::chrono::milliseconds pollInterval(700);
+    QString lastState;
+    for (bool hasResponded = false;;) {
+        // Every member has the state of its whole set, even after it has been corrected.
+        const auto request = fetchRequest(session, id);
+        // An outage before the first response isn't retried, because the address may be wrong.
+        if (!request && (!hasResponded || !request.error().isTransient() ||
+                         !request.error().refusedCertificate.isEmpty()))
+            return session.reportError(request.error());
+        if (!request) {
+            (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
+            continue;
+        }
+        if (!std::exchange(hasResponded, true) && !isForPrograms(session))
+            print(watchedTitle(session, *request));
+        backoff.reset();
+        const QString state = watchedState(*request);
+        if (state != std::exchange(lastState, state) && session.form() != OutputForm::Json)
+            print(state);
+        if (const auto status = watchedStatus(*request);
+            status != api::RequestStatus::Pending && status != api::RequestStatus::Approved)
+            return request->set ? showEndOfSet(session, *request) : showEnd(session, *request);
+        (void)client::pauseFor(pollInterval, {});
+    }
+}
+
+} // namespace sb::cli
