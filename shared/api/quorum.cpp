@@ -10,23 +10,25 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString shareText(int minApprovers, const QString &roleName)
+/// Returns `2 approvals from “team”`, or `2 approvals` for a group without a role.
+QString approvalsFromText(int count, const QString &roleName)
 {
-    if (roleName.isEmpty())
-        return minApprovers == 1 ? u"1 approver"_s : u"%1 approvers"_s.arg(minApprovers);
-    return u"%1 of %2"_s.arg(QString::number(minApprovers), core::quoted(roleName));
+    const QString approvals = count == 1 ? u"1 approval"_s : u"%1 approvals"_s.arg(count);
+    return roleName.isEmpty() ? approvals : u"%1 from %2"_s.arg(approvals, core::quoted(roleName));
 }
 
-QString stateOf(const GroupVotes &group, bool isPending)
+QString groupLine(const GroupVotes &group, bool isPending)
 {
+    const QString approvals = approvalsFromText(group.minApprovers, group.roleName);
     if (!group.isOpen)
-        return u"complete"_s;
+        return u"Has "_s + approvals;
     if (!isPending)
-        return u"incomplete"_s;
+        return u"Needed "_s + approvals;
     if (group.approvers.isEmpty())
-        return u"pending. No one can approve"_s;
-    return u"pending. Eligible approvers: "_s + group.approvers.join(u", "_s) +
-           (group.hasMoreApprovers ? u" and others"_s : QString());
+        return u"Needs %1. No one can approve"_s.arg(approvals);
+    return u"Needs %1. Eligible approvers: %2%3"_s.arg(approvals, group.approvers.join(u", "_s),
+                                                       group.hasMoreApprovers ? u" and others"_s
+                                                                              : QString());
 }
 
 } // namespace
@@ -40,12 +42,11 @@ QString groupsText(const ApproverGroups &groups)
 {
     QStringList shares;
     for (const ApproverGroup &group : groups) {
-        if (group.roleName.isEmpty())
-            shares.append(shareText(group.minApprovers, group.roleName));
-        else
-            shares.append(
-                (group.minApprovers == 1 ? u"%1 approval from %2"_s : u"%1 approvals from %2"_s)
-                    .arg(QString::number(group.minApprovers), core::quoted(group.roleName)));
+        const QString approvers =
+            group.minApprovers == 1 ? u"1 approver"_s : u"%1 approvers"_s.arg(group.minApprovers);
+        shares.append(group.roleName.isEmpty()
+                          ? approvers
+                          : approvalsFromText(group.minApprovers, group.roleName));
     }
     return core::enumeration(shares);
 }
@@ -54,8 +55,7 @@ QStringList groupLines(const Quorum &quorum, bool isPending)
 {
     QStringList lines;
     for (const GroupVotes &group : quorum.groups)
-        lines.append(shareText(group.minApprovers, group.roleName) + u": "_s +
-                     stateOf(group, isPending));
+        lines.append(groupLine(group, isPending));
     return lines;
 }
 

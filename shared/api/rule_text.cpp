@@ -88,7 +88,7 @@ QString whereText(const Selector &selector, const QString &projectName, const Se
         words.append(u"%1 %2"_s.arg(key, value));
     words.removeAll(QString());
     if (words.isEmpty())
-        return type.isEmpty()      ? u"Everything else"_s
+        return type.isEmpty()      ? u"Default rule"_s
                : type == "read"_L1 ? u"All other reads"_s
                                    : u"All other changes"_s;
     if (!type.isEmpty())

@@ -491,7 +491,7 @@ policies: [{name: hours, workflow: hours, selector: {secret_ref_prefix: test/hou
         QVERIFY(shows(seen(u"approver"_s, u"request approve --yes "_s + id),
                       "1 more approval is needed from “security”."));
         QVERIFY(shows(seen(u"developer"_s, u"request show "_s + id),
-                      "1 of “security”: pending. Eligible approvers: "));
+                      "Needs 1 approval from “security”. Eligible approvers: "));
         QVERIFY(shows(seen(admin, u"request list --inbox"_s, 250), "“security” ("));
         piped(admin, u"request approve "_s + id);
         piped(u"developer"_s, u"request watch "_s + id);

@@ -63,7 +63,7 @@ private Q_SLOTS:
                          {u"Folder crm/prod/"_s, u"weaker than rule 2"_s,
                           u"Every production environment"_s,
                           u"1 approval from team-leads and 1 approval from security"_s,
-                          u"Everything else"_s, u"default"_s}),
+                          u"Default rule"_s, u"default"_s}),
                  QString());
         QCOMPARE(
             lacking(
@@ -101,7 +101,7 @@ private Q_SLOTS:
         };
         const auto before = calls();
         page->followChange({{.type = u"request.submit"_s}});
-        chooseRow(page, u"Everything else"_s);
+        chooseRow(page, u"Default rule"_s);
         QCOMPARE(calls(), before);
         page->refreshAll();
         QCOMPARE(calls(), before + 2);
@@ -160,7 +160,7 @@ private Q_SLOTS:
         QVERIFY(!content.contains(u"known secret"_s));
         QVERIFY(!page->findChild<console::Bar *>()->isVisible());
         // No policy is for all requests now.
-        QCOMPARE(lacking(detailTextOf(page, u"Everything else"_s), {u"Rule 2 · standard"_s}),
+        QCOMPARE(lacking(detailTextOf(page, u"Default rule"_s), {u"Rule 2 · standard"_s}),
                  QString());
     }
 
@@ -203,7 +203,7 @@ private Q_SLOTS:
     void aServerWithoutMailsOffersNone()
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
-        chooseRow(page, u"Everything else"_s);
+        chooseRow(page, u"Default rule"_s);
         test::press(page, u"addMail"_s);
         auto *form = m_fixture->dialog<console::FormDialog>();
         QTRY_VERIFY(ConsoleFixture::child<console::Banner>(form, u"note"_s)
@@ -216,7 +216,7 @@ private Q_SLOTS:
     {
         console::ObjectPage *page = rulesFor(u"admin"_s);
         page->takeFocus();
-        for (int step = 0; step < 9 && !test::selectedRowIn(page).contains(u"Everything else"_s);
+        for (int step = 0; step < 9 && !test::selectedRowIn(page).contains(u"Default rule"_s);
              ++step)
             QTest::keyClick(m_fixture->window().focusWidget(), Qt::Key_Down);
         QTest::keyClick(m_fixture->window().focusWidget(), Qt::Key_Return);

@@ -149,7 +149,7 @@ private Q_SLOTS:
     void thePageShowsOnlyTheHostOfAWebhook()
     {
         auto *page = m_fixture->page<console::TablePage>(u"policies"_s);
-        test::chooseRow(page, u"Everything else"_s);
+        test::chooseRow(page, u"Default rule"_s);
         QTRY_VERIFY(test::sectionIn(page, u"channels"_s).endsWith(u"hooks.example.org"_s));
         const QString json = test::detailIn(page, u"Workflow JSON"_s);
         QVERIFY2(json.contains(u"hooks.example.org"_s) && !json.contains(u"T1/"_s),

@@ -345,7 +345,7 @@ public:
     {
         m_fixture.signIn(u"ann"_s);
         auto *policies = m_fixture.page<console::ObjectPage>(u"policies"_s);
-        test::chooseRow(policies, u"Everything else"_s);
+        test::chooseRow(policies, u"Default rule"_s);
         newWorkflow(*policies);
         test::chooseRow(policies, u"production"_s);
         shoot(u"policies"_s);

@@ -72,7 +72,8 @@ private Q_SLOTS:
             {.roleName = u"<sec>"_s, .minApprovers = 2}};
         QVERIFY(notify::mailTextOf(notification).contains(u"Warning: Only Sam.\n"_s));
         QVERIFY(notify::mailTextOf(notification, {})
-                    .contains(u"Approvals: 2 of “<sec>”: pending. Eligible approvers: Sam\n"_s));
+                    .contains(
+                        u"Approvals: Needs 2 approvals from “<sec>”. Eligible approvers: Sam\n"_s));
         QVERIFY(!notify::mailHtmlOf(notification, {}).contains(u"<sec>"_s));
         const QByteArray webhook = notify::webhookBodyOf(notification, {});
         QVERIFY(webhook.contains(R"("groups":[{"min_approvers":1},{"role_name":)"));

@@ -67,7 +67,8 @@ private Q_SLOTS:
                                    letter(u"sam"_s, u"needs approval"_s)};
         QTRY_COMPARE(lettersOf(mail), expected);
         const QString text = QString::fromUtf8(mail.mails().front().part("text/plain"));
-        QVERIFY2(text.contains(u"Approvals: 1 of “security”: pending. Eligible approvers: sam"_s),
+        QVERIFY2(text.contains(
+                     u"Approvals: Needs 1 approval from “security”. Eligible approvers: sam"_s),
                  qPrintable(text));
     }
 

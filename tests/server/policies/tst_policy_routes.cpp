@@ -399,7 +399,7 @@ void TestPolicyRoutes::wordsRules()
                      R"({"project_id":")" + crm.toUtf8() + "\"}");
     const QJsonArray listed = m_fixture->get(all, u"outsider"_s).json().toArray();
     QCOMPARE(listed.at(0)[u"where_text"], u"Project (hidden)"_s);
-    QCOMPARE(listed.at(1)[u"where_text"], u"Everything else"_s);
+    QCOMPARE(listed.at(1)[u"where_text"], u"Default rule"_s);
 }
 
 void TestPolicyRoutes::audits()

@@ -29,7 +29,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("expected");
         const std::pair<const char *, const char *> rows[] = {
-            {"", "Everything else"},
+            {"", "Default rule"},
             {"type=read", "All other reads"},
             {"type=patch", "All other changes"},
             {"secret_ref_prefix=crm/prod/", "Folder crm/prod/"},

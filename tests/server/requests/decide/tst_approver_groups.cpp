@@ -271,8 +271,8 @@ void TestApproverGroups::eachGroupMustApprove()
     QVERIFY(api::needsCaller(listed.quorum));
     QCOMPARE(listed.approveCount, 1);
     QCOMPARE(api::groupLines(*listed.quorum, true),
-             (QStringList{u"1 of “team”: complete"_s,
-                          u"1 of “security”: pending. Eligible approvers: Sam"_s}));
+             (QStringList{u"Has 1 approval from “team”"_s,
+                          u"Needs 1 approval from “security”. Eligible approvers: Sam"_s}));
     QVERIFY(fixture.query.get(fixture.as(sam), id)->mayDecide);
     QCOMPARE(fixture.decision.approve(fixture.as(sam), id, {}, {.approvals = 2}).error().code,
              ErrorCode::PreconditionFailed);
@@ -358,9 +358,10 @@ void TestApproverGroups::aLargeGroupDoesNotCrowdOutASmallOne()
     QCOMPARE(fixture.count("notification_outbox WHERE channel = 'email:sam@example.org'"), 1);
     const api::Quorum quorum = fixture.inboxOf(sam).at(0).quorum.value();
     QCOMPARE(quorum.warning, QString());
-    QCOMPARE(api::groupLines(quorum, true).first(),
-             u"12 of “team”: pending. Eligible approvers: T100, T101, T102, T103, T104, T105, "
-             u"T106, T107 and others"_s);
+    QCOMPARE(
+        api::groupLines(quorum, true).first(),
+        u"Needs 12 approvals from “team”. Eligible approvers: T100, T101, T102, T103, T104, T105, "
+        u"T106, T107 and others"_s);
 }
 
 void TestApproverGroups::aRequestKeepsTheGroupsOfItsSubmission()
