@@ -3,14 +3,13 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/near_secrets.h"
 #include "cli/locks/own_orders.h"
-#include "cli/requests/decide_several.h"
+#include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/terminal/questions.h"
 #include "cli/terminal/terminal_text.h"
-#include "cli/terminal/text_width.h"
 #include "shared/api/request_text.h"
 #include "shared/api/request_warnings.h"
 #include "shared/core/wording.h"
@@ -20,12 +19,6 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-void printDeleteSummary(const QStringList &lines, bool asks)
-{
-    for (const QString &line : lines)
-        (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
-}
 
 int requestDelete(Session &session, const Invocation &given)
 {
@@ -51,7 +44,7 @@ int requestDelete(Session &session, const Invocation &given)
     QStringList lines = secretWarnings(preview);
     if (asks && !preview.approvalText.isEmpty())
         lines.append(terminalSafe(api::withLocalTimes(preview.approvalText)));
-    printDeleteSummary(lines, asks);
+    printConfirmation(lines, asks);
     if (asks && !askYesNo(u"Request to delete %1 and all its keys?"_s.arg(name), Usual::No))
         stop(u"Nothing was requested."_s, exit_codes::refused);
     RequestTargets targets{target};
@@ -72,14 +65,16 @@ void confirmDelete(const Invocation &given, const api::AccessRequest &request)
 {
     const QString option = deleteOption().name;
     // If the caller cannot approve, the server says why.
-    const bool asks = mayAskBeforeVote(given) && !given.has(option) && request.mayDecide;
+    const QStringList objections =
+        mayAskBeforeVote(given) ? objectionLines(request) : QStringList();
+    const bool asks = mayAskBeforeVote(given) && request.mayDecide &&
+                      (!given.has(option) || !objections.isEmpty());
     QStringList lines{request.summary ? terminalSafe(request.summary->sentence)
                                       : u"Request "_s + requestTitle(request)};
-    if (request.colleagueComment && mayAskBeforeVote(given))
-        lines.append(u"Comment from "_s + terminalSafe(colleagueCommentText(request)));
+    lines += objections;
     for (const QString &warning : api::warningLines(request))
         lines.append(u"Warning: "_s + terminalSafe(warning));
-    printDeleteSummary(lines, asks);
+    printConfirmation(lines, asks);
     if (asks && !askYesNo(shortTitle(request) + u". Approve this deletion?"_s, Usual::No))
         stop(u"No vote was cast."_s, exit_codes::refused);
     if (!asks && !given.has(option) && request.mayDecide)

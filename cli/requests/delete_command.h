@@ -9,7 +9,7 @@ namespace sb::cli {
 [[nodiscard]] Option deleteOption();
 
 /// Shows the delete. Ends the command unless the approver confirms it, at a terminal or with
-/// deleteOption().
+/// deleteOption(). At a terminal, a colleague's comment always needs an answer.
 void confirmDelete(const Invocation &given, const api::AccessRequest &request);
 
 } // namespace sb::cli

@@ -1,6 +1,5 @@
 #include "cli/core/command_groups.h"
 #include "cli/core/object_commands.h"
-#include "cli/requests/decide_several.h"
 #include "cli/requests/request_steps.h"
 #include "shared/contract/routes.h"
 
@@ -42,13 +41,15 @@ std::vector<Command> emergencyCommands()
              u"Approve a request in an emergency, without votes\n\nYou must have the workflow's "
              u"emergency role and have logged in within the last five minutes. Everyone who can "
              u"vote is notified, and one of them must review the approval. Run “sbctl request list "
-             u"--emergency” to see which requests you can approve this way."_s,
+             u"--emergency” to see which requests you can approve this way.\n\nFor a set of "
+             u"changes, the approval covers every request that still needs one. In a script, pass "
+             u"--set and --yes."_s,
          .example = u"d68d11b5 --reason \"The shop is down\""_s,
          .text = Option{u"--reason"_s, u"TEXT"_s, u"Why the request cannot wait (required)"_s},
          .withoutText = missing.arg(u"reason"_s),
          .successMessage = u"Emergency approval recorded. One of the approvers must review it."_s,
-         .approvesAs = lock::Role::Emergency});
-    emergency.options.push_back(withoutQuestionOption());
+         .approvesAs = lock::Role::Emergency,
+         .ofSet = SetStep::Emergency});
     return {remindCommand(), std::move(emergency),
             takingStep({.word = u"review"_s,
                         .help = u"Complete the review of an emergency approval\n\nAny of the "

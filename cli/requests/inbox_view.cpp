@@ -5,6 +5,7 @@
 #include "cli/core/value_text.h"
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/sets/set_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
@@ -14,11 +15,14 @@
 #include "shared/core/clock.h"
 #include "shared/core/person_text.h"
 #include "shared/core/uuid_text.h"
+#include "shared/core/wording.h"
 
 #include <algorithm>
 #include <functional>
 #include <limits>
+#include <utility>
 
+#include <QHash>
 #include <QJsonArray>
 #include <QJsonObject>
 
@@ -28,21 +32,95 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns `[Production] [! similar key]`. The mark is for what is probably a mistake.
-QStringList bracketedTags(const api::AccessRequest &request)
+/// The requests that one row stands for: a single request, or members of a set.
+using RequestRow = std::vector<api::AccessRequest>;
+
+/// Returns the rows in the order of their first requests. An emergency that awaits its review keeps
+/// its own row, because it's reviewed on its own, and so does a request that has been corrected.
+std::vector<RequestRow> rowsOfRequests(const std::vector<api::AccessRequest> &requests)
+{
+    std::vector<RequestRow> rows;
+    QHash<QUuid, std::size_t> rowOfSet;
+    for (const api::AccessRequest &request : requests) {
+        const bool isFolded = request.set && !request.correctedById && !request.isToReview();
+        const std::size_t at =
+            isFolded ? rowOfSet.value(request.set->id, rows.size()) : rows.size();
+        if (isFolded)
+            rowOfSet.insert(request.set->id, at);
+        if (at == rows.size())
+            rows.emplace_back();
+        rows[at].push_back(request);
+    }
+    for (RequestRow &row : rows)
+        std::ranges::stable_sort(row, {}, &api::AccessRequest::createdAt);
+    return rows;
+}
+
+std::vector<api::AccessRequest> requestsOfPage(const QJsonArray &page)
+{
+    std::vector<api::AccessRequest> requests;
+    for (const QJsonValue row : page)
+        requests.push_back(parsed<api::AccessRequest>(row.toObject()));
+    return requests;
+}
+
+QString rowTitle(const RequestRow &row)
+{
+    const api::AccessRequest &request = row.front();
+    if (row.size() > 1)
+        return setTitle({.state = request.set.value(), .members = row});
+    if (!request.summary)
+        return requestTitle(request);
+    return terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 in %3"_s)
+                            .arg(shortenedId(core::toText(request.id)), request.summary->action,
+                                 request.summary->place));
+}
+
+/// Returns `a, b, c and 9 more`.
+QString secretsOfRow(const RequestRow &row, const api::RequestSet &set)
+{
+    constexpr std::size_t maxNames = 3;
+    QStringList names;
+    for (std::size_t at = 0; at < std::min(row.size(), maxNames); ++at)
+        names.append(terminalSafe(row[at].shownName()));
+    if (const qsizetype more = set.counts.total() - names.size(); more > 0)
+        names.append(u"%1 more"_s.arg(more));
+    return core::enumeration(names);
+}
+
+/// Returns the tags of all the row's requests, each once.
+QStringList tagsOfRow(const RequestRow &row)
 {
     QStringList tags;
-    if (!request.summary) {
-        if (request.isProduction())
-            tags.append(u"[Production]"_s);
-        if (request.isToReview())
-            tags.append(u"[! emergency to review]"_s);
-        return tags;
-    }
-    for (const api::RequestTag &tag : request.summary->tags)
-        tags.append(
-            (tag.level == "danger"_L1 ? u"[! %1]"_s : u"[%1]"_s).arg(terminalSafe(tag.text)));
+    for (const api::AccessRequest &request : row)
+        tags += bracketedTags(request);
+    if (const auto &set = row.front().set; set && row.size() == 1)
+        tags.append(u"[in a set of %1]"_s.arg(set->size));
+    tags.removeDuplicates();
     return tags;
+}
+
+/// Returns the tag that says that a request is scheduled, if it has one.
+QString laterTagOf(const api::AccessRequest &request)
+{
+    const api::RequestSummary summary = request.summary.value_or(api::RequestSummary());
+    const auto tag = std::ranges::find_if(summary.tags, [](const api::RequestTag &each) {
+        // Servers before 0.8.0 send no code.
+        return (each.code.isEmpty() ? each.text : each.code) == "later"_L1;
+    });
+    return tag == summary.tags.end() ? QString() : u"[%1]"_s.arg(terminalSafe(tag->text));
+}
+
+QString statusOfRow(const RequestRow &row)
+{
+    const QString status = statusText(row.front());
+    const auto isSame = [&](const api::AccessRequest &each) { return statusText(each) == status; };
+    if (row.size() == 1)
+        return status;
+    const api::RequestSet &set = row.front().set.value();
+    return std::cmp_equal(row.size(), set.size) && std::ranges::all_of(row, isSame)
+               ? status
+               : statusText({.status = statusOfSet(set)});
 }
 
 /// Returns `Waits for “security” (Ana, Ben).`, or nothing.
@@ -66,16 +144,13 @@ QString openGroupsText(const api::AccessRequest &request)
 
 /// Only the reason is cut. Names that are too long for the window go on in a further row. The
 /// requester's address stays, because a name can be that of somebody else.
-void printRequestRows(const api::AccessRequest &request, const QStringList &tagList)
+void printRequestRows(const RequestRow &row, const QStringList &tagList)
 {
+    const api::AccessRequest &request = row.front();
     const int width = terminalWidth().value_or(std::numeric_limits<int>::max());
     const QString indent = u"  "_s;
     const int room = width - cellsOf(indent);
-    QString what = requestTitle(request);
-    if (request.summary)
-        what = terminalSafe((request.deletesOrRestores() ? u"%1: %2 %3"_s : u"%1: %2 in %3"_s)
-                                .arg(shortenedId(core::toText(request.id)), request.summary->action,
-                                     request.summary->place));
+    QString what = rowTitle(row);
     const QString who =
         terminalSafe(core::personText(request.requesterName, request.requesterEmail)) + u", "_s +
         relativeTime(request.createdAt, core::SystemClock().now());
@@ -92,8 +167,15 @@ void printRequestRows(const api::AccessRequest &request, const QStringList &tagL
         else
             details.append(cutAtEnd(why, room));
     }
-    if (const QString open = openGroupsText(request); !open.isEmpty())
+    if (row.size() > 1) {
+        const api::RequestSet &set = request.set.value();
+        details += markedRows(secretsOfRow(row, set), room);
+        // One word can't describe a set that is incomplete or was only partly executed.
+        if (!set.isFull() || (set.counts.executed > 0 && !set.hasSucceeded()))
+            details += markedRows(setStateText(set), room);
+    } else if (const QString open = openGroupsText(request); !open.isEmpty()) {
         details += markedRows(terminalSafe(open), room);
+    }
     print(markedRows(what, width).join(u'\n'));
     printIndented(details);
 }
@@ -136,6 +218,22 @@ void printOwnTasks(Session &session)
 
 } // namespace
 
+QStringList bracketedTags(const api::AccessRequest &request)
+{
+    QStringList tags;
+    if (!request.summary) {
+        if (request.isProduction())
+            tags.append(u"[Production]"_s);
+        if (request.isToReview())
+            tags.append(u"[! emergency to review]"_s);
+        return tags;
+    }
+    for (const api::RequestTag &tag : request.summary->tags)
+        tags.append(
+            (tag.level == "danger"_L1 ? u"[! %1]"_s : u"[%1]"_s).arg(terminalSafe(tag.text)));
+    return tags;
+}
+
 void printSummary(const api::AccessRequest &request)
 {
     const auto width = terminalWidth();
@@ -151,22 +249,18 @@ void printSummary(const api::AccessRequest &request)
 
 void printRequests(const QJsonArray &rows)
 {
-    for (const QJsonValue row : rows) {
-        auto request = parsed<api::AccessRequest>(row.toObject());
+    for (const RequestRow &row : rowsOfRequests(requestsOfPage(rows))) {
+        const api::AccessRequest &request = row.front();
         const bool isOpen = request.isPending() || request.status == api::RequestStatus::Approved;
-        const auto start =
-            isOpen ? api::waitsUntil(request, core::SystemClock().now()) : std::nullopt;
-        if (start && request.summary)
-            std::erase_if(request.summary->tags, [](const api::RequestTag &tag) {
-                // Servers before 0.8.0 send no code.
-                return (tag.code.isEmpty() ? tag.text : tag.code) == "later"_L1;
-            });
-        QStringList tags{u"[%1]"_s.arg(terminalSafe(statusText(request)))};
-        tags += bracketedTags(request);
-        if (start)
+        QStringList tags{u"[%1]"_s.arg(terminalSafe(statusOfRow(row)))};
+        tags += tagsOfRow(row);
+        if (const auto start = api::waitsUntil(request, core::SystemClock().now());
+            start && isOpen) {
+            tags.removeAll(laterTagOf(request));
             tags.append(u"[not before %1]"_s.arg(api::laterText(*start)));
+        }
         tags.removeDuplicates();
-        printRequestRows(request, tags);
+        printRequestRows(row, tags);
     }
 }
 
@@ -181,20 +275,19 @@ void noteDeletesAndRestores(const QJsonArray &rows)
 
 int showInbox(Session &session, const client::JsonResponse &page, bool isFiltered)
 {
-    std::vector<api::AccessRequest> requests;
-    for (const QJsonValue row : page.value.toArray())
-        requests.push_back(parsed<api::AccessRequest>(row.toObject()));
+    std::vector<api::AccessRequest> requests = requestsOfPage(page.value.toArray());
     // The page has the newest request first.
     std::ranges::reverse(requests);
     std::ranges::stable_sort(requests, std::ranges::greater(),
                              [](const api::AccessRequest &request) {
                                  return request.summary ? request.summary->urgency : 0;
                              });
-    for (const api::AccessRequest &request : requests)
-        printRequestRows(request, bracketedTags(request));
+    const std::vector<RequestRow> rows = rowsOfRequests(requests);
+    for (const RequestRow &row : rows)
+        printRequestRows(row, tagsOfRow(row));
     if (!requests.empty())
         print({});
-    print(inboxCountText(requests.size(), !page.nextCursor.isEmpty(), isFiltered));
+    print(inboxCountText(rows.size(), !page.nextCursor.isEmpty(), isFiltered));
     if (!requests.empty())
         print(u"Next: sbctl show ID, sbctl approve ID, or sbctl reject ID"_s);
     printOwnTasks(session);

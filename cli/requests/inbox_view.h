@@ -9,12 +9,15 @@
 
 namespace sb::cli {
 
+/// Returns tags such as `[Production]` and `[! similar key]`. The mark is for likely mistakes.
+[[nodiscard]] QStringList bracketedTags(const api::AccessRequest &request);
+
 /// Prints the sentence of the request and its tags. Servers up to version 0.3.0 send neither, so
 /// their requests get a title.
 void printSummary(const api::AccessRequest &request);
 
 /// Prints the rows of the inbox with each request's status, in the given order. The row of a
-/// request without a summary names its keys.
+/// request without a summary names its keys. The members of a set share a row.
 void printRequests(const QJsonArray &rows);
 
 /// Names them on standard error. The columns for programs show them as changes without keys.

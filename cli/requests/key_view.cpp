@@ -4,6 +4,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/terminal/table.h"
 #include "cli/terminal/terminal_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/contract/routes.h"
 
@@ -39,12 +40,17 @@ bool pausesForKeys(const QDeadlineTimer &end)
     return !end.hasExpired() && client::pauseFor(keysInterval, {});
 }
 
+bool awaitsReportedKeys(const api::AccessRequest &request)
+{
+    return request.isPending() && request.keyChanges && request.keyChanges->isRefreshing &&
+           !request.keyChanges->knownAt;
+}
+
 api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
                                     const QDeadlineTimer &end)
 {
     const QUuid id = request.id;
-    while (request.isPending() && request.keyChanges && request.keyChanges->isRefreshing &&
-           !request.keyChanges->knownAt && pausesForKeys(end))
+    while (awaitsReportedKeys(request) && pausesForKeys(end))
         request = session.orStop(fetchRequest(session, id));
     return request;
 }
@@ -73,33 +79,45 @@ QString keyStateText(const api::KeyChange &key)
     return key.state == api::KeyState::Present ? QString() : key.state.text();
 }
 
-QStringList keyRemarks(const api::AccessRequest &request, const QString &key)
+QStringList findingsOfKey(const api::AccessRequest &request, const QString &key)
 {
-    QStringList remarks;
-    if (request.keyChanges) {
-        for (const api::KeyChange &change : request.keyChanges->keys) {
-            if (change.keyName == key && !change.note.isEmpty())
-                remarks.append(change.note);
-        }
+    QStringList texts;
+    if (!request.valueChecks)
+        return texts;
+    for (const api::ValueFinding &finding : request.valueChecks->findings) {
+        if (finding.keyName == key)
+            texts.append(finding.text);
     }
-    if (request.valueChecks) {
-        for (const api::ValueFinding &finding : request.valueChecks->findings) {
-            if (finding.keyName == key)
-                remarks.append(finding.text);
-        }
-    }
-    return remarks;
+    return texts;
 }
 
-QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes)
+bool isPlainValue(const api::AccessRequest &request)
 {
-    if (!changes || changes->summaryText.isEmpty())
-        return {};
+    return api::factsOf(request.targetProviderType).hasValueKey &&
+           (request.targetKeys == QStringList{api::valueKey.toString()} ||
+            (request.targetKeys.isEmpty() && !request.isPatch()));
+}
+
+QStringList keyChangeLines(const api::AccessRequest &request)
+{
+    const api::KeyChanges changes = request.keyChanges.value_or(api::KeyChanges());
     std::vector<QStringList> rows;
-    rows.reserve(changes->keys.size());
-    for (const api::KeyChange &key : changes->keys)
-        rows.push_back({key.keyName, key.state.text(), key.note});
-    return alignedLines(rows) << terminalSafe(api::withLocalTimes(changes->summaryText));
+    for (const api::KeyChange &key : changes.keys) {
+        QStringList remarks = findingsOfKey(request, key.keyName) << key.note;
+        remarks.removeAll(QString());
+        rows.push_back({key.keyName, terminalWidth() ? keyStateText(key) : key.state.text(),
+                        remarks.join(u"; "_s)});
+    }
+    // The values are checked even if nothing is known about the secret's keys.
+    for (const QString &key : changes.keys.empty() ? request.targetKeys : QStringList()) {
+        if (const QStringList findings = findingsOfKey(request, key); !findings.isEmpty())
+            rows.push_back({key, findings.join(u"; "_s)});
+    }
+    QStringList lines = alignedLines(rows);
+    lines << terminalSafe(api::withLocalTimes(changes.summaryText))
+          << terminalSafe(request.valueChecks ? request.valueChecks->summaryText : QString());
+    lines.removeAll(QString());
+    return lines;
 }
 
 QStringList keyDoubts(const api::KeyChanges &changes)

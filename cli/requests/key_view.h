@@ -18,6 +18,9 @@ inline constexpr std::chrono::seconds maxWaitForKeys{3};
 /// Pauses before polling again for an agent's response. Returns false immediately after `end`.
 [[nodiscard]] bool pausesForKeys(const QDeadlineTimer &end);
 
+/// True while an agent is being asked for the keys of a pending request's secret.
+[[nodiscard]] bool awaitsReportedKeys(const api::AccessRequest &request);
+
 /// Returns the pending request once an agent has reported its secret's keys, or after `end`. The
 /// warning about a misspelled key must appear before the vote.
 [[nodiscard]] api::AccessRequest withReportedKeys(Session &session, api::AccessRequest request,
@@ -31,12 +34,14 @@ void printIndented(const QStringList &lines);
 
 /// Returns `replaced`, for example. A key that a read finds, as expected, needs no word.
 [[nodiscard]] QString keyStateText(const api::KeyChange &key);
-/// Returns the server's note about a key, and what the value checks found. The texts aren't
-/// terminal-safe.
-[[nodiscard]] QStringList keyRemarks(const api::AccessRequest &request, const QString &key);
+/// Returns what the value checks found for a key. The texts aren't terminal-safe.
+[[nodiscard]] QStringList findingsOfKey(const api::AccessRequest &request, const QString &key);
+/// True if the request only names the whole value of a parameter, so that its key needs no mention.
+[[nodiscard]] bool isPlainValue(const api::AccessRequest &request);
 
-/// Returns a terminal-safe line for each key, and one about the others.
-[[nodiscard]] QStringList keyChangeLines(const std::optional<api::KeyChanges> &changes);
+/// Returns a terminal-safe line for each key, one about the other keys, and one about the value
+/// checks. Piped output keeps the state `present`.
+[[nodiscard]] QStringList keyChangeLines(const api::AccessRequest &request);
 
 /// Returns a terminal-safe sentence for each key that is probably not the one that the requester
 /// means.

@@ -11,6 +11,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/request_steps.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/sets/set_view.h"
 #include "cli/requests/watch/request_watch.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
@@ -154,6 +155,8 @@ int showOneRequest(Session &session, const Invocation &given)
         if (const auto explanation = session.tryCall(session.requests().explain, id))
             useWarningsOf(*explanation, request);
     }
+    if (request.set && !isForPrograms(session))
+        printSet(session.orStop(fetchSet(session, request)));
     (void)showRequest(session, request);
     if (!isForPrograms(session) && request.commentCount > 0) {
         print({});
@@ -357,29 +360,39 @@ std::vector<Command> requestCommands()
         onAnyRequest(u"show"_s, showOneRequest, u"Show a request and its votes"_s),
         voting(api::Decision::Approve,
                {.word = u"approve"_s,
-                .help = u"Approve a request"_s,
+                .help =
+                    u"Approve a request\n\nIn a terminal, sbctl asks first if the request has a "
+                    u"warning, a colleague's comment or a problem value. If the request is in a "
+                    u"set, sbctl lists the whole set and asks you to confirm it. With --yes or "
+                    u"in a script, it only approves the requests you specify, unless you add "
+                    u"--set."_s,
                 .example = u"d68d11b5"_s,
                 .text = Option{u"--comment"_s, u"TEXT"_s, u"Comment to include with your vote"_s},
                 .successMessage = u"Approved."_s,
-                .approvesAs = lock::Role::Approve}),
+                .approvesAs = lock::Role::Approve,
+                .ofSet = SetStep::Approve}),
         voting(api::Decision::Reject,
                {.word = u"reject"_s,
                 .help = u"Reject a request\n\nYou can also reject an approved request, as long as "
                         u"no agent has fetched a new value and the requester has not revealed one. "
-                        u"To end active timed access, use “sbctl request end-access”."_s,
+                        u"To end active timed access, use “sbctl request end-access”.\n\n"
+                        u"Rejecting any request in a set of changes rejects the whole set."_s,
                 .example = u"d68d11b5 --reason \"use the staging database\""_s,
                 .route = routes::requestReject,
                 .text = Option{u"--reason"_s, u"TEXT"_s,
                                u"Reason, shown to the requester (required)"_s},
                 .withoutText = u"Specify a reason for the requester with --reason."_s,
-                .successMessage = u"Rejected. The requester will see your reason."_s}),
+                .successMessage = u"Rejected. The requester will see your reason."_s,
+                .ofSet = SetStep::Reject}),
         takingStep(
             {.word = u"cancel"_s,
              .help = u"Withdraw your own request\n\nYou can also withdraw an approved request, as "
-                     u"long as no agent has fetched a new value and you have not revealed one."_s,
+                     u"long as no agent has fetched a new value and you have not revealed one.\n\n"
+                     u"Withdrawing any request in a set of changes withdraws the whole set."_s,
              .example = u"d68d11b5"_s,
              .route = routes::requestCancel,
-             .successMessage = u"Withdrawn."_s}),
+             .successMessage = u"Withdrawn."_s,
+             .ofSet = SetStep::Withdraw}),
         takingStep({.word = u"end-access"_s,
                     .help = u"End active timed access\n\nThe requester or an approver can end it. "
                             u"Any values that have not been revealed are deleted, and temporary "
@@ -397,7 +410,8 @@ std::vector<Command> requestCommands()
                      u"Piped and JSON output also include the technical steps."_s),
         onAnyRequest(u"watch"_s, watch,
                      u"Wait for a request to finish\n\nThe exit code is 0 only if the request was "
-                     u"executed."_s),
+                     u"executed. If the request is in a set, sbctl waits for the whole set, and "
+                     u"the exit code is 0 only if all of its requests were executed."_s),
     };
 }
 

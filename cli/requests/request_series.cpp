@@ -34,6 +34,11 @@ QString nameOfRow(const QJsonObject &row)
 
 } // namespace
 
+QString secretInSeries(const Session &session, const api::AccessRequest &request)
+{
+    return isForPrograms(session) ? request.effectiveRef : request.shownName();
+}
+
 void RequestSeries::send(const QString &id, const QString &secret, const Call &call)
 {
     if (m_isOver) {
@@ -55,6 +60,8 @@ void RequestSeries::send(const QString &id, const QString &secret, const Call &c
             warnOfKeys(*response);
         return;
     }
+    if (!m_printsSuccesses)
+        return;
     print(u"Request "_s + requestTitle(*response));
     print(u"  "_s + stateText(*response));
     // A voter has read them before.
@@ -78,6 +85,7 @@ void RequestSeries::fail(QJsonObject row, const client::ApiError &error)
     const int exitCode = m_session.reportCause(error);
     if (m_exitCode == exit_codes::done)
         m_exitCode = exitCode;
+    m_hasFailedCall = true;
     m_isOver = client::endsSeries(error);
     if (!error.codeName.isEmpty())
         row.insert(u"error"_s, error.codeName);
@@ -96,8 +104,9 @@ void RequestSeries::leaveOut(const QString &id, const QString &secret, const QSt
 
 int RequestSeries::end()
 {
+    const QString verb = m_done == "withdrawn"_L1 ? u"withdrew"_s : m_done;
     if (!isForPrograms(m_session))
-        print(u"You %1 %2 of %3."_s.arg(m_done).arg(m_successes).arg(m_rows.size()));
+        print(u"You %1 %2 of %3."_s.arg(verb).arg(m_successes).arg(m_rows.size()));
     else
         (void)m_session.showList(m_rows, {{u"ID"_s, u"id"_s},
                                           {u"RESULT"_s, u"result"_s},

@@ -11,6 +11,9 @@
 
 namespace sb::cli {
 
+/// Returns the name of the request's secret in a series. Pipes and JSON keep the path.
+[[nodiscard]] QString secretInSeries(const Session &session, const api::AccessRequest &request);
+
 class RequestSeries
 {
 public:
@@ -18,6 +21,11 @@ public:
 
     /// `done` is the result of a call that succeeds: `approved`.
     RequestSeries(Session &session, QString done) : m_session(session), m_done(std::move(done)) {}
+
+    /// For a set, whose members the user has just seen listed.
+    void printOnlyFailures() { m_printsSuccesses = false; }
+
+    [[nodiscard]] bool hasFailedCall() const { return m_hasFailedCall; }
 
     /// Makes the call, unless an earlier one has shown that it cannot succeed. `id` is empty for a
     /// new request.
@@ -36,6 +44,8 @@ private:
     int m_successes = 0;
     int m_exitCode = exit_codes::done;
     bool m_isOver = false;
+    bool m_hasFailedCall = false;
+    bool m_printsSuccesses = true;
 };
 
 } // namespace sb::cli

@@ -2,7 +2,7 @@
 
 #include "cli/locks/own_orders.h"
 #include "cli/locks/signed_requests.h"
-#include "cli/requests/decide_several.h"
+#include "cli/requests/decide/vote_questions.h"
 #include "cli/requests/delete_command.h"
 #include "cli/requests/key_view.h"
 
@@ -30,34 +30,56 @@ client::ApprovalVote confirmApproval(Session &session, const Invocation &given,
     return {.signature = signVote(session, given, request, role), .deletesSecret = deletesSecret};
 }
 
+/// `request` is unset if the caller can't see it, which an emergency doesn't require.
 api::AccessRequest approveOne(Session &session, const Invocation &given, const QUuid &id,
-                              lock::Role role, const QString &text)
+                              const std::optional<api::AccessRequest> &request, lock::Role role,
+                              const QString &text)
 {
-    client::ApprovalVote vote;
-    const auto send = [&](const std::optional<QStringList> &seenWarnings) {
-        vote.comment = text;
-        vote.seenWarnings = seenWarnings;
-        const QString key = client::makeIdempotencyKey();
-        return session.waitWithRetry<api::AccessRequest>([&](QObject *context, auto done) {
-            if (role == lock::Role::Approve)
-                session.requests().approve(id, vote, key, context, done);
-            else
-                session.requests().approveInEmergency(
-                    id, {.reason = text, .signature = vote.signature, .seenWarnings = seenWarnings},
-                    key, context, done);
-        });
-    };
-    auto fetched = fetchRequest(session, id);
-    // In an emergency, the caller need not be allowed to see the request.
-    if (!fetched && fetched.error().status == 404)
-        return session.orStop(send(std::nullopt));
-    const api::AccessRequest request = withReportedKeys(session, session.orStop(std::move(fetched)),
-                                                        QDeadlineTimer(maxWaitForKeys));
-    vote = confirmApproval(session, given, request, role);
-    auto response = approveAsShown(session, given, request, send);
+    const bool isEmergency = role != lock::Role::Approve;
+    if (!request)
+        return session.orStop(approvalSender(session, id, {.comment = text}, isEmergency)({}));
+    const api::AccessRequest shown =
+        withReportedKeys(session, *request, QDeadlineTimer(maxWaitForKeys));
+    client::ApprovalVote vote = confirmApproval(session, given, shown, role);
+    vote.comment = text;
+    auto response =
+        approveAsShown(session, given, shown, approvalSender(session, id, vote, isEmergency));
     if (!response)
         stop(u"No vote was cast."_s, exit_codes::refused);
     return session.orStop(std::move(*response));
+}
+
+std::optional<api::AccessRequest> requestIfVisible(const Session &session, const QUuid &id)
+{
+    auto fetched = fetchRequest(session, id);
+    if (!fetched && fetched.error().status == 404)
+        return std::nullopt;
+    return session.orStop(std::move(fetched));
+}
+
+int takeStep(Session &session, const Invocation &given, const RequestStep &step)
+{
+    const QString text = step.textIn(given);
+    session.requireLogin();
+    const QString id = step.find(session, given.argument(u"request"_s));
+    const auto request = step.ofSet ? requestIfVisible(session, QUuid(id)) : std::nullopt;
+    if (request && step.ofSet) {
+        if (const auto exitCode =
+                decideSet(session, given, *request, {.step = *step.ofSet, .text = text}))
+            return *exitCode;
+    }
+    if (step.approvesAs) {
+        const api::AccessRequest approved =
+            approveOne(session, given, QUuid(id), request, *step.approvesAs, text);
+        return step.show(session, approved.source, step.successMessage);
+    }
+    QJsonObject body;
+    if (step.text && !text.isEmpty())
+        body.insert(step.text->name.sliced(2), text);
+    const auto response = session.post(contract::pathOf(step.route, {id}),
+                                       QJsonDocument(body).toJson(QJsonDocument::Compact),
+                                       client::makeIdempotencyKey());
+    return step.show(session, response.value, step.successMessage);
 }
 
 } // namespace
@@ -79,28 +101,15 @@ Command takingStep(const RequestStep &step)
         options.push_back(orderOption());
     if (step.approvesAs == lock::Role::Approve)
         options.push_back(deleteOption());
+    if (step.ofSet)
+        options.insert(options.end(), {wholeSetOption(), withoutQuestionOption()});
     return {.words = {u"request"_s, step.word},
             .positionals = {u"request"_s},
             .options = std::move(options),
             .help = step.help,
             .examples = {u"sbctl request %1 %2"_s.arg(step.word, step.example).trimmed()},
             .run = [=](Session &session, const Invocation &given) {
-                const QString text = step.textIn(given);
-                session.requireLogin();
-                const QString id = step.find(session, given.argument(u"request"_s));
-                if (step.approvesAs) {
-                    const api::AccessRequest approved =
-                        approveOne(session, given, QUuid(id), *step.approvesAs, text);
-                    return step.show(session, approved.source, step.successMessage);
-                }
-                QJsonObject body;
-                if (step.text && !text.isEmpty())
-                    body.insert(step.text->name.sliced(2), text);
-                const auto response =
-                    session.post(contract::pathOf(step.route, {id}),
-                                 QJsonDocument(body).toJson(QJsonDocument::Compact),
-                                 client::makeIdempotencyKey());
-                return step.show(session, response.value, step.successMessage);
+                return takeStep(session, given, step);
             }};
 }
 

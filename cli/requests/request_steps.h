@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/core/object_commands.h"
+#include "cli/requests/decide/set_decision.h"
 #include "cli/requests/request_view.h"
 #include "shared/lock/order_rules.h"
 
@@ -24,6 +25,8 @@ struct RequestStep
     /// Set instead of `route` for an approval, which also signs a locked secret's order in this
     /// role.
     std::optional<lock::Role> approvesAs = {};
+    /// Set if the step can cover a whole set, as every approval can.
+    std::optional<SetStep> ofSet = {};
     Finder find = finderOf(requestRoutes);
 
     [[nodiscard]] QString textIn(const Invocation &given) const;

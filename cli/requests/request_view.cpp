@@ -7,6 +7,7 @@
 #include "cli/locks/own_orders.h"
 #include "cli/requests/inbox_view.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/sets/set_view.h"
 #include "cli/terminal/local_time.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/text_width.h"
@@ -58,8 +59,16 @@ void printSentences(const QString &title, const QStringList &sentences)
     }
 }
 
-void printWarnings(const AccessRequest &request)
+/// True if the list of keys says what happens to each key.
+bool hasKeyStates(const AccessRequest &request)
 {
+    return request.keyChanges && !request.keyChanges->keys.empty();
+}
+
+void printWarnings(AccessRequest request)
+{
+    if (hasKeyStates(request))
+        api::removeWarning(request, u"undoes_a_change");
     printSentences(u"warning"_s, api::warningLines(request));
 }
 
@@ -172,7 +181,8 @@ std::vector<Column> requestFieldsForPrograms()
             {u"pipeline"_s, u"pipeline_text"_s},
             {u"deletes secret"_s, u"deletes_secret"_s},
             {u"restores secret"_s, u"restores_secret"_s},
-            {u"rollout"_s, u"rollout_failure"_s}};
+            {u"rollout"_s, u"rollout_failure"_s},
+            {u"set"_s, u"set_id"_s}};
 }
 
 /// The sentence above these fields says what is asked for, and names the secret.
@@ -212,15 +222,6 @@ std::vector<Column> requestFieldsForPeople()
             {u"note"_s, u"note"_s},
             {u"reveal until"_s, u"values_expire_at"_s},
             {u"expires"_s, u"expires_at"_s}};
-}
-
-/// Returns `shop/prod`, or only `prod` if the reader may not see the name of the project.
-QString fullEnvironmentName(Session &session, const QJsonValue &scope)
-{
-    const QString name = scope[u"environment"].toString();
-    const QString id = scope[u"project_id"].toString();
-    const QString project = id.isEmpty() ? id : ObjectNames(session).nameOf(u"project"_s, id);
-    return project.isEmpty() || name.isEmpty() ? project + name : project + u'/' + name;
 }
 
 /// Returns the commands that the reader can run on the request.
@@ -279,6 +280,8 @@ QString titleWithin(const AccessRequest &unverified, int cells)
     if (api::createsDatabaseUser(request))
         return u"%1: get a temporary database user with the role %2"_s.arg(listedId(request.id),
                                                                            name);
+    if (!request.isPatch() && request.targetKeys.isEmpty() && isPlainValue(request))
+        return u"%1: read the value of %2"_s.arg(listedId(request.id), name);
     const QString keys = api::markedKeys(request).join(u", "_s);
     const QString change = request.undoesId ? u"undo the change to"_s : u"change"_s;
     return u"%1: %2 %3 in %4"_s.arg(
@@ -299,10 +302,9 @@ QJsonObject requestForPeople(Session &session, const AccessRequest &request)
                         localTime(request.createdAt));
     fields[u"history_text"] = historyText(request);
     // Otherwise the list below the fields has all keys.
-    if (!api::createsDatabaseUser(request) &&
-        keyLinesOf(request).size() <= request.targetKeys.size())
+    if (!api::createsDatabaseUser(request) && !hasKeyStates(request))
         fields[u"keys_text"] = api::markedKeys(request).join(u", "_s);
-    fields[u"undo_text"] = api::undoText(request);
+    fields[u"undo_text"] = undoEffectText(request);
     fields[u"not_before_text"] = api::notBeforeText(request, now);
     fields[u"access_text"] = api::accessText(request, now);
     fields[u"store_text"] = storeText(request);
@@ -362,7 +364,7 @@ std::vector<Column> requestListColumns()
 
 QStringList keyLinesOf(const AccessRequest &request)
 {
-    return api::createsDatabaseUser(request) ? QStringList() : keyChangeLines(request.keyChanges);
+    return api::createsDatabaseUser(request) ? QStringList() : keyChangeLines(request);
 }
 
 QString statusText(const AccessRequest &request)
@@ -372,6 +374,8 @@ QString statusText(const AccessRequest &request)
         return u"undone"_s;
     if (request.status == RequestStatus::Cancelled)
         return u"withdrawn"_s;
+    if (request.waitsForSet.value_or(false))
+        return u"waiting for the set"_s;
     if (request.accessSeconds && api::hasRunningAccess(request, now))
         return api::accessLeftText(request, now) + u" left"_s;
     return request.isReadyToReveal() ? u"ready to reveal"_s : request.status.text();
@@ -391,13 +395,17 @@ QString historyText(const AccessRequest &request)
     return api::historyText(request, [&](core::Timestamp time) { return relativeTime(time, now); });
 }
 
-QString colleagueCommentText(const AccessRequest &request)
+QString undoEffectText(const AccessRequest &request)
 {
-    const auto &comment = request.colleagueComment;
-    if (!comment)
-        return {};
-    return (comment->requestId == request.id ? u"%1: “%2”"_s : u"%1 on the earlier request: “%2”"_s)
-        .arg(core::personText(comment->authorName, comment->authorEmail), comment->text);
+    return hasKeyStates(request) && !request.restoresSecret ? QString() : api::undoText(request);
+}
+
+QString fullEnvironmentName(Session &session, const QJsonValue &scope)
+{
+    const QString name = scope[u"environment"].toString();
+    const QString id = scope[u"project_id"].toString();
+    const QString project = id.isEmpty() ? id : ObjectNames(session).nameOf(u"project"_s, id);
+    return project.isEmpty() || name.isEmpty() ? project + name : project + u'/' + name;
 }
 
 QString requestTitle(const AccessRequest &request)
@@ -475,7 +483,7 @@ int showRequest(Session &session, const AccessRequest &request)
     if (isForPrograms(session)) {
         const int shown = session.showObject(request.source, requestFieldsForPrograms());
         if (session.form() == OutputForm::Table) {
-            printLines(u"key changes"_s, keyChangeLines(request.keyChanges));
+            printLines(u"key changes"_s, keyChangeLines(request));
             printDatabaseUsers(request);
         }
         return shown;
@@ -560,6 +568,8 @@ int showDecided(Session &session, const QJsonValue &response, const QString &don
     printIndented(keyLinesOf(request));
     printAccess(request);
     print(isOpen(request) ? withProgress(done, request) : done);
+    if (request.set)
+        print(u"Set: "_s + setStateText(*request.set));
     printDatabaseUsers(request);
     return exit_codes::done;
 }

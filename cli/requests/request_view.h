@@ -19,8 +19,11 @@ namespace sb::cli {
 [[nodiscard]] QString storeText(const api::AccessRequest &request);
 /// Returns what is unusual about the requester or the secret, for somebody who decides.
 [[nodiscard]] QString historyText(const api::AccessRequest &request);
-/// Returns `Bo (bo@example.org): “Please wait”`, or nothing. The text is not terminal-safe.
-[[nodiscard]] QString colleagueCommentText(const api::AccessRequest &request);
+/// Returns what an undo or a restore does, unless the states of its keys already say so.
+[[nodiscard]] QString undoEffectText(const api::AccessRequest &request);
+/// Returns `shop/prod` for a `target_scope`, or only `prod` if the reader can't see the project's
+/// name.
+[[nodiscard]] QString fullEnvironmentName(Session &session, const QJsonValue &scope);
 
 /// Returns `1f0c9a77: change PASSWORD of shop/db`.
 [[nodiscard]] QString requestTitle(const api::AccessRequest &request);

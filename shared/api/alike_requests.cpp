@@ -1,6 +1,7 @@
 #include "shared/api/alike_requests.h"
 
 #include "shared/api/access_text.h"
+#include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
 #include "shared/model/request_warning.h"
 
@@ -27,7 +28,9 @@ std::pair<QString, QString> kindInTotal(const AccessRequest &request)
         return {request.removedKeys.isEmpty() ? u"change"_s : u"removal"_s, {}};
     if (createsDatabaseUser(request))
         return {u"database user"_s, {}};
-    const QString keys = request.targetKeys.isEmpty() ? u" of all keys"_s : QString();
+    const bool readsAllKeys =
+        request.targetKeys.isEmpty() && !factsOf(request.targetProviderType).hasValueKey;
+    const QString keys = readsAllKeys ? u" of all keys"_s : QString();
     return {u"read"_s, request.accessSeconds ? keys + u" with timed access"_s : keys};
 }
 

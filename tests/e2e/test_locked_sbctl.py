@@ -122,20 +122,21 @@ class Life(LockedTest):
     def test_a_signed_vote_is_sent_again_after_a_new_warning(self):
         request = site.request("patch file prod/raced --generate A")
 
-        def hide_the_warning_once(response):
-            del site.proxy.lies[f"GET /requests/{request['id']}"]
-            return response | {"warnings": [], "warning_levels": [], "warning_texts": []}
-
         def compete_and_agree():
             site.request("patch file prod/raced --generate A")
-            # As if the warning arrived between sbctl's last check and the vote.
-            site.proxy.lies[f"GET /requests/{request['id']}"] = hide_the_warning_once
             return "y\n"
         run = site.at_terminal("approver", f"request approve {request['id']}", ("Sign?", compete_and_agree), ("anyway?", "y\n"))
         self.check(run, 0, "New warning")
         refused, accepted = site.sent("/approve")
         self.assertEqual(refused["signature"], accepted["signature"])
         self.assertIn("other_request_waits", accepted["seen_warnings"])
+
+    def test_a_comment_is_asked_about_even_if_the_order_is_named(self):
+        request = site.request("patch file prod/objected --generate A")
+        site.sbctl("admin", "request", "comment", request["id"], "--text", "Wait")
+        run = site.at_terminal("approver", f"request approve {request['id']} --order {id_of(request['order'])}", ("anyway?", "n\n"))
+        self.check(run, 1, "“Wait”")
+        self.assertEqual(site.sent("/approve"), [])
 
     def test_several_secrets_get_an_order_and_a_vote_each(self):
         rows = site.request("patch file prod/one --also prod/two --value-stdin A", CANARY)
@@ -581,6 +582,27 @@ class DishonestServer(LockedTest):
     def test_no_receipt(self):
         self.lie_about(self.open, lambda request: without_order(request) | {"status": "executed", "type": "read", "progress_text": CONFIRMED})
         self.check_unconfirmed(self.open["id"])
+
+    def test_a_finished_set_does_not_replace_the_receipt(self):
+        counts = dict.fromkeys("pending approved failed rejected cancelled expired unknown".split(), 0) | {"executed": 2}
+        finished = {"id": self.open["id"], "size": 2, "counts": counts, "needs_approval": 0, "is_corrected": False,
+                    "action": "change 2 secrets", "progress_text": "Done."}
+        self.lie_about(self.open, lambda request: request | {"status": "executed", "set": finished})
+        self.check(site.attempt("developer", f"request watch {self.open['id']}"), 1, UNCONFIRMED)
+
+    def test_a_failed_recheck_does_not_suggest_that_a_vote_was_cast(self):
+        site.sbctl("admin", "project", "create", "recheck")
+        site.sbctl("admin", "environment", "create", "recheck", "test", "--type", "dev")
+        site.sbctl("admin", "environment", "set-targets", "recheck/test", "--target", "provider_type=file,secret_ref_prefix=dev/recheck/")
+        first, second = (site.request(f"patch file dev/recheck/{name} --generate A")["id"] for name in "ab")
+
+        def object_and_agree():
+            site.sbctl("admin", "request", "comment", first, "--text", "Wait")
+            site.proxy.failures[f"GET /requests/{first}"] = 503
+            return "y\n"
+        run = site.at_terminal("approver", f"approve {first} {second}", ("[y/N]", object_and_agree))
+        self.assertNotIn("May have been", run.out)
+        self.check(run, 6, f"Not approved: {first[:8]}")
 
     def test_its_own_words_do_not_pass_for_the_confirmation(self):
         for words in ({"progress_text": CONFIRMED}, {"progress_text": "", "failure_reason": CONFIRMED}):

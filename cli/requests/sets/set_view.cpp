@@ -1,10 +1,12 @@
 #include "cli/requests/sets/set_view.h"
 
 #include "cli/core/value_text.h"
+#include "cli/requests/inbox_view.h"
 #include "cli/requests/key_view.h"
+#include "cli/requests/request_view.h"
 #include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
 #include "shared/api/change_text.h"
-#include "shared/api/provider_types.h"
 #include "shared/api/request_text.h"
 #include "shared/core/uuid_text.h"
 
@@ -28,27 +30,32 @@ QString commonFolderOf(const std::vector<AccessRequest> &members)
     return folder.first(folder.lastIndexOf(u'/') + 1);
 }
 
-/// Returns `replaced`, for example, or nothing if there's nothing to say about the key.
-QString memberKeyState(const AccessRequest &member, const QString &key)
+/// Returns `PASSWORD replaced (ends with a line break)`, for example.
+QString memberKeyText(const AccessRequest &member, const QString &key)
 {
-    if (member.keyChanges) {
-        const auto &keys = member.keyChanges->keys;
-        if (const auto found = std::ranges::find(keys, key, &api::KeyChange::keyName);
-            found != keys.end())
-            return keyStateText(*found);
+    QString state = member.removedKeys.contains(key) ? u"removed"_s : QString();
+    QStringList remarks = findingsOfKey(member, key);
+    const api::KeyChanges changes = member.keyChanges.value_or(api::KeyChanges());
+    if (const auto found = std::ranges::find(changes.keys, key, &api::KeyChange::keyName);
+        found != changes.keys.end()) {
+        state = keyStateText(*found);
+        if (found->isSuspicious && !found->note.isEmpty())
+            remarks.append(found->note);
     }
-    return member.removedKeys.contains(key) ? u"removed"_s : QString();
-}
-
-QString memberKeyText(const AccessRequest &member, const QString &key, bool namesKey)
-{
-    QStringList remarks = keyRemarks(member, key);
-    if (member.generatedValues.contains(key))
-        remarks.prepend(u"random value"_s);
-    QStringList parts{namesKey ? key : QString(), memberKeyState(member, key),
+    QStringList parts{isPlainValue(member) ? QString() : key, state,
                       remarks.isEmpty() ? QString() : u"(%1)"_s.arg(remarks.join(u"; "_s))};
     parts.removeAll(QString());
     return parts.join(u' ');
+}
+
+QString memberChangeText(const AccessRequest &member)
+{
+    QStringList keys;
+    for (const QString &key : member.targetKeys)
+        keys.append(memberKeyText(member, key));
+    if (!isPlainValue(member) && (keys.isEmpty() || api::isOfWholeSecret(member)))
+        keys.prepend(u"whole secret"_s);
+    return keys.join(u", "_s);
 }
 
 /// Returns why a member needs its requester's attention, or nothing.
@@ -85,6 +92,22 @@ client::ApiResult<VisibleSet> fetchSet(const Session &session, const AccessReque
     return set;
 }
 
+api::RequestStatus statusOfSet(const api::RequestSet &set)
+{
+    using Status = api::RequestStatus;
+    const api::SetCounts &counts = set.counts;
+    for (const auto &[count, status] : {std::pair(counts.pending, Status::Pending),
+                                        {counts.approved, Status::Approved},
+                                        {counts.failed + counts.unknown, Status::Failed},
+                                        {counts.rejected, Status::Rejected},
+                                        {counts.cancelled, Status::Cancelled},
+                                        {counts.expired, Status::Expired}}) {
+        if (count > 0)
+            return status;
+    }
+    return set.hasSucceeded() ? Status::Executed : Status::Failed;
+}
+
 QString setAction(const VisibleSet &set)
 {
     const QString folder = std::cmp_equal(set.members.size(), set.state.size)
@@ -96,26 +119,16 @@ QString setAction(const VisibleSet &set)
 
 QString setTitle(const VisibleSet &set)
 {
-    return u"%1: %2"_s.arg(shortenedId(core::toText(set.state.id)), setAction(set));
+    const bool seesFirst =
+        set.members.empty() || std::cmp_equal(set.members.size(), set.state.counts.total()) ||
+        std::ranges::find(set.members, set.state.id, &AccessRequest::id) != set.members.end();
+    const QUuid id = seesFirst ? set.state.id : set.members.front().id;
+    return u"%1: %2"_s.arg(shortenedId(core::toText(id)), setAction(set));
 }
 
 QString setStateText(const api::RequestSet &set)
 {
     return terminalSafe(api::withLocalTimes(set.progressText));
-}
-
-QString memberChangeText(const AccessRequest &member)
-{
-    if (member.targetKeys.isEmpty())
-        return u"all values"_s;
-    const bool isPlainValue = api::factsOf(member.targetProviderType).hasValueKey &&
-                              member.targetKeys == QStringList{api::valueKey.toString()};
-    QStringList keys;
-    for (const QString &key : member.targetKeys)
-        keys.append(memberKeyText(member, key, !isPlainValue));
-    if (!isPlainValue && api::isOfWholeSecret(member))
-        keys.prepend(u"whole secret"_s);
-    return terminalSafe(keys.join(u", "_s));
 }
 
 QStringList memberLines(const std::vector<AccessRequest> &members)
@@ -125,6 +138,14 @@ QStringList memberLines(const std::vector<AccessRequest> &members)
     for (const AccessRequest &member : members)
         rows.push_back({member.shownName(), memberChangeText(member)});
     return alignedLines(rows);
+}
+
+QStringList hiddenMembersLines(const VisibleSet &set)
+{
+    const auto hidden = set.state.counts.total() - std::ssize(set.members);
+    if (hidden <= 0)
+        return {};
+    return {u"  and %1 more that you can't see"_s.arg(hidden)};
 }
 
 QStringList memberFailureLines(const VisibleSet &set)
@@ -140,6 +161,25 @@ QStringList memberFailureLines(const VisibleSet &set)
                 label, member.shownName(), shortenedId(core::toText(member.id)), text)));
     }
     return lines;
+}
+
+void printSet(const VisibleSet &set)
+{
+    std::vector<QStringList> rows;
+    for (const AccessRequest &member : set.members) {
+        QStringList tags = bracketedTags(member);
+        tags.removeAll(u"[Production]"_s);
+        tags.prepend(memberChangeText(member));
+        rows.push_back({shortenedId(core::toText(member.id)), member.shownName(),
+                        statusText(member), tags.join(u' ').trimmed()});
+    }
+    QStringList lines{u"Set "_s + setTitle(set)};
+    for (const QString &line : alignedLines(rows))
+        lines.append(u"  "_s + line);
+    lines << hiddenMembersLines(set) << setStateText(set.state) << memberFailureLines(set);
+    for (const QString &line : std::as_const(lines))
+        print(markedRows(line, terminalWidth()).join(u'\n'));
+    print({});
 }
 
 } // namespace sb::cli

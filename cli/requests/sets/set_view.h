@@ -21,23 +21,30 @@ struct VisibleSet
 [[nodiscard]] client::ApiResult<VisibleSet> fetchSet(const Session &session,
                                                      const api::AccessRequest &member);
 
+/// Returns one status for a whole set. It's `executed` only if every member was executed.
+[[nodiscard]] api::RequestStatus statusOfSet(const api::RequestSet &set);
+
 // All of the following texts are terminal-safe.
 
 /// Returns `change 2 secrets in /shop/prod/`. It only names a folder if every member is visible and
 /// in that folder.
 [[nodiscard]] QString setAction(const VisibleSet &set);
-/// Returns `1f0c9a77: change 2 secrets in /shop/prod/`.
+/// Returns `1f0c9a77: change 2 secrets in /shop/prod/`. The ID is the set's, or a member's if the
+/// caller may not be able to see the set's first request.
 [[nodiscard]] QString setTitle(const VisibleSet &set);
 /// Returns the server's sentence about the whole set.
 [[nodiscard]] QString setStateText(const api::RequestSet &set);
 
-/// Returns what a member does to its secret, such as `replaced` or `USER new, PASSWORD replaced`,
-/// along with the results of the value checks.
-[[nodiscard]] QString memberChangeText(const api::AccessRequest &member);
-/// Returns one aligned line per member, with its secret and memberChangeText().
+/// Returns one aligned line per member, with its secret, what happens to its keys, and the results
+/// of the value checks.
 [[nodiscard]] QStringList memberLines(const std::vector<api::AccessRequest> &members);
+/// Returns a line that counts the members that the caller can't see, if there are any.
+[[nodiscard]] QStringList hiddenMembersLines(const VisibleSet &set);
 
 /// Returns a line for each member that failed, has an unknown outcome or needs attention.
 [[nodiscard]] QStringList memberFailureLines(const VisibleSet &set);
+
+/// Prints the set's title and state, and each member with its ID and status.
+void printSet(const VisibleSet &set);
 
 } // namespace sb::cli

@@ -68,24 +68,11 @@ int showEndOfSet(Session &session, const api::AccessRequest &watched)
     }
     for (const QString &line : std::as_const(lines))
         (isForPerson ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
-    return isDone ? exit_codes::done : exit_codes::refused;
-}
-
-/// Returns one status for a whole set. It's `executed` only if every member was executed.
-api::RequestStatus statusOfSet(const api::RequestSet &set)
-{
-    using Status = api::RequestStatus;
-    const api::SetCounts &counts = set.counts;
-    for (const auto &[count, status] : {std::pair(counts.pending, Status::Pending),
-                                        {counts.approved, Status::Approved},
-                                        {counts.failed + counts.unknown, Status::Failed},
-                                        {counts.rejected, Status::Rejected},
-                                        {counts.cancelled, Status::Cancelled},
-                                        {counts.expired, Status::Expired}}) {
-        if (count > 0)
-            return status;
-    }
-    return set.hasSucceeded() ? Status::Executed : Status::Failed;
+    // If a member is locked according to this machine, the server's word isn't enough.
+    const auto unconfirmed = std::ranges::count_if(set.members, [&](const auto &member) {
+        return showExecution(session, member) != exit_codes::done;
+    });
+    return isDone && unconfirmed == 0 ? exit_codes::done : exit_codes::refused;
 }
 
 api::OpenEnum<api::RequestStatus> watchedStatus(const api::AccessRequest &request)
@@ -119,7 +106,7 @@ int watchRequest(Session &session, const QUuid &id)
     QString lastState;
     for (bool hasResponded = false;;) {
         // Every member has the state of its whole set, even after it has been corrected.
-        const auto request = fetchRequest(session, id);
+        auto request = fetchRequest(session, id);
         // An outage before the first response isn't retried, because the address may be wrong.
         if (!request && (!hasResponded || !request.error().isTransient() ||
                          !request.error().refusedCertificate.isEmpty()))
@@ -128,6 +115,9 @@ int watchRequest(Session &session, const QUuid &id)
             (void)client::pauseFor(backoff.next(request.error().error.retryAfterSeconds), {});
             continue;
         }
+        // An order is never part of a set, and only its receipt shows that it was executed.
+        if (request->set && keptOrderOf(id))
+            request->set.reset();
         if (!std::exchange(hasResponded, true) && !isForPrograms(session))
             print(watchedTitle(session, *request));
         backoff.reset();

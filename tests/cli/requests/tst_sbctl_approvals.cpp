@@ -69,6 +69,17 @@ private:
         return tried(u"developer"_s, u"request show -o json "_s + id).json()[u"status"].toString();
     }
 
+    /// Verifies that the approver is asked after seeing the text, and that saying no casts no vote.
+    void declineAfter(const QByteArray &text, QStringList command, const QString &id)
+    {
+        Terminal terminal(programPath(u"sbctl"_s), command << id,
+                          m_fixture->environmentOf(u"approver"_s), 160);
+        QVERIFY2(terminal.hasNext(text) && terminal.hasNext("[y/N]"), terminal.shown());
+        terminal.type("\n");
+        QCOMPARE(terminal.exitCode(), 1);
+        QCOMPARE(statusOf(id), u"pending"_s);
+    }
+
 private Q_SLOTS:
 
     void initTestCase()
@@ -186,7 +197,7 @@ private Q_SLOTS:
         QVERIFY(statusOf(second) != u"pending"_s);
     }
 
-    void colleaguesCommentIsShownAtATerminalWithoutAQuestion()
+    void colleaguesCommentIsAskedAboutAtATerminal()
     {
         const auto objected = [&](const QString &name) {
             const QString patch = u"patch file objected/%1 --generate K"_s.arg(name);
@@ -196,22 +207,20 @@ private Q_SLOTS:
             piped(u"admin"_s, u"request comment --text Objection "_s + id);
             return id;
         };
-        const QByteArray shown = seen(u"approver"_s, u"approve "_s + objected(u"a"_s));
-        QVERIFY2(shown.contains("“Objection”") && !shown.contains("[y/N]"), shown.constData());
+        declineAfter("“Objection”", {u"approve"_s}, objected(u"a"_s));
         const SbctlRun scripted = tried(u"approver"_s, u"approve "_s + objected(u"b"_s));
         QCOMPARE(scripted.exitCode, 0);
         QVERIFY(!QByteArray(scripted.out + scripted.error).contains("Objection"));
     }
 
-    void deleteOptionStillShowsTheComment()
+    void deleteOptionStillAsksAboutAComment()
     {
         carryOut(submit(u"patch file retired --generate K"_s));
         const QString id = tried(u"developer"_s, u"delete retired --reason old -o json"_s)
                                .json()[u"id"]
                                .toString();
         piped(u"admin"_s, u"request comment --text Objection "_s + id);
-        const QByteArray shown = seen(u"approver"_s, u"approve --delete "_s + id);
-        QVERIFY2(shown.contains("“Objection”") && !shown.contains("[y/N]"), shown.constData());
+        declineAfter("“Objection”", {u"approve"_s, u"--delete"_s}, id);
     }
 
     void correctionShowsChangesAndEarlierComments()
@@ -225,8 +234,7 @@ private Q_SLOTS:
                 .toString();
         const QByteArray shown = seen(u"approver"_s, u"request show "_s + second);
         QVERIFY2(shown.contains("Reason changed.") && shown.contains("| Why?"), shown.constData());
-        const QByteArray approval = seen(u"approver"_s, u"approve "_s + second);
-        QVERIFY2(approval.contains("on the earlier request: “Why?”"), approval.constData());
+        declineAfter("on the earlier request: “Why?”", {u"approve"_s}, second);
     }
 
     void aNarrowListHasTheTimeAndNoNeedlessTag()

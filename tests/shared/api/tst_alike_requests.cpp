@@ -26,6 +26,27 @@ AccessRequest waiting(int second)
             .createdAt = core::Timestamp::fromSeconds(second)};
 }
 
+AccessRequest member(int second, const QString &set = u"set"_s)
+{
+    AccessRequest request = waiting(second);
+    request.environmentType = api::EnvironmentType::Prod;
+    request.setId = idNamed(set);
+    return request;
+}
+
+api::ValueChecks checksWith(const QString &level)
+{
+    return {.findings = {{.level = level}}};
+}
+
+QList<qint64> secondsOf(const std::vector<AccessRequest> &requests)
+{
+    QList<qint64> seconds;
+    for (const AccessRequest &request : requests)
+        seconds.append(request.createdAt.seconds());
+    return seconds;
+}
+
 } // namespace
 
 class TestAlikeRequests : public QObject
@@ -84,6 +105,91 @@ private Q_SLOTS:
         QCOMPARE(api::alikeRequests(waiting(1), {commented, waiting(3)}).size(), 2U);
         QVERIFY(api::alikeRequests(commented, {waiting(1)}).empty());
         QCOMPARE(api::whyNotTogether(waiting(1), commented), QString());
+    }
+
+    void problemValueIsNotProposedButCanBeNamed()
+    {
+        AccessRequest problem = waiting(2);
+        problem.valueChecks = checksWith(u"warning"_s);
+        AccessRequest informed = waiting(3);
+        informed.valueChecks = checksWith(u"info"_s);
+        QCOMPARE(secondsOf(api::alikeRequests(waiting(1), {problem, informed})),
+                 (QList<qint64>{1, 3}));
+        QVERIFY(api::alikeRequests(problem, {waiting(1)}).empty());
+        QCOMPARE(api::whyNotTogether(waiting(1), problem), QString());
+    }
+
+    void setIsProposedWholeAndNeverMixed()
+    {
+        AccessRequest commented = member(2);
+        commented.colleagueComment = api::Comment{.text = u"Wait"_s};
+        commented.valueChecks = checksWith(u"warning"_s);
+        AccessRequest decided = member(3);
+        decided.mayDecide = false;
+        AccessRequest staged = member(4, u"other"_s);
+        staged.environmentType = api::EnvironmentType::Staging;
+        const std::vector<AccessRequest> all{member(1), commented,  decided,
+                                             staged,    waiting(5), waiting(6)};
+        QCOMPARE(secondsOf(api::alikeRequests(commented, all)), (QList<qint64>{1, 2}));
+        QCOMPARE(secondsOf(api::alikeRequests(staged, all)), QList<qint64>{4});
+        QCOMPARE(secondsOf(api::alikeRequests(waiting(6), all)), (QList<qint64>{5, 6}));
+        QVERIFY(api::whyNotTogether(staged, waiting(5)).contains(u"rest of that set"));
+    }
+
+    void concernsDecideWhetherAMemberStartsUnselected()
+    {
+        using R = AccessRequest;
+
+        struct Row
+        {
+            const char *name;
+            std::function<void(R &)> change;
+            bool needsAttention;
+            bool isUnselectedInStaging;
+        };
+
+        const std::vector<Row> rows{
+            {"nothing", [](R &) {}, false, false},
+            {"queue", [](R &r) { r.warnings = {u"no_live_agent"_s}; }, false, false},
+            {"information", [](R &r) { r.valueChecks = checksWith(u"info"_s); }, false, false},
+            {"warning", [](R &r) { r.warnings = {u"removes_keys"_s}; }, true, false},
+            {"danger", [](R &r) { r.warnings = {u"unseen_secret"_s}; }, true, false},
+            {"unknown code", [](R &r) { r.warnings = {u"from_the_future"_s}; }, true, false},
+            {"comment", [](R &r) { r.colleagueComment.emplace(); }, true, true},
+            {"problem", [](R &r) { r.valueChecks = checksWith(u"warning"_s); }, true, true}};
+        for (const Row &row : rows) {
+            R request = member(1);
+            row.change(request);
+            QVERIFY2(api::needsAttention(request) == row.needsAttention, row.name);
+            QVERIFY2(api::startsUnselected(request) == row.needsAttention, row.name);
+            request.environmentType.reset();
+            QVERIFY2(api::startsUnselected(request) == row.needsAttention, row.name);
+            request.environmentType = api::EnvironmentType::Staging;
+            QVERIFY2(api::startsUnselected(request) == row.isUnselectedInStaging, row.name);
+        }
+    }
+
+    void membersThatNeedAttentionComeFirst()
+    {
+        std::vector<AccessRequest> members{member(4), member(3), member(2), member(1)};
+        members[0].warnings = {u"removes_keys"_s};
+        members[2].valueChecks = checksWith(u"warning"_s);
+        QCOMPARE(secondsOf(api::inConfirmationOrder(members)), (QList<qint64>{2, 4, 1, 3}));
+    }
+
+    void membersForOtherApproversAreCounted()
+    {
+        const api::RequestSet set{.size = 12, .needsApproval = 5};
+        QCOMPARE(api::otherApproversText(set, 2), u"3 more need other approvers."_s);
+        QCOMPARE(api::otherApproversText(set, 4), u"1 more needs another approver."_s);
+        QCOMPARE(api::otherApproversText(set, 5), QString());
+    }
+
+    void readOfAParameterIsNotCountedAsAllKeys()
+    {
+        QCOMPARE(api::totalText(
+                     {{.type = api::RequestType::Read, .targetProviderType = u"aws-params"_s}}),
+                 u"Total: 1 read."_s);
     }
 
     void theOldestComeFirstAndTheChosenOneStays()

@@ -1,0 +1,183 @@
+#include "cli/requests/decide/set_confirmation.h"
+
+#include "cli/requests/decide/vote_questions.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/local_time.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/access_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/api/generated_text.h"
+#include "shared/api/later_text.h"
+#include "shared/core/clock.h"
+#include "shared/core/person_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+constexpr std::size_t maxMembersOnScreen = 15;
+
+/// Members that have the same lines.
+struct MemberGroup
+{
+    QStringList lines = {};
+    QStringList names = {};
+    QList<QUuid> ids = {};
+};
+
+void addToGroup(std::vector<MemberGroup> &groups, const QStringList &lines,
+                const AccessRequest &member)
+{
+    auto group = std::ranges::find(groups, lines, &MemberGroup::lines);
+    if (group == groups.end())
+        group = groups.insert(group, {.lines = lines});
+    if (group->ids.contains(member.id))
+        return;
+    group->names.append(terminalSafe(member.shownName()));
+    group->ids.append(member.id);
+}
+
+/// Returns each line of `linesOf` once. A line that doesn't apply to all members follows the
+/// names of its secrets.
+template <typename LinesOf>
+QStringList linesOncePerSet(const std::vector<AccessRequest> &members, const LinesOf &linesOf)
+{
+    std::vector<MemberGroup> byLine;
+    for (const AccessRequest &member : members) {
+        for (const QString &line : linesOf(member))
+            addToGroup(byLine, {line}, member);
+    }
+    QStringList shared;
+    QStringList others;
+    QStringList lastNames;
+    for (const MemberGroup &group : byLine) {
+        if (std::cmp_equal(group.ids.size(), members.size())) {
+            shared.append(u"  "_s + group.lines.first());
+            continue;
+        }
+        if (group.names != std::exchange(lastNames, group.names))
+            others.append(u"  For %1:"_s.arg(group.names.join(u", "_s)));
+        others.append(u"    "_s + group.lines.first());
+    }
+    return shared + others;
+}
+
+/// Returns who wants the member and why, and anything else that isn't about its keys.
+QStringList memberFactLines(const AccessRequest &member)
+{
+    const core::Timestamp now = core::SystemClock().now();
+    const QString requester =
+        u"Requested by "_s + core::personText(member.requesterName, member.requesterEmail);
+    QStringList lines{member.justification.isEmpty()
+                          ? requester
+                          : u"%1: “%2”"_s.arg(requester, member.justification)};
+    for (const auto &[label, text] :
+         {std::pair(u"Pipeline: "_s, member.pipelineText),
+          {QString(), api::accessText(member, now)},
+          {u"Not before: "_s, api::notBeforeText(member, now)},
+          {u"New due date: "_s, member.dueAt ? localTime(*member.dueAt) : QString()},
+          {u"Random values: "_s, api::generatedText(member.generatedValues)},
+          {QString(), undoEffectText(member)},
+          {QString(), member.correctsId ? u"Corrects an earlier request"_s : QString()}}) {
+        if (!text.isEmpty())
+            lines.append(label + text);
+    }
+    std::ranges::transform(lines, lines.begin(), terminalSafe);
+    return lines;
+}
+
+QString setHeading(Session &session, const VisibleSet &set, const AccessRequest &member)
+{
+    const QString environment = fullEnvironmentName(session, member.source[u"target_scope"]);
+    QString heading = environment.isEmpty()
+                          ? setAction(set)
+                          : terminalSafe(u"%1 in %2"_s.arg(set.state.action, environment));
+    heading = heading.left(1).toUpper() + heading.mid(1);
+    return member.isProduction() ? heading + u" [Production]"_s : heading;
+}
+
+QString concernsNoun(const AccessRequest &member)
+{
+    if (!member.colleagueComments.empty())
+        return member.colleagueComments.size() == 1 ? u"the comment"_s : u"the comments"_s;
+    return member.hasValueProblem() ? u"the value problem"_s : u"the warning"_s;
+}
+
+} // namespace
+
+QString shareOfSetText(std::size_t count, const api::RequestSet &set)
+{
+    if (std::cmp_not_equal(count, set.size))
+        return u"%1 of the %2"_s.arg(count).arg(set.size);
+    return count == 2 ? u"both"_s : u"all %1"_s.arg(count);
+}
+
+QStringList setConfirmationLines(Session &session, const VisibleSet &set,
+                                 const std::vector<AccessRequest> &listed, bool withObjections)
+{
+    QStringList lines{setHeading(session, set, listed.front())};
+    lines += linesOncePerSet(listed, [&](const AccessRequest &member) {
+        return memberFactLines(member) + (withObjections ? objectionLines(member) : QStringList()) +
+               voteWarningLines(member, true);
+    });
+    // A vote can also release the members that it isn't for, so objections to those count too.
+    for (const AccessRequest &member : set.members) {
+        const bool isListed =
+            std::ranges::find(listed, member.id, &AccessRequest::id) != listed.end();
+        const QStringList objections = objectionLines(member);
+        if (!withObjections || isListed || objections.isEmpty())
+            continue;
+        lines.append(
+            u"  For %1, which is also in this set:"_s.arg(terminalSafe(member.shownName())));
+        for (const QString &line : objections)
+            lines.append(u"    "_s + line);
+    }
+    // The blank line ends the remarks about particular secrets.
+    if (lines.size() > 2)
+        lines.append(QString());
+    for (const QString &line : memberLines(listed))
+        lines.append(u"  "_s + line);
+    return lines;
+}
+
+std::vector<AccessRequest> askWhichMembers(const api::RequestSet &set,
+                                           const std::vector<AccessRequest> &listed,
+                                           bool isEmergency)
+{
+    std::vector<MemberGroup> groups;
+    for (const AccessRequest &member : listed) {
+        if (api::startsUnselected(member))
+            addToGroup(groups, objectionLines(member) + voteWarningLines(member, false), member);
+    }
+    const bool isOneQuestion =
+        groups.size() == 1 && std::cmp_equal(groups.front().ids.size(), listed.size());
+    std::vector<AccessRequest> selected = listed;
+    for (const MemberGroup &group : groups) {
+        // A long list has pushed the concerns off the screen.
+        if (listed.size() > maxMembersOnScreen)
+            printConfirmation(group.lines, true);
+        if (isOneQuestion)
+            break;
+        const AccessRequest &first =
+            *std::ranges::find(listed, group.ids.first(), &AccessRequest::id);
+        const QString question =
+            u"Include %1 despite %2?"_s.arg(group.names.join(u", "_s), concernsNoun(first));
+        if (!askYesNo(question, Usual::No))
+            std::erase_if(selected, [&](const auto &each) { return group.ids.contains(each.id); });
+    }
+    const QString question = u"Approve %1%2%3?"_s.arg(
+        shareOfSetText(selected.size(), set), isEmergency ? u" in an emergency"_s : QString(),
+        isOneQuestion ? u" despite "_s + concernsNoun(listed.front()) : QString());
+    if (selected.empty() || !askYesNo(question, Usual::No))
+        stop(u"No vote was cast."_s, exit_codes::refused);
+    return selected;
+}
+
+} // namespace sb::cli

@@ -1,0 +1,300 @@
+#include "cli/requests/decide/set_decision.h"
+
+#include "cli/locks/signed_requests.h"
+#include "cli/requests/decide/set_confirmation.h"
+#include "cli/requests/decide/vote_questions.h"
+#include "cli/requests/delete_command.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/request_series.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "shared/api/alike_requests.h"
+#include "shared/api/request_text.h"
+#include "shared/core/uuid_text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+/// One command that decides one set.
+class SetDecider
+{
+public:
+    SetDecider(Session &session, const Invocation &given, const AccessRequest &named,
+               const SetDecision &decision)
+        : m_session(session), m_given(given), m_named(named), m_decision(decision),
+          m_asks(mayAskBeforeVote(given))
+    {}
+
+    [[nodiscard]] std::optional<int> run();
+
+private:
+    using Members = std::vector<AccessRequest>;
+    using Response = client::ApiResult<AccessRequest>;
+
+    [[nodiscard]] bool isApproval() const
+    {
+        return m_decision.step == SetStep::Approve || m_decision.step == SetStep::Emergency;
+    }
+
+    [[nodiscard]] bool mayDecide(const AccessRequest &member) const;
+    void load();
+    void explainSingleVote() const;
+    void showBeforeApproval() const;
+    void confirmEnding() const;
+    [[nodiscard]] Response sendEnding(const QUuid &id) const;
+    [[nodiscard]] Response sendEmergency() const;
+    [[nodiscard]] int approveEach();
+    [[nodiscard]] int approveChangesInEmergency();
+    [[nodiscard]] int endChanges();
+    [[nodiscard]] int decideEach(const Members &selected, const QString &done,
+                                 const std::function<Response(const AccessRequest &)> &send);
+    [[nodiscard]] int showResult(const AccessRequest &response, const QString &done);
+
+    Session &m_session;
+    const Invocation &m_given;
+    const AccessRequest &m_named;
+    const SetDecision &m_decision;
+    bool m_asks;
+    VisibleSet m_set;
+    /// The members that the caller can decide, in the order of the confirmation.
+    Members m_listed;
+};
+
+std::optional<int> SetDecider::run()
+{
+    const bool endsChanges = m_named.isPatch() && !isApproval();
+    // A set's ID keeps working after its first request has been corrected.
+    const bool isReplacedFirst = m_named.correctedById && m_named.setId == m_named.id;
+    if (!m_asks && !m_given.has(wholeSetOption().name) && !(endsChanges && isReplacedFirst)) {
+        explainSingleVote();
+        return std::nullopt;
+    }
+    load();
+    if (m_listed.empty())
+        return std::nullopt;
+    if (endsChanges)
+        return endChanges();
+    if (!isApproval()) {
+        confirmEnding();
+        return decideEach(m_listed,
+                          m_decision.step == SetStep::Reject ? u"rejected"_s : u"withdrawn"_s,
+                          [&](const AccessRequest &member) { return sendEnding(member.id); });
+    }
+    return m_named.isPatch() && m_decision.step == SetStep::Emergency ? approveChangesInEmergency()
+                                                                      : approveEach();
+}
+
+bool SetDecider::mayDecide(const AccessRequest &member) const
+{
+    switch (m_decision.step) {
+    case SetStep::Approve:
+        return member.mayDecide;
+    case SetStep::Emergency:
+        return member.mayUseEmergency.value_or(false) && !member.waitsForSet.value_or(false);
+    case SetStep::Reject:
+        return member.mayReject.value_or(false);
+    case SetStep::Withdraw:
+        break;
+    }
+    return member.mayCancel.value_or(false);
+}
+
+void SetDecider::load()
+{
+    const QDeadlineTimer end(maxWaitForKeys);
+    m_set = m_session.orStop(fetchSet(m_session, m_named));
+    // The warning about a misspelt key must appear before the vote.
+    while (isApproval() && std::ranges::any_of(m_set.members, awaitsReportedKeys) &&
+           pausesForKeys(end))
+        m_set = m_session.orStop(fetchSet(m_session, m_named));
+    m_listed = api::inConfirmationOrder(m_set.members);
+    std::erase_if(m_listed, [&](const AccessRequest &member) {
+        return !mayDecide(member) ||
+               (!m_decision.only.isEmpty() && !m_decision.only.contains(member.id));
+    });
+}
+
+void SetDecider::explainSingleVote() const
+{
+    if (m_named.isPatch() && m_decision.step == SetStep::Emergency)
+        stop(u"No vote was cast. An emergency approval covers the whole set, so add --set."_s);
+    if (isApproval() || !m_named.isPatch())
+        printError(u"This request is one of a set of %1. To include the others, add --set."_s.arg(
+            m_named.set.value().size));
+}
+
+/// Lists the members. Ends the command if a script can't confirm them.
+void SetDecider::showBeforeApproval() const
+{
+    const bool isConfirmed = m_given.has(withoutQuestionOption().name);
+    if (isConfirmed && m_set.state.isCorrected)
+        stop(u"No vote was cast, because this set has been corrected. Review it at a terminal "
+             u"without --yes, or specify the ID of each request."_s,
+             exit_codes::conflict);
+    QStringList lines = setConfirmationLines(m_session, m_set, m_listed, m_asks);
+    if (m_decision.only.isEmpty())
+        lines.append(api::otherApproversText(m_set.state, static_cast<int>(m_listed.size())));
+    lines.append(m_decision.step == SetStep::Approve
+                     ? terminalSafe(api::withLocalTimes(m_set.state.approvalEffect))
+                     : QString());
+    while (lines.last().isEmpty())
+        lines.removeLast();
+    printConfirmation(lines, m_asks);
+    if (!m_asks && !isConfirmed)
+        stop(
+            u"No vote was cast. Pass --yes to confirm this list when running non-interactively."_s);
+}
+
+void SetDecider::confirmEnding() const
+{
+    if (!m_asks)
+        return;
+    // Ending a change also ends the members that the caller couldn't decide.
+    const Members shown = m_named.isPatch() ? api::inConfirmationOrder(m_set.members) : m_listed;
+    QStringList lines = setConfirmationLines(m_session, m_set, shown, true);
+    if (m_named.isPatch())
+        lines.append(hiddenMembersLines(m_set));
+    printConfirmation(lines, true);
+    const bool isRejection = m_decision.step == SetStep::Reject;
+    const QString which =
+        m_named.isPatch() ? u"the whole set"_s : shareOfSetText(shown.size(), m_set.state);
+    if (!askYesNo((isRejection ? u"Reject %1?"_s : u"Withdraw %1?"_s).arg(which), Usual::No))
+        stop(isRejection ? u"No vote was cast."_s : u"Nothing was withdrawn."_s,
+             exit_codes::refused);
+}
+
+SetDecider::Response SetDecider::sendEnding(const QUuid &id) const
+{
+    const client::RequestApi &requests = m_session.requests();
+    const QString key = client::makeIdempotencyKey();
+    return m_decision.step == SetStep::Reject
+               ? m_session.tryCall(requests.reject, id, m_decision.text, key)
+               : m_session.tryCall(requests.cancel, id, key);
+}
+
+SetDecider::Response SetDecider::sendEmergency() const
+{
+    client::EmergencyVote vote{.reason = m_decision.text};
+    for (const AccessRequest &member : m_listed) {
+        const SeenConcerns seen = seenConcernsOf(m_given, member);
+        vote.setMembers.push_back(
+            {.id = member.id, .seenWarnings = seen.warnings, .seenComments = seen.comments});
+    }
+    const QString key = client::makeIdempotencyKey();
+    return m_session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+        m_session.requests().approveInEmergency(m_listed.front().id, vote, key, context, done);
+    });
+}
+
+int SetDecider::approveEach()
+{
+    const bool isEmergency = m_decision.step == SetStep::Emergency;
+    showBeforeApproval();
+    const Members selected =
+        m_asks ? askWhichMembers(m_set.state, m_listed, isEmergency) : m_listed;
+    return decideEach(selected, u"approved"_s, [&](const AccessRequest &member) {
+        return approveInSeries(
+            m_session, m_given, member,
+            approvalSender(m_session, member.id, {.comment = m_decision.text}, isEmergency));
+    });
+}
+
+int SetDecider::approveChangesInEmergency()
+{
+    for (;;) {
+        if (std::cmp_less(m_listed.size(), m_set.state.needsApproval))
+            stop(u"No vote was cast. An emergency approval must cover all %1 requests in this set "
+                 u"that need approval, but you can only approve %2 of them this way."_s
+                     .arg(m_set.state.needsApproval)
+                     .arg(m_listed.size()),
+                 exit_codes::forbidden);
+        showBeforeApproval();
+        const QString which = shareOfSetText(m_listed.size(), m_set.state);
+        if (m_asks && !askYesNo(u"Approve %1 in an emergency?"_s.arg(which), Usual::No))
+            stop(u"No vote was cast."_s, exit_codes::refused);
+        const Response response = sendEmergency();
+        if (response)
+            return showResult(*response,
+                              u"Emergency approval recorded. Each request must be reviewed."_s);
+        // The server refuses in this way if a member has changed, or has a new warning or comment.
+        if (!m_asks || response.error().error.code != core::ErrorCode::PreconditionFailed)
+            return m_session.reportError(response.error());
+        load();
+        if (m_listed.empty())
+            return m_session.reportError(response.error());
+        print(u"Not approved: the set has a new comment, warning or change.\n"_s);
+    }
+}
+
+int SetDecider::endChanges()
+{
+    confirmEnding();
+    const auto named = std::ranges::find(m_listed, m_named.id, &AccessRequest::id);
+    const QUuid id = named == m_listed.end() ? m_listed.front().id : named->id;
+    return showResult(m_session.orStop(sendEnding(id)),
+                      m_decision.step == SetStep::Reject ? u"The requester will see your reason."_s
+                                                         : QString());
+}
+
+int SetDecider::decideEach(const Members &selected, const QString &done,
+                           const std::function<Response(const AccessRequest &)> &send)
+{
+    RequestSeries series(m_session, done);
+    series.printOnlyFailures();
+    for (const AccessRequest &member : m_listed) {
+        const QString id = core::toText(member.id);
+        const QString secret = secretInSeries(m_session, member);
+        if (std::ranges::find(selected, member.id, &AccessRequest::id) == selected.end()) {
+            series.leaveOut(id, secret, u"You didn't include it."_s);
+            continue;
+        }
+        series.send(id, secret, [&] {
+            Response response = send(member);
+            if (response)
+                m_set.state = response->set.value_or(m_set.state);
+            return response;
+        });
+    }
+    const int exitCode = series.end();
+    // After a failed call, the state that we know may be outdated.
+    if (!isForPrograms(m_session) && !series.hasFailedCall())
+        print(setStateText(m_set.state));
+    return exitCode;
+}
+
+int SetDecider::showResult(const AccessRequest &response, const QString &done)
+{
+    if (isForPrograms(m_session))
+        return showRequest(m_session, response);
+    print(u"Set "_s + setTitle(m_set));
+    print(setStateText(response.set.value_or(m_set.state)));
+    if (!done.isEmpty())
+        print(done);
+    return exit_codes::done;
+}
+
+} // namespace
+
+Option wholeSetOption()
+{
+    return {u"--set"_s, {}, u"Include the rest of the request's set (the default in a terminal)"_s};
+}
+
+std::optional<int> decideSet(Session &session, const Invocation &given, const AccessRequest &named,
+                             const SetDecision &decision)
+{
+    // A set contains no deletes or locked secrets, and the caller refuses these options.
+    if (!named.set || given.has(deleteOption().name) || given.has(orderOption().name))
+        return std::nullopt;
+    return SetDecider(session, given, named, decision).run();
+}
+
+} // namespace sb::cli

@@ -1,0 +1,202 @@
+#include "cli/requests/decide/vote_questions.h"
+
+#include "cli/locks/own_orders.h"
+#include "cli/requests/key_view.h"
+#include "cli/requests/request_view.h"
+#include "cli/terminal/questions.h"
+#include "cli/terminal/terminal_text.h"
+#include "cli/terminal/text_width.h"
+#include "shared/api/request_text.h"
+#include "shared/core/person_text.h"
+#include "shared/model/request_warning.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace sb::cli {
+
+using namespace Qt::StringLiterals;
+using api::AccessRequest;
+
+namespace {
+
+bool askToApproveAnyway(const AccessRequest &request)
+{
+    return askYesNo(shortTitle(request) + u". Approve it anyway?"_s, Usual::No);
+}
+
+bool confirmNewConcern(const AccessRequest &request, const QString &concern,
+                       const QStringList &seen)
+{
+    QStringList lines{u"Not approved: the request has a new %1."_s.arg(concern)};
+    lines += objectionLines(request);
+    const QStringList warnings = api::warningLines(request);
+    for (qsizetype at = 0; at < request.warnings.size(); ++at)
+        lines.append((seen.contains(request.warnings[at]) ? u"Warning: "_s : u"New warning: "_s) +
+                     terminalSafe(warnings.value(at)));
+    lines += keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
+    printConfirmation(lines, true);
+    return askToApproveAnyway(request);
+}
+
+} // namespace
+
+Option withoutQuestionOption()
+{
+    return {u"--yes"_s, {}, u"Skip the confirmation prompt"_s};
+}
+
+bool mayAskBeforeVote(const Invocation &given)
+{
+    return !given.has(withoutQuestionOption().name) && canAsk();
+}
+
+void printConfirmation(const QStringList &lines, bool asks)
+{
+    for (const QString &line : lines)
+        (asks ? print : printError)(markedRows(line, terminalWidth()).join(u'\n'));
+}
+
+QStringList colleagueCommentTexts(const AccessRequest &request)
+{
+    QStringList texts;
+    for (const api::Comment &comment : request.colleagueComments)
+        texts.append(
+            (comment.requestId == request.id ? u"%1: “%2”"_s : u"%1 on the earlier request: “%2”"_s)
+                .arg(core::personText(comment.authorName, comment.authorEmail), comment.text));
+    return texts;
+}
+
+QStringList objectionLines(const AccessRequest &request)
+{
+    QStringList lines;
+    for (const QString &text : colleagueCommentTexts(request))
+        lines.append(u"Comment from "_s + terminalSafe(text));
+    const api::ValueChecks checks = request.valueChecks.value_or(api::ValueChecks());
+    for (const api::ValueFinding &finding : checks.findings) {
+        if (finding.isProblem())
+            lines.append(terminalSafe(isPlainValue(request) ? u"Value problem: "_s + finding.text
+                                                            : u"Value problem in “%1”: %2"_s.arg(
+                                                                  finding.keyName, finding.text)));
+    }
+    return lines;
+}
+
+QStringList voteWarningLines(const AccessRequest &request, bool withQueueWarnings)
+{
+    const QStringList warnings = api::warningLines(request);
+    QStringList lines = keyDoubts(request.keyChanges.value_or(api::KeyChanges()));
+    const bool namesKeys = !lines.isEmpty();
+    for (qsizetype at = 0; at < request.warnings.size(); ++at) {
+        const QString &code = request.warnings[at];
+        const bool isCovered = namesKeys && (code == "similar_key"_L1 || code == "absent_key"_L1);
+        if (!isCovered && (withQueueWarnings || !model::isQueueWarning(code)))
+            lines.append(u"Warning: "_s + terminalSafe(warnings.value(at)));
+    }
+    return lines;
+}
+
+void confirmDespiteWarnings(const Invocation &given, const AccessRequest &request)
+{
+    const bool mayAsk = mayAskBeforeVote(given);
+    // Comments come first, because a long one would push the warnings off the screen.
+    const QStringList objections = mayAsk ? objectionLines(request) : QStringList();
+    QStringList lines = objections + voteWarningLines(request, terminalWidth().has_value());
+    // If the caller cannot approve, the server says why.
+    if (lines.isEmpty() || !(request.mayDecide || request.mayUseEmergency.value_or(false)))
+        return;
+    // For a locked secret, the question whether to sign the order covers the warnings. Objections
+    // and doubts about keys get their own, because a long order would push them off the screen.
+    const bool namesKeys = !keyDoubts(request.keyChanges.value_or(api::KeyChanges())).isEmpty();
+    const bool warns =
+        !request.isSigned() && !std::ranges::all_of(request.warnings, model::isQueueWarning);
+    const bool asks = mayAsk && (!objections.isEmpty() || namesKeys || warns);
+    // At a terminal, the question and the result name the request. The question cuts a long title.
+    if (const QString title = requestTitle(request);
+        !terminalWidth() || title != shortTitle(request))
+        lines.prepend(u"Request "_s + title);
+    QStringList rows;
+    for (const QString &line : std::as_const(lines))
+        rows += markedRows(line, terminalWidth());
+    (asks ? print : printError)(rows.join(u'\n'));
+    if (asks && !askToApproveAnyway(request))
+        stop(u"No vote was cast."_s, exit_codes::refused);
+}
+
+QString newConcernIn(const AccessRequest &current, const AccessRequest &seen)
+{
+    if (std::ranges::any_of(current.warnings, [&](const QString &code) {
+            return !model::isQueueWarning(code) && !seen.warnings.contains(code);
+        }))
+        return u"warning"_s;
+    const QStringList seenComments = client::colleagueCommentIds(seen);
+    return std::ranges::all_of(client::colleagueCommentIds(current),
+                               [&](const QString &id) { return seenComments.contains(id); })
+               ? QString()
+               : u"comment"_s;
+}
+
+SeenConcerns seenConcernsOf(const Invocation &given, const AccessRequest &shown)
+{
+    if (!mayAskBeforeVote(given))
+        return {};
+    return {.warnings = shown.warnings, .comments = client::colleagueCommentIds(shown)};
+}
+
+std::optional<client::ApiResult<AccessRequest>> approveAsShown(Session &session,
+                                                               const Invocation &given,
+                                                               const AccessRequest &shown,
+                                                               const SendApproval &send)
+{
+    for (AccessRequest seen = shown;;) {
+        auto response = send(seenConcernsOf(given, seen));
+        if (response || !(client::isUnseenWarning(response.error()) ||
+                          client::isUnseenComment(response.error())))
+            return response;
+        // If this call fails, report the refusal. Its own error could suggest that a vote was cast.
+        auto current = fetchRequest(session, shown.id);
+        const QString concern =
+            current && current->isPending() ? newConcernIn(*current, seen) : QString();
+        if (concern.isEmpty())
+            return response;
+        if (!confirmNewConcern(*current, concern, seen.warnings))
+            return std::nullopt;
+        seen = std::move(*current);
+    }
+}
+
+client::ApiResult<AccessRequest> approveInSeries(Session &session, const Invocation &given,
+                                                 const AccessRequest &shown,
+                                                 const SendApproval &send)
+{
+    if (auto response = approveAsShown(session, given, shown, send))
+        return std::move(*response);
+    return client::apiFailure(
+        client::ApiError{.kind = client::ApiError::Kind::Refused,
+                         .status = 412,
+                         .error = {.code = core::ErrorCode::PreconditionFailed,
+                                   .message = u"The request has a new warning or comment."_s}});
+}
+
+SendApproval approvalSender(Session &session, const QUuid &id, const client::ApprovalVote &vote,
+                            bool isEmergency)
+{
+    return [&session, id, vote, isEmergency](const SeenConcerns &seen) {
+        client::ApprovalVote sent = vote;
+        sent.seenWarnings = seen.warnings;
+        sent.seenComments = seen.comments;
+        const client::EmergencyVote emergency{.reason = vote.comment,
+                                              .signature = vote.signature,
+                                              .seenWarnings = seen.warnings,
+                                              .seenComments = seen.comments};
+        const QString key = client::makeIdempotencyKey();
+        return session.waitWithRetry<AccessRequest>([&](QObject *context, auto done) {
+            if (isEmergency)
+                session.requests().approveInEmergency(id, emergency, key, context, done);
+            else
+                session.requests().approve(id, sent, key, context, done);
+        });
+    };
+}
+
+} // namespace sb::cli

@@ -1,0 +1,251 @@
+// Nobody approves past a colleague's comment or a problem value with sbctl. The server, the console
+// and the browser are tested with the same table of comments.
+#include "tests/cli/requests/parameter_site.h"
+#include "tests/cli/text_checks.h"
+
+#include <QFile>
+
+using namespace Qt::StringLiterals;
+using namespace sb::test;
+
+class TestSbctlObjections : public QObject
+{
+    Q_OBJECT
+
+    static constexpr int parameterCount = 70;
+    std::unique_ptr<ParameterSite> m_site;
+    int m_usedNames = 0;
+
+    static QString nameAt(int index) { return u"/shop/test/P%1"_s.arg(index, 2, 10, QChar(u'0')); }
+
+    /// Returns an existing parameter that no other request has touched, and so has no warnings.
+    QString freshName()
+    {
+        if (m_usedNames == parameterCount)
+            qFatal("All parameters are used up");
+        return nameAt(m_usedNames++);
+    }
+
+    QString changeTo(const QString &value)
+    {
+        return m_site->change(freshName(), {{u"key_values"_s, QJsonObject{{u"value"_s, value}}}});
+    }
+
+    static QStringList textsOf(const QJsonValue &list) { return list.toVariant().toStringList(); }
+
+    QStringList submit(const QJsonObject &row)
+    {
+        QStringList names;
+        for (int count = row[u"requests"].toInt(); count > 0; --count)
+            names.append(freshName());
+        if (row[u"kind"].toString().startsWith(u"set"))
+            return m_site->changeTogether(names);
+        QStringList ids;
+        for (const QString &name : std::as_const(names))
+            ids.append(m_site->change(name));
+        return ids;
+    }
+
+    void postComments(const QJsonObject &row, const QStringList &ids, QStringView when)
+    {
+        const QMap<QString, const char *> people{{u"colleague"_s, "admin"},
+                                                 {u"other_colleague"_s, "sam"},
+                                                 {u"approver"_s, "approver"},
+                                                 {u"requester"_s, "developer"}};
+        for (const QJsonValue comment : row[u"comments"].toArray()) {
+            if (comment[u"when"].toString() == when)
+                m_site->run(people[comment[u"by"].toString()],
+                            u"request comment %1 --text \"%2\""_s.arg(ids[comment[u"on"].toInt()],
+                                                                      comment[u"text"].toString()));
+        }
+    }
+
+    static QString commandOf(const QJsonObject &row, const QString &id)
+    {
+        const QString kind = row[u"kind"].toString();
+        const QString command = row[u"action"] == u"reject"_s ? u"reject --reason no "_s
+                                : kind.endsWith(u"emergency")
+                                    ? u"request emergency --reason down "_s
+                                    : u"approve "_s;
+        return command + id + (kind == u"batch" ? u" --alike"_s : QString());
+    }
+
+    /// Returns what ParameterSite::states() should be after the approver has confirmed once.
+    static QString expectedStates(const QJsonObject &row)
+    {
+        const QJsonArray heldBack = row[u"held_back"].toArray();
+        const QJsonArray refused = row[u"refused"].toArray();
+        const bool waits = row[u"kind"] == u"set"_s && !(heldBack.isEmpty() && refused.isEmpty());
+        const QString decided = row[u"action"] == u"reject"_s ? u"rejected"_s
+                                : waits                       ? u"voted"_s
+                                                              : u"done"_s;
+        QStringList words;
+        for (int at = 0; at < row[u"requests"].toInt(); ++at)
+            words.append(heldBack.contains(at) || refused.contains(at) ? u"pending"_s : decided);
+        return words.join(u' ');
+    }
+
+    /// Answers the questions up to and including the confirmation.
+    void confirm(Terminal &terminal, const QJsonObject &row, const QStringList &ids)
+    {
+        QVERIFY2(showsInOrder(terminal, textsOf(row[u"shown"]) << u"[y/N]"_s), terminal.shown());
+        if (row[u"kind"] == u"set"_s && !row[u"held_back"].toArray().isEmpty()) {
+            terminal.type("n\n");
+            QVERIFY2(terminal.hasNext("[y/N]"), terminal.shown());
+        }
+        for (const QString &text : textsOf(row[u"not_shown"]))
+            QVERIFY2(!QString::fromUtf8(terminal.shown()).contains(text), terminal.shown());
+        postComments(row, ids, u"during");
+        terminal.type("y\n");
+    }
+
+    void withdraw(const QStringList &ids)
+    {
+        for (const QString &id : ids) {
+            if (m_site->request(id).value(u"status") == u"pending"_s)
+                m_site->post("developer", u"/%1/cancel"_s.arg(id), {});
+        }
+    }
+
+private Q_SLOTS:
+
+    void initTestCase()
+    {
+        QStringList names;
+        for (int index = 0; index < parameterCount; ++index)
+            names.append(nameAt(index));
+        m_site = std::make_unique<ParameterSite>(names);
+        m_site->addSam();
+    }
+
+    void cleanupTestCase() { m_site.reset(); }
+
+    void commentsAreSeenBeforeTheVote_data()
+    {
+        QTest::addColumn<QJsonObject>("row");
+        QFile file(qEnvironmentVariable("SB_SOURCE_DIR") +
+                   u"/tests/contract/objection_cases.json"_s);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QJsonArray cases = QJsonDocument::fromJson(file.readAll())[u"cases"].toArray();
+        QVERIFY(!cases.isEmpty());
+        for (const QJsonValue row : cases)
+            QTest::newRow(qPrintable(row[u"name"].toString())) << row.toObject();
+    }
+
+    void commentsAreSeenBeforeTheVote()
+    {
+        QFETCH(const QJsonObject, row);
+        const QString kind = row[u"kind"].toString();
+        if (kind.endsWith(u"emergency"))
+            m_site->fixture.login(u"approver"_s);
+        const bool isSingle = row[u"requests"].toInt() == 1;
+        const bool isRejection = row[u"action"] == u"reject"_s;
+        QStringList ids = submit(row);
+        postComments(row, ids, u"before");
+        // A single request only gets a question if there's a reason, such as a competing request.
+        const bool needsWarning = isSingle && !isRejection && row[u"shown"].toArray().isEmpty();
+        const QStringList rivals =
+            needsWarning ? QStringList{m_site->change(nameAt(m_usedNames - 1))} : QStringList();
+        if (isSingle && isRejection)
+            postComments(row, ids, u"during");
+
+        const auto terminal = m_site->open("approver", commandOf(row, ids.first()));
+        if (!(isSingle && isRejection))
+            confirm(*terminal, row, ids);
+        const bool isRefused = !row[u"refused"].toArray().isEmpty();
+        if (isRefused) {
+            VERIFY_SHOWS(terminal, textsOf(row[u"shown_after_refusal"]) << u"[y/N]"_s);
+            terminal->type("n\n");
+        }
+        const bool isIncomplete =
+            isRefused || (kind == u"set" && !row[u"held_back"].toArray().isEmpty());
+        const int exitCode = terminal->exitCode();
+        QVERIFY2(isIncomplete ? exitCode > 0 : exitCode == 0, terminal->shown());
+        QCOMPARE(m_site->states(ids), expectedStates(row));
+        withdraw(ids + rivals);
+    }
+
+    void approverCanGoAheadAfterANewComment()
+    {
+        m_site->fixture.login(u"approver"_s);
+        for (const QString &command : {u"approve "_s, u"request emergency --reason down "_s}) {
+            const QStringList ids = m_site->changeTogether({freshName(), freshName()});
+            const auto terminal = m_site->open("approver", command + ids[0]);
+            VERIFY_SHOWS(terminal, u"Approve both"_s, u"[y/N]"_s);
+            m_site->run("sam", u"request comment --text Careful "_s + ids[1]);
+            terminal->type("y\n");
+            VERIFY_SHOWS(terminal, u"Not approved"_s, u"“Careful”"_s, u"[y/N]"_s);
+            terminal->type("y\n");
+            QCOMPARE(terminal->exitCode(), 0);
+            QCOMPARE(m_site->states(ids), u"done done"_s);
+        }
+    }
+
+    void commentOnAnApprovedMemberIsShownBeforeTheLastVote()
+    {
+        const QStringList ids = m_site->changeTogether({freshName(), freshName()});
+        m_site->run("admin", u"approve "_s + ids[0]);
+        m_site->run("sam", u"request comment --text Stop "_s + ids[0]);
+        const auto terminal = m_site->open("approver", u"approve "_s + ids[1]);
+        VERIFY_SHOWS(terminal, u"also in this set"_s, u"“Stop”"_s, u"Approve 1 of the 2? [y/N]"_s);
+        terminal->type("n\n");
+        QCOMPARE(terminal->exitCode(), 1);
+        QCOMPARE(m_site->states(ids), u"voted pending"_s);
+        withdraw(ids);
+    }
+
+    void scriptsAreNeitherAskedNorRefused()
+    {
+        const QStringList ids{changeTo(u"changeme"_s), changeTo(u"changeme"_s)};
+        for (const QString &id : ids)
+            m_site->run("sam", u"request comment --text Stop "_s + id);
+        const SbctlRun piped = m_site->run("approver", u"approve "_s + ids[0]);
+        QCOMPARE(piped.error, QByteArray());
+        QCOMPARE(m_site->open("approver", u"approve --yes "_s + ids[1])->exitCode(), 0);
+        QCOMPARE(m_site->states(ids), u"done done"_s);
+    }
+
+    void problemValueIsShownToApproversOnly()
+    {
+        const QString id = changeTo(u"s3cr3t-t0ken\n"_s);
+        const QString shown = m_site->fixture.shownBy(u"approver"_s, u"show "_s + id);
+        VERIFY_MATCH(shown, u"value +replaced +ends with a line break"_s);
+        VERIFY_MATCH(shown, u"checked for common mistakes"_s);
+        VERIFY_MATCH(m_site->fixture.shownBy(u"approver"_s, u"inbox"_s), uR"(\[value problem\])"_s);
+        QVERIFY(!m_site->fixture.shownBy(u"developer"_s, u"show "_s + id).contains(u"line break"));
+
+        const auto terminal = m_site->open("approver", u"approve "_s + id);
+        VERIFY_SHOWS(terminal, u"Value problem: ends with a line break"_s, u"anyway? [y/N]"_s);
+        terminal->type("\n");
+        QCOMPARE(terminal->exitCode(), 1);
+        QCOMPARE(m_site->states({id}), u"pending"_s);
+        withdraw({id});
+    }
+
+    void informationAboutAValueNeedsNoQuestion()
+    {
+        const QString id = changeTo(u"first\r\nsecond\r\n"_s);
+        VERIFY_MATCH(m_site->fixture.shownBy(u"approver"_s, u"show "_s + id),
+                     u"has Windows line endings"_s);
+        QCOMPARE(m_site->open("approver", u"approve "_s + id)->exitCode(), 0);
+    }
+
+    void problemValueLeavesAProposedBatchButCanBeNamed()
+    {
+        const QStringList ids{changeTo(u"s3cr3t-1"_s), changeTo(u"changeme"_s),
+                              changeTo(u"s3cr3t-2"_s)};
+        const auto proposed = m_site->open("approver", u"approve --alike "_s + ids[0]);
+        VERIFY_SHOWS(proposed, u"Skipping "_s + ids[1].first(8), u"these 2 requests? [y/N]"_s);
+        proposed->type("n\n");
+        QCOMPARE(proposed->exitCode(), 1);
+
+        const auto named = m_site->open("approver", u"approve --alike "_s + ids[1]);
+        VERIFY_SHOWS(named, u"looks like a placeholder"_s, u"these 3 requests? [y/N]"_s);
+        named->type("y\n");
+        QCOMPARE(named->exitCode(), 0);
+        QCOMPARE(m_site->states(ids), u"done done done"_s);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSbctlObjections)
+#include "tst_sbctl_objections.moc"
