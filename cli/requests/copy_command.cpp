@@ -10,6 +10,7 @@
 #include "cli/requests/key_view.h"
 #include "cli/requests/named_targets.h"
 #include "cli/requests/request_view.h"
+#include "cli/requests/submit/copy_checks.h"
 #include "cli/requests/submit_commands.h"
 #include "cli/requests/typed_keys.h"
 #include "cli/terminal/terminal_text.h"
@@ -19,8 +20,6 @@
 #include "shared/client/inventory_api.h"
 #include "shared/codec/json_reader.h"
 #include "shared/codec/value_hints.h"
-#include "shared/contract/limits.h"
-#include "shared/core/clock.h"
 #include "shared/core/wording.h"
 
 #include <algorithm>
@@ -30,132 +29,6 @@ namespace sb::cli {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-const QString copyAs = u"--as"_s;
-const QString copyAnyway = u"--anyway"_s;
-const QString copyReason = u"--reason"_s;
-const QString copyRequest = u"--request"_s;
-const QStringList onlyValueKey{api::valueKey.toString()};
-
-/// What an application finds under a name: all of the secret, or one of its keys.
-enum class CopyForm { Whole, Key, Unknown };
-
-struct CopySide
-{
-    RequestTarget target = {};
-    /// Empty if the caller may not list the secret.
-    api::RequestPreview preview = {};
-
-    [[nodiscard]] bool isHidden() const { return preview.secretName.isEmpty(); }
-
-    [[nodiscard]] const QString &type() const { return target.draft.targetProviderType; }
-
-    [[nodiscard]] bool isInAws() const { return type() == api::typeWithWholeValues; }
-
-    [[nodiscard]] bool isOneValue() const
-    {
-        return preview.secretForm == "text"_L1 || preview.secretForm == "binary"_L1;
-    }
-
-    [[nodiscard]] bool isNew() const
-    {
-        return preview.secretForm.isEmpty() && target.state == api::SecretState::Missing;
-    }
-
-    /// Returns what `keys` stand for in a request that names `named`.
-    [[nodiscard]] CopyForm formOf(const QStringList &keys, const QStringList &named) const
-    {
-        if (keys != onlyValueKey || !(isInAws() || api::factsOf(type()).hasValueKey))
-            return CopyForm::Key;
-        if (isOneValue() || api::isOfWholeSecret(type(), target.draft.targetProviderConfig, named))
-            return CopyForm::Whole;
-        return preview.secretForm.isEmpty() && !isNew() ? CopyForm::Unknown : CopyForm::Key;
-    }
-};
-
-struct Copy
-{
-    CopySide source = {};
-    CopySide destination = {};
-    /// Keys of the source. None means all.
-    QStringList keys = {};
-    /// The name that the only key gets. Empty: each key keeps its name.
-    QString newName = {};
-    /// The keys that the read names. An earlier read can differ from `keys`.
-    QStringList keysOfRead = {};
-    /// The keys of the source that are copied. Before the read, they may not be known.
-    QStringList foundKeys = {};
-    /// The warnings about the form that the person has seen.
-    QStringList shownFormWarnings = {};
-
-    [[nodiscard]] QStringList renamed(const QStringList &names) const
-    {
-        return newName.isEmpty() ? names : QStringList{newName};
-    }
-
-    [[nodiscard]] QStringList newKeys() const { return renamed(foundKeys); }
-
-    [[nodiscard]] CopyForm sourceForm() const { return source.formOf(foundKeys, keysOfRead); }
-
-    [[nodiscard]] CopyForm destinationForm() const
-    {
-        return destination.formOf(newKeys(), newKeys());
-    }
-
-    /// Returns the draft of the change with its whole reason.
-    [[nodiscard]] client::RequestDraft withOrigin(client::RequestDraft draft) const
-    {
-        draft.justification =
-            u"%1 (copy from %2)"_s.arg(draft.justification, source.target.name).trimmed();
-        return draft;
-    }
-};
-
-/// Unlike fetchPreview(), ends the command if the server refuses the draft or does not answer.
-void previewSide(Session &session, CopySide &side, api::RequestType type, const QStringList &keys)
-{
-    if (keys.size() > contract::maxKeysOfRequest)
-        stop(u"Cannot copy %1 keys: a change is limited to %2. Specify the keys and copy them in "
-             u"batches."_s.arg(keys.size())
-                 .arg(contract::maxKeysOfRequest));
-    if (keys.size() > 1 && std::ranges::any_of(keys, [&](const QString &key) {
-            return api::isValueKey(side.target.draft.targetProviderType, key);
-        }))
-        stop(terminalSafe(u"In %1, the key “value” represents the whole secret. Copy that key by "
-                          u"itself, using %2."_s.arg(core::quoted(side.target.name), copyAs)));
-    auto response =
-        session.tryCall(session.requests().preview, previewDraftOf(side.target.draft, type, keys));
-    if (response || response.error().status != 403)
-        side.preview = session.orStop(std::move(response));
-    stopAtRefusedPath(side.preview);
-    if (side.preview.isLocked || lockOf(side.target.draft))
-        stop(terminalSafe(u"%1 is locked, and copying would expose its values to the server."_s.arg(
-                 core::quoted(side.target.name))),
-             exit_codes::refused);
-    checkHasLock(side.preview, side.target.draft);
-}
-
-void checkDirection(const Invocation &given, const Copy &copy, bool isFromProduction)
-{
-    if (!isFromProduction || copy.destination.preview.isProduction || given.has(copyAnyway))
-        return;
-    stop(terminalSafe(
-        u"%1 is a production secret, but %2. More people may be able to read the values there. If "
-        u"this is intended, add %3."_s.arg(
-            core::quoted(copy.source.target.name),
-            (copy.destination.isHidden() ? u"sbctl cannot tell whether %1 is"_s : u"%1 is not"_s)
-                .arg(core::quoted(copy.destination.target.name)),
-            copyAnyway)));
-}
-
-void checkWholeValue(const Copy &copy)
-{
-    if (api::isWholeValue(copy.destination.target.draft.targetProviderConfig) &&
-        (!copy.destination.isInAws() ||
-         (!copy.foundKeys.isEmpty() && copy.newKeys() != onlyValueKey)))
-        stop(u"--whole-value requires a destination in %1 and a single key named “value”. Specify "
-             u"one key and add --as value."_s.arg(api::typeWithWholeValues));
-}
 
 /// Returns a warning if one value may become a key, or the other way round. Ends the command if
 /// the change would fail, or if an option can keep the form.
@@ -337,50 +210,6 @@ void takeRead(const Invocation &given, const Copy &copy, AwaitedRead &read)
     if (copy.keys.isEmpty() && !request.targetKeys.isEmpty())
         stop(terminalSafe(u"This request covers only %1. Specify the keys to copy."_s.arg(
             core::enumeration(request.targetKeys))));
-}
-
-/// Once the read is approved, a person can replace even a refused --reason.
-Invocation askingAgainForReason(Invocation given)
-{
-    if (!given.has(withoutQuestionOption().name))
-        given.options.remove(copyReason);
-    return given;
-}
-
-void stopAtOutdatedRead(const api::AccessRequest &request)
-{
-    if (const auto text = api::findWarning(request, u"read_before_change"))
-        stop(terminalSafe(*text) + u" Copy the values once that change has been written."_s,
-             exit_codes::conflict);
-    if (const auto text = api::findWarning(request, u"changed_after_read"))
-        stop(terminalSafe(*text) + u" Request a new read to copy them."_s, exit_codes::conflict);
-}
-
-/// The approval of the read may have taken hours, so the destination is checked again.
-void checkBeforeReveal(Session &session, const Invocation &given, Copy &copy,
-                       const AwaitedRead &read)
-{
-    const api::AccessRequest &request = read.current();
-    stopAtOutdatedRead(request);
-    // The agent leaves out keys whose names or values no request can have.
-    if (copy.keys.isEmpty() && !request.note.isEmpty())
-        stop(terminalSafe(request.note) + u"\nSpecify the keys to copy."_s, exit_codes::conflict);
-    QStringList keys;
-    for (const api::WrapInfo &wrap : read.wraps())
-        keys.append(wrap.keyName);
-    if (keys.isEmpty())
-        stop(u"The agent found no keys in the secret."_s, exit_codes::notFound);
-    copy.foundKeys = keys;
-    copy.keysOfRead = request.targetKeys;
-    // The read has shown that the source exists, and its form.
-    copy.source.target.state = api::SecretState::Present;
-    previewSide(session, copy.source, api::RequestType::Read, {});
-    checkWholeValue(copy);
-    previewSide(session, copy.destination, api::RequestType::Patch, copy.newKeys());
-    checkDirection(given, copy, request.isProduction());
-    if (const auto time = copy.destination.target.draft.notBefore;
-        time && *time <= core::SystemClock().now())
-        stop(u"The --not-before time is in the past."_s, exit_codes::conflict);
 }
 
 void askBeforeReveal(Session &session, const Invocation &given, Copy &copy, const AwaitedRead &read)

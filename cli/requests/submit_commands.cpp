@@ -4,7 +4,6 @@
 #include "cli/core/member_options.h"
 #include "cli/core/named_objects.h"
 #include "cli/locks/own_orders.h"
-#include "cli/locks/plain_question.h"
 #include "cli/locks/signed_requests.h"
 #include "cli/requests/decide_several.h"
 #include "cli/requests/key_view.h"
@@ -12,21 +11,18 @@
 #include "cli/requests/request_prompt.h"
 #include "cli/requests/request_view.h"
 #include "cli/requests/secret_choice.h"
+#include "cli/requests/submit/value_options.h"
 #include "cli/requests/typed_keys.h"
-#include "cli/terminal/secret_input.h"
 #include "cli/terminal/terminal_text.h"
 #include "cli/terminal/time_input.h"
 #include "shared/api/alike_requests.h"
 #include "shared/api/later_text.h"
 #include "shared/api/provider_types.h"
 #include "shared/api/store_rules.h"
-#include "shared/client/env_text.h"
 #include "shared/core/clock.h"
 #include "shared/core/uuid_text.h"
 #include "shared/lock/distrust.h"
 #include "shared/model/request_warning.h"
-
-#include <QFileInfo>
 
 namespace sb::cli {
 
@@ -38,20 +34,8 @@ using client::RequestDraft;
 namespace {
 
 const QString justification = u"--reason"_s;
-const QString keyOption = u"--key"_s;
-const QString valueFile = u"--value-file"_s;
-const QString valueStdin = u"--value-stdin"_s;
-const QString envFile = u"--env-file"_s;
 const QString wholeValueFlag = u"--whole-value"_s;
-const QString allowEmpty = u"--allow-empty"_s;
-const QString generateOption = u"--generate"_s;
-const QString removeKeyOption = u"--remove"_s;
 const QString anywayOption = u"--anyway"_s;
-const QString lengthOption = u"--length"_s;
-const QString alphabetOption = u"--alphabet"_s;
-const QString askOption = u"--ask"_s;
-const QString askLinkOption = u"--ask-link"_s;
-const QString askNoteOption = u"--ask-note"_s;
 const QString projectOption = u"--project"_s;
 /// An option, because a further argument may be a key or a value that was typed by mistake.
 const QString alsoOption = u"--also"_s;
@@ -91,97 +75,6 @@ void applyPlaceOptions(const Invocation &given, RequestDraft &draft)
     }
 }
 
-/// Splits `KEY=PATH`. Both parts may contain `=`. The split is at the first `=` after which an
-/// existing file follows.
-std::pair<QString, QString> keyAndPath(const QString &pair)
-{
-    const qsizetype first = pair.indexOf(u'=');
-    if (first <= 0)
-        stop(valueFile + u" needs KEY=PATH."_s);
-    for (qsizetype at = first; at > 0; at = pair.indexOf(u'=', at + 1)) {
-        if (QFileInfo::exists(pair.sliced(at + 1)))
-            return std::pair(pair.first(at), pair.sliced(at + 1));
-    }
-    return std::pair(pair.first(first), pair.sliced(first + 1));
-}
-
-/// An empty value usually comes from a program that failed.
-void addValue(PatchValues &values, const Invocation &given, const QString &key,
-              core::Result<core::SecretBytes> value)
-{
-    if (value && value->isEmpty() && !given.has(allowEmpty))
-        stop(terminalSafe(
-            u"The value of %1 is empty. If this is intended, add %2."_s.arg(key, allowEmpty)));
-    orStop(values.add(key, std::move(value)));
-}
-
-/// Returns the keys of `values`, and those whose values addEntered() reads.
-QStringList allKeys(const PatchValues &values, const Invocation &given)
-{
-    QStringList keys =
-        values.keys() + given.options.value(keyOption) + given.options.value(valueStdin);
-    for (const QString &pair : given.options.value(valueFile))
-        keys.append(keyAndPath(pair).first);
-    return keys;
-}
-
-/// Adds the keys of a .env file. A key that another option names gets its value from that, so that
-/// people can type one that the file cannot express.
-void addEnvFile(PatchValues &values, const Invocation &given)
-{
-    const QStringList named = allKeys(values, given);
-    const QString path = given.value(envFile);
-    client::EnvText read = client::envTextFrom(orStop(readSecretFromFile(path)).view());
-    for (const client::RefusedKey &each : read.refused) {
-        if (named.contains(each.key))
-            read.problems.removeOne(each.problem);
-    }
-    for (const QString &problem : read.problems)
-        printError(terminalSafe(u"%1: %2"_s.arg(path, problem)));
-    if (!read.problems.isEmpty())
-        stop(u"Nothing was requested. Fix the file, or add %1 KEY to enter a value manually."_s.arg(
-            keyOption));
-    if (read.values.empty() && read.refused.empty())
-        stop(terminalSafe(u"%1 has no KEY=value lines."_s.arg(path)));
-    for (client::PatchValue &each : read.values) {
-        if (!named.contains(each.keyName))
-            addValue(values, given, each.keyName, std::move(each.value));
-    }
-}
-
-/// Adds the keys whose values the agent makes.
-void addGenerated(PatchValues &values, const Invocation &given)
-{
-    const QStringList keys = given.options.value(generateOption);
-    api::GeneratedValue wanted{.alphabet = given.value(alphabetOption)};
-    if (keys.isEmpty() && (given.has(lengthOption) || given.has(alphabetOption)))
-        stop(u"%1 and %2 require %3 KEY."_s.arg(lengthOption, alphabetOption, generateOption));
-    if (given.has(lengthOption)) {
-        bool isNumber = false;
-        wanted.length = given.value(lengthOption).toInt(&isNumber);
-        if (!isNumber)
-            stop(lengthOption + u" must be a number."_s);
-    }
-    for (const QString &key : keys)
-        orStop(values.add(key, wanted));
-}
-
-/// Adds the keys whose values others enter.
-void addAsked(PatchValues &values, const Invocation &given)
-{
-    const QString note = given.value(askNoteOption);
-    if (given.has(askNoteOption) && !given.has(askOption) && !given.has(askLinkOption))
-        stop(u"%1 requires %2 or %3."_s.arg(askNoteOption, askOption, askLinkOption));
-    for (const QString &pair : given.options.value(askOption)) {
-        const qsizetype at = pair.lastIndexOf(u'=');
-        if (at <= 0 || !pair.sliced(at).contains(u'@'))
-            stop(askOption + u" must be in KEY=EMAIL format, such as API_KEY=ana@example.org."_s);
-        orStop(values.ask(pair.first(at), {.email = pair.sliced(at + 1), .note = note}));
-    }
-    for (const QString &key : given.options.value(askLinkOption))
-        orStop(values.ask(key, {.note = note}));
-}
-
 std::vector<Option> askOptions()
 {
     return {{askOption, u"KEY=EMAIL"_s,
@@ -189,60 +82,6 @@ std::vector<Option> askOptions()
             {askLinkOption, u"KEY"_s,
              u"Key to change; someone without an account enters its value through a link"_s, true},
             {askNoteOption, u"TEXT"_s, u"Instructions for the people who will enter the values"_s}};
-}
-
-/// Returns the keys that need no value, and those of a .env file.
-PatchValues valuesFrom(const Invocation &given)
-{
-    PatchValues values;
-    addGenerated(values, given);
-    for (const QString &key : given.options.value(removeKeyOption))
-        orStop(values.remove(key));
-    addAsked(values, given);
-    if (given.has(envFile))
-        addEnvFile(values, given);
-    return values;
-}
-
-/// Reads the prompted values first, then those from files, and the one from standard input.
-void addEntered(PatchValues &values, const Invocation &given, const RequestDraft &draft)
-{
-    const bool impliesKey = api::factsOf(draft.targetProviderType).impliesValueKey;
-    for (const QString &key : given.options.value(keyOption)) {
-        const QString prompt =
-            impliesKey && key == api::valueKey ? u"New value"_s : QString(u"Value for "_s + key);
-        addValue(values, given, key, promptTwice(prompt, valueFile));
-    }
-    for (const QString &pair : given.options.value(valueFile)) {
-        const auto [key, path] = keyAndPath(pair);
-        // People type the value itself in place of the path.
-        addValue(values, given, key,
-                 readSecretFromFile(path, u"the %1 file for “%2”"_s.arg(valueFile, key)));
-    }
-    if (given.has(valueStdin))
-        addValue(values, given, given.value(valueStdin), readValueFromStdin());
-}
-
-/// Call it before a value is read. Ends the command unless `outline` may go to these secrets.
-/// Returns the secrets that the person has typed or confirmed.
-lock::Secrets prepareForValues(Session &session, const RequestTargets &targets,
-                               const PatchValues &outline)
-{
-    lock::Secrets typed;
-    for (const RequestTarget &target : targets) {
-        announceLocks(target.draft, {target.draft.targetSecretRef}, outline.all());
-        typed.insert(typed.end(), target.typed.begin(), target.typed.end());
-    }
-    if (!lock::carriesValue(outline.all()))
-        return typed;
-    lock::Secrets secrets;
-    for (const RequestTarget &target : targets) {
-        secrets.push_back(lock::typedLocationOf(target.draft));
-        if (!lockOf(target.draft))
-            checkHasLock(previewBeforeValues(session, target.draft, QDeadlineTimer()),
-                         target.draft);
-    }
-    return confirmPlain(secrets, typed);
 }
 
 int submitPatch(Session &session, const Invocation &given)
