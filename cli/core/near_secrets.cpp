@@ -24,6 +24,28 @@ QJsonArray secretsForAdvice(Session &session, const client::Query &query)
     return page ? page->value[u"items"].toArray() : QJsonArray();
 }
 
+/// Returns all present secrets, or those in the folder of `path` if there are too many. A partial
+/// list could lack the intended secret and suggest one from another environment instead.
+QJsonArray spellingCandidates(Session &session, const QString &path)
+{
+    namespace query = contract::query_names;
+    // Stores without folders group their names with dashes.
+    const QString folder = path.first(path.lastIndexOf(path.contains(u'/') ? u'/' : u'-') + 1);
+    QStringList prefixes{QString(), folder};
+    prefixes.removeDuplicates();
+    for (const QString &prefix : prefixes) {
+        client::Query filters{{query::status, u"present"_s}, {query::limit, u"1000"_s}};
+        if (!prefix.isEmpty())
+            filters.emplace_back(query::refPrefix, prefix);
+        const auto page = session.tryGet(contract::pathOf(contract::routes::secrets), filters);
+        if (!page)
+            break;
+        if (page->nextCursor.isEmpty())
+            return page->value[u"items"].toArray();
+    }
+    return {};
+}
+
 /// Servers up to version 0.4.0 send no name.
 QString nameForAdvice(const QJsonValue &secret)
 {
@@ -49,8 +71,7 @@ QString nearSecretsText(Session &session, const QString &name)
         names = names.first(maxNamed) << u"another secret (see “sbctl secrets”)"_s;
     if (!names.isEmpty())
         return terminalSafe(u" Did you mean %1?"_s.arg(core::alternatives(names)));
-    for (const QJsonValue secret :
-         secretsForAdvice(session, {{query::status, u"present"_s}, {query::limit, u"1000"_s}}))
+    for (const QJsonValue secret : spellingCandidates(session, parts.path))
         names << nameForAdvice(secret) << secret[u"secret_ref"].toString();
     // The paths of Vault's API have this part after the mount.
     if (const QString rest = plain.section(u'/', 1);
